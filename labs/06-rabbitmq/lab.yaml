@@ -1106,6 +1106,13 @@ mistakes:
     diagnosis: rabbitmq.transport-missing
   - { name: virtual-address, on: [controller1], fails: [all-brokers], diagnosis: rabbitmq.transport-vip }
   - { name: wrong-password, on: [controller2], fails: [login], diagnosis: rabbitmq.login-refused }
+  - { name: certificates-only, on: [controller2], fails: [login], diagnosis: rabbitmq.no-password-mechanism }
+  - { name: other-backend, on: [controller3], fails: [login], diagnosis: rabbitmq.backend-refuses }
+  - name: no-connections
+    on: [controller1]
+    fails: [login]
+    diagnosis: rabbitmq.connection-limit
+    undo: rabbitmqctl -q clear_user_limits openstack max-connections
   - { name: bare-hosts, on: [controller3], fails: [login], diagnosis: rabbitmq.login-missing }
   - { name: other-vhost, on: [controller1], fails: [login], diagnosis: rabbitmq.transport-virtual-host }
   - name: plain-queues

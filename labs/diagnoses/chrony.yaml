@@ -357,6 +357,7 @@
       {{node}} 已经选定了时间源，但还在测量自己的时钟走得多快（`Skew`）。在测出来之前，`local` 会让它时而跟随自己的时钟。这会自行结束，通常在启动后十几秒之内。
   look: chronyc tracking
   rank: 41
+  fallback: true
 
 - code: chrony.own-clock
   when:

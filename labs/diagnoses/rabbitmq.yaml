@@ -79,9 +79,9 @@
   when: { rabbitmq.active: false, rabbitmq.problems: { includes: configuration-broken } }
   message:
     en: >-
-      RabbitMQ on {{node}} cannot read its configuration and ends before it starts: one misspelt name or value is enough.
-      Its log says which one, or in which file.
-    zh-CN: '{{node}} 上的 RabbitMQ 读不懂自己的配置，还没启动就退出了：写错一个名称或一个值就足够。是哪一个、在哪个文件里，它的日志里有。'
+      RabbitMQ on {{node}} rejects its configuration and ends before it starts: a misspelt name, a wrong value, or a
+      file that it names and that the user rabbitmq may not read. Its log says which one.
+    zh-CN: '{{node}} 上的 RabbitMQ 不接受自己的配置，还没启动就退出了：名称写错、值不合法，或者配置里指定的文件 rabbitmq 用户读不了。具体是哪一处，它的日志里有。'
   look: grep -F '[error]' /var/log/rabbitmq/rabbitmq-server.log | grep -m 5 -i -E 'conf|setting|valid'
   rank: 127
 
@@ -753,7 +753,7 @@
   rank: 45
 
 - code: rabbitmq.login-refused
-  when: { rabbitmq.transportAccepted: false }
+  when: { rabbitmq.transportAccepted: false, rabbitmq.loginBarrier: none }
   message:
     en: >-
       The broker on {{node}} refuses a user and password of {{rabbitmq.transportFile}}: {{rabbitmq.transportRefused}}. One
@@ -763,6 +763,39 @@
       {{node}} 上的 broker 拒绝 {{rabbitmq.transportFile}} 里的某一对用户和密码：{{rabbitmq.transportRefused}}。其中一处写得不同，或者 broker 里的密码被改过。`transport_url` 里每台主机前面都各有一对；逗号后面如果有空格，会算进后一个用户名里。
   look: rabbitmqctl authenticate_user openstack PASSWORD
   rank: 43
+
+- code: rabbitmq.no-password-mechanism
+  when: { rabbitmq.transportAccepted: false, rabbitmq.loginBarrier: mechanism }
+  message:
+    en: >-
+      The password is right, but the broker on {{node}} offers no way to present it: `auth_mechanisms` has neither PLAIN
+      nor AMQPLAIN. A list in the configuration replaces the default one; it does not add to it.
+    zh-CN: >-
+      密码是对的，但 {{node}} 上的 broker 没有提供用密码登录的方式：`auth_mechanisms` 里既没有 PLAIN，也没有 AMQPLAIN。配置里的列表会取代默认列表，而不是在它后面追加。
+  look: rabbitmqctl environment | grep -A 2 auth_mechanisms
+  rank: 48
+
+- code: rabbitmq.backend-refuses
+  when: { rabbitmq.transportAccepted: false, rabbitmq.loginBarrier: backend }
+  message:
+    en: >-
+      The password is right for the broker's own list of users, but the broker on {{node}} asks other `auth_backends`,
+      which refuse the user or do not answer. Its own users count only while `internal` is among them.
+    zh-CN: >-
+      按 broker 自己的用户列表，密码是对的，但 {{node}} 上的 broker 询问的是别的 `auth_backends`，它们拒绝了这个用户，或者没有应答。只有其中包含 `internal` 时，broker 自己的用户才有效。
+  look: rabbitmqctl environment | grep -A 2 auth_backends
+  rank: 48
+
+- code: rabbitmq.connection-limit
+  when: { rabbitmq.transportAccepted: false, rabbitmq.loginBarrier: limit }
+  message:
+    en: >-
+      The password is right, but the user or the virtual host `/` has reached its limit `max-connections`, so every new
+      connection is refused. A limit of 0 allows none; -1 means no limit.
+    zh-CN: >-
+      密码是对的，但这个用户或虚拟主机 `/` 已经达到 `max-connections` 上限，新的连接都会被拒绝。上限为 0 表示一个也不允许，-1 才表示不限。
+  look: rabbitmqctl list_vhost_limits; rabbitmqctl list_user_limits --global
+  rank: 48
 
 # Queues
 

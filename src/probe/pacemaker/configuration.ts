@@ -1,3 +1,4 @@
+import { expandReferences } from './references.ts'
 import { allOf, childOf, childrenOf, type Element, readXml } from './xml.ts'
 
 /** A resource in the configuration. */
@@ -83,7 +84,8 @@ export const harmlessNames = [
 /** Reads the section `configuration` of `cibadmin -Q`. */
 export const readCib = (text: string): CibConfiguration | undefined => {
   const root = readXml(text)
-  const configuration = root?.name === 'cib' ? childOf(root, 'configuration') : root
+  const written = root?.name === 'cib' ? childOf(root, 'configuration') : root
+  const configuration = written && expandReferences(written)
   const properties = childOf(configuration, 'crm_config')
   const resources = childOf(configuration, 'resources')
   const constraints = childOf(configuration, 'constraints')
@@ -97,7 +99,9 @@ export const readCib = (text: string): CibConfiguration | undefined => {
         .filter((part) => part !== undefined)
         .join(':'),
       parameters: new Map(childrenOf(primitive, 'instance_attributes').flatMap((set) => [...pairsIn(set)])),
-      operations: allOf(childOf(primitive, 'operations'), 'op').map(describeOperation)
+      operations: allOf(childOf(primitive, 'operations'), 'op')
+        .filter(({ attributes }) => !/^(?:false|no|n|off|0)$/i.test(attributes['enabled'] ?? ''))
+        .map(describeOperation)
     })),
     members: new Map(
       ['group', 'clone', 'master', 'bundle'].flatMap((kind) =>

@@ -59,7 +59,8 @@ end).
  * which may hang. Written for RabbitMQ 3.10 and 4.0; if a function has another name in one of them, both are tried.
  * `Urls` has the `transport_url` of each service, as bytes. Their users and passwords are tested here, so that no
  * password leaves the controller. A server without a user is refused: the services would connect as `guest`. So is a
- * user who may only connect from the loopback address, where no broker listens.
+ * user who may only connect from the loopback address, where no broker listens. `Barrier` finds what refuses a right
+ * password. Other backends and limits may ask other machines, so they are asked once for each user, and not for long.
  */
 const expression = `${beginning}
 Setting = fun(Key) -> Try(fun() -> element(2, application:get_env(rabbit, Key)) end, null) end,
@@ -84,12 +85,38 @@ Queue = fun(Record) ->
     exclusive => amqqueue:get_exclusive_owner(Record) =/= none, leader => Name(Leader), members => Names(Members),
     synchronised => Names(case Kind of rabbit_classic_queue -> [Home | Synchronised]; _ -> Members end)}
 end,
+Briefly = fun(Ask) ->
+  {Self, Tag} = {self(), make_ref()},
+  Asker = spawn(fun() -> Self ! {Tag, Try(Ask, failed)} end),
+  receive {Tag, Answer} -> Answer after 400 -> exit(Asker, kill), late end
+end,
+Barrier = fun(User, Password) ->
+  HasMechanism = [M || M <- Setting(auth_mechanisms), M =:= 'PLAIN' orelse M =:= 'AMQPLAIN'] =/= [],
+  Backend = case Setting(auth_backends) of
+    [rabbit_auth_backend_internal] -> {ok, User};
+    _ -> Briefly(fun() -> rabbit_access_control:check_user_pass_login(User, Password) end)
+  end,
+  case {HasMechanism, Backend} of
+    {false, _} -> mechanism;
+    {_, {ok, _}} -> case Briefly(fun() -> {rabbit_vhost_limit:is_over_connection_limit(<<"/">>),
+        rabbit_auth_backend_internal:is_over_connection_limit(User)} end) of
+      {Vhost, Own} when is_tuple(Vhost); is_tuple(Own) -> limit;
+      _ -> accepted
+    end;
+    _ -> backend
+  end
+end,
+Once = fun(Key, Ask) -> case get(Key) of undefined -> put(Key, Ask()), get(Key); Known -> Known end end,
+Run = make_ref(),
 Login = fun(Credentials) ->
   [User | Password] = binary:split(Credentials, <<":">>),
   Decode = fun(Part) -> unicode:characters_to_binary(uri_string:percent_decode(Part)) end,
-  case rabbit_auth_backend_internal:user_login_authentication(Decode(User),
-      [{password, Decode(iolist_to_binary(Password))}]) of
-    {ok, _} -> case lists:member(Decode(User), Setting(loopback_users)) of true -> local; _ -> accepted end;
+  Secret = Decode(iolist_to_binary(Password)),
+  case rabbit_auth_backend_internal:user_login_authentication(Decode(User), [{password, Secret}]) of
+    {ok, _} -> case lists:member(Decode(User), Setting(loopback_users)) of
+      true -> local;
+      _ -> Once({Run, User}, fun() -> Barrier(Decode(User), Secret) end)
+    end;
     _ -> refused
   end
 end,
@@ -163,27 +190,35 @@ const callWhereItListens = (argument: string): string => `ask 127.0.0.1 ${argume
  * directly, so that a broker answers even if it has a wrong name or epmd has forgotten it.
  */
 export const askBroker = `
-url() {
-  [ -f "$1" ] && awk 'NR > 5000 { exit }
-    { gsub(/\\r/, "") }
-    /^[ \\t]/ { sub(/^[ \\t]+/, ""); if (open) url = url $0; next }
-    { open = 0 }
-    /^\\[/ { inside = /^\\[DEFAULT\\][ \\t]*$/ }
-    inside && /^transport_url[ \\t]*[=:]/ { sub(/^[^=:]*[=:][ \\t]*/, ""); url = $0; open = 1 }
-    END {
+urls() {
+  awk 'function url_in(file,  line, url, open, inside, count) {
+      while (count++ < 5000 && (getline line <file) > 0) {
+        gsub(/\\r/, "", line)
+        if (sub(/^[ \\t]+/, "", line)) { if (open) url = url line; continue }
+        open = 0
+        if (line ~ /^\\[/) inside = line ~ /^\\[DEFAULT\\][ \\t]*$/
+        if (inside && sub(/^transport_url[ \\t]*[=:][ \\t]*/, "", line)) { url = line; open = 1 }
+      }
       sub(/[ \\t]+$/, "", url)
       if (url ~ /^".*"$/ || url ~ /^\\047.*\\047$/) url = substr(url, 2, length(url) - 2)
-      printf "%s/", url
-    }' "$1" | od -An -N 2000 -v -tu1 | tr -s ' \\n' ','
+      return substr(url "/", 1, 2000)
+    }
+    BEGIN {
+      for (byte = 1; byte < 256; byte++) code[sprintf("%c", byte)] = byte
+      for (number = 1; number < ARGC; number++) {
+        url = ARGV[number] == "" ? "" : url_in(ARGV[number])
+        printf "%s[0", (number > 1 ? "," : "")
+        for (at = 1; at <= length(url); at++) printf ",%d", code[substr(url, at, 1)]
+        printf ",0]"
+      }
+    }' "$@"
 }
 ${callBroker({ atMost: 3, grace: 1 }, `Urls = [$2],${expression}`)}
 export HOME=/var/lib/rabbitmq
 if command -v erl_call >/dev/null; then
-  urls=
-  for file in ${serviceFiles.join(' ')}; do
-    bytes=$(url "$file")
-    urls="$urls\${urls:+,}[0\${bytes:-,}0]"
-  done
+  set --
+  for file in ${serviceFiles.join(' ')}; do [ -f "$file" ] || file=; set -- "$@" "$file"; done
+  urls=$(urls "$@")
   ${callWhereItListens('"$urls"')}
 else
   # Its command line can be read by everybody: passwords are not asked about in this way.
@@ -226,8 +261,11 @@ const policy = z.object({
 })
 export type Policy = z.infer<typeof policy>
 
+/** Why a broker refuses a right password: it offers no mechanism for one, a backend refuses, or a limit is reached. */
+export const loginBarriers = ['mechanism', 'backend', 'limit'] as const
+
 /** What a broker says to a user and password; `local` is one who may only connect from the loopback address. */
-const login = z.enum(['accepted', 'local', 'refused'])
+const login = z.enum(['accepted', 'local', 'refused', ...loginBarriers])
 export type Login = z.infer<typeof login>
 
 /** A value that is missing in some versions of RabbitMQ or states of the broker. */

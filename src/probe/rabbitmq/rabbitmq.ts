@@ -6,7 +6,7 @@ import { isStopped, overProcesses, readStat } from '../debian/processes.ts'
 import { boundOf, boundWords, readSockets, socketsSection, spellSocket } from '../debian/sockets.ts'
 import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../debian/systemd.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../probe.ts'
-import { askBroker, type Broker, type BrokerAnswer, distributionPort, readBroker } from './broker.ts'
+import { askBroker, type Broker, type BrokerAnswer, distributionPort, loginBarriers, readBroker } from './broker.ts'
 import { rabbitmqLive } from './live.ts'
 import { logSection, problemWords, readLog } from './log.ts'
 import {
@@ -249,7 +249,9 @@ done`
       /** Users without permissions in the virtual host `/`. */
       unpermitted: texts.optional(),
       /** The user `guest`, with its well-known password, may connect from other machines. */
-      guestOpen: z.boolean().optional()
+      guestOpen: z.boolean().optional(),
+      /** Why the broker refuses the services although their password is right. */
+      loginBarrier: z.enum(['none', ...loginBarriers])
     },
     log: {
       /** Known errors in the log of the last three minutes. */
@@ -405,6 +407,7 @@ done`
           .sort(),
         unpermitted: permissions && names?.filter((name) => !permissions.some(({ user }) => user === name)),
         guestOpen: broker?.loopback && names?.includes('guest') && !broker.loopback.includes('guest'),
+        loginBarrier: loginBarriers.find((barrier) => broker?.logins?.flat().includes(barrier)) ?? ('none' as const),
 
         bound: boundAt(amqpPort, own),
         listeners: own.map(spellSocket).sort(),

@@ -10,13 +10,13 @@ import { readTransport, type ServiceFile, serviceFiles, type Transport } from '.
  */
 export const serviceSection: ProbeSection = {
   command: () => `grep -E '^\\[|^transport_url|^rabbit_|^amqp_' /etc/{nova,cinder,neutron,ceilometer}/*.conf`,
-  script: () => `found=1
-for file in ${serviceFiles.join(' ')}; do
-  [ -f "$file" ] || continue
-  found=0
-  echo "== $file"
-  awk 'function close_value() { if (open) { print value; while (more-- > 0) print "#"; open = 0 } }
-    NR > 20000 { exit }
+  script: () => `set --
+for file in ${serviceFiles.join(' ')}; do [ ! -f "$file" ] || set -- "$@" "$file"; done
+[ $# != 0 ] || exit 1
+awk 'function close_value() { if (open) { print value; while (more-- > 0) print "#"; open = 0 } }
+    function head(last) { while (headed < ARGC - 1 && ARGV[headed] != last) print "== " ARGV[++headed] }
+    FNR == 1 { close_value(); head(FILENAME) }
+    FNR > 20000 { nextfile }
     { sub(/[ \\t\\r]+$/, "") }
     open && /^[ \\t]/ { sub(/^[ \\t]+/, ""); value = value $0; more++; next }
     { close_value() }
@@ -25,10 +25,8 @@ for file in ${serviceFiles.join(' ')}; do
     /^\\[/ { print; next }
     !/[:=]/ { sub(/[ \\t].*/, " ***"); print; next }
     { sub(/^=/, " ="); sub(/[:=].*/, "= ***"); print }
-    END { close_value() }' "$file" |
-    sed -E -e 's#(//|,)([^:,@]*):[^,]*@#\\1\\2:***@#g' -e '/:\\/\\//!s#[=:] *.*@#= ***@#' -e '/^rabbit_pass/s#[=:].*#= ***#' -e 's/^(.{2000}).*/\\1/'
-done
-exit $found`,
+    END { close_value(); head("") }' "$@" |
+    sed -E -e 's#(//|,)([^:,@]*):[^,]*@#\\1\\2:***@#g' -e '/:\\/\\//!s#[=:] *.*@#= ***@#' -e '/^rabbit_pass/s#[=:].*#= ***#' -e 's/^(.{2000}).*/\\1/'`,
   excerpt: linesLike(/^(?:== |\[|transport_url|rabbit_|amqp_)/)
 }
 
