@@ -9,7 +9,7 @@ import type { BenchRow } from './measure.ts'
 
 /** How long each measurement takes, and how long the live cluster runs before it, in milliseconds. */
 const measuredTime = 30_000
-const settlingTime = 25_000
+const settlingTime = 35_000
 
 /** Processor time of all controllers within a second, in milliseconds. */
 const usage = async ({ record }: OpenLab): Promise<number> => {
@@ -20,9 +20,11 @@ const usage = async ({ record }: OpenLab): Promise<number> => {
   return ((used() - before) / (performance.now() - start)) * 1000
 }
 
-const costOf = async (lab: OpenLab, isShown: boolean): Promise<number> => {
+const costOf = async (lab: OpenLab, isShown: boolean, isAtWork: boolean): Promise<number> => {
   const idle = await usage(lab)
-  const live = new LiveCluster({ controllers: lab.controllers, slowness: 1, fencing: '/dev/null' })
+  // Without this file the view never rests, as while keys are pressed.
+  const resting = !isAtWork && { activity: lab.home.activity }
+  const live = new LiveCluster({ controllers: lab.controllers, slowness: 1, fencing: '/dev/null', ...resting })
   live.setShown(isShown)
   const stop = new AbortController()
   const running = live.run(stop.signal)
@@ -36,7 +38,7 @@ const costOf = async (lab: OpenLab, isShown: boolean): Promise<number> => {
 /** Rows for a pane that somebody looks at and for a hidden one; `openSolved` opens a lab in which all labs are solved. */
 export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly BenchRow[] => {
   let opened: Promise<{ lab: OpenLab }> | undefined
-  const row = (what: string, budget: number, isShown: boolean): BenchRow => ({
+  const row = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
     what: `processor time of three solved controllers for the live cluster, each second, ${what}`,
     unit: 'ms',
     budget,
@@ -46,8 +48,8 @@ export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly 
     isOnlyByName: true,
     run: async () => {
       opened ??= openSolved()
-      return costOf((await opened).lab, isShown)
+      return costOf((await opened).lab, isShown, isAtWork)
     }
   })
-  return [row('watched', 83, true), row('hidden', 8, false)]
+  return [row('while keys are pressed', undefined, true, true), row('watched', 83, true), row('hidden', 8, false)]
 }

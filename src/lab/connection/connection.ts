@@ -92,6 +92,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     slowness: record.slowness,
     fencing: servicePaths(home).fencing,
     pager: home.pager,
+    activity: home.activity,
     isSaving: async () => (await readPending(home))?.action === 'save'
   })
   void live.run(closing.signal)

@@ -38,6 +38,8 @@ export interface LiveSnapshot {
   readonly fencing: readonly PowerAction[]
   /** Undefined while nothing has rung the pager. */
   readonly pages?: readonly Page[] | undefined
+  /** When another command last worked on the controllers. */
+  readonly activeAt?: number | undefined
   /** Changes, oldest first. */
   readonly events: readonly LiveEvent[]
 }

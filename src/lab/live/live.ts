@@ -7,6 +7,7 @@ import { liveSystem, type QuestionId, questions, type SystemQuestion, systemIds 
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readFencing } from '../host-services/fencing.ts'
 import { readPager } from '../host-services/pager.ts'
+import { lastActivity } from '../store/activity.ts'
 import { eventsBetween, record } from './live-events.ts'
 import { hasNews, type LiveNode, type LiveSnapshot, noSnapshot } from './live-snapshot.ts'
 
@@ -37,6 +38,9 @@ const maxTogether = 2
 /** Period of questions to daemons while nobody looks and nothing changes, in milliseconds. */
 const hiddenEvery = 60_000
 
+/** After this time without a change and without anybody at work, all periods are `factor` times as long. */
+const resting = { after: 30_000, factor: 3 } as const
+
 /** How often the engine is asked about silent machines, in milliseconds. */
 const inspectEvery = 5000
 
@@ -62,6 +66,8 @@ export interface LiveOptions {
   readonly fencing: string
   /** The file of the pager. */
   readonly pager?: string
+  /** The file in which commands note their work. Without it, the view never rests. */
+  readonly activity?: string
   /** Whether a snapshot is being saved, for which the controllers are frozen. */
   readonly isSaving?: () => Promise<boolean>
 }
@@ -83,6 +89,8 @@ export class LiveCluster {
   #pages: LiveSnapshot['pages']
   #inspectedAt = 0
   #changedAt = Date.now()
+  #activeAt: number | undefined
+  #workedAt = 0
   #isShown = false
   #isOver = false
   #gathered: NodeJS.Timeout | undefined
@@ -100,10 +108,14 @@ export class LiveCluster {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Asks often while somebody looks, and for everything at once when somebody begins to. */
-  setShown(isShown: boolean): void {
+  /**
+   * Asks often while somebody looks, and for everything at once when somebody begins to.
+   * @param isAtWork a key was just pressed, which may have changed the cluster
+   */
+  setShown(isShown: boolean, isAtWork = false): void {
     const isNew = isShown && !this.#isShown
     this.#isShown = isShown
+    if (isAtWork) this.#noteWork()
     if (!isNew) return
     for (const name of nodeNames) this.#connections[name].isHurried = true
     this.#wakeAll()
@@ -147,6 +159,7 @@ export class LiveCluster {
       if (isSilent && begun - this.#inspectedAt >= inspectEvery) void this.#inspect()
       await this.#readFencing()
       await this.#readPages()
+      await this.#readActivity()
       this.#gather()
       await this.#rest(begun)
     }
@@ -312,6 +325,24 @@ export class LiveCluster {
     this.#pages = pager?.heartbeat || pager?.pages.length ? pager.pages : undefined
   }
 
+  async #readActivity(): Promise<void> {
+    const { activity: path } = this.#options
+    const activeAt = path === undefined ? undefined : await lastActivity(path)
+    if (activeAt !== this.#activeAt) this.#noteWork()
+    this.#activeAt = activeAt
+  }
+
+  #noteWork(): void {
+    const wasResting = this.#isResting
+    this.#workedAt = Date.now()
+    if (wasResting) this.#wakeAll()
+  }
+
+  get #isResting(): boolean {
+    const quiet = Date.now() - Math.max(this.#changedAt, this.#workedAt)
+    return this.#options.activity !== undefined && quiet >= resting.after
+  }
+
   /** Shows the new state, together with the answers of the next moment. */
   #gather(): void {
     if (this.#isOver) return
@@ -325,7 +356,8 @@ export class LiveCluster {
     const { controller1, controller2, controller3 } = this.#connections
     const nodes = { controller1: controller1.node, controller2: controller2.node, controller3: controller3.node }
     const before = this.#snapshot
-    const after = { at: Date.now(), nodes, fencing: this.#fencing, pages: this.#pages, events: before.events }
+    const host = { fencing: this.#fencing, pages: this.#pages, activeAt: this.#activeAt }
+    const after = { at: Date.now(), nodes, ...host, events: before.events }
     this.#snapshot = { ...after, events: record(before.events, eventsBetween(before, after)) }
     for (const listener of this.#listeners) listener()
   }
@@ -336,6 +368,7 @@ export class LiveCluster {
   }
 
   get #factor(): number {
+    if (this.#isResting) return resting.factor
     return this.#options.slowness >= slowFrom ? 2 : 1
   }
 

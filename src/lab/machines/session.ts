@@ -4,6 +4,7 @@ import { callError, environmentError } from '../../errors.ts'
 import { ensureHostServices } from '../host-services/host-services.ts'
 import { recover, type StateIntent } from '../snapshots/recover.ts'
 import { isRollbackDue, rollBack } from '../snapshots/rollback.ts'
+import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
 import { acquire, type Lock } from '../store/lock.ts'
@@ -110,5 +111,6 @@ export const withLab = async <T>(
     return await use(lab)
   } finally {
     await lab.close()
+    await noteActivity(context.home)
   }
 }

@@ -18,6 +18,8 @@ export interface Home {
   readonly earlier: string
   /** The present operation on the machines. It exists from before the operation begins until it is complete. */
   readonly pending: string
+  /** Written when a command has worked on the controllers. */
+  readonly activity: string
   /** Held by a command that changes the lab. */
   readonly lock: string
   /** Held while a line is appended to the journal. */
@@ -36,6 +38,9 @@ export interface Home {
   readonly drillLog: string
   /** The folder with the recordings of ended drills and measurements. */
   readonly recordings: string
+  /** In a desk: the learner's raised hand, and the instructor's note while looking at the lab. */
+  readonly hand: string
+  readonly watched: string
   /** Files that can be created again, such as images. */
   readonly cache: string
   /** A folder for each lab, for engines that have no storage of their own. */
@@ -55,6 +60,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     places: file('places.json'),
     earlier: file('earlier.json'),
     pending: file('pending.json'),
+    activity: file('activity'),
     lock: file('lab.lock'),
     journalLock: file('journal.lock'),
     uiLock: file('ui.lock'),
@@ -65,6 +71,8 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     drillLock: file('drills/client.lock'),
     drillLog: file('drills/log.jsonl'),
     recordings: file('drills/recordings'),
+    hand: file('hand.json'),
+    watched: file('watched'),
     cache: file('cache'),
     machines: file('machines')
   }

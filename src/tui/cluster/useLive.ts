@@ -10,6 +10,10 @@ export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   const snapshot = useSyncExternalStore(live?.subscribe ?? noChange, live?.getSnapshot ?? nothing)
   const fingerprint = fingerprintOf(snapshot)
+  const { activeAt } = snapshot
+  useEffect(() => {
+    if (activeAt !== undefined) recheck.fire()
+  }, [recheck, activeAt])
   useEffect(() => {
     if (fingerprint !== fingerprintOf(noSnapshot)) recheck.fire()
   }, [recheck, fingerprint])
@@ -19,6 +23,8 @@ export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
 /** After this time without input and without a change, nobody is assumed to look, in milliseconds. */
 const idleAfter = 5 * 60_000
 
+const updateEvery = 1000
+
 /** Keeps the live cluster up to date, at the cost of the controllers, while its pane is open and somebody seems to look. */
 export const useWatching = ({ machines, keyboard }: Ui): void => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
@@ -26,10 +32,11 @@ export const useWatching = ({ machines, keyboard }: Ui): void => {
     if (live === undefined) return undefined
     const update = (): void => {
       const changedAt = live.getSnapshot().events.at(-1)?.at ?? 0
-      live.setShown(Math.min(keyboard.idleTime(), Date.now() - changedAt) < idleAfter)
+      const idle = keyboard.idleTime()
+      live.setShown(Math.min(idle, Date.now() - changedAt) < idleAfter, idle < 2 * updateEvery)
     }
     update()
-    const timer = setInterval(update, 1000)
+    const timer = setInterval(update, updateEvery)
     return () => {
       clearInterval(timer)
       live.setShown(false)

@@ -10,7 +10,7 @@ export interface Watch {
   readonly machines: MachineAccess
   readonly lab: CourseLab
   readonly locale: Locale
-  /** Pause between two runs when nothing happens, in milliseconds. */
+  /** Shortest pause between two runs when nothing happens, in milliseconds. */
   readonly pause: number
   /** Fires when the results may have changed. */
   readonly recheck: Trigger
@@ -31,11 +31,20 @@ export interface Watch {
 /** How long a run waits while somebody is typing, in milliseconds. */
 const postponement = 500
 
+/**
+ * The pause before the next run, after `quiet` milliseconds without a sign of a change. A command that ends, here or in another
+ * terminal, and a change in the live view run the checks at once. Pauses only limit how late anything else shows, such as a
+ * clock that has settled: by half the time that it took.
+ */
+export const pauseAfter = (quiet: number, shortest: number): number =>
+  Math.min(30 * shortest, Math.max(shortest, quiet / 2))
+
 /** Opens a lab and runs its checks in a loop until the signal aborts. */
 export const watchLab = async (watch: Watch): Promise<void> => {
   const { machines, lab, locale, pause, recheck, isTyping, signal } = watch
   let isBegun = false
   let noted: string | undefined
+  let changedAt = performance.now()
   while (!signal.aborted) {
     try {
       const reached = await machines.get()
@@ -53,15 +62,18 @@ export const watchLab = async (watch: Watch): Promise<void> => {
       if (outcomes !== noted) {
         await reached.note(report)
         noted = outcomes
+        changedAt = performance.now()
         watch.onNoted()
       }
     } catch (error) {
       if (signal.aborted) return
       watch.onProblem(error)
+      changedAt = performance.now()
       await machines.drop().catch(() => undefined)
     }
-    let hasFired = await recheck.wait(pause, signal)
+    let hasFired = await recheck.wait(pauseAfter(performance.now() - changedAt, pause), signal)
     // A run of checks makes typing slow. The end of the typed command fires the trigger.
     while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
+    if (hasFired) changedAt = performance.now()
   }
 }

@@ -80,11 +80,12 @@ const pretend = () => {
   return { behaviour, states, asked, open, log, controllers: { identity, openChannel, inspect } }
 }
 
-const start = (slowness = 1) => {
+const start = (slowness = 1, mayRest = false) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-live-'))
   const machines = pretend()
   const fencing = join(folder, 'fencing.jsonl')
-  const live = new LiveCluster({ controllers: machines.controllers, slowness, fencing })
+  const activity = join(folder, 'activity')
+  const live = new LiveCluster({ controllers: machines.controllers, slowness, fencing, ...(mayRest && { activity }) })
   live.setShown(true)
   const stop = new AbortController()
   const run = live.run(stop.signal)
@@ -93,7 +94,16 @@ const start = (slowness = 1) => {
     rmSync(folder, { recursive: true })
   })
   const kinds = () => live.getSnapshot().events.map(({ change }) => change.kind)
-  return { ...machines, live, stop, run, fencing, kinds, node: (name: NodeName) => live.getSnapshot().nodes[name] }
+  return {
+    ...machines,
+    live,
+    stop,
+    run,
+    fencing,
+    activity,
+    kinds,
+    node: (name: NodeName) => live.getSnapshot().nodes[name]
+  }
 }
 
 beforeEach(() => {
@@ -164,6 +174,27 @@ describe('the live cluster', () => {
     expect(about('corosync-quorumtool').length).toBeLessThanOrEqual(3 * 4)
     expect(about('crm_mon').length).toBeLessThanOrEqual(5)
     expect(new Set(about('crm_mon').map(({ node }) => node)).size).toBe(3)
+  })
+
+  it('asks a third as often after half a minute without a key or a change, and as before with the next key', async () => {
+    const { asked, live } = start(1, true)
+    await pass(35_000)
+    asked.length = 0
+    await pass(18_000)
+    expect(asked.length).toBeLessThanOrEqual(3 * 7)
+    asked.length = 0
+    live.setShown(true, true)
+    await pass(18_000)
+    expect(asked.length).toBeGreaterThanOrEqual(3 * 17)
+  })
+
+  it('tells when another command has worked on the controllers', async () => {
+    const { activity, live } = start(1, true)
+    vi.useRealTimers()
+    await vi.waitFor(() => expect(live.getSnapshot().at).toBeGreaterThan(0), 5000)
+    expect(live.getSnapshot().activeAt).toBeUndefined()
+    writeFileSync(activity, '')
+    await vi.waitFor(() => expect(live.getSnapshot().activeAt).toBeGreaterThan(0), 5000)
   })
 
   it('asks all daemons within a second after a sign of a change', async () => {

@@ -34,7 +34,8 @@ describe('a resource that is not written out', () => {
 
   it('has the operations and pairs that it refers to, a pair under its own name', () => {
     const references = `<instance_attributes id="own"><nvpair id-ref="ip" name="ipaddr"/></instance_attributes><operations id-ref="watched"/>`
-    const [resource] = resourcesOf(`${template}<primitive id="a" class="stonith" type="x">${references}</primitive>`) ?? []
+    const [resource] =
+      resourcesOf(`${template}<primitive id="a" class="stonith" type="x">${references}</primitive>`) ?? []
     expect(resource?.parameters).toEqual(new Map([['ipaddr', '10.99.0.1']]))
     expect(resource?.operations).toContain('monitor 60s')
   })

@@ -162,6 +162,14 @@ describe('the answer of a broker', () => {
     })
   })
 
+  it.each(['mechanism', 'backend', 'limit'])('says that a right password is refused for the reason «%s»', (barrier) => {
+    expect(said({ logins: [[barrier, barrier, barrier]] })).toMatchObject({
+      transportAccepted: false,
+      loginBarrier: barrier
+    })
+    expect(said({ logins: [['refused', 'accepted', 'accepted']] })).toMatchObject({ loginBarrier: 'none' })
+  })
+
   it('distinguishes its own alarms from those of other nodes', () => {
     const alarms = [
       { what: 'disk', node: 'rabbit@controller1' },

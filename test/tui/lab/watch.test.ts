@@ -5,7 +5,7 @@ import type { LabConnection } from '../../../src/lab/connection/connection.ts'
 import { noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import { accessTo } from '../../../src/tui/frame/machines.ts'
 import { newTrigger } from '../../../src/tui/frame/trigger.ts'
-import { watchLab } from '../../../src/tui/lab/watch.ts'
+import { pauseAfter, watchLab } from '../../../src/tui/lab/watch.ts'
 
 const noLive = { subscribe: () => () => undefined, getSnapshot: () => noSnapshot, setShown: () => undefined }
 
@@ -181,4 +181,9 @@ describe('access to the machines', () => {
     await expect(access.get()).rejects.toThrow('no engine')
     expect(open).toHaveBeenCalledTimes(2)
   })
+})
+
+it('the pause between two runs is half the time without a change, from ten seconds to five minutes', () => {
+  const seconds = [0, 20, 60, 400, 7200].map((quiet) => pauseAfter(quiet * 1000, 10_000) / 1000)
+  expect(seconds).toEqual([10, 10, 30, 200, 300])
 })
