@@ -3,8 +3,8 @@ import { defineConfig } from 'vitest/config'
 
 const endToEnd = 'test/e2e/**/*.test.ts'
 
-/** Takes half an hour, and has a configuration of its own. */
-const onMachines = 'test/vagrant/**'
+/** These take long, and have configurations of their own. */
+const onRequest = ['test/vagrant/**', 'test/class/cluster/**']
 
 /** Measures memory, which is collected late while other tests keep the processors busy: it runs alone. */
 const alone = 'test/tui/soak.test.ts'
@@ -21,7 +21,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['test/**/*.test.{js,ts,tsx}'],
-          exclude: [endToEnd, onMachines, alone],
+          exclude: [endToEnd, ...onRequest, alone],
           // A machine that is busy with something else is no reason to fail.
           testTimeout: 30_000,
           sequence: { groupOrder: 0 }

@@ -1,5 +1,6 @@
 import { releaseNames } from '../release.ts'
 import { machineSizeNames } from '../topology.ts'
+import { classCommand } from './commands/class/definitions.ts'
 import type { CliContext } from './context.ts'
 import type { CommandDefinition } from './definition.ts'
 import { globalOptions } from './global-options.ts'
@@ -227,6 +228,13 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--moodle <file>', help: 'moodle' }
     ],
     load: async () => (await import('./commands/gradebook.ts')).run
+  },
+  classCommand,
+  {
+    syntax: 'ask [question...]',
+    help: 'ask',
+    options: [{ flags: '--done', help: 'askDone' }],
+    load: async () => (await import('./commands/ask.ts')).run
   },
   {
     syntax: 'box',

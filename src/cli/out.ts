@@ -12,9 +12,9 @@ const isSpecialFile = async (path: string): Promise<boolean> => {
 }
 
 /** Writes an output file that was named in the call, whole or not at all. @throws call error `file-unwritable` */
-export const writeOut = async (file: string, content: string | Buffer): Promise<void> => {
+export const writeOut = async (file: string, content: string | Buffer, mode?: number): Promise<void> => {
   try {
-    await ((await isSpecialFile(file)) ? writeFile(file, content) : writeFileAtomic(file, content))
+    await ((await isSpecialFile(file)) ? writeFile(file, content) : writeFileAtomic(file, content, { mode }))
   } catch (error) {
     throw callError('file-unwritable', { path: file, detail: messageOf(error) }, error)
   }

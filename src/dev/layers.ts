@@ -24,6 +24,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has the commands',
     imports: [
       'tui',
+      'class',
       'grade',
       'prove',
       'drill',
@@ -42,6 +43,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'opens the terminal UI and its screens',
     imports: ['tui', 'drill', 'lab', 'check', 'course', 'probe', 'engine', 'process', 'markdown', 'terminal']
   },
+  'tui/class': { job: 'shows the room of a class', imports: ['tui/frame', 'class/room', 'terminal'] },
   'tui/course': {
     job: 'has the list of labs',
     imports: ['tui/lab/lab-state.ts', 'tui/frame', 'lab', 'course', 'terminal']
@@ -79,6 +81,10 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has what all screens use',
     imports: ['drill', 'lab', 'check', 'course', 'engine', 'process', 'markdown', 'terminal']
   },
+  class: {
+    job: 'gives the learners of a class their seats on servers',
+    imports: ['grade', 'lab', 'host-services/certificate.ts', 'course', 'engine', 'process', 'terminal']
+  },
   grade: {
     job: 'makes and grades submissions',
     imports: ['drill', 'lab', 'check', 'compare', 'course', 'probe', 'engine']
@@ -111,7 +117,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/live': {
     job: 'watches the cluster',
-    imports: ['lab/host-services', 'host-services', 'probe', 'engine']
+    imports: ['lab/host-services', 'lab/store/activity.ts', 'host-services', 'probe', 'engine']
   },
   'lab/snapshots': { job: 'keeps and restores snapshots', imports: ['lab/look', 'lab/store', 'engine'] },
   'lab/look': {

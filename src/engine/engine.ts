@@ -64,6 +64,7 @@ export const progressSteps = [
   'list-packages',
   'fetch-packages',
   'copy-packages',
+  'copy-program',
   'look-again',
   'check-health',
   'prepare-drill',

@@ -1,3 +1,4 @@
+import { isInDesk } from '../desk.ts'
 import { runProgram } from '../process/run.ts'
 import type { EngineFolders } from './definition.ts'
 import type { Engine } from './engine.ts'
@@ -11,4 +12,4 @@ export const openEngine = (kind: EngineKind, folders: EngineFolders): Promise<En
 
 /** The engine that `--engine` names; else LXD or Incus, whichever this machine has or can install. */
 export const chooseEngine = async (asked: EngineKind | undefined): Promise<EngineKind> =>
-  asked ?? preferredKind(thisHost(runProgram))
+  asked ?? (isInDesk() ? 'lxd' : preferredKind(thisHost(runProgram)))

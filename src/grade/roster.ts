@@ -21,6 +21,8 @@ export interface Roster {
   readonly path: string
   readonly students: readonly Enrolled[]
   readonly column: string
+  /** Ids that have several lines, if there are any. */
+  readonly repeated?: readonly string[]
 }
 
 /**
@@ -59,8 +61,10 @@ export const rosterOf = (tables: readonly TableFile[], named?: string): Roster =
   const column = named === undefined ? bestIdentity(found) : found.header.findIndex(isNamed)
   const { path, header } = found
   if (column === undefined) throw callError('roster-column', { path, named, columns: shown(header) })
-  const students = merged(found, column, studentsIn(found, column))
-  return { path, students, column: (header[column] ?? '').trim() }
+  const lines = [...Map.groupBy(studentsIn(found, column), ({ student }) => comparable(student)).values()]
+  const repeated = lines.flatMap(([first, second]) => (first && second ? first.student : []))
+  const students = merged(found, column, lines)
+  return { path, students, column: (header[column] ?? '').trim(), ...(repeated.length > 0 && { repeated }) }
 }
 
 const cellIn = (cells: readonly string[], column: number | undefined): string =>
@@ -148,8 +152,8 @@ const studentsIn = ({ header, rows }: TableFile, column: number): readonly Enrol
 }
 
 /** One entry for each student: a registrar lists them once for each of their sections. */
-const merged = ({ path, header }: TableFile, column: number, all: readonly Enrolled[]): readonly Enrolled[] =>
-  [...Map.groupBy(all, ({ student }) => comparable(student)).values()].map((own) => {
+const merged = ({ path, header }: TableFile, column: number, lines: readonly Enrolled[][]): readonly Enrolled[] =>
+  lines.map((own) => {
     const names = new Set(own.flatMap(({ name }) => (name === undefined ? [] : [comparable(name)])))
     const one: Enrolled = Object.assign({}, ...own.toReversed())
     if (names.size > 1) {

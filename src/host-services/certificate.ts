@@ -12,7 +12,7 @@ export interface Certificate {
 const years = 10
 
 /** Creates a key and a self-signed certificate for an address. */
-export const makeCertificate = async (address: string): Promise<Certificate> => {
+export const makeCertificate = async (address: string, role: 'server' | 'client' = 'server'): Promise<Certificate> => {
   const { default: selfsigned } = await import('selfsigned')
   const today = new Date()
   // The clock of a controller may be slow.
@@ -28,7 +28,7 @@ export const makeCertificate = async (address: string): Promise<Certificate> => 
     extensions: [
       { name: 'basicConstraints', cA: false, critical: true },
       { name: 'keyUsage', digitalSignature: true, critical: true },
-      { name: 'extKeyUsage', serverAuth: true },
+      { name: 'extKeyUsage', serverAuth: role === 'server', clientAuth: role === 'client' },
       { name: 'subjectAltName', altNames: [{ type: 7, ip: address }] }
     ]
   })

@@ -118,6 +118,10 @@ const tasks = {
       return summary.exitCode
     }
   },
+  'test:class': {
+    needs: [packagesStep, buildStep],
+    argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/class.config.ts']
+  },
   'test:vagrant': {
     needs: [packagesStep, buildStep],
     argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vagrant.config.ts']

@@ -2,7 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { useApp } from 'ink'
 import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { isOfQuestions } from '../course/course.ts'
+import { isInDesk } from '../desk.ts'
 import { loadMessages } from '../i18n/locale.ts'
+import { toggleHand } from '../lab/store/classroom.ts'
 import { openStudy } from '../lab/study/study.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
@@ -122,6 +124,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       else void visitShell(node)
     },
     fullShell: () => void visitShell(state.node),
+    ask: () => void (isInDesk() && toggleHand(home).catch(sayProblem)),
     drills: () => dispatch({ type: 'drills', isOpen: true }),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
     setup: () => dispatch({ type: 'machine-screen', screen: 'setup' })

@@ -2,6 +2,7 @@
 // printed as soon as it is measured. What needs controllers works on a lab of its own, on networks of its own, which is
 // removed at the end.
 
+import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved } from './bench-commands.ts'
 import { liveRows } from './bench-live.ts'
 import { looksAt } from './bench-looks.ts'
@@ -9,7 +10,7 @@ import { uiRows } from './bench-ui.ts'
 import { measure, tableFor } from './measure.ts'
 
 const words = process.argv.slice(2)
-const rows = [...uiRows, ...commandRows, ...looksAt(openSolved), ...liveRows(openSolved)]
+const rows = [...uiRows, ...commandRows, ...looksAt(openSolved), ...liveRows(openSolved), ...classRows]
 const wanted = rows.filter(({ what, isOnlyByName }) =>
   words.length === 0 ? !isOnlyByName : words.some((word) => what.includes(word))
 )
@@ -37,6 +38,7 @@ try {
     console.log(table.line(await measure(row)))
   }
 } finally {
+  await endClass()
   if (needsLab) {
     tell('removing the lab')
     await endLab()

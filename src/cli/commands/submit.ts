@@ -7,7 +7,7 @@ import { submissionOf } from '../../grade/submit.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { requireRecord } from '../../lab/machines/session.ts'
 import { openStudy } from '../../lab/study/study.ts'
-import type { CommandHandler } from '../context.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
 import { examineLabs } from '../examine.ts'
 import { writeOut } from '../out.ts'
 
@@ -23,13 +23,14 @@ export const journalWarning = (journal: string, { grade: { submit: texts } }: Me
   return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
 }
 
-/**
- * `quorate submit [LAB…] --student ID --out FILE`: runs all checks and writes one file that an instructor can grade again.
- */
-export const run: CommandHandler<[string[], Options]> = async (context, labIds, { student: typed, out }) => {
-  const { home, messages } = context
-  const student = studentId.safeParse(typed.normalize('NFC').trim())
-  if (!student.success) throw callError('student-name', {})
+/** Runs all checks of some labs, and writes the submission. */
+export const writeSubmission = async (
+  context: CliContext,
+  labIds: readonly string[],
+  student: string,
+  file: string
+) => {
+  const { home } = context
   const study = await openStudy(home, context.courseFolder)
   const { course, values } = study
   const labs = labsToGrade(study, labIds)
@@ -38,8 +39,19 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   if (!needsControllers(labs)) await requireRecord(context.lab)
   const examined = await examineLabs(context, study, labs)
   const grade = await gradeExamined(context, study, labs, examined, drills)
-  const submission = await submissionOf({ home, student: student.data, course, values, labs, examined, grade })
-  await writeOut(out, seal(submission, await signingKeyOf(home)))
+  const submission = await submissionOf({ home, student, course, values, labs, examined, grade })
+  await writeOut(file, seal(submission, await signingKeyOf(home)))
+  return { grade, submission }
+}
+
+/**
+ * `quorate submit [LAB…] --student ID --out FILE`: runs all checks and writes one file that an instructor can grade again.
+ */
+export const run: CommandHandler<[string[], Options]> = async (context, labIds, { student: typed, out }) => {
+  const { messages } = context
+  const student = studentId.safeParse(typed.normalize('NFC').trim())
+  if (!student.success) throw callError('student-name', {})
+  const { grade, submission } = await writeSubmission(context, labIds, student.data, out)
   const { points, possible, credit } = grade
   if (context.json) context.printJson({ file: out, student: student.data, points, possible, credit })
   else {

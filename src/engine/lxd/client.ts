@@ -1,4 +1,5 @@
 import http from 'node:http'
+import https from 'node:https'
 import WebSocket from 'ws'
 import { z } from 'zod'
 import { Interrupted } from '../../errors.ts'
@@ -10,6 +11,7 @@ import {
   type Operation,
   operationSchema
 } from './exec-session.ts'
+import { endpointOf, type Remote, tlsOptionsOf } from './remote.ts'
 import { collectResults } from './results.ts'
 
 /** The daemon and the project that a client works with. */
@@ -18,6 +20,23 @@ export interface LxdTarget {
   /** Holds everything of Quorate's. */
   readonly project: string
 }
+
+/** A project on another machine. */
+export interface RemoteTarget {
+  readonly remote: Remote
+  readonly project: string
+  /** The member of a cluster on which things are created and looked for. */
+  readonly member?: string | undefined
+}
+
+export type EngineTarget = LxdTarget | RemoteTarget
+
+/** A path of the API, for the project and the member of a target. */
+export const inProject = (path: string, { project, member }: Pick<RemoteTarget, 'project' | 'member'>): string =>
+  `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ project, ...(member && { target: member }) })}`
+
+const agentFor = (target: EngineTarget, options: http.AgentOptions): http.Agent =>
+  'remote' in target ? new https.Agent({ ...options, ...tlsOptionsOf(target.remote) }) : new http.Agent(options)
 
 const responseSchema = z.object({
   type: z.enum(['sync', 'async', 'error']),
@@ -70,22 +89,26 @@ const busyMessage = /instance is busy running|bridge children interfaces: .*devi
 const busyRetry = { limit: 60_000, interval: 100 }
 
 /**
- * The REST API of LXD and Incus, over the daemon's unix socket. Only what both understand is used (tested with LXD 5.0.2 and
+ * The REST API of LXD and Incus, over the daemon's unix socket or HTTPS. Only what both understand is used (tested with LXD 5.0.2 and
  * Incus 6.0.4).
  */
-export class LxdClient {
-  readonly target: LxdTarget
+export class LxdClient<Target extends EngineTarget = EngineTarget> {
+  readonly target: Target
   /**
    * Daemons close connections that were idle for half a minute, maybe just when the next request is sent. A request that
    * only reads is then repeated. One that changes something must not be sent twice: it gets a new connection.
    */
-  readonly #kept = new http.Agent({ keepAlive: true, maxSockets: 32 })
-  readonly #fresh = new http.Agent({ maxSockets: 32 })
+  readonly #kept: http.Agent
+  readonly #fresh: http.Agent
   readonly #sessions = new Set<ExecSession>()
   #isClosed = false
 
-  constructor(target: LxdTarget) {
+  constructor(target: Target) {
     this.target = target
+    // Each running command keeps one connection, on which it waits for its end: the room of a class has one for each desk.
+    const maxSockets = 'remote' in target ? 1024 : 32
+    this.#kept = agentFor(target, { keepAlive: true, maxSockets })
+    this.#fresh = agentFor(target, { maxSockets })
   }
 
   /** Closes all sessions, also those that are just being started: an open one would keep the program from ending. */
@@ -96,19 +119,16 @@ export class LxdClient {
     this.#fresh.destroy()
   }
 
-  #path(path: string): string {
-    return `${path}${path.includes('?') ? '&' : '?'}project=${encodeURIComponent(this.target.project)}`
-  }
-
   async #send(request: Request, agent = request.method === 'GET' ? this.#kept : this.#fresh): Promise<RawResponse> {
     const { method, path, body, headers, signal } = request
     const bytes = body === undefined ? undefined : Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body))
     const type = Buffer.isBuffer(body) ? 'application/octet-stream' : 'application/json'
+    const target: EngineTarget = this.target
     return new Promise((resolve, reject) => {
-      const sent = http.request(
+      const sent = ('remote' in target ? https : http).request(
         {
-          socketPath: this.target.socketPath,
-          path: this.#path(path),
+          ...('remote' in target ? endpointOf(target.remote.address) : { socketPath: target.socketPath }),
+          path: inProject(path, target),
           method,
           agent,
           ...(path.includes('/wait?') ? {} : { timeout: responseLimit }),
@@ -224,7 +244,10 @@ export class LxdClient {
   }
 
   #socket(path: string): WebSocket {
-    return new WebSocket(`ws+unix://${this.target.socketPath}:${this.#path(path)}`, {
+    const target: EngineTarget = this.target
+    const origin = 'remote' in target ? `wss://${target.remote.address}` : `ws+unix://${target.socketPath}:`
+    return new WebSocket(`${origin}${inProject(path, target)}`, {
+      ...('remote' in target && { agent: this.#fresh }),
       headers: { Host: 'engine' },
       perMessageDeflate: false,
       // The daemon sends a ping on each stream, and closes it as soon as the command has ended. A pong that fails then makes

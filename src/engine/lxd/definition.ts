@@ -1,3 +1,4 @@
+import { gateSocket } from '../../desk.ts'
 import { megabyte } from '../amounts.ts'
 import type { Cost, EngineDefinition } from '../definition.ts'
 import type { DaemonKind } from './daemon.ts'
@@ -10,7 +11,12 @@ import type { DaemonKind } from './daemon.ts'
 const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinition => ({
   name,
   hasSizes: false,
-  open: async (host, { cache }) => new (await import('./engine.ts')).LxdEngine(kind, host, cache),
+  open: async (host, { cache }) => {
+    const socketPath = gateSocket(host.environment)
+    return socketPath === undefined
+      ? new (await import('./engine.ts')).LxdEngine(kind, host, cache)
+      : new (await import('./class-engine.ts')).ClassEngine({ socketPath, project: 'desk' })
+  },
   costs: {
     packages,
     /**

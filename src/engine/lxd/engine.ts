@@ -5,7 +5,7 @@ import type { Belonging, Controllers, DoctorFinding, Engine, Job, LabIdentity } 
 import type { Host } from '../host.ts'
 import { architectureOf, recipeFolder, recipeHash, type Target } from '../image/recipe.ts'
 import { allBelongings, removeAllBelongings } from './belongings.ts'
-import { LxdClient } from './client.ts'
+import { LxdClient, type LxdTarget } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { type DaemonKind, disksFolder, findDaemon } from './daemon.ts'
 import { examine, fix, type Installation } from './doctor.ts'
@@ -27,14 +27,14 @@ export class LxdEngine implements Engine {
   }
 
   /** @throws environment error `engine-not-running`, or `engine-group` where this user may not use the engine */
-  async #connect(): Promise<LxdClient> {
+  async #connect(): Promise<LxdClient<LxdTarget>> {
     const daemon = await findDaemon(this.#host, this.#kind)
     if (daemon.state === 'forbidden') throw environmentError('engine-group', { group: daemon.group })
     if (daemon.state !== 'ready') throw environmentError('engine-not-running', {})
     return new LxdClient({ socketPath: daemon.socketPath, project: projectName })
   }
 
-  async #with<T>(use: (client: LxdClient) => Promise<T>): Promise<T> {
+  async #with<T>(use: (client: LxdClient<LxdTarget>) => Promise<T>): Promise<T> {
     const client = await this.#connect()
     try {
       return await translateErrors(() => use(client))

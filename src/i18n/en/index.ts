@@ -1,4 +1,5 @@
 import { check, checkErrors } from './check.ts'
+import { classErrors, classes } from './class.ts'
 import { cli, cliErrors } from './cli.ts'
 import { course, courseErrors } from './course.ts'
 import { doctor, doctorErrors } from './doctor.ts'
@@ -12,17 +13,19 @@ import { tui } from './tui.ts'
 /** The English catalogue; its type is the shape of every other one. */
 export const en = {
   check,
+  class: classes,
   cli,
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps } },
+  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
   grade,
   lab,
   live,
   tui,
   errors: {
     ...checkErrors,
+    ...classErrors,
     ...cliErrors,
     ...courseErrors,
     ...doctorErrors,

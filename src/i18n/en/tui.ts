@@ -344,6 +344,7 @@ export const tui = {
     begin: { brief: 'continue', long: 'do what is listed, or examine again' },
     experiment: { brief: 'experiment', long: 'show an experiment; again runs it, then stops it' },
     palette: { brief: 'actions', long: 'find an action by its name' },
+    ask: { brief: 'hand', long: 'raise your hand for the instructor, or lower it' },
     language: { brief: '中文', long: '切换到中文' },
     help: { brief: 'all keys', long: 'all keys' },
     leave: { brief: 'quit', long: 'quit Quorate' },

@@ -1,5 +1,6 @@
 import type { Messages } from '../messages.ts'
 import { check, checkErrors } from './check.ts'
+import { classErrors, classes } from './class.ts'
 import { cli, cliErrors } from './cli.ts'
 import { course, courseErrors } from './course.ts'
 import { doctor, doctorErrors } from './doctor.ts'
@@ -13,17 +14,19 @@ import { tui } from './tui.ts'
 /** The Simplified Chinese catalogue. */
 export const zhCN = {
   check,
+  class: classes,
   cli,
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps } },
+  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
   grade,
   lab,
   live,
   tui,
   errors: {
     ...checkErrors,
+    ...classErrors,
     ...cliErrors,
     ...courseErrors,
     ...doctorErrors,

@@ -324,6 +324,7 @@ export const tui = {
     begin: { brief: '继续', long: '开始准备，或重新检查' },
     experiment: { brief: '演练', long: '查看一次演练；再按一次开始，再按一次停止' },
     palette: { brief: '操作', long: '按名称查找操作' },
+    ask: { brief: '举手', long: '向教师举手，或把手放下' },
     language: { brief: 'English', long: 'switch to English' },
     help: { brief: '全部按键', long: '全部按键' },
     leave: { brief: '退出', long: '退出 Quorate' },

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
+import { isInDesk } from '../../desk.ts'
 import { defaultPrefix } from '../../topology.ts'
 import type { Lock } from '../store/lock.ts'
 import { tryMachineLock } from '../store/machine-lock.ts'
@@ -59,7 +60,8 @@ export const freePrefix = (first = defaultPrefix, own: readonly OwnAddress[] = o
 export const claimPrefix = async (prefix: string): Promise<Lock | undefined> => {
   const claim = await tryMachineLock(`networks-${prefix}`)
   // Only now: a lab that released the claim a moment ago has its networks by now.
-  if (claim === undefined || findCardIn(prefix) === undefined) return claim
+  // A desk has the lab host's address from the start, on a network that is only its lab's.
+  if (claim === undefined || isInDesk() || findCardIn(prefix) === undefined) return claim
   await claim.release()
   return undefined
 }

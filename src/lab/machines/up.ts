@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks'
+import { deskPrefix, isInDesk } from '../../desk.ts'
 import type { ControllerStatus, Engine, Job } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import { callError, environmentError } from '../../errors.ts'
@@ -55,7 +56,7 @@ interface PlannedLab {
 const makeRecord = async (context: LabContext, engine: EngineKind, options: UpOptions): Promise<PlannedLab> => {
   const { home } = context
   const release = options.release ?? (await releaseOfNewLab(context))
-  const { prefix, claim } = await choosePrefix(options.prefix)
+  const { prefix, claim } = await choosePrefix(isInDesk() ? deskPrefix : options.prefix)
   try {
     const record = newRecord(engine, prefix, { size: options.size, release })
     // The seed comes first, because the machines get values that are derived from it.
@@ -160,6 +161,8 @@ export const up = async (
   job: Job
 ): Promise<LabRecord> => {
   const { home } = context
+  const fixed = isInDesk() && (['prefix', 'release', 'seed'] as const).find((option) => options[option] !== undefined)
+  if (fixed) throw callError('desk-option', { option: `--${fixed}` })
   const lock = await acquire(home.lock, context.command)
   try {
     if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)

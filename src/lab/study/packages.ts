@@ -4,11 +4,13 @@ import { rm } from 'node:fs/promises'
 import { freemem } from 'node:os'
 import { join } from 'node:path'
 import type { CourseLab } from '../../course/course.ts'
+import { isInDesk } from '../../desk.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions, Job } from '../../engine/engine.ts'
 import { architectureOf } from '../../engine/image/recipe.ts'
 import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { defect, environmentError, Interrupted } from '../../errors.ts'
+import { rootFolder } from '../../root.ts'
 import { stripControl } from '../../text.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { OpenLab } from '../store/open-lab.ts'
@@ -65,7 +67,8 @@ const requireRoom = async (
     const free = Math.floor(bytes / megabyte)
     if (free < needed) throw environmentError('lab-no-room', { lab: id, kind, node: node ?? '', needed, free })
   }
-  require('memory', freemem())
+  // A desk sees only its own memory. That of its controllers is reserved.
+  if (!isInDesk()) require('memory', freemem())
   require('disk', (await controllers.space()).free)
   for (const node of nodes) {
     const [memory, disk] = (await demand(controllers, node, printRoom, { signal })).split('\n')
@@ -83,6 +86,14 @@ export const providePackages = async ({ home, record, controllers }: OpenLab, la
   if (nodes.length === 0) return
   await requireRoom(controllers, lab, nodes, job)
   const { signal } = job
+  const copy = async (archive: string, to: readonly NodeName[]): Promise<void> => {
+    for (const node of to) {
+      job.report({ step: 'copy-packages', done: nodeNames.indexOf(node) / nodeNames.length })
+      await demand(controllers, node, unpack(lab), { stdin: createReadStream(archive), signal })
+    }
+  }
+  // A desk has no network: the instructor has put the packages beside the program.
+  if (isInDesk()) return copy(join(rootFolder, 'packages', `${lab.id}.tar`), nodes)
   const architecture = architectureOf(process.arch)
   if (architecture === undefined) throw defect(`controllers on ${process.arch}`)
   const target = { architecture, release: record.release }
@@ -92,10 +103,7 @@ export const providePackages = async ({ home, record, controllers }: OpenLab, la
   )
   for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
     const archive = await fetchPackages({ target, packages: lab.packages, installed, folder }, job)
-    for (const node of alike) {
-      job.report({ step: 'copy-packages', done: nodeNames.indexOf(node) / nodeNames.length })
-      await demand(controllers, node, unpack(lab), { stdin: createReadStream(archive), signal })
-    }
+    await copy(archive, alike)
     await rm(archive)
   }
 }

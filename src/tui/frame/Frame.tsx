@@ -2,11 +2,12 @@ import { Box } from 'ink'
 import type { ReactElement, ReactNode } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint, Tone } from '../../terminal/paint.ts'
 import { bindingsShown, type KeyScope, keyWords, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { horizontal } from './theme.ts'
 import { useUi } from './ui.ts'
+import { useClassroom } from './useClassroom.ts'
 
 export interface FrameProps {
   readonly scope: KeyScope
@@ -39,7 +40,8 @@ export const Frame = ({
   const { paint, language, size } = useUi()
   const { columns } = size
   const line = isHeaded === true || paint.spoken ? [] : [paint('quiet', horizontal.repeat(columns))]
-  const head = [titleRow(title, aside, columns, paint), ...line]
+  const classroom = useClassroom()
+  const head = [titleRow(title, classroom ?? aside, columns, paint, classroom ? 'warning' : 'quiet'), ...line]
   return (
     <Box width={columns} height={size.rows} flexDirection="column" overflowY="hidden">
       <Rows size={{ columns, rows: head.length }} rows={head} />
@@ -57,11 +59,11 @@ export const Frame = ({
   )
 }
 
-const titleRow = (title: string, aside: string, columns: number, paint: Paint): string => {
+const titleRow = (title: string, aside: string, columns: number, paint: Paint, tone: Tone): string => {
   if (paint.spoken) return aside === '' ? fit(title, columns) : `${fit(title, columns - widthOf(aside) - 2)}, ${aside}`
   const shown = fit(title, columns - widthOf(aside) - 2)
   const gap = ' '.repeat(Math.max(0, columns - widthOf(shown) - widthOf(aside)))
-  return paint('strong', shown) + gap + paint('quiet', aside)
+  return paint('strong', shown) + gap + paint(tone, aside)
 }
 
 /** Commands whose keys stand in the last row, some with words of their own. */

@@ -1,4 +1,5 @@
 import type { Key } from 'ink'
+import { isInDesk } from '../../desk.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 /** Where keys have their meaning: a screen, or a pane that takes keys of its own. */
@@ -48,6 +49,7 @@ export type UiCommand =
   | 'diagnose'
   | 'finishDrill'
   | 'abortDrill'
+  | 'ask'
   | 'suspend'
   | 'quit'
 
@@ -127,6 +129,7 @@ export const bindings: readonly Binding[] = [
   { command: 'drills', keys: { d: 0 }, shown: 'd', scopes: outsideQuiz },
   { command: 'snapshots', keys: { s: 0 }, shown: 's', scopes: [...outsideQuiz, 'drill'] },
   { command: 'setup', keys: { u: 0 }, shown: 'u', scopes: [...outsideQuiz, 'drill'] },
+  { command: 'ask', keys: { '!': 0 }, shown: '!', scopes: [...outsideQuiz, 'drill'] },
   { command: 'leaveShell', keys: { 'ctrl+]': 0 }, shown: 'Ctrl-]', scopes: inShell },
   { command: 'shellPage', keys: { 'shift+pageUp': -1, 'shift+pageDown': 1 }, shown: 'Shift-PgUp', scopes: inShell },
   { command: 'suspend', keys: { 'ctrl+z': 0 }, shown: 'Ctrl-Z', scopes: allScreens },
@@ -143,7 +146,10 @@ export const bindingsShown = (
 ): readonly Binding[] =>
   bindings.filter(
     ({ command, scopes }) =>
-      scopes.includes(scope) && (unicode || command !== 'language') && !(spoken && onlyWithPanes.includes(command))
+      scopes.includes(scope) &&
+      (command !== 'ask' || isInDesk()) &&
+      (unicode || command !== 'language') &&
+      !(spoken && onlyWithPanes.includes(command))
   )
 
 /** The command of a key in a scope. */

@@ -16,6 +16,13 @@ export const lxd = {
         fix: 'Use a Linux machine, or a Linux virtual machine on this one.'
       })
     ),
+    'lxd.gate': finding(
+      () => ({ message: 'This is a desk of a class, and it reaches its controllers.' }),
+      ({ detail }) => ({
+        message: `This desk does not reach its controllers (${detail}).`,
+        fix: 'Only your instructor can mend that. Raise your hand: quorate ask'
+      })
+    ),
     'lxd.packages': finding(
       () => ({ message: 'The programs that the engine needs are installed.' }),
       ({ detail }) => ({

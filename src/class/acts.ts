@@ -1,0 +1,142 @@
+// What an instructor does with the seat of one learner.
+
+import type { Course } from '../course/course.ts'
+import { isOfQuestions } from '../course/course.ts'
+import { isInExam } from '../course/exam.ts'
+import { appendJournal, readJournal } from '../lab/store/journal.ts'
+import { writeLearner } from '../lab/store/learner.ts'
+import { readRecord } from '../lab/store/record.ts'
+import { progressOf } from '../lab/study/progress.ts'
+import { deskHome } from './names.ts'
+import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
+import type { SeatOnSite } from './seats/seat.ts'
+import { fetchedHome, type Learner } from './store.ts'
+import type { ClassWork } from './work.ts'
+
+/** Seconds for a command that starts controllers, and for one that solves the whole course, on a busy server. */
+const limits = { start: 600, solve: 7200 } as const
+
+/** Fetches a learner's work. A desk that is stopped runs for as long as that takes. @returns whether there was new work */
+export const fetchWork = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<boolean> => {
+  const wasStopped = (await seat.deskState()) !== 'running'
+  if (wasStopped) await seat.start()
+  try {
+    const hasGrown = await fetchHome(seat, fetchedHome(open.home, learner))
+    await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
+    return hasGrown
+  } finally {
+    if (wasStopped) await seat.stopDesk()
+  }
+}
+
+/** Starts the desk and the controllers. A learner who has none gets them. */
+export const openSeat = async (seat: SeatOnSite): Promise<void> => {
+  await seat.start()
+  const controllers = await seat.controllers()
+  // A lab that runs is left alone: its learner may have switched a controller off on purpose.
+  await seat.run(controllers.some(({ isOn }) => isOn) ? 'true' : 'quorate up', { seconds: limits.start })
+}
+
+/** Stops everything of a learner, and fetches the work. The power goes off also where the desk fails. */
+export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+  try {
+    if ((await seat.deskState()) !== 'running') return
+    // It freezes the controllers first, from which clusters recover best. It fails without a lab, or during a command.
+    await seat.run('quorate down || true; sync')
+    await fetchWork(work, seat, learner)
+  } finally {
+    await seat.stop()
+  }
+}
+
+const buildDesk = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner, hash: string): Promise<void> => {
+  const hostKey = await seat.build(learner, hash)
+  const known = { version: 1, seed: learner.seed } as const
+  await writeLearner(fetchedHome(open.home, learner), known)
+  await putFiles(seat, [[deskHome.learner, Buffer.from(JSON.stringify(known))]])
+  await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey } }))
+}
+
+const markReady = ({ open }: ClassWork, learner: Learner): Promise<void> =>
+  open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: true }, fetchedAt: new Date().toISOString() }))
+
+export interface Building {
+  /** Of the recipe of the template. */
+  readonly hash: string
+  readonly course: Course
+  /** Leaves the controllers to the learner, who makes them with the first start. */
+  readonly isDeskOnly?: boolean | undefined
+}
+
+/** Builds a seat and leaves it stopped. One that is ready gets back what it has lost, such as the trust of its server. */
+export const buildSeat = async (
+  work: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  building: Building
+): Promise<void> => {
+  const state = await seat.deskState()
+  // A seat that had been used: the interrupted part of a recovery, or a desk that is gone.
+  if (learner.fetchedAt !== undefined && (state === 'absent' || !learner.seat.isReady)) {
+    await recoverSeat(work, seat, learner, building)
+    return
+  }
+  await buildDesk(work, seat, learner, building.hash)
+  if (learner.seat.isReady) {
+    if (state !== 'running') await seat.stopDesk()
+    return
+  }
+  if (!building.isDeskOnly) await seat.run('quorate up; quorate down', { seconds: limits.start })
+  await fetchHome(seat, fetchedHome(work.open.home, learner))
+  await seat.stop()
+  await markReady(work, learner)
+}
+
+/** The lab that a learner goes on with: the one after the last that was passed. Labs of an exam are solved for nobody. */
+export const labToResume = (course: Course, journal: Parameters<typeof progressOf>[1]): string | undefined => {
+  const progress = progressOf(course.labs, journal)
+  const labs = course.labs.filter((lab) => !isOfQuestions(lab))
+  const next = labs.findLastIndex(({ id }) => progress.get(id)?.state === 'passed') + 1
+  const exam = labs.findIndex(({ id }) => isInExam(course, id))
+  return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id
+}
+
+/**
+ * Gives a learner a new desk with the work that was fetched last, and leaves it running. Controllers that are still there stay.
+ * @returns the lab at whose start new controllers stand; undefined where the old ones were kept
+ */
+export const recoverSeat = async (
+  work: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  { hash, course }: Building
+): Promise<string | undefined> => {
+  const copy = fetchedHome(work.open.home, learner)
+  await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
+  await seat.removeDesk()
+  await buildDesk(work, seat, learner, hash)
+  const record = await readRecord(copy).catch(() => undefined)
+  const isKept = (await seat.controllers()).filter(({ lab }) => lab === record?.id).length === 3
+  const lab = isKept ? undefined : labToResume(course, await readJournal(copy))
+  if (!isKept) {
+    await seat.removeControllers()
+    // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.
+    const made = await seat.run(
+      `quorate up >&2; ${lab ? `quorate goto ${lab} --yes >&2;` : ''} cat ${deskHome.record}`,
+      {
+        seconds: limits.solve
+      }
+    )
+    const { id = '', engine = '', prefix = '' } = JSON.parse(made)
+    await appendJournal(
+      copy,
+      { event: 'lab-created', id, engine, prefix },
+      ...(lab ? [{ event: 'opened', lab } as const] : [])
+    )
+  }
+  await putBack(seat, copy, isKept ? 'with-lab' : 'without-lab')
+  if (isKept) await seat.run('quorate up', { seconds: limits.start })
+  await fetchHome(seat, copy)
+  await markReady(work, learner)
+  return lab
+}

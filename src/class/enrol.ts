@@ -1,0 +1,79 @@
+// Gives learners their seats on paper, before anything is built: an interrupted build then knows what is left to do.
+
+import { randomBytes, randomInt } from 'node:crypto'
+import { environmentError, QuorateError } from '../errors.ts'
+import { comparable } from '../grade/names.ts'
+import type { Enrolled } from '../grade/roster.ts'
+import { makeCertificate } from '../host-services/certificate.ts'
+import { capacityOf } from './servers/capacity.ts'
+import { type Capacity, place, seatsLeft } from './servers/placement.ts'
+import type { Site } from './servers/reach.ts'
+import type { Learner, Seat } from './store.ts'
+import type { ClassWork } from './work.ts'
+
+export const newId = (): string => randomBytes(4).toString('hex')
+
+/** A key and certificate with which an engine knows a client. */
+export const newCredentials = () => makeCertificate('127.0.0.1', 'client')
+
+/** Without letters and digits that look alike. Four groups of four have 79 bits. */
+const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
+
+const newPassword = (): string =>
+  Array.from({ length: 4 }, () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')).join(
+    '-'
+  )
+
+/**
+ * Chooses machines for so many learners, among those that answer.
+ * @throws environment error `class-full`, or that of a server that does not answer where the others are too small
+ */
+export const chooseSites = async ({ open: { record }, campus }: ClassWork, count: number): Promise<readonly Site[]> => {
+  if (count === 0) return []
+  const capacities = new Map<Site, Capacity>()
+  const failures: unknown[] = []
+  const note = (error: unknown): [] => {
+    if (!(error instanceof QuorateError)) throw error
+    failures.push(error)
+    return []
+  }
+  const sites = await Promise.all(record.servers.map((server) => campus.sitesOf(server).catch(note)))
+  for (const site of sites.flat().filter(({ isOnline }) => isOnline))
+    await capacityOf(campus, site, record).then((capacity) => capacities.set(site, capacity), note)
+  const chosen = place(capacities, count, record)
+  if (chosen !== undefined) return chosen
+  if (capacities.size === 0 && failures.length > 0) throw failures[0]
+  const machines = [...capacities].map(([{ name }, capacity]) => ({
+    name,
+    left: seatsLeft(capacity, record),
+    lacks:
+      seatsLeft({ ...capacity, disk: undefined }, record) > seatsLeft(capacity, record)
+        ? ('disk' as const)
+        : ('memory' as const)
+  }))
+  throw environmentError('class-full', { count, memory: record.memory, disk: record.disk, machines })
+}
+
+export const newSeat = async ({ server, member, host }: Site, port: number, networks?: string): Promise<Seat> => {
+  const id = newId()
+  const place = { server: server.fingerprint, member, host, port }
+  return { id, networks: networks ?? id, ...place, ...(await newCredentials()), isReady: false }
+}
+
+/** Adds those to the class who are not in it yet: all of them, or none if they do not fit. */
+export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
+  const { learners, abandoned, firstPort } = work.open.record
+  const known = new Set(learners.map(({ student }) => comparable(student)))
+  const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
+  const sites = await chooseSites(work, newcomers.length)
+  const ports = new Set([...learners.map(({ seat }) => seat), ...abandoned].map(({ port }) => port))
+  const added: Learner[] = []
+  let port = firstPort
+  for (const [index, site] of sites.entries()) {
+    const { student = '', name, seed = randomBytes(16).toString('hex') } = newcomers[index] ?? {}
+    while (ports.has(port)) port += 1
+    ports.add(port)
+    added.push({ id: newId(), student, name, seed, password: newPassword(), seat: await newSeat(site, port) })
+  }
+  await work.open.change({ learners: [...learners, ...added] })
+}

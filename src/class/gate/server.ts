@@ -1,0 +1,161 @@
+// The gate of one learner: a socket in the desk that looks like the engine's, and passes on what `rules.ts` allows.
+
+import { once } from 'node:events'
+import { rm } from 'node:fs/promises'
+import http from 'node:http'
+import https from 'node:https'
+import type { Duplex } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { setTimeout as pause } from 'node:timers/promises'
+import { z } from 'zod'
+import { inProject, LxdClient } from '../../engine/lxd/client.ts'
+import { EngineRefusal } from '../../engine/lxd/errors.ts'
+import { endpointOf, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
+import { newBudget } from './budget.ts'
+import { type Call, decide } from './rules.ts'
+
+export const gateSchema = z.object({
+  /** With a certificate that is restricted to the project. */
+  remote: remoteSchema,
+  project: z.string(),
+  member: z.string().optional(),
+  template: z.string(),
+  networks: z.string()
+})
+export type GateSettings = z.infer<typeof gateSchema>
+
+/** A terminal UI with all its shells and a drill has about 80. */
+const mostConnections = 256
+const largestBody = 1024 ** 2
+
+/** Of each controller. The whole course makes 20. */
+const mostSnapshots = 40
+
+/** The gate speaks as engines do, in English: the desk shows this as the engine's reason. */
+const reasons = {
+  notAllowed: 'the gate of this desk passes only the calls of its own lab',
+  revoked: 'the server no longer trusts the gate of this desk; your instructor can mend that with `class add`',
+  snapshots: `a controller of a class has at most ${mostSnapshots} snapshots; delete some`,
+  unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
+} as const
+
+const reply = (response: http.ServerResponse, status: number, document: object): void => {
+  if (response.headersSent) response.destroy()
+  else response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(document))
+}
+
+const refuse = (response: http.ServerResponse, status: number, error: string): void =>
+  reply(response, status, { type: 'error', error, error_code: status, metadata: null })
+
+/** Undefined for a body that is missing or no JSON. One that is too large ends the connection. */
+const bodyOf = async (request: http.IncomingMessage): Promise<unknown> => {
+  const chunks: Buffer[] = []
+  let size = 0
+  for await (const chunk of request) {
+    size += chunk.length
+    if (size > largestBody) throw new RangeError('the body is too large')
+    chunks.push(chunk)
+  }
+  try {
+    return JSON.parse(Buffer.concat(chunks).toString())
+  } catch {
+    return undefined
+  }
+}
+
+/** Serves until the signal aborts. */
+export const runGate = async (settings: GateSettings, socketPath: string, signal: AbortSignal): Promise<void> => {
+  const engine = new LxdClient(settings)
+  // Only questions use a connection again: the engine may just have closed it, and a change cannot be repeated.
+  const agents = [true, false].map(
+    (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
+  )
+  const delayOf = newBudget()
+
+  const send = ({ method, path, body }: Call, headers: http.OutgoingHttpHeaders = {}): http.ClientRequest =>
+    https
+      .request({
+        ...endpointOf(settings.remote.address),
+        agent: agents[method === 'GET' ? 0 : 1],
+        method,
+        path: inProject(path, settings),
+        headers: { 'Content-Type': 'application/json', ...headers }
+      })
+      .end(body === undefined ? undefined : JSON.stringify(body))
+
+  const hasRoomForSnapshot = async (instance: string): Promise<boolean> =>
+    z.array(z.string()).parse(await engine.get(`${instance}/snapshots`)).length < mostSnapshots
+
+  const serve = async (request: http.IncomingMessage, response: http.ServerResponse): Promise<void> => {
+    const decision = decide(settings, {
+      method: request.method ?? '',
+      path: request.url ?? '',
+      body: await bodyOf(request)
+    })
+    if (decision.kind === 'refuse') return refuse(response, 403, reasons.notAllowed)
+    if (decision.kind === 'answer') return reply(response, 200, { type: 'sync', metadata: decision.metadata })
+    await pause(delayOf(decision.cost))
+    if (decision.snapshotOf !== undefined && !(await hasRoomForSnapshot(decision.snapshotOf)))
+      return refuse(response, 403, reasons.snapshots)
+    if (request.socket.destroyed) return
+    const sent = send(decision.call)
+    response.on('close', () => response.writableFinished || sent.destroy())
+    const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
+    sent.on('error', () => response.destroy())
+    if (answer.statusCode === 403 || answer.statusCode === 401) {
+      answer.resume()
+      return refuse(response, 403, reasons.revoked)
+    }
+    await pipeline(answer, response.writeHead(answer.statusCode ?? 502, { 'Content-Type': 'application/json' }))
+  }
+
+  /** Bytes pass only once the engine has switched to the stream. Before that, they would be calls. */
+  const stream = async (request: http.IncomingMessage, desk: Duplex): Promise<void> => {
+    const deny = (status: number): void => void desk.end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\n\r\n`)
+    const decision = decide(settings, { method: request.method ?? '', path: request.url ?? '' })
+    const key = request.headers['sec-websocket-key']
+    if (decision.kind !== 'pass' || request.method !== 'GET' || key === undefined) return deny(403)
+    await pause(delayOf(decision.cost))
+    send(decision.call, {
+      Connection: 'Upgrade',
+      Upgrade: 'websocket',
+      'Sec-WebSocket-Version': '13',
+      'Sec-WebSocket-Key': key
+    })
+      .on('error', () => deny(502))
+      .on('response', (answer) => deny(answer.resume().statusCode ?? 502))
+      .on('upgrade', ({ headers }, socket, head) => {
+        const accept = `Sec-WebSocket-Accept: ${headers['sec-websocket-accept']}`
+        desk.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n${accept}\r\n\r\n`)
+        socket.unshift(head)
+        // What the engine has sent reaches the desk, also where the engine closes first.
+        socket
+          .setNoDelay()
+          .setTimeout(0)
+          .on('error', () => undefined)
+          .on('close', () => desk.end())
+        desk.on('close', () => socket.destroy())
+        if (desk.destroyed) socket.destroy()
+        socket.pipe(desk).pipe(socket)
+      })
+  }
+
+  const server = http.createServer((request, response) => {
+    serve(request, response).catch((error: unknown) => {
+      if (!(error instanceof EngineRefusal)) refuse(response, 502, reasons.unreachable)
+      else refuse(response, error.status, error.status === 403 ? reasons.revoked : error.message)
+    })
+  })
+  const streams = new Set<Duplex>()
+  server.maxConnections = mostConnections
+  server.on('upgrade', (request, desk) => {
+    streams.add(desk.on('error', () => undefined).on('close', () => streams.delete(desk)))
+    stream(request, desk).catch(() => desk.destroy())
+  })
+  await rm(socketPath, { force: true })
+  await once(server.listen(socketPath), 'listening')
+  if (!signal.aborted) await once(signal, 'abort')
+  server.close().closeAllConnections()
+  for (const one of [...streams, ...agents]) one.destroy()
+  engine.close()
+}

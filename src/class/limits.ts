@@ -1,0 +1,16 @@
+// Limits of the containers in which a learner is root.
+
+/** The requests of `ioctl` that make a subvolume of btrfs, by their last two bytes. */
+const newSubvolume = ['0x9401', '0x940e', '0x9417', '0x9418']
+
+/** ENOTTY, the answer of other file systems: programs then make a folder. */
+const notSupported = 25
+
+export const learnerLimits = {
+  /** At most one processor. Below that, the kernel gives all containers equal shares. */
+  'limits.cpu.allowance': '100ms/100ms',
+  /** Files in a subvolume do not count for the limit of the disk, and anybody may make one. */
+  'security.syscalls.deny': newSubvolume
+    .map((request) => `ioctl errno ${notSupported} [1,${request},SCMP_CMP_MASKED_EQ,0xffff]`)
+    .join('\n')
+} as const

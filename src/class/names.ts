@@ -1,0 +1,49 @@
+// The names of what a class has on its servers.
+
+import { projectName } from '../engine/lxd/names.ts'
+import { homeOf } from '../lab/store/home.ts'
+
+/** The project with the desks, the gates and the program of a class. No learner has a right to it. */
+export const classProject = (classId: string): string => `quorate-class-${classId}`
+
+/** The rules of the server's packet filter for all bridges of a class. */
+export const classFilter = (classId: string): string => `quorate-${classId}`
+
+/** The project with the template. In a cluster each member has its own, because volumes stay on their member. */
+export const templateProject = (member: string | undefined): string =>
+  member === undefined ? projectName : `${projectName}-${member}`
+
+export const seatNames = (id: string) =>
+  ({
+    /** Has the learner's controllers. */
+    project: `quorate-seat-${id}`,
+    desk: `desk-${id}`,
+    gate: `gate-${id}`,
+    /** The volume with the gate's socket. */
+    volume: `gate-${id}`
+  }) as const
+
+/** Keys of a learner's project. The server knows its seats by them, also those of other classes. */
+export const seatKeys = {
+  student: 'user.quorate.student',
+  member: 'user.quorate.member',
+  memory: 'user.quorate.memory',
+  disk: 'user.quorate.disk'
+} as const
+
+/** The volume with the program, which all desks and gates of a machine share. */
+export const programVolume = 'program'
+
+/** Paths in desks and gates. */
+export const inside = {
+  programs: '/opt/quorate',
+  program: '/opt/quorate/current',
+  gateFolder: '/srv/gate',
+  gateSocket: '/srv/gate/socket',
+  gateSettings: '/etc/quorate-gate.json',
+  /** Where a gate finds the engine. */
+  engine: '127.0.0.1:8443'
+} as const
+
+/** The learner's home in a desk. */
+export const deskHome = homeOf({ QUORATE_HOME: '/root/.local/share/quorate' })

@@ -1,0 +1,77 @@
+// Removes seats, and at last the class.
+
+import { rename } from 'node:fs/promises'
+import { fingerprintOf } from '../engine/lxd/remote.ts'
+import { removeInstance } from '../engine/lxd/template.ts'
+import { QuorateError } from '../errors.ts'
+import { readJournal } from '../lab/store/journal.ts'
+import { classFilter, classProject, programVolume } from './names.ts'
+import type { SeatOnSite } from './seats/seat.ts'
+import { drop, instancesOf, volumesPath } from './servers/containers.ts'
+import { onServer } from './servers/reach.ts'
+import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
+import { atSeat, type ClassWork } from './work.ts'
+
+/** Whether the fetched journal has work on a lab or a drill from after the last grade. */
+export const hasUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<boolean> =>
+  (await readJournal(fetchedHome(home, learner))).some(
+    ({ event, at }) => ['checked', 'answered', 'drill-ended'].includes(event) && at > (learner.gradedAt ?? '')
+  )
+
+const allSeats = ({ record }: OpenClass): readonly Seat[] => [
+  ...record.learners.map(({ seat }) => seat),
+  ...record.abandoned
+]
+
+const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
+  allSeats(open).some(({ id, networks }) => id !== seat.id && networks === seat.networks)
+
+export const removeLearner = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+  await seat.remove(sharesBridges(open, learner.seat))
+  await open.change({ learners: open.record.learners.filter(({ id }) => id !== learner.id) })
+}
+
+/** Removes the seats that learners have left, where their machines answer again. @returns why some stay */
+export const removeAbandoned = async (work: ClassWork): Promise<readonly QuorateError[]> => {
+  const { open } = work
+  const errors: QuorateError[] = []
+  for (const seat of open.record.abandoned) {
+    try {
+      await atSeat(work, seat, (there) => there.remove(sharesBridges(open, seat)))
+      await open.change({ abandoned: open.record.abandoned.filter(({ id }) => id !== seat.id) })
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error
+      errors.push(error)
+    }
+  }
+  return errors
+}
+
+/** Removes what a class without seats has on a server, the trust in the instructor last. Template and pool stay for the next. */
+export const leaveServer = async ({ open, campus, job: { signal } }: ClassWork, server: Server): Promise<void> => {
+  const name = classProject(open.record.id)
+  const sites = await campus.sitesOf(server)
+  for (const site of sites) {
+    await onServer(site.name, async () => {
+      const [shared, own] = [campus.client(site), campus.client(site, name)]
+      if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
+        for (const instance of await instancesOf(own)) await removeInstance(own, instance.name, signal)
+        await drop(own, `${volumesPath}/${programVolume}`, signal)
+      }
+      if (site !== sites.at(-1)) return
+      await drop(shared, `/1.0/projects/${name}`, signal)
+      await drop(shared, `/1.0/network-acls/${classFilter(open.record.id)}`, signal)
+      await drop(shared, `/1.0/certificates/${fingerprintOf(open.record.certificate)}`, signal)
+    })
+  }
+  await open.change({ servers: open.record.servers.filter((one) => one.fingerprint !== server.fingerprint) })
+}
+
+/** Ends a class in this home. Its record is kept under another name: it says whose each fetched folder is. */
+export const archiveClass = async (open: OpenClass, learners: readonly Learner[]): Promise<string> => {
+  const file = classFile(open.home)
+  const archive = file.replace(/\.json$/, `-${open.record.id}.json`)
+  await open.change({ learners: [...learners] })
+  await rename(file, archive)
+  return archive
+}

@@ -1,0 +1,144 @@
+// Asks the desks of a class what their learners do, each over a shell that stays open.
+
+import { z } from 'zod'
+import type { Course } from '../../course/course.ts'
+import { channelOver } from '../../engine/channel.ts'
+import type { Channel } from '../../engine/engine.ts'
+import { QuorateError } from '../../errors.ts'
+import { type Hand, handSchema } from '../../lab/store/classroom.ts'
+import { type JournalLine, parseJournal, readJournal } from '../../lab/store/journal.ts'
+import { stripControl } from '../../text.ts'
+import { deskHome } from '../names.ts'
+import { fetchedHome, type Learner } from '../store.ts'
+import { atSeat, type ClassWork } from '../work.ts'
+import { type Standing, standingOf } from './standing.ts'
+
+/** `silent`: the desk runs, and does not answer. `unreachable`: its machine does not. */
+export type DeskState = 'running' | 'stopped' | 'absent' | 'silent' | 'unreachable'
+
+export interface RoomRow extends Standing {
+  readonly student: string
+  readonly name?: string | undefined
+  readonly desk: DeskState
+  readonly drill?: string | undefined
+  readonly hand?: Hand | undefined
+}
+
+/** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
+const most = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
+const patience = 5000
+
+/** Prints hand, drill and the size of the journal on a line each, and then the journal from a byte on. */
+const question = (offset: number): string => `for file in ${deskHome.hand} ${deskHome.drill}; do
+  [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo
+done
+size=$(stat -c %s ${deskHome.journal}) || size=0; echo "$size"
+[ "$size" -le ${offset} ] || tail -c +${offset + 1} ${deskHome.journal} | head -c ${most.atOnce}`
+
+const parsed = <T>(schema: z.ZodType<T>, text = ''): T | undefined => {
+  try {
+    return schema.parse(JSON.parse(text))
+  } catch {
+    return undefined
+  }
+}
+
+const linesIn = (line: string): readonly JournalLine[] => {
+  try {
+    return parseJournal(line).lines
+  } catch {
+    return []
+  }
+}
+
+const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
+
+/** What is known of one desk. */
+export interface Heard {
+  readonly journal: readonly JournalLine[]
+  /** The bytes of the journal that have been read. */
+  readonly offset: number
+  readonly hand?: Hand | undefined
+  readonly drill?: string | undefined
+}
+
+export const nothingHeard: Heard = { journal: [], offset: 0 }
+
+/** Adds the answer of a desk to what is known. It is the learner's text: whatever is not understood is left out. */
+export const hear = (before: Heard, answer: string): Heard => {
+  const [hand, drill, size, ...lines] = answer.split('\n')
+  if (Number(size) < before.offset) return nothingHeard
+  // The last line is still being written, or was cut.
+  const whole = before.offset < most.whole ? lines.slice(0, -1) : []
+  const raised = parsed(handSchema, hand)
+  return {
+    journal: whole.length === 0 ? before.journal : [...before.journal, ...whole.flatMap(linesIn)],
+    offset: whole.reduce((sum, line) => sum + Buffer.byteLength(line) + 1, before.offset),
+    hand: raised && { ...raised, question: stripControl(raised.question).replace(/\s+/g, ' ') },
+    drill: parsed(drillSchema, drill)?.name
+  }
+}
+
+export class Room {
+  readonly #work: ClassWork
+  readonly #course: Course
+  readonly #channels = new Map<string, Channel>()
+  readonly #heard = new Map<string, Heard>()
+
+  constructor(work: ClassWork, course: Course) {
+    this.#work = work
+    this.#course = course
+  }
+
+  /** One row for each learner. A desk that does not answer keeps what it said last. */
+  async look(): Promise<readonly RoomRow[]> {
+    const rows = await Promise.all(
+      this.#work.open.record.learners.map(async (learner): Promise<RoomRow> => {
+        const desk = await this.#ask(learner).catch((error: unknown) => {
+          if (error instanceof QuorateError) return 'unreachable' as const
+          throw error
+        })
+        const { journal, hand, drill } = this.#heard.get(learner.id) ?? (await this.#fetched(learner))
+        const now = desk === 'running' && { hand, drill }
+        return { student: learner.student, name: learner.name, desk, ...standingOf(this.#course, journal), ...now }
+      })
+    )
+    if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.campus.forget()
+    return rows
+  }
+
+  async #fetched(learner: Learner): Promise<Heard> {
+    const heard = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)), offset: 0 }
+    this.#heard.set(learner.id, heard)
+    return heard
+  }
+
+  async #ask(learner: Learner): Promise<DeskState> {
+    const { id, seat } = learner
+    const channel =
+      this.#channels.get(id) ??
+      (await atSeat(this.#work, seat, async (there) => {
+        const state = await there.deskState()
+        return state === 'running' ? channelOver(await there.startSession(['sh'])) : state
+      }))
+    if (typeof channel === 'string') return channel
+    this.#channels.set(id, channel)
+    const known = this.#heard.get(id)
+    const before = known?.offset ? known : nothingHeard
+    const answer = await channel.ask(question(before.offset), { milliseconds: patience, bytes: most.atOnce + 10_000 })
+    if (answer.kind === 'silent') {
+      this.#channels.delete(id)
+      return 'silent'
+    }
+    this.#heard.set(id, hear(before, answer.text))
+    return 'running'
+  }
+
+  async lowerHand(learner: Learner): Promise<void> {
+    await atSeat(this.#work, learner.seat, (seat) => seat.run(`rm -f ${deskHome.hand}`, { seconds: 10 }))
+  }
+
+  close(): void {
+    for (const channel of this.#channels.values()) channel.close()
+  }
+}

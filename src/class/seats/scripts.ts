@@ -1,0 +1,58 @@
+// The scripts that make a desk and a gate of two copies of the controllers' template. Both can be repeated.
+
+// Not through `loadMessages`, which would write commands as they are typed on the instructor's machine.
+import { classes as en } from '../../i18n/en/class.ts'
+import { classes as zhCN } from '../../i18n/zh-CN/class.ts'
+import { inside } from '../names.ts'
+import { untilBooted } from '../servers/containers.ts'
+
+const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
+
+/** Reads the settings of the gate from standard input. */
+export const gateScript = `(umask 077; cat >${inside.gateSettings}.new)
+cat >/etc/systemd/system/quorate-gate.service <<UNIT
+[Unit]
+Description=Gate between one desk and the engine
+StartLimitIntervalSec=0
+[Service]
+Environment=HOME=/root
+ExecStart=${quorate} class gate
+Restart=always
+[Install]
+WantedBy=multi-user.target
+UNIT
+${untilBooted}
+chmod 755 ${inside.gateFolder}
+systemctl enable --quiet quorate-gate
+if ! cmp -s ${inside.gateSettings}.new ${inside.gateSettings} || ! systemctl is-active --quiet quorate-gate; then
+  mv ${inside.gateSettings}.new ${inside.gateSettings}
+  systemctl restart quorate-gate
+fi
+rm -f ${inside.gateSettings}.new; sync`
+
+/** Reads the learner's password from standard input, and prints the fingerprint of the desk's ssh key. */
+export const deskScript = `read -r password; echo "root:$password" | chpasswd
+cat >/usr/local/bin/quorate <<'COMMAND'
+#!/bin/sh
+QUORATE_GATE=${inside.gateSocket} exec ${quorate} "$@"
+COMMAND
+chmod 755 /usr/local/bin/quorate
+echo 'export LANG="\${LANG:-C.UTF-8}"' >/etc/profile.d/quorate-desk.sh
+cat >/etc/motd <<'TEXT'
+${en.desk.welcome}
+${zhCN.desk.welcome}
+TEXT
+key=/etc/ssh/ssh_host_ed25519_key
+[ -s $key ] || ssh-keygen -q -t ed25519 -N '' -C desk -f $key
+settings=/etc/ssh/sshd_config.d/00-desk.conf
+# A connection that is lost ends within a minute, and with it the terminal UI, which can then be opened again.
+printf '%s\\n' 'PasswordAuthentication yes' 'PermitRootLogin yes' 'ClientAliveInterval 15' >$settings
+# All connections come from the engine's proxy: a penalty for one would lock out the learner. Debian 12 has none.
+mkdir -p /run/sshd
+! /usr/sbin/sshd -t -o PerSourcePenalties=no 2>/dev/null || echo 'PerSourcePenalties no' >>$settings
+${untilBooted}
+systemctl try-reload-or-restart ssh
+sync; ssh-keygen -l -f $key.pub`
+
+/** Shell text that waits until the gate of a desk listens. */
+export const untilGateListens = `until socat -u /dev/null UNIX-CONNECT:${inside.gateSocket} 2>/dev/null; do sleep 0.3; done`

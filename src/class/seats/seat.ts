@@ -1,0 +1,252 @@
+import { X509Certificate } from 'node:crypto'
+import { z } from 'zod'
+import { deskPrefix } from '../../desk.ts'
+import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
+import { keys, networkNames, poolName, templateKeys } from '../../engine/lxd/names.ts'
+import { fingerprintOf } from '../../engine/lxd/remote.ts'
+import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { environmentError } from '../../errors.ts'
+import { nodeNames, topologyOf } from '../../topology.ts'
+import type { GateSettings } from '../gate/server.ts'
+import { learnerLimits } from '../limits.ts'
+import { classFilter, classProject, inside, programVolume, seatKeys, seatNames, templateProject } from '../names.ts'
+import { type Campus, targetOf } from '../servers/campus.ts'
+import {
+  type Container,
+  drop,
+  ensure,
+  ensureContainer,
+  instancesOf,
+  type RunOptions,
+  runIn,
+  statusOf,
+  switchTo,
+  volumeDevice,
+  volumesPath
+} from '../servers/containers.ts'
+import { ensureOnAll, ensureProject } from '../servers/prepare-site.ts'
+import type { Site } from '../servers/reach.ts'
+import type { ClassRecord, Learner, Seat } from '../store.ts'
+import { deskScript, gateScript, untilGateListens } from './scripts.ts'
+
+/** All seats have the same addresses: their bridges are connected to nothing else, and the server has no address on them. */
+const topology = topologyOf(deskPrefix)
+const bridge = { 'ipv4.address': 'none', 'ipv6.address': 'none', 'dns.mode': 'none' }
+
+const program = volumeDevice(programVolume, inside.programs, 'read')
+
+/** A learner's seat on its machine. Each method can be repeated. */
+export class SeatOnSite {
+  readonly site: Site
+  readonly #seat: Seat
+  readonly #record: ClassRecord
+  readonly #names: ReturnType<typeof seatNames>
+  /** For what the whole server shares, for the project of the class, and for that of the learner. */
+  readonly #server: LxdClient
+  readonly #class: LxdClient
+  readonly #own: LxdClient
+  readonly #signal: AbortSignal
+
+  constructor(campus: Campus, site: Site, record: ClassRecord, seat: Seat, signal: AbortSignal) {
+    this.site = site
+    this.#seat = seat
+    this.#record = record
+    this.#names = seatNames(seat.id)
+    this.#server = campus.client(site)
+    this.#class = campus.client(site, classProject(record.id))
+    this.#own = campus.client(site, this.#names.project)
+    this.#signal = signal
+  }
+
+  /** The learner's controllers, with the rights of the instructor. */
+  get target(): RemoteTarget {
+    return targetOf(this.site, this.#names.project)
+  }
+
+  /** Runs a script in the desk. */
+  run(script: string, options: Partial<RunOptions> = {}): Promise<string> {
+    return runIn(this.#class, this.#names.desk, script, { signal: this.#signal, ...options })
+  }
+
+  /** Starts a command in the desk. */
+  startSession(command: readonly string[]): ReturnType<LxdClient['startSession']> {
+    return this.#class.startSession(this.#names.desk, command, { environment: { HOME: '/root' } })
+  }
+
+  async deskState(): Promise<'running' | 'stopped' | 'absent'> {
+    const status = await statusOf(this.#class, this.#names.desk)
+    return status === undefined ? 'absent' : status === 'Running' ? 'running' : 'stopped'
+  }
+
+  /** The controllers that exist, of whichever lab. */
+  async controllers(): Promise<readonly { readonly name: string; readonly lab: string; readonly isOn: boolean }[]> {
+    return (await instancesOf(this.#own))
+      .filter(({ name }) => !isTemplateName(name))
+      .map(({ name, config, status }) => ({ name, lab: config[keys.lab] ?? '', isOn: status !== 'Stopped' }))
+  }
+
+  /**
+   * Creates what is missing, and leaves desk and gate running.
+   * @param hash of the recipe of the machine's template
+   * @returns the fingerprint of the desk's ssh key
+   */
+  async build(learner: Learner, hash: string): Promise<string> {
+    const signal = this.#signal
+    const template = await this.#buildProject(learner, hash)
+    await this.#trustGate()
+    await ensure(this.#class, volumesPath, { name: this.#names.volume }, signal)
+    for (const container of [this.#gate, this.#desk]) {
+      await ensureContainer(this.#class, { site: this.site, hash }, container, signal)
+      await switchTo(this.#class, container.name, 'Running')
+    }
+    const { certificate, key, member, networks } = this.#seat
+    const remote = { address: inside.engine, pinned: this.site.server.pinned, certificate, key }
+    const settings: GateSettings = { remote, project: this.#names.project, member, template, networks }
+    await runIn(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
+    const printed = await this.run(`${deskScript}\n${untilGateListens}`, { stdin: `${learner.password}\n` })
+    return /SHA256:[\w+/]{43}/.exec(printed)?.[0] ?? ''
+  }
+
+  /** @returns the hash of the project's template. A project keeps the one that it has got first. */
+  async #buildProject({ student }: Learner, hash: string): Promise<string> {
+    const signal = this.#signal
+    const { member, networks } = this.#seat
+    const bridges = Object.values(networkNames({ id: networks }))
+    const config = { ...bridge, 'security.acls': classFilter(this.#record.id) }
+    for (const name of bridges)
+      await ensureOnAll(this.site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
+    await ensureProject(
+      this.#server,
+      this.#names.project,
+      {
+        // These hold even if the gate should let something through.
+        restricted: 'true',
+        'restricted.snapshots': 'allow',
+        'restricted.networks.access': bridges.join(),
+        'limits.instances': String(nodeNames.length + 1),
+        ...(member !== undefined && { 'restricted.cluster.target': 'allow', [seatKeys.member]: member }),
+        [seatKeys.student]: student,
+        [seatKeys.memory]: String(this.#record.memory),
+        [seatKeys.disk]: String(this.#record.disk)
+      },
+      signal
+    )
+    const known = (await instancesOf(this.#own)).find(({ name }) => isTemplateName(name))
+    if (known !== undefined) return known.name.slice(templateNames('').instance.length)
+    const { instance, archive } = templateNames(hash)
+    const project = templateProject(member)
+    const volume = { name: archive, source: { type: 'copy', pool: poolName, name: archive, project } }
+    await ensure(this.#own, volumesPath, volume, signal)
+    const source = { type: 'copy', source: instance, project }
+    await ensure(this.#own, '/1.0/instances', { name: instance, profiles: [], source }, signal)
+    return hash
+  }
+
+  get #certificatePath(): string {
+    return `/1.0/certificates/${fingerprintOf(this.#seat.certificate)}`
+  }
+
+  async #trustGate(): Promise<void> {
+    if ((await this.#server.find(this.#certificatePath)) !== undefined) return
+    await this.#server.change('POST', '/1.0/certificates', {
+      name: `quorate-${this.#names.gate}`,
+      type: 'client',
+      certificate: new X509Certificate(this.#seat.certificate).raw.toString('base64'),
+      restricted: true,
+      projects: [this.#names.project]
+    })
+  }
+
+  get #gate(): Container {
+    return {
+      name: this.#names.gate,
+      config: {
+        ...this.#identity('gate'),
+        'limits.memory': '512MiB',
+        'limits.processes': '200',
+        'limits.cpu.allowance': '50ms/100ms'
+      },
+      devices: {
+        program,
+        socket: volumeDevice(this.#names.volume, inside.gateFolder, 'write'),
+        engine: {
+          type: 'proxy',
+          bind: 'instance',
+          listen: `tcp:${inside.engine}`,
+          connect: `tcp:${this.site.ownAddress}`
+        }
+      }
+    }
+  }
+
+  get #desk(): Container {
+    const { host, port, networks } = this.#seat
+    // A server that is only reached from itself does not open its desks to others.
+    const everywhere = host.includes(':') ? '[::]' : '0.0.0.0'
+    const listen = `tcp:${/^127\.[\d.]+$/.test(host) ? host : everywhere}:${port}`
+    return {
+      name: this.#names.desk,
+      config: {
+        ...this.#identity('desk'),
+        'limits.memory': '1GiB',
+        'limits.processes': '1000',
+        ...learnerLimits
+      },
+      devices: {
+        program,
+        socket: volumeDevice(this.#names.volume, inside.gateFolder, 'read'),
+        eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management },
+        ssh: { type: 'proxy', bind: 'host', listen, connect: 'tcp:127.0.0.1:22' }
+      }
+    }
+  }
+
+  /** The desk has the address of the lab host, at which controllers find time source, virtual BMC and pager. */
+  #identity(hostname: string): Record<string, string> {
+    return { ...templateKeys(topology, 'controller1'), [keys.hostname]: hostname, [keys.management]: topology.labHost }
+  }
+
+  /** Starts gate and desk. @throws environment error `class-desk-gone` */
+  async start(): Promise<void> {
+    if ((await this.deskState()) === 'absent') throw environmentError('class-desk-gone', {})
+    for (const name of [this.#names.gate, this.#names.desk]) await switchTo(this.#class, name, 'Running')
+    await this.run(untilGateListens)
+  }
+
+  async stopDesk(): Promise<void> {
+    for (const name of [this.#names.desk, this.#names.gate]) await switchTo(this.#class, name, 'Stopped')
+  }
+
+  /** Cuts the power of everything, whatever the desk does. */
+  async stop(): Promise<void> {
+    await this.stopDesk()
+    await Promise.all((await this.controllers()).map(({ name }) => switchTo(this.#own, name, 'Stopped')))
+  }
+
+  removeDesk(): Promise<void> {
+    return removeInstance(this.#class, this.#names.desk, this.#signal)
+  }
+
+  async removeControllers(): Promise<void> {
+    await Promise.all((await this.controllers()).map(({ name }) => removeInstance(this.#own, name, this.#signal)))
+  }
+
+  /** @param keepsBridges another seat of the same learner uses them */
+  async remove(keepsBridges = false): Promise<void> {
+    const signal = this.#signal
+    const { project, desk, gate, volume } = this.#names
+    if ((await this.#server.find(`/1.0/projects/${classProject(this.#record.id)}`)) !== undefined) {
+      for (const name of [desk, gate]) await removeInstance(this.#class, name, signal)
+      await drop(this.#class, `${volumesPath}/${volume}`, signal)
+    }
+    await drop(this.#server, this.#certificatePath, signal)
+    if ((await this.#server.find(`/1.0/projects/${project}`)) !== undefined) {
+      await Promise.all((await instancesOf(this.#own)).map(({ name }) => removeInstance(this.#own, name, signal)))
+      const volumes = z.array(z.object({ name: z.string() })).parse(await this.#own.get(`${volumesPath}?recursion=1`))
+      for (const { name } of volumes) await drop(this.#own, `${volumesPath}/${name}`, signal)
+      await drop(this.#server, `/1.0/projects/${project}`, signal)
+    }
+    for (const name of keepsBridges ? [] : Object.values(networkNames({ id: this.#seat.networks })))
+      await drop(this.#server, `/1.0/networks/${name}`, signal)
+  }
+}

@@ -1,0 +1,57 @@
+import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
+import { defect, environmentError } from '../../errors.ts'
+import type { ClassRecord, Seat, Server } from '../store.ts'
+import { onServer, type Site, sitesOf } from './reach.ts'
+
+/** A project on one machine. */
+export const targetOf = ({ remote, member }: Site, project: string): RemoteTarget => ({ remote, project, member })
+
+/** All servers of a class. Each is asked once which machines it has, and only when one of them is needed. */
+export class Campus {
+  readonly #record: ClassRecord
+  readonly #sites = new Map<string, Promise<readonly Site[]>>()
+  readonly #clients = new Map<string, LxdClient>()
+
+  constructor(record: ClassRecord) {
+    this.#record = record
+  }
+
+  sitesOf(server: Server): Promise<readonly Site[]> {
+    const sites = this.#sites.get(server.fingerprint) ?? sitesOf(this.#record, server)
+    this.#sites.set(server.fingerprint, sites)
+    return sites
+  }
+
+  /** Asks the servers anew from now on. */
+  forget(): void {
+    this.#sites.clear()
+  }
+
+  /** @throws environment error `class-server-…` where the machine of the seat does not answer */
+  async siteOf(seat: Pick<Seat, 'server' | 'member'>): Promise<Site> {
+    const server = this.#record.servers.find(({ fingerprint }) => fingerprint === seat.server)
+    if (server === undefined) throw defect('a seat without a server')
+    const site = (await this.sitesOf(server)).find(({ member }) => member === seat.member)
+    if (site?.isOnline) return site
+    throw environmentError('class-server-silent', { server: seat.member ?? '', detail: 'offline' })
+  }
+
+  /** Does some work on the machine of a seat. */
+  async at<T>(seat: Pick<Seat, 'server' | 'member'>, work: (site: Site) => Promise<T>): Promise<T> {
+    const site = await this.siteOf(seat)
+    return onServer(site.name, () => work(site))
+  }
+
+  /** A client for a project on one machine; without a project, for what the whole server shares. */
+  client(site: Site, project?: string): LxdClient {
+    const target = project === undefined ? { remote: site.remote, project: 'default' } : targetOf(site, project)
+    const key = JSON.stringify([site.remote.address, site.member, project])
+    const client = this.#clients.get(key) ?? new LxdClient(target)
+    this.#clients.set(key, client)
+    return client
+  }
+
+  close(): void {
+    for (const client of this.#clients.values()) client.close()
+  }
+}

@@ -1,0 +1,37 @@
+import { z } from 'zod'
+import { gibibyte } from '../../engine/amounts.ts'
+import { poolSpace } from '../../engine/lxd/class-engine.ts'
+import { poolName } from '../../engine/lxd/names.ts'
+import { seatKeys, seatNames } from '../names.ts'
+import type { ClassRecord } from '../store.ts'
+import type { Campus } from './campus.ts'
+import type { Capacity } from './placement.ts'
+import { onServer, type Site } from './reach.ts'
+
+const resourcesSchema = z.object({ memory: z.object({ total: z.number(), used: z.number() }) })
+const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))
+
+/** Whether the pool exists on all machines of the server. In a cluster it is pending until then. */
+export const isCreated = (found: unknown): boolean =>
+  z.object({ status: z.literal('Created') }).safeParse(found).success
+
+/** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
+export const capacityOf = (campus: Campus, site: Site, record: ClassRecord): Promise<Capacity> =>
+  onServer(site.name, async () => {
+    const [server, machine] = [campus.client(site), campus.client(site, 'default')]
+    const { memory } = resourcesSchema.parse(await machine.get('/1.0/resources'))
+    const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
+    const hasPool = isCreated(await server.find(`/1.0/storage-pools/${poolName}`))
+    const own: readonly string[] = record.learners.flatMap(({ seat }) =>
+      seat.server === site.server.fingerprint && seat.member === site.member ? seatNames(seat.id).project : []
+    )
+    const others = projects.filter(({ name, config }) => !own.includes(name) && config[seatKeys.member] === site.member)
+    const reserved = (kind: 'memory' | 'disk'): number =>
+      others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * record[kind])
+    return {
+      memory: memory.total / gibibyte,
+      available: (memory.total - memory.used) / gibibyte,
+      disk: hasPool ? (await poolSpace(machine)).total / gibibyte : undefined,
+      reserved: { memory: reserved('memory'), disk: reserved('disk') }
+    }
+  })

@@ -1,0 +1,138 @@
+// The containers and volumes of a class that are no controllers. Each function can be repeated.
+
+import { z } from 'zod'
+import type { ExecOptions } from '../../engine/engine.ts'
+import { execOver } from '../../engine/exec.ts'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { instanceSchema } from '../../engine/lxd/instance.ts'
+import { madeBy, poolName } from '../../engine/lxd/names.ts'
+import { templateNames } from '../../engine/lxd/template.ts'
+import { environmentError, Interrupted } from '../../errors.ts'
+import { stripControl } from '../../text.ts'
+import { templateProject } from '../names.ts'
+import type { Site } from './reach.ts'
+
+export const volumesPath = `/1.0/storage-pools/${poolName}/volumes/custom`
+
+/** Creates something in a collection of the engine, unless it has one of that name. */
+export const ensure = async (
+  client: LxdClient,
+  collection: string,
+  wanted: { readonly name: string; readonly [key: string]: unknown },
+  signal: AbortSignal
+): Promise<void> => {
+  if ((await client.find(`${collection}/${wanted.name}`)) !== undefined) return
+  await client.change('POST', collection, { description: madeBy, ...wanted }, signal)
+}
+
+/** Removes something, if it exists. */
+export const drop = async (client: LxdClient, path: string, signal: AbortSignal): Promise<void> => {
+  if ((await client.find(path)) !== undefined) await client.change('DELETE', path, undefined, signal)
+}
+
+export const volumeDevice = (source: string, path: string, access: 'read' | 'write') => ({
+  type: 'disk',
+  pool: poolName,
+  source,
+  path,
+  ...(access === 'read' && { readonly: 'true' })
+})
+
+export interface Container {
+  readonly name: string
+  readonly config: Readonly<Record<string, string>>
+  readonly devices: Readonly<Record<string, object>>
+}
+
+/** A stopped copy of the controllers' template, without their package archive. */
+export const ensureContainer = (
+  client: LxdClient,
+  { site, hash }: { readonly site: Site; readonly hash: string },
+  { name, config, devices }: Container,
+  signal: AbortSignal
+): Promise<void> => {
+  const { instance, snapshot } = templateNames(hash)
+  return ensure(
+    client,
+    '/1.0/instances',
+    {
+      name,
+      profiles: [],
+      // One map of user ids for all, so that they can share volumes.
+      config: { 'security.idmap.isolated': 'false', ...config },
+      devices: {
+        root: { type: 'disk', pool: poolName, path: '/', size: '2GiB' },
+        archive: { type: 'none' },
+        ...devices
+      },
+      source: { type: 'copy', source: `${instance}/${snapshot}`, project: templateProject(site.member) }
+    },
+    signal
+  )
+}
+
+/** The status as the engine words it; undefined if there is no such instance. */
+export const statusOf = async (client: LxdClient, name: string): Promise<string | undefined> =>
+  instanceSchema.optional().parse(await client.find(`/1.0/instances/${name}`))?.status
+
+export const instancesOf = async (client: LxdClient) =>
+  z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
+
+/** Stopping is a power cut. */
+export const switchTo = async (client: LxdClient, name: string, wanted: 'Running' | 'Stopped'): Promise<void> => {
+  const status = await statusOf(client, name)
+  if (status === wanted || (status === undefined && wanted === 'Stopped')) return
+  const change = wanted === 'Running' ? { action: 'start' } : { action: 'stop', force: true }
+  await client.change('PUT', `/1.0/instances/${name}/state`, { ...change, timeout: -1 })
+}
+
+export interface RunOptions extends Pick<ExecOptions, 'stdin'> {
+  readonly signal: AbortSignal
+  readonly seconds?: number
+  readonly bytes?: number
+}
+
+/** SIGKILL of POSIX. */
+const kill = 9
+
+/**
+ * Runs a script as root. A learner can replace every program of a desk, so time and output are limited on this side.
+ * @returns its standard output
+ * @throws environment error `class-script-failed`
+ */
+export const runIn = async (
+  client: LxdClient,
+  name: string,
+  script: string,
+  { stdin = '', signal, seconds = 120, bytes = 4 * 1024 ** 2 }: RunOptions
+): Promise<string> => {
+  const environment = { HOME: '/root', LANG: 'C.UTF-8' }
+  const session = await client.startSession(name, ['sh', '-ec', script], { environment })
+  const output = { stdout: [] as Buffer[], stderr: [] as Buffer[] }
+  const tooMuch = new AbortController()
+  const end = AbortSignal.any([signal, tooMuch.signal, AbortSignal.timeout(seconds * 1000)])
+  let size = 0
+  const onOutput: ExecOptions['onOutput'] = (stream, chunk) => {
+    size += chunk.length
+    if (size > bytes) tooMuch.abort()
+    else output[stream].push(chunk)
+  }
+  const givenUp = Promise.withResolvers<undefined>()
+  const giveUp = (): void => {
+    session.signal(kill)
+    session.close()
+    givenUp.resolve(undefined)
+  }
+  const running = execOver(session, giveUp, { stdin, signal: end, onOutput })
+  running.catch(() => undefined)
+  const result = await Promise.race([running, givenUp.promise])
+  if (signal.aborted) throw new Interrupted()
+  if (result?.exitCode === 0) return Buffer.concat(output.stdout).toString()
+  const said = stripControl(Buffer.concat(output.stderr).toString()).trim().split('\n').at(-1)?.slice(0, 400)
+  const why = result !== undefined ? 'failed' : tooMuch.signal.aborted ? 'too-much' : 'too-long'
+  throw environmentError('class-script-failed', { name, why, detail: said || `exit ${result?.exitCode}` })
+}
+
+/** Shell text that waits until systemd has started everything. It does not answer at all in the first moment. */
+export const untilBooted =
+  'until systemctl is-system-running 2>/dev/null | grep -qE "running|degraded"; do sleep 0.3; done'

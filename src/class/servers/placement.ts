@@ -1,0 +1,52 @@
+// Chooses a machine for each learner.
+
+/** Memory and disk, in GiB. */
+export interface Amounts {
+  readonly memory: number
+  readonly disk: number
+}
+
+/** What a machine has. */
+export interface Capacity {
+  readonly memory: number
+  /** Memory that no program uses now. */
+  readonly available: number
+  /** The size of its pool; undefined while there is none, for the pool is then made as large as it has to be. */
+  readonly disk: number | undefined
+  /** For the seats that it has, of all classes, whether they run or not. */
+  readonly reserved: Amounts
+}
+
+/** For the system, the engine and the template. */
+export const spare: Amounts = { memory: 2, disk: 2 }
+
+const freeMemory = ({ memory, available, reserved }: Capacity): number =>
+  Math.min(memory - spare.memory - reserved.memory, available)
+
+/** How many more learners fit. */
+export const seatsLeft = (capacity: Capacity, each: Amounts): number => {
+  const disk = (capacity.disk ?? Number.POSITIVE_INFINITY) - spare.disk - capacity.reserved.disk
+  return Math.max(0, Math.floor(Math.min(freeMemory(capacity) / each.memory, disk / each.disk) + 1e-9))
+}
+
+/** For each of so many learners, the machine that then has the most free memory; undefined if not all of them fit. */
+export const place = <T>(
+  machines: ReadonlyMap<T, Capacity>,
+  count: number,
+  each: Amounts
+): readonly T[] | undefined => {
+  const rooms = [...machines].map(([machine, capacity]) => ({
+    machine,
+    free: freeMemory(capacity),
+    left: seatsLeft(capacity, each)
+  }))
+  const chosen: T[] = []
+  while (chosen.length < count) {
+    const [best] = rooms.filter(({ left }) => left > 0).toSorted((one, other) => other.free - one.free)
+    if (best === undefined) return undefined
+    best.free -= each.memory
+    best.left -= 1
+    chosen.push(best.machine)
+  }
+  return chosen
+}

@@ -1,0 +1,123 @@
+// What a machine needs once, before it gets seats: pool, template, the project of the class, and the program.
+
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { loadCourse } from '../../course/loader.ts'
+import { deskPrefix } from '../../desk.ts'
+import { gibibyte } from '../../engine/amounts.ts'
+import type { Job } from '../../engine/engine.ts'
+import { thisHost } from '../../engine/host.ts'
+import { architectureOf, recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
+import { LxdClient } from '../../engine/lxd/client.ts'
+import { madeBy, poolName } from '../../engine/lxd/names.ts'
+import { prepare } from '../../engine/lxd/prepare.ts'
+import { environmentError } from '../../errors.ts'
+import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
+import type { Home } from '../../lab/store/home.ts'
+import { runProgram } from '../../process/run.ts'
+import { releases } from '../../release.ts'
+import { classFilter, classProject, templateProject } from '../names.ts'
+import type { ClassRecord } from '../store.ts'
+import type { Campus } from './campus.ts'
+import { capacityOf, isCreated } from './capacity.ts'
+import { ensure } from './containers.ts'
+import { spare } from './placement.ts'
+import { type Shipment, shipProgram } from './program.ts'
+import type { Site } from './reach.ts'
+
+const mark = { 'user.quorate': 'true' }
+
+/** What the instructor's machine gives to servers. @throws environment error `platform-unsupported` */
+export const shipmentOf = async (home: Home, { release }: ClassRecord, courseFolder: string): Promise<Shipment> => {
+  const architecture = architectureOf(process.arch)
+  if (architecture === undefined || process.platform !== 'linux')
+    throw environmentError('platform-unsupported', { platform: `${process.platform} ${process.arch}` })
+  const target = { architecture, release }
+  await mkdir(home.cache, { recursive: true, mode: 0o700 })
+  const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
+  return { course, courseFolder, target, hash, cache: home.cache }
+}
+
+/**
+ * Creates a pool or a network. A cluster wants it defined on each member first, with what differs between members.
+ * @param own the settings of one machine
+ */
+export const ensureOnAll = async (
+  site: Site,
+  collection: string,
+  wanted: { readonly name: string; readonly config: object; readonly [key: string]: unknown },
+  own: (member: string | undefined) => Promise<object>
+): Promise<void> => {
+  const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
+    const client = new LxdClient({ remote: site.remote, project: 'default', member })
+    return use(client).finally(() => client.close())
+  }
+  const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
+  if (isCreated(found)) return
+  const { locations } = (found ?? {}) as { locations?: readonly string[] }
+  for (const member of site.members.filter((one) => !locations?.includes(one))) {
+    const config = await own(member)
+    await on(member, (client) => client.change('POST', collection, { ...wanted, config }))
+  }
+  const config = { ...wanted.config, ...(site.member === undefined && (await own(undefined))) }
+  await on(undefined, (client) => client.change('POST', collection, { description: madeBy, ...wanted, config }))
+}
+
+/** The pool is a sparse file, with room for as many learners as the memory of its machine has. */
+const ensurePool = (campus: Campus, site: Site, record: ClassRecord): Promise<void> =>
+  ensureOnAll(
+    site,
+    '/1.0/storage-pools',
+    { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
+    async (member) => {
+      if (!site.hasBtrfs) return {}
+      const { memory } = await capacityOf(campus, { ...site, member }, record)
+      const seats = Math.max(1, Math.floor((memory - spare.memory) / record.memory))
+      return { size: String(Math.ceil(spare.disk + seats * record.disk) * gibibyte) }
+    }
+  )
+
+const features = { 'features.images': 'true', 'features.profiles': 'true', 'features.storage.volumes': 'true' }
+
+export const ensureProject = (client: LxdClient, name: string, config: object, signal: AbortSignal): Promise<void> =>
+  ensure(client, '/1.0/projects', { name, config: { ...features, ...config } }, signal)
+
+/**
+ * A server takes packets for its own addresses from every bridge, and routes others. Its filter therefore passes only those for
+ * the lab's own addresses and for VRRP, which it sees where bridged packets are filtered, too.
+ */
+const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPrefix}.0.0/16,224.0.0.18/32` }]
+
+/** Can be repeated, and then only brings the program and the course up to date. */
+export const prepareSite = async (
+  campus: Campus,
+  site: Site,
+  record: ClassRecord,
+  shipment: Shipment,
+  job: Job
+): Promise<void> => {
+  const { target, hash, cache } = shipment
+  if (site.architecture !== target.architecture.engine)
+    throw environmentError('class-architecture', {
+      server: site.name,
+      has: site.architecture,
+      own: target.architecture.engine
+    })
+  await ensurePool(campus, site, record)
+  const templates = templateProject(site.member)
+  await ensureProject(campus.client(site), templates, mark, job.signal)
+  await ensureProject(campus.client(site), classProject(record.id), mark, job.signal)
+  const filter = { name: classFilter(record.id), ingress: withinLab, egress: withinLab }
+  await ensure(campus.client(site), '/1.0/network-acls', filter, job.signal)
+  const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
+  const build = {
+    runProgram,
+    recipeFolder,
+    imagesFolder: join(cache, 'images'),
+    target,
+    user: thisHost(runProgram).user
+  }
+  const preparation = { client: campus.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
+  await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
+  await shipProgram(campus.client(site, classProject(record.id)), site, shipment, job)
+}

@@ -1,0 +1,107 @@
+// Puts Quorate, its Node, the course and the packages of its labs on a machine, once for all its desks.
+
+import { createHash } from 'node:crypto'
+import { createReadStream, globSync } from 'node:fs'
+import { mkdtemp, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Course } from '../../course/course.ts'
+import type { Job } from '../../engine/engine.ts'
+import type { Target } from '../../engine/image/recipe.ts'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { removeInstance } from '../../engine/lxd/template.ts'
+import { fetchPackages } from '../../engine/packages/fetch.ts'
+import { environmentError } from '../../errors.ts'
+import { runProgram } from '../../process/run.ts'
+import { rootFolder } from '../../root.ts'
+import { inside, programVolume } from '../names.ts'
+import { ensure, ensureContainer, runIn, switchTo, volumeDevice, volumesPath } from './containers.ts'
+import type { Site } from './reach.ts'
+
+export interface Shipment {
+  readonly course: Course
+  readonly courseFolder: string
+  readonly target: Target
+  /** The hash of the controllers' recipe. */
+  readonly hash: string
+  /** The instructor's folder for files that can be made again. */
+  readonly cache: string
+}
+
+const programFiles = ['package.json', 'dist']
+
+/** Changes with the program and the course. */
+const digestOf = async ({ courseFolder, hash }: Shipment): Promise<string> => {
+  const digest = createHash('sha256').update(`${process.version} ${hash}`)
+  for (const cwd of [join(rootFolder, 'dist'), courseFolder]) {
+    for (const name of globSync('**', { cwd, exclude: ['*.map'] }).sort()) {
+      if (!(await stat(join(cwd, name))).isFile()) continue
+      digest.update(name)
+      for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
+    }
+  }
+  return digest.digest('hex').slice(0, 12)
+}
+
+/** Copies files of this machine into a folder of a container. */
+const send = async (
+  to: (script: string, file: string) => Promise<unknown>,
+  { cache }: Shipment,
+  [from, ...names]: readonly [folder: string, ...names: string[]],
+  folder: string
+): Promise<void> => {
+  const aside = await mkdtemp(join(cache, 'shipment-'))
+  try {
+    const file = join(aside, 'files.tar')
+    const options = ['--create', '--dereference', '--exclude=*.map', '--exclude=.git', '--mode=u=rwX,go=rX']
+    const packed = await runProgram('tar', [...options, '--file', file, '--directory', from, ...names])
+    if (packed.kind !== 'ended' || packed.exitCode !== 0)
+      throw environmentError('file-unreadable', { path: from, detail: 'stderr' in packed ? packed.stderr : 'tar' })
+    await to(`mkdir -p ${folder}; tar --extract --no-same-owner --directory ${folder}`, file)
+  } finally {
+    await rm(aside, { recursive: true, force: true })
+  }
+}
+
+const marked = 'user.quorate.program'
+
+/**
+ * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
+ * is removed.
+ */
+export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
+  const { signal } = job
+  const { course, courseFolder, target, hash, cache } = shipment
+  const digest = await digestOf(shipment)
+  const volume = `${volumesPath}/${programVolume}`
+  await ensure(client, volumesPath, { name: programVolume }, signal)
+  if (JSON.stringify(await client.get(volume)).includes(`"${marked}":"${digest}"`)) return
+  job.report({ step: 'copy-program' })
+  const name = `loader-${site.members.indexOf(site.member ?? '') + 1}`
+  const devices = { program: volumeDevice(programVolume, inside.programs, 'write') }
+  await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
+  await switchTo(client, name, 'Running')
+  const run = (script: string, file?: string) =>
+    runIn(client, name, script, { signal, seconds: 1800, stdin: file === undefined ? '' : createReadStream(file) })
+  const folder = `${inside.programs}/${digest}`
+  await run(`chmod 755 ${inside.programs}; [ ${folder} -ef ${inside.program} ] || rm -rf ${folder}`)
+  await send(run, shipment, [rootFolder, ...programFiles], folder)
+  await send(run, shipment, [courseFolder, '.'], `${folder}/labs`)
+  await run(
+    `cat >${folder}/node.new; chmod 755 ${folder}/node.new; mv ${folder}/node.new ${folder}/node`,
+    process.execPath
+  )
+  // Desks have no network. A new controller has the least installed, so these packages are enough for any other.
+  const installed = await run('cat /var/lib/dpkg/status')
+  for (const { id, packages } of course.labs.filter((lab) => lab.packages.length > 0)) {
+    const order = { target, packages, installed, folder: join(cache, 'packages', `debian-${target.release}`) }
+    const archive = await fetchPackages(order, job)
+    job.report({ step: 'copy-program' })
+    await run(`mkdir -p ${folder}/packages; cat >${folder}/packages/${id}.tar`, archive)
+    await rm(archive)
+  }
+  await run(`cd ${inside.programs}; ${folder}/node ${folder}/dist/bin.js --version
+before=$(readlink current || true); ln -sfn ${digest} current
+for one in *; do case $one in current|${digest}|"$before") ;; *) rm -rf "$one" ;; esac; done; sync`)
+  await removeInstance(client, name, signal)
+  await client.change('PATCH', volume, { config: { [marked]: digest } }, signal)
+}

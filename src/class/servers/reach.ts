@@ -1,0 +1,152 @@
+// Connections to the servers of a class.
+
+import { once } from 'node:events'
+import tls from 'node:tls'
+import { z } from 'zod'
+import { LxdClient } from '../../engine/lxd/client.ts'
+import { EngineRefusal, EngineUnreachable, systemCode } from '../../engine/lxd/errors.ts'
+import { endpointOf, fingerprintOf, otherCertificate, type Remote } from '../../engine/lxd/remote.ts'
+import { environmentError, QuorateError } from '../../errors.ts'
+import type { ClassRecord, Server } from '../store.ts'
+import type { Token } from './token.ts'
+
+/** Milliseconds for a server to show its certificate. */
+const greetingLimit = 10_000
+
+/** The certificate at an address. Nothing is sent: it is not trusted yet. */
+const certificateAt = async (address: string, signal: AbortSignal): Promise<string> => {
+  const socket = tls.connect({ ...endpointOf(address), rejectUnauthorized: false })
+  try {
+    await once(socket, 'secureConnect', { signal })
+    return socket.getPeerX509Certificate()?.toString() ?? ''
+  } finally {
+    socket.on('error', () => undefined).destroy()
+  }
+}
+
+/** The address that first shows the right certificate. @throws environment error `class-server-…` */
+const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
+  const found = new AbortController()
+  const signal = AbortSignal.any([found.signal, AbortSignal.timeout(greetingLimit)])
+  try {
+    return await Promise.any(
+      addresses.map(async (address) => {
+        const pinned = await certificateAt(address, signal)
+        if (fingerprintOf(pinned) === fingerprint) return { address, pinned }
+        throw Object.assign(new Error(address), { code: otherCertificate })
+      })
+    )
+  } catch (error) {
+    const codes = error instanceof AggregateError ? error.errors.map(systemCode) : []
+    const server = addresses[0] ?? ''
+    if (codes.includes(otherCertificate)) throw environmentError('class-server-other', { server }, error)
+    const detail = codes[0] === 'ABORT_ERR' ? 'ETIMEDOUT' : (codes[0] ?? '')
+    throw environmentError('class-server-silent', { server, detail }, error)
+  } finally {
+    found.abort()
+  }
+}
+
+/** Runs calls to a server. Its errors name it, and give no advice that is meant for an engine on this machine. */
+export const onServer = async <T>(server: string, call: () => Promise<T>): Promise<T> => {
+  try {
+    return await call()
+  } catch (error) {
+    const cause = error instanceof QuorateError && error.code.startsWith('engine-') ? error.cause : error
+    if (cause instanceof EngineUnreachable)
+      throw environmentError('class-server-silent', { server, detail: cause.code }, error)
+    if (!(cause instanceof EngineRefusal)) throw error
+    if (cause.status === 403) throw environmentError('class-server-distrusts', { server }, error)
+    throw environmentError('class-server-refused', { server, detail: cause.message }, error)
+  }
+}
+
+const aboutSchema = z.object({
+  auth: z.string(),
+  // Missing for a client that is not trusted.
+  environment: z
+    .object({
+      addresses: z.array(z.string()),
+      architectures: z.array(z.string()),
+      server_clustered: z.boolean(),
+      storage_supported_drivers: z.array(z.object({ Name: z.string() })).nullish()
+    })
+    .optional()
+    .catch(undefined)
+})
+
+const membersSchema = z.array(z.object({ server_name: z.string(), url: z.string(), status: z.string() }))
+
+/** One machine that runs seats: a server, or a member of a cluster. */
+export interface Site {
+  /** For people. */
+  readonly name: string
+  readonly server: Server
+  readonly remote: Remote
+  readonly member: string | undefined
+  /** All members of its cluster; none for a single server. */
+  readonly members: readonly string[]
+  /** Where the engine listens, as the machine itself reaches it. */
+  readonly ownAddress: string
+  /** The name or address at which learners reach the machine. */
+  readonly host: string
+  readonly isOnline: boolean
+  readonly architecture: string
+  readonly hasBtrfs: boolean
+}
+
+type Credentials = Pick<ClassRecord, 'certificate' | 'key'>
+
+const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise<T>): Promise<T> => {
+  const client = new LxdClient({ remote, project: 'default' })
+  try {
+    return await onServer(remote.address, () => use(client))
+  } finally {
+    client.close()
+  }
+}
+
+/** The machines of a server. @throws environment error `class-server-…` */
+export const sitesOf = async ({ certificate, key }: Credentials, server: Server): Promise<readonly Site[]> => {
+  const { address } = await findAddress(server)
+  const remote = { address, pinned: server.pinned, certificate, key }
+  return withClient(remote, async (client) => {
+    const { auth, environment } = aboutSchema.parse(await client.get('/1.0'))
+    if (auth !== 'trusted' || environment === undefined) throw new EngineRefusal(403, '')
+    const common = {
+      server,
+      remote,
+      architecture: environment.architectures[0] ?? '',
+      hasBtrfs: environment.storage_supported_drivers?.some(({ Name }) => Name === 'btrfs') === true
+    }
+    if (!environment.server_clustered) {
+      const ownAddress = environment.addresses.includes(address) ? address : (environment.addresses[0] ?? address)
+      const { host } = endpointOf(address)
+      return [{ ...common, name: address, member: undefined, members: [], ownAddress, host, isOnline: true }]
+    }
+    const found = membersSchema.parse(await client.get('/1.0/cluster/members?recursion=1'))
+    const members = found.map(({ server_name }) => server_name)
+    return found.map(({ server_name: name, url, status }): Site => {
+      const ownAddress = url.replace('https://', '')
+      const { host } = endpointOf(ownAddress)
+      return { ...common, name, member: name, members, ownAddress, host, isOnline: status === 'Online' }
+    })
+  })
+}
+
+/** Makes a server trust the instructor's certificate, unless it does. @throws environment error `class-token-refused` */
+export const joinServer = async (credentials: Credentials, token: Token): Promise<Server> => {
+  const { address, pinned } = await findAddress(token)
+  const { certificate, key } = credentials
+  await withClient({ address, pinned, certificate, key }, async (client) => {
+    if (aboutSchema.parse(await client.get('/1.0')).auth === 'trusted') return
+    // LXD 5.0 takes the token as a password; Incus and later versions have a field for it.
+    const request = { type: 'client', password: token.text, trust_token: token.text }
+    await client.change('POST', '/1.0/certificates', request).catch((error: unknown) => {
+      throw error instanceof EngineRefusal ? environmentError('class-token-refused', { server: address }, error) : error
+    })
+  })
+  const server = { fingerprint: token.fingerprint, pinned, addresses: [address] }
+  const members = (await sitesOf(credentials, server)).flatMap(({ member, ownAddress }) => (member ? ownAddress : []))
+  return { ...server, addresses: [...new Set([address, ...members])] }
+}

@@ -1,0 +1,144 @@
+// A class as the instructor's machine keeps it, below `class/` in the home.
+
+import { join } from 'node:path'
+import { z } from 'zod'
+import { callError, environmentError } from '../errors.ts'
+import { comparable } from '../grade/names.ts'
+import { readJson, writeJson } from '../lab/store/files.ts'
+import { type Home, homeOf } from '../lab/store/home.ts'
+import { acquire } from '../lab/store/lock.ts'
+import { nearest } from '../nearest.ts'
+import { releases } from '../release.ts'
+
+const id = z.string().regex(/^[0-9a-f]{8}$/)
+
+const serverSchema = z.object({
+  /** Of its certificate. All members of a cluster have the same. */
+  fingerprint: z.string(),
+  pinned: z.string(),
+  /** `host:port`; for a cluster, those of all members. */
+  addresses: z.array(z.string()).min(1)
+})
+/** LXD or Incus on one machine, or a cluster of them. */
+export type Server = z.infer<typeof serverSchema>
+
+const seatSchema = z.object({
+  id,
+  /** The fingerprint of its server, and its member if that is a cluster. */
+  server: z.string(),
+  member: z.string().optional(),
+  /** Names its two bridges. */
+  networks: id,
+  /** Where ssh reaches the desk. */
+  host: z.string(),
+  port: z.int(),
+  /** The gate's certificate and key. */
+  certificate: z.string(),
+  key: z.string(),
+  /** The fingerprint of the desk's ssh key, once it has one. */
+  hostKey: z.string().optional(),
+  isReady: z.boolean()
+})
+/** Everything of one learner on one machine: desk, gate, project and bridges. */
+export type Seat = z.infer<typeof seatSchema>
+
+const learnerSchema = z.object({
+  id,
+  student: z.string(),
+  name: z.string().optional(),
+  seed: z.string(),
+  password: z.string(),
+  seat: seatSchema,
+  fetchedAt: z.string().optional(),
+  gradedAt: z.string().optional()
+})
+export type Learner = z.infer<typeof learnerSchema>
+
+const classSchema = z.object({
+  version: z.literal(1),
+  id,
+  release: z.literal(releases),
+  /** Reserved for each learner, in GiB. */
+  memory: z.number(),
+  disk: z.number(),
+  firstPort: z.int(),
+  /** The instructor's, with full rights on the servers. */
+  certificate: z.string(),
+  key: z.string(),
+  servers: z.array(serverSchema),
+  learners: z.array(learnerSchema),
+  /** Seats that learners have left, on machines that did not answer. They are removed with the class. */
+  abandoned: z.array(seatSchema)
+})
+export type ClassRecord = z.infer<typeof classSchema>
+
+export const classFile = (home: Home): string => join(home.folder, 'class', 'class.json')
+
+/** The copy of a learner's home, as it was fetched last. It outlives the class. */
+export const fetchedHome = (home: Home, learner: Pick<Learner, 'id'>): Home => ({
+  ...homeOf({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
+  cache: home.cache
+})
+
+export const readClass = (home: Home): Promise<ClassRecord | undefined> => readJson(classFile(home), classSchema)
+
+/** @throws environment error `class-absent` */
+export const requireClass = async (home: Home): Promise<ClassRecord> => {
+  const record = await readClass(home)
+  if (record === undefined) throw environmentError('class-absent', {})
+  return record
+}
+
+/** A class that is being changed. Each change is on disk before the work that depends on it begins. */
+export class OpenClass {
+  readonly home: Home
+  #record: ClassRecord
+  #written: Promise<unknown> = Promise.resolve()
+
+  constructor(home: Home, record: ClassRecord) {
+    this.home = home
+    this.#record = record
+  }
+
+  get record(): ClassRecord {
+    return this.#record
+  }
+
+  change(changes: Partial<ClassRecord>): Promise<void> {
+    this.#record = { ...this.#record, ...changes }
+    const writing = this.#written.then(() => writeJson(classFile(this.home), this.#record))
+    this.#written = writing.catch(() => undefined)
+    return writing
+  }
+
+  changeLearner({ id }: Pick<Learner, 'id'>, change: (now: Learner) => Partial<Learner>): Promise<void> {
+    return this.change({
+      learners: this.#record.learners.map((one) => (one.id === id ? { ...one, ...change(one) } : one))
+    })
+  }
+}
+
+/** Runs a command that changes the class, while no other one does. */
+export const withClassLock = async <T>(home: Home, command: string, use: () => Promise<T>): Promise<T> => {
+  const lock = await acquire(join(home.folder, 'class.lock'), command)
+  try {
+    return await use()
+  } finally {
+    await lock.release()
+  }
+}
+
+/** The named learners, by id or by a name that only one has; without names, all. @throws call error `class-learner-unknown` */
+export const learnersNamed = ({ learners }: ClassRecord, typed: readonly string[]): readonly Learner[] => {
+  if (typed.length === 0) return learners
+  const found = typed.map((one) => {
+    const isIt = (text: string | undefined): boolean => text !== undefined && comparable(text) === comparable(one)
+    const byName = learners.filter(({ name }) => isIt(name))
+    const learner = learners.find(({ student }) => isIt(student)) ?? (byName.length === 1 ? byName[0] : undefined)
+    if (learner !== undefined) return learner
+    const ids = (byName.length > 0 ? byName : learners).map(({ student }) => student)
+    if (byName.length > 0) throw callError('class-name-shared', { name: one.slice(0, 100), ids: ids.join(', ') })
+    throw callError('class-learner-unknown', { name: one.slice(0, 100), nearest: nearest(one, ids) })
+  })
+  return [...new Set(found)]
+}

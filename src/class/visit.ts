@@ -1,0 +1,92 @@
+// The instructor works on a learner's controllers with the instructor's own program: nothing in the desk judges them.
+
+import { cp, mkdtemp, readFile, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { deskPrefix } from '../desk.ts'
+import { ClassEngine } from '../engine/lxd/class-engine.ts'
+import { environmentError } from '../errors.ts'
+import { signingKeyOf } from '../grade/key.ts'
+import type { LabContext } from '../lab/machines/session.ts'
+import { isRollbackDue } from '../lab/snapshots/rollback.ts'
+import { watchedFor } from '../lab/store/classroom.ts'
+import { type Home, homeOf } from '../lab/store/home.ts'
+import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { deskHome } from './names.ts'
+import { fetchHome, putFiles } from './seats/home-copy.ts'
+import type { SeatOnSite } from './seats/seat.ts'
+import { fetchedHome, type Learner } from './store.ts'
+
+export interface Visit {
+  readonly seat: SeatOnSite
+  readonly learner: Learner
+  /** The instructor's. */
+  readonly context: LabContext
+  /** Shown in the learner's terminals, if no terminal UI is open to show it. */
+  readonly announcement: string
+}
+
+/** Tells the learner that the instructor is there, until the returned function is called. */
+const announce = async ({ seat, announcement }: Visit): Promise<() => Promise<unknown>> => {
+  const note = `mkdir -p ${deskHome.folder}; touch ${deskHome.watched}`
+  const tell = `read -r text; [ -e ${deskHome.uiLock} ] || for terminal in /dev/pts/[0-9]*; do
+  [ ! -c "$terminal" ] || printf '\\r\\n%s\\r\\n' "$text" | timeout 1 tee "$terminal" >/dev/null || true
+done`
+  await seat.run(`${note}; ${tell}`, { stdin: `${announcement}\n` })
+  const timer = setInterval(() => seat.run(note).catch(() => undefined), watchedFor / 2)
+  return () => {
+    clearInterval(timer)
+    return seat
+      .run(`rm -f ${deskHome.watched}`, { signal: new AbortController().signal, seconds: 5 })
+      .catch(() => undefined)
+  }
+}
+
+/** More than a busy server needs. The record comes from the desk, and every time limit is multiplied by it. */
+const mostSlowness = 4
+
+/** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
+export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Promise<T>): Promise<T> => {
+  const { seat, learner, context } = visiting
+  const leave = await announce(visiting)
+  const folder = await mkdtemp(join(context.home.folder, 'class', 'visit-'))
+  try {
+    const home: Home = { ...homeOf({ QUORATE_HOME: folder }), cache: context.home.cache }
+    const fetched = fetchedHome(context.home, learner)
+    // All submissions of a learner have the same key.
+    await signingKeyOf(fetched)
+    await cp(fetched.folder, folder, { recursive: true })
+    await fetchHome(seat, home)
+    const record = await readRecord(home)
+    if (record === undefined) throw environmentError('class-no-lab', {})
+    await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, mostSlowness) })
+    return await use({ ...context, home, engine: undefined, connect: async () => new ClassEngine(seat.target) })
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+    await leave()
+  }
+}
+
+/** Holds the lock of the learner's lab, so that no command in the desk changes it. @throws environment error `class-lab-busy` */
+export const holdingLab = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
+  const session = await seat.startSession(['quorate', 'class', 'hold'])
+  const held = Promise.withResolvers<boolean>()
+  session.onData((stream) => stream === 'stdout' && held.resolve(true))
+  const fail = (): void => held.resolve(false)
+  session.ended.then(fail, fail)
+  const timer = setTimeout(fail, 120_000)
+  try {
+    if (!(await held.promise)) throw environmentError('class-lab-busy', {})
+    return await use()
+  } finally {
+    clearTimeout(timer)
+    session.end()
+    session.close()
+  }
+}
+
+/** Leaves a roll-back that could not be completed to the desk: its next command finishes it. */
+export const handOverUnfinished = async (seat: SeatOnSite, home: Home): Promise<void> => {
+  const record = await readRecord(home)
+  if (record === undefined || !isRollbackDue(record)) return
+  await putFiles(seat, [[deskHome.record, await readFile(home.record)]])
+}

@@ -1,0 +1,59 @@
+// Work on the seats of a class: a few at a time on each machine, and a failure of one stops no other.
+
+import type { Job } from '../engine/engine.ts'
+import { Interrupted, QuorateError } from '../errors.ts'
+import { SeatOnSite } from './seats/seat.ts'
+import type { Campus } from './servers/campus.ts'
+import type { Learner, OpenClass, Seat } from './store.ts'
+
+/** A class with the connections to its servers. */
+export interface ClassWork {
+  readonly open: OpenClass
+  readonly campus: Campus
+  readonly job: Job
+}
+
+export const atSeat = <T>(
+  { open, campus, job }: ClassWork,
+  seat: Seat,
+  work: (seat: SeatOnSite) => Promise<T>
+): Promise<T> => campus.at(seat, (site) => work(new SeatOnSite(campus, site, open.record, seat, job.signal)))
+
+export type Done<T> =
+  | { readonly learner: Learner; readonly result: T }
+  | { readonly learner: Learner; readonly error: QuorateError }
+
+/** Starting three controllers keeps two processors busy. More at once only make each take longer. */
+const atOnce = 3
+
+/** @param onDone called as soon as one learner is done @returns the results in the order of the learners */
+export const forLearners = async <T>(
+  work: ClassWork,
+  learners: readonly Learner[],
+  task: (seat: SeatOnSite, learner: Learner) => Promise<T>,
+  onDone: (done: Done<T>) => void = () => undefined
+): Promise<readonly Done<T>[]> => {
+  const results = new Map<Learner, Done<T>>()
+  const takeFrom = async (queue: Learner[]): Promise<void> => {
+    for (let next = queue.shift(); next !== undefined && !work.job.signal.aborted; next = queue.shift()) {
+      const learner = next
+      const done = await atSeat(work, learner.seat, (seat) => task(seat, learner)).then(
+        (result): Done<T> => ({ learner, result }),
+        (error: unknown): Done<T> => {
+          if (error instanceof QuorateError) return { learner, error }
+          throw error
+        }
+      )
+      results.set(learner, done)
+      onDone(done)
+    }
+  }
+  const queues = [...Map.groupBy(learners, ({ seat }) => `${seat.server} ${seat.member}`).values()]
+  // All have ended before an error is thrown: the caller then closes their connections.
+  const ended = await Promise.allSettled(
+    queues.flatMap((queue) => Array.from({ length: atOnce }, () => takeFrom(queue)))
+  )
+  if (work.job.signal.aborted) throw new Interrupted()
+  for (const one of ended) if (one.status === 'rejected') throw one.reason
+  return learners.flatMap((learner) => results.get(learner) ?? [])
+}

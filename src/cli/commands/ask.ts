@@ -1,0 +1,14 @@
+import { isInDesk } from '../../desk.ts'
+import { callError } from '../../errors.ts'
+import { lowerHand, raiseHand } from '../../lab/store/classroom.ts'
+import type { CommandHandler } from '../context.ts'
+
+/** `quorate ask [QUESTION…]`: raises the learner's hand in the instructor's view of the room. */
+export const run: CommandHandler<[string[], { readonly done?: boolean }]> = async (context, words, { done }) => {
+  if (!isInDesk()) throw callError('desk-absent', {})
+  const hand = done ? undefined : await raiseHand(context.home, words.join(' '))
+  if (done) await lowerHand(context.home)
+  if (context.json) context.printJson({ hand: hand ?? null })
+  else context.print(context.messages.class.desk[done ? 'lowered' : 'raised'])
+  return 0
+}

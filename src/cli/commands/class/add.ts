@@ -1,0 +1,129 @@
+import { buildSeat } from '../../../class/acts.ts'
+import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
+import { joinServer } from '../../../class/servers/reach.ts'
+import { readToken } from '../../../class/servers/token.ts'
+import { type ClassRecord, OpenClass, readClass, requireClass, withClassLock } from '../../../class/store.ts'
+import { callError } from '../../../errors.ts'
+import { comparable } from '../../../grade/names.ts'
+import { type Enrolled, rosterOf } from '../../../grade/roster.ts'
+import { studentId } from '../../../grade/submission.ts'
+import { readTables } from '../../../grade/table/table-file.ts'
+import { releaseOfNewLab } from '../../../lab/machines/release.ts'
+import { stripControl } from '../../../text.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { conclude, eachLearner, lookingAtClass, refuseInDesk, sitePreparer } from './common.ts'
+
+interface AddOptions {
+  readonly server?: readonly string[]
+  readonly roster?: string
+  readonly studentColumn?: string
+  readonly desksOnly?: boolean
+}
+
+interface CreateOptions extends AddOptions {
+  readonly memory?: string
+  readonly disk?: string
+  readonly firstPort?: string
+}
+
+/** The learners of the call and of its roster. @throws call error `class-twice`, and those of rosters */
+const studentsOf = async (
+  context: CliContext,
+  names: readonly string[],
+  options: AddOptions
+): Promise<readonly Enrolled[]> => {
+  const roster =
+    options.roster === undefined ? undefined : rosterOf(await readTables(options.roster), options.studentColumn)
+  if (roster?.repeated !== undefined)
+    context.remark(
+      stripControl(context.messages.class.repeated({ names: roster.repeated.join(', '), column: roster.column }))
+    )
+  const typed = names.map((name): Enrolled => ({ student: name.normalize('NFC').trim() }))
+  const all = [...typed, ...(roster?.students ?? [])]
+  const seen = new Set<string>()
+  for (const { student } of all) {
+    if (!studentId.safeParse(student).success)
+      throw callError('class-student', { name: JSON.stringify(student.slice(0, 60)) })
+    if (seen.has(comparable(student))) throw callError('class-twice', { name: student })
+    seen.add(comparable(student))
+  }
+  return all.map(({ name, ...rest }) => ({ ...rest, ...(name && { name: stripControl(name).replace(/\s+/g, ' ') }) }))
+}
+
+const numberOf = (name: string, typed: string | undefined, usual: number, least: number, most: number): number => {
+  const value = typed === undefined ? usual : Number(typed)
+  const isWhole = Number.isInteger(value) || !Number.isInteger(least)
+  if (!(value >= least && value <= most && isWhole)) throw callError('class-number', { name, least, most })
+  return value
+}
+
+const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRecord> => ({
+  version: 1,
+  id: newId(),
+  release: await releaseOfNewLab(context),
+  memory: numberOf('--memory', options.memory, 5, 0.1, 64),
+  disk: numberOf('--disk', options.disk, 7, 0.1, 1000),
+  firstPort: numberOf('--first-port', options.firstPort, 2201, 1024, 60_000),
+  ...(await newCredentials()),
+  servers: [],
+  learners: [],
+  abandoned: []
+})
+
+const build = async (
+  context: CliContext,
+  recordOf: () => Promise<ClassRecord>,
+  names: readonly string[],
+  options: AddOptions
+): Promise<number> => {
+  refuseInDesk()
+  const tokens = (options.server ?? []).map(readToken)
+  const students = await studentsOf(context, names, options)
+  return withClassLock(context.home, context.lab.command, async () => {
+    const joining = new OpenClass(context.home, await recordOf())
+    if (tokens.length + joining.record.servers.length === 0) throw callError('class-no-server', {})
+    // The certificate is stored before a server trusts it: a token counts once.
+    await joining.change({})
+    for (const token of tokens) {
+      const server = await joinServer(joining.record, token)
+      const others = joining.record.servers.filter(({ fingerprint }) => fingerprint !== server.fingerprint)
+      await joining.change({ servers: [...others, server] })
+      context.remark(context.messages.class.joined(server.addresses.join(', ')))
+    }
+    return lookingAtClass(context, async (work) => {
+      await enrol(work, students)
+      const named = new Set(students.map(({ student }) => comparable(student)))
+      const learners = work.open.record.learners.filter(
+        ({ student, seat }) => named.size === 0 || named.has(comparable(student)) || !seat.isReady
+      )
+      const prepare = await sitePreparer(context, work)
+      const results = await eachLearner(context, work, learners, async (seat, learner) => {
+        await buildSeat(work, seat, learner, { ...(await prepare(seat)), isDeskOnly: options.desksOnly })
+        return context.messages.class.ready(seat.site.name)
+      })
+      const { class: texts } = context.messages
+      return conclude(context, results, learners.length === 0 ? texts.nextAdd : texts.nextOpen)
+    })
+  })
+}
+
+/** `quorate class create [LEARNER…] --server TOKEN…`: begins a class. Repeated, it completes it. */
+export const create: CommandHandler<[string[], CreateOptions]> = (context, names, options) =>
+  build(
+    context,
+    async () => {
+      const [wanted, known] = [await newClass(context, options), await readClass(context.home)]
+      if (known === undefined) return wanted
+      const { memory, disk, firstPort } = wanted
+      if (known.learners.length === 0) return { ...known, memory, disk, firstPort }
+      const other = (['memory', 'disk', 'firstPort'] as const).some((key) => options[key] && wanted[key] !== known[key])
+      if (other) throw callError('class-exists', {})
+      return known
+    },
+    names,
+    options
+  )
+
+/** `quorate class add [LEARNER…]`: adds learners or servers. Without names it completes and updates all seats. */
+export const add: CommandHandler<[string[], AddOptions]> = (context, names, options) =>
+  build(context, () => requireClass(context.home), names, options)

@@ -1,0 +1,57 @@
+import type { CommandDefinition, OptionDefinition } from '../../definition.ts'
+
+const adding: readonly OptionDefinition[] = [
+  { flags: '--server <token...>', help: 'server' },
+  { flags: '--roster <file>', help: 'roster' },
+  { flags: '--student-column <name>', help: 'studentColumn' },
+  { flags: '--desks-only', help: 'desksOnly' }
+]
+
+/** `quorate class` and its subcommands. */
+export const classCommand: CommandDefinition = {
+  syntax: 'class',
+  help: 'class',
+  load: async () => (await import('./room.ts')).run,
+  subcommands: [
+    {
+      syntax: 'create [learner...]',
+      help: 'classCreate',
+      options: [
+        ...adding,
+        { flags: '--memory <GiB>', help: 'seatMemory' },
+        { flags: '--disk <GiB>', help: 'seatDisk' },
+        { flags: '--first-port <port>', help: 'firstPort' }
+      ],
+      load: async () => (await import('./add.ts')).create
+    },
+    { syntax: 'add [learner...]', help: 'classAdd', options: adding, load: async () => (await import('./add.ts')).add },
+    {
+      syntax: 'list',
+      help: 'classList',
+      options: [{ flags: '--out <file>', help: 'outLogins' }],
+      load: async () => (await import('./list.ts')).run
+    },
+    { syntax: 'open [learner...]', help: 'classOpen', load: async () => (await import('./day.ts')).open },
+    { syntax: 'look <learner>', help: 'classLook', load: async () => (await import('./room.ts')).look },
+    { syntax: 'fetch [learner...]', help: 'classFetch', load: async () => (await import('./day.ts')).fetch },
+    { syntax: 'close [learner...]', help: 'classClose', load: async () => (await import('./day.ts')).close },
+    {
+      syntax: 'grade [learner...]',
+      help: 'classGrade',
+      options: [
+        { flags: '--out <dir>', help: 'outSubmissions', required: true },
+        { flags: '--lab <lab...>', help: 'gradedLabs' }
+      ],
+      load: async () => (await import('./grade.ts')).run
+    },
+    { syntax: 'recover [learner...]', help: 'classRecover', load: async () => (await import('./recover.ts')).run },
+    {
+      syntax: 'remove [learner...]',
+      help: 'classRemove',
+      options: [{ flags: '--forget', help: 'forget' }],
+      load: async () => (await import('./remove.ts')).run
+    },
+    { syntax: 'gate', help: 'classGate', hidden: true, load: async () => (await import('./inside.ts')).gate },
+    { syntax: 'hold', help: 'classHold', hidden: true, load: async () => (await import('./inside.ts')).hold }
+  ]
+}

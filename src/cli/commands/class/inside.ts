@@ -1,0 +1,25 @@
+// The commands that a class starts in its own containers.
+
+import { once } from 'node:events'
+import { gateSchema, runGate } from '../../../class/gate/server.ts'
+import { inside } from '../../../class/names.ts'
+import { environmentError } from '../../../errors.ts'
+import { withLab } from '../../../lab/machines/session.ts'
+import { readJson } from '../../../lab/store/files.ts'
+import type { CommandHandler } from '../../context.ts'
+
+/** `quorate class gate`: the process of a gate. */
+export const gate: CommandHandler<[]> = async ({ job }) => {
+  const settings = await readJson(inside.gateSettings, gateSchema)
+  if (settings === undefined) throw environmentError('file-unreadable', { path: inside.gateSettings, detail: 'ENOENT' })
+  await runGate(settings, inside.gateSocket, job.signal)
+  return 0
+}
+
+/** `quorate class hold`: takes the lock of the lab in a desk, says so, and keeps it until its input ends. */
+export const hold: CommandHandler<[]> = ({ lab, job, print }) =>
+  withLab({ ...lab, command: 'quorate class grade' }, 'exclusively', job, async () => {
+    print('held')
+    await once(process.stdin.resume(), 'end', { signal: job.signal })
+    return 0
+  })

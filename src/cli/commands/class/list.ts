@@ -1,0 +1,51 @@
+import { csvOf } from '../../../grade/csv.ts'
+import type { CommandHandler } from '../../context.ts'
+import { writeOut } from '../../out.ts'
+import { table } from '../../table.ts'
+import { lookingAtClass } from './common.ts'
+
+/** `quorate class list`: how each learner reaches the desk. Passwords go only into the file of `--out`. */
+export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out }) =>
+  lookingAtClass(context, async ({ open: { record } }) => {
+    const texts = context.messages.class.list
+    const rows = record.learners.map(({ student, name = '', seed, password, seat, fetchedAt, gradedAt }) => {
+      const { host, port, member, hostKey = '', isReady } = seat
+      const shown = {
+        student,
+        name,
+        ssh: `ssh -p ${port} root@${host}`,
+        host,
+        port,
+        member,
+        hostKey,
+        isReady,
+        fetchedAt,
+        gradedAt
+      }
+      return { shown, line: [student, name, shown.ssh, password, hostKey, seed] }
+    })
+    if (out !== undefined) {
+      const header = ['student', 'name', 'ssh', 'password', 'host key', 'seed']
+      await writeOut(
+        out,
+        csvOf(
+          header,
+          rows.map(({ line }) => line)
+        ),
+        0o600
+      )
+    }
+    if (context.json) context.printJson({ learners: rows.map(({ shown }) => shown) })
+    else {
+      const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'short', timeStyle: 'short' })
+      const lines = rows.map(({ shown: { student, name, ssh, isReady, fetchedAt } }) => [
+        student,
+        name,
+        ssh,
+        isReady && fetchedAt ? time.format(new Date(fetchedAt)) : texts.unfinished
+      ])
+      context.print(table([texts.columns, ...lines]).join('\n'))
+      context.remark(out === undefined ? texts.passwords : texts.written(out))
+    }
+    return 0
+  })

@@ -1,0 +1,69 @@
+import { fetchWork, recoverSeat } from '../../../class/acts.ts'
+import { chooseSites, newSeat } from '../../../class/enrol.ts'
+import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { QuorateError } from '../../../errors.ts'
+import { confirm } from '../../confirm.ts'
+import type { CommandHandler } from '../../context.ts'
+import { changingClass, conclude, eachLearner, sitePreparer } from './common.ts'
+
+/** A server that no longer trusts the instructor is not lost: its error ends the command. */
+const isLost = (work: ClassWork, { seat }: Learner): Promise<boolean> =>
+  work.campus.siteOf(seat).then(
+    () => false,
+    (error: unknown) => {
+      if (error instanceof QuorateError && ['class-server-silent', 'class-server-other'].includes(error.code))
+        return true
+      throw error
+    }
+  )
+
+/** Gives learners new seats on machines that answer. */
+const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> => {
+  const { open } = work
+  const sites = await chooseSites(work, lost.length)
+  for (const [index, { id, seat: old }] of lost.entries()) {
+    const site = sites[index]
+    if (site === undefined) continue
+    // A cluster makes no bridges while a member is away. The learner's own exist on all members.
+    const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
+    const learners = open.record.learners.map((one) => (one.id === id ? { ...one, seat } : one))
+    await open.change({ learners, abandoned: [...open.record.abandoned, old] })
+  }
+}
+
+/**
+ * `quorate class recover [LEARNER…]`: gives learners a new desk with the work that was fetched last. Without names, those whose
+ * machine does not answer: they get another one.
+ */
+export const run: CommandHandler<[string[]]> = (context, names) =>
+  changingClass(context, async (work) => {
+    const texts = context.messages.class.recover
+    const named = learnersNamed(work.open.record, names)
+    const states = await Promise.all(named.map((learner) => isLost(work, learner)))
+    const lost = named.filter((_, index) => states[index])
+    const isInterrupted = ({ seat, fetchedAt }: Learner): boolean => !seat.isReady && fetchedAt !== undefined
+    const chosen = names.length > 0 ? named : named.filter((one) => lost.includes(one) || isInterrupted(one))
+    if (chosen.length === 0) return conclude(context, [], texts.nobody)
+    const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'medium', timeStyle: 'short' })
+    for (const learner of chosen) {
+      // A desk that still answers loses nothing.
+      const canFetch = learner.seat.isReady && !lost.includes(learner)
+      const fetching = canFetch
+        ? atSeat(work, learner.seat, (seat) => fetchWork(work, seat, learner))
+        : Promise.reject()
+      const at = await fetching.then(() => new Date().toISOString()).catch(() => learner.fetchedAt)
+      context.remark(
+        texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(new Date(at)) })
+      )
+    }
+    if (!(await confirm(context, texts.question))) return 1
+    await move(work, lost)
+    const learners = work.open.record.learners.filter(({ id }) => chosen.some((one) => one.id === id))
+    const prepare = await sitePreparer(context, work)
+    const results = await eachLearner(context, work, learners, async (seat, learner) => {
+      const lab = await recoverSeat(work, seat, learner, await prepare(seat))
+      return lab === undefined ? texts.kept : texts.moved({ lab, server: seat.site.name })
+    })
+    return conclude(context, results, texts.next)
+  })

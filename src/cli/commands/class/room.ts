@@ -1,0 +1,121 @@
+import type { CheckReport } from '../../../check/outcome.ts'
+import { Room } from '../../../class/room/room.ts'
+import { byUrgency, roomLines } from '../../../class/room/rows.ts'
+import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { visit } from '../../../class/visit.ts'
+import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { isOfQuestions } from '../../../course/course.ts'
+import { loadCourse } from '../../../course/loader.ts'
+import { defect, environmentError } from '../../../errors.ts'
+import { requireRecord } from '../../../lab/machines/session.ts'
+import { identityOf } from '../../../lab/store/record.ts'
+import { openChecker } from '../../../lab/study/checker.ts'
+import { openDifferenceFinder } from '../../../lab/study/differences.ts'
+import { openStudy } from '../../../lab/study/study.ts'
+import { pause } from '../../../pause.ts'
+import { version } from '../../../version.ts'
+import { windowSizeOf } from '../../../window-size.ts'
+import { checkText } from '../../check-text.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { standingText } from '../../questions.ts'
+import { canShowUi } from '../learn.ts'
+import { lookingAtClass } from './common.ts'
+
+const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
+  const [learner] = learnersNamed(open.record, [name])
+  if (learner === undefined) throw defect('a name without a learner')
+  return learner
+}
+
+/** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
+const watchPause = 10_000
+
+/**
+ * Runs the checks of the lab that a learner has open, as long as `show` returns true. They only read: no experiment, no lock, and
+ * nothing that another command has left is completed.
+ */
+const watchLab = (
+  context: CliContext,
+  work: ClassWork,
+  learner: Learner,
+  show: (text: string, report?: CheckReport) => boolean
+): Promise<void> =>
+  atSeat(work, learner.seat, async (seat) => {
+    const { signal } = work.job
+    if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: learner.student })
+    await visit(
+      { seat, learner, context: context.lab, announcement: context.messages.class.desk.watched },
+      async (lab) => {
+        const [study, record] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireRecord(lab)])
+        const labs = [study.current]
+        if (isOfQuestions(study.current)) return void show(standingText(context, study, study.current))
+        const open = {
+          home: lab.home,
+          record,
+          controllers: await (await lab.connect(record.engine)).controllers(identityOf(record))
+        }
+        const checker = openChecker(open, study, context.locale)
+        const differences = openDifferenceFinder(open, study)
+        try {
+          for (;;) {
+            const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
+            const { columns } = windowSizeOf(process.stdout)
+            if (!show(checkText({ ...context, columns }, report, labs, study.values), report)) return
+            await pause(watchPause, signal)
+          }
+        } finally {
+          checker.close()
+          open.controllers.close()
+        }
+      }
+    )
+  })
+
+/** `quorate class look LEARNER`: the checks of the lab that a learner has open. */
+export const look: CommandHandler<[string]> = (context, name) =>
+  lookingAtClass(context, async (work) => {
+    await watchLab(context, work, learnerNamed(work, name), (text, report) => {
+      if (context.json) context.printJson(report ?? { labs: [] })
+      else context.print(text)
+      return false
+    })
+    return 0
+  })
+
+/** `quorate class`: shows the room; without a terminal, once. */
+export const run: CommandHandler<[]> = (context) =>
+  lookingAtClass(context, async (work) => {
+    const { messages, paint, job } = context
+    const room = new Room(work, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
+    const visits: Promise<unknown>[] = []
+    try {
+      if (canShowUi(context)) {
+        const { openRoom } = await import('../../../tui/class/RoomScreen.tsx')
+        const watch = (student: string, signal: AbortSignal, show: (text: string) => void): Promise<void> => {
+          const visiting = watchLab(
+            context,
+            { ...work, job: { ...job, signal } },
+            learnerNamed(work, student),
+            (text) => {
+              show(text)
+              return true
+            }
+          )
+          visits.push(visiting)
+          return visiting
+        }
+        const lowerHand = (student: string) => room.lowerHand(learnerNamed(work, student))
+        await openRoom({ access: { look: () => room.look(), lowerHand, watch }, messages, paint }, job.signal)
+      } else if (context.json) context.printJson({ learners: await room.look() })
+      else {
+        const columns = context.interactive ? context.columns : 200
+        const rows = byUrgency(await room.look(), Date.now())
+        context.print(roomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
+      }
+      return 0
+    } finally {
+      // Each takes back its note in the learner's desk.
+      await Promise.allSettled(visits)
+      room.close()
+    }
+  })

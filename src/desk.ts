@@ -1,0 +1,13 @@
+// A desk is the container in which Quorate runs for a learner of a class (docs/classes.md).
+
+/** The socket of the gate, through which a desk reaches its controllers. The command `quorate` of a desk names it. */
+export const gateSocket = (environment: NodeJS.ProcessEnv = process.env): string | undefined =>
+  environment['QUORATE_GATE'] || undefined
+
+/**
+ * The addresses of all labs in desks. They are not those of other labs: a server answers ARP for its own addresses on every
+ * bridge, and would take the desk's.
+ */
+export const deskPrefix = '10.76'
+
+export const isInDesk = (): boolean => gateSocket() !== undefined

@@ -1,0 +1,85 @@
+// The engine of a learner in a class, as the learner's desk and the instructor reach it.
+
+import { z } from 'zod'
+import { callError, environmentError, QuorateError } from '../../errors.ts'
+import { amount, gibibyte, levelOf } from '../amounts.ts'
+import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity } from '../engine.ts'
+import { type EngineTarget, LxdClient } from './client.ts'
+import { LxdControllers } from './controllers.ts'
+import { EngineRefusal, EngineUnreachable } from './errors.ts'
+import { poolName } from './names.ts'
+import { controllerRecipe } from './template.ts'
+
+/** The gate makes controllers from its own template, whichever one is named. */
+const anyRecipe = async () => controllerRecipe('0')
+
+/** Controllers that are never replaced by copies: the gate allows none (docs/decisions/020-gate.md). */
+class ClassControllers extends LxdControllers {
+  readonly #client: LxdClient
+
+  constructor(client: LxdClient, identity: LabIdentity) {
+    super(client, identity, anyRecipe)
+    this.#client = client
+    const { restore } = this.snapshots
+    this.snapshots.restore = (node, key) =>
+      restore(node, key).catch((error: unknown) => {
+        if (!(error instanceof QuorateError && error.code === 'engine-refused')) throw error
+        const detail = error.cause instanceof Error ? error.cause.message : ''
+        throw environmentError('class-restore-refused', { node, detail }, error)
+      })
+  }
+
+  override withIdentity(identity: LabIdentity): Controllers {
+    return new ClassControllers(this.#client, identity)
+  }
+}
+
+const spaceLimits = { error: gibibyte, warn: 3 * gibibyte } as const
+
+/** The instructor has prepared everything, and only the instructor removes it. */
+export class ClassEngine implements Engine {
+  readonly #target: EngineTarget
+
+  constructor(target: EngineTarget) {
+    this.#target = target
+  }
+
+  async examine(): Promise<readonly DoctorFinding[]> {
+    const client = new LxdClient(this.#target)
+    try {
+      const free = await freeSpace(client)
+      return [
+        { id: 'lxd.gate', level: 'ok', fixable: false },
+        { id: 'lxd.image', level: 'ok', fixable: false },
+        { id: 'lxd.disk', level: levelOf(free, spaceLimits), detail: amount(free), fixable: false }
+      ]
+    } catch (error) {
+      if (!(error instanceof EngineRefusal || error instanceof EngineUnreachable)) throw error
+      return [{ id: 'lxd.gate', level: 'error', detail: error.message, fixable: false }]
+    } finally {
+      client.close()
+    }
+  }
+
+  fix = (): Promise<void> => Promise.resolve()
+  isPrepared = (): Promise<boolean> => Promise.resolve(true)
+  prepare = (): Promise<void> => Promise.resolve()
+
+  async controllers(identity: LabIdentity): Promise<Controllers> {
+    return new ClassControllers(new LxdClient(this.#target), identity)
+  }
+
+  belongings = (): Promise<readonly Belonging[]> => Promise.reject(callError('desk-option', { option: '--all' }))
+  removeAll = (): Promise<void> => Promise.reject(callError('desk-option', { option: '--all' }))
+}
+
+const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
+
+/** Size and use of the pool, in bytes. */
+export const poolSpace = async (client: LxdClient): Promise<{ readonly used: number; readonly total: number }> =>
+  resourcesSchema.parse(await client.get(`/1.0/storage-pools/${poolName}/resources`)).space
+
+const freeSpace = async (client: LxdClient): Promise<number> => {
+  const { total, used } = await poolSpace(client)
+  return total - used
+}

@@ -1,0 +1,190 @@
+const learners = (count: number): string => (count === 1 ? '1 learner' : `${count} learners`)
+
+const newToken = 'Run on the server: lxc config trust add --name quorate (Incus: incus config trust add quorate).'
+
+export const classes = {
+  steps: { 'copy-program': 'Copying program and course to the server' },
+  joined: (server: string) => `The server ${server} trusts this machine.`,
+  preparing: (server: string) => `Preparing ${server}`,
+  repeated: (p: { names: string; column: string }) =>
+    `Listed more than once in the column «${p.column}», and taken for one learner each: ${p.names}. If they are different people, choose a column that tells them apart with --student-column.`,
+  ready: (server: string) => `ready on ${server}`,
+  opened: 'running',
+  closed: 'stopped',
+  fetched: 'fetched',
+  nothingNew: 'nothing new',
+  done: (count: number) => `Done for ${learners(count)}.`,
+  failed: (p: { names: string; count: number; of: number }) =>
+    `Failed for ${p.count} of ${learners(p.of)}: ${p.names}. The reasons are above; the command can be repeated.`,
+  nextAdd: 'Add learners: quorate class add --roster FILE',
+  nextOpen: 'Write their logins with quorate class list --out logins.csv, and start the seats with quorate class open.',
+  nextGradebook: (folder: string) => `Make a table of the grades: quorate gradebook ${folder}`,
+  list: {
+    columns: ['learner', 'name', 'login', 'fetched'] as readonly string[],
+    unfinished: 'not finished',
+    passwords: 'With passwords: quorate class list --out logins.csv',
+    written: (file: string) => `Written, with passwords: ${file}. Give each learner only their own line.`
+  },
+  recover: {
+    nobody: 'All servers answer. To replace a desk, name its learner: quorate class recover LEARNER',
+    plan: (p: { name: string; isLost: boolean; at: string | undefined }) =>
+      `${p.name} gets ${p.isLost ? 'a seat on another machine' : 'a new desk'}, with ${p.at === undefined ? 'no earlier work' : `the progress of ${p.at}`}.`,
+    question: 'Other files in these desks are lost. Go on?',
+    kept: 'has a new desk, and the same controllers',
+    moved: (p: { lab: string; server: string }) => `is on ${p.server}, at the start of the lab ${p.lab}`,
+    next: 'Passwords stay. Addresses and host keys are in: quorate class list --out logins.csv'
+  },
+  remove: {
+    fetching: 'Fetching the latest work',
+    unfetched: (names: string) => `The latest work could not be fetched from: ${names}`,
+    ungraded: (names: string) =>
+      `Work that is not graded yet, and cannot be graded without its controllers (quorate class grade): ${names}`,
+    all: (count: number) => `Remove the class, with the desks and controllers of ${learners(count)}?`,
+    some: (count: number) => `Remove the desks and controllers of ${learners(count)}?`,
+    removed: 'removed',
+    forgotten: (servers: string) => `Parts of the class stay on: ${servers}`,
+    archived: (file: string) => `The class is removed. Its list is kept in ${file}, and the fetched work beside it.`
+  },
+  room: {
+    title: (p: { learners: number; running: number; hands: number }) =>
+      `Class: ${learners(p.learners)}, desks running: ${p.running}, hands up: ${p.hands}`,
+    columns: ['learner', 'lab/task', 'last green', 'red since', 'hints', 'now'] as readonly string[],
+    desks: { stopped: 'stopped', absent: 'desk is gone', silent: 'desk is silent', unreachable: 'server is silent' },
+    minutes: (count: number) =>
+      count < 120 ? `${count} min` : count < 2880 ? `${Math.floor(count / 60)} h` : `${Math.floor(count / 1440)} d`,
+    hand: (since: string) => `HAND ${since}`,
+    drill: (name: string) => `drill ${name}`,
+    passed: 'passed',
+    asking: 'Asking…',
+    watching: (name: string) => `The lab of ${name}, read-only. The learner is told that you look.`,
+    keys: '↑↓ choose  Enter look at the lab  h lower the hand  q quit',
+    keysInLab: '↑↓ scroll  h lower the hand  q back'
+  },
+  desk: {
+    welcome: 'This is your desk. Begin with: quorate. Raise your hand with: quorate ask',
+    raised: 'Your hand is up: your instructor sees it in the list of the class. Lower it with: quorate ask --done',
+    lowered: 'Your hand is down.',
+    handUp: 'Your hand is up',
+    watched: 'Your instructor is looking at your lab',
+    graded: 'Your instructor is grading your lab. The controllers will be disturbed, and then put back as they are.'
+  }
+} as const
+
+export const classErrors = {
+  'class-absent': (_: object) => ({
+    message: 'This home has no class.',
+    fix: 'Run: quorate class create --server TOKEN --roster FILE'
+  }),
+  'class-exists': (_: object) => ({
+    message: 'This home has a class already, with other settings.',
+    fix: 'Add learners with quorate class add, or use another QUORATE_HOME for another class.'
+  }),
+  'class-no-server': (_: object) => ({
+    message: 'The class has no server.',
+    fix: `${newToken} Repeat the command with --server and the token that it prints.`
+  }),
+  'class-token': (_: object) => ({
+    message: 'The value of --server is not a whole token of a server.',
+    fix: `${newToken} Pass the long line that it prints. Names of learners go before --server.`
+  }),
+  'class-token-refused': (p: { server: string }) => ({
+    message: `The server ${p.server} refuses the token: it was used already, or has expired.`,
+    fix: `${newToken} Repeat the command with the new token.`
+  }),
+  'class-server-silent': (p: { server: string; detail: string }) => ({
+    message: `The server ${p.server} does not answer (${p.detail}).`,
+    fix: 'Repeat the command when it is back. If it stays away, move its learners: quorate class recover'
+  }),
+  'class-server-other': (p: { server: string }) => ({
+    message: `The server ${p.server} shows another certificate than the one that was pinned. Nothing was sent to it.`,
+    fix: 'If it was installed anew, add it with a new token (quorate class add --server TOKEN), then run: quorate class recover'
+  }),
+  'class-server-distrusts': (p: { server: string }) => ({
+    message: `The server ${p.server} does not give this machine full rights: its certificate was revoked, or is restricted.`,
+    fix: `${newToken} Then run here: quorate class add --server TOKEN`
+  }),
+  'class-server-refused': (p: { server: string; detail: string }) => ({
+    message: `The server ${p.server} refused: ${p.detail.replace(/\.?$/, '.')}`,
+    fix: 'Put that right on the server, and repeat the command.'
+  }),
+  'class-architecture': (p: { server: string; has: string; own: string }) => ({
+    message: `The server ${p.server} has ${p.has} processors, and this machine ${p.own}. Desks get the program of this machine.`,
+    fix: 'Run the command on a machine of the same kind, for example on the server itself.'
+  }),
+  'class-full': (p: {
+    count: number
+    memory: number
+    disk: number
+    machines: readonly { name: string; left: number; lacks: 'memory' | 'disk' }[]
+  }) => ({
+    message: `There is no room for ${learners(p.count)} with ${p.memory} GiB of memory and ${p.disk} GiB of disk each. ${p.machines
+      .map(({ name, left, lacks }) => `${name} has ${lacks} for ${left} more.`)
+      .join(' ')}`,
+    fix: 'Nobody was added. Add a server (quorate class add --server TOKEN), enlarge the storage pool, or add fewer learners.'
+  }),
+  'class-number': (p: { name: string; least: number; most: number }) => ({
+    message: `${p.name} takes a number from ${p.least} to ${p.most}.`,
+    fix: 'Write it without a unit, or leave the option out.'
+  }),
+  'class-student': (p: { name: string }) => ({
+    message: `${p.name} cannot identify a learner.`,
+    fix: 'Use a number or a login of 1 to 100 characters, without control characters.'
+  }),
+  'class-twice': (p: { name: string }) => ({
+    message: `${p.name} is named twice.`,
+    fix: 'Nobody was added. Name each learner once; two people need two different numbers or logins.'
+  }),
+  'class-learner-unknown': (p: { name: string; nearest: string | undefined }) => ({
+    message: `The class has no learner ${p.name}.${p.nearest === undefined ? '' : ` Did you mean ${p.nearest}?`}`,
+    fix: 'See its learners: quorate class list'
+  }),
+  'class-name-shared': (p: { name: string; ids: string }) => ({
+    message: `Several learners are called ${p.name}.`,
+    fix: `Name one of: ${p.ids}`
+  }),
+  'class-seat-unfinished': (_: object) => ({
+    message: 'This seat is not finished: building it was interrupted.',
+    fix: 'Run: quorate class add'
+  }),
+  'class-desk-gone': (_: object) => ({
+    message: 'The desk is gone.',
+    fix: 'Make a new one with the work that was fetched last: quorate class recover LEARNER'
+  }),
+  'class-desk-stopped': (p: { name: string }) => ({
+    message: `The desk of ${p.name} does not run.`,
+    fix: 'Start it: quorate class open LEARNER'
+  }),
+  'class-script-failed': (p: { name: string; why: 'failed' | 'too-long' | 'too-much'; detail: string }) => ({
+    message: `A command in ${p.name} ${{ failed: `failed: ${p.detail.replace(/\.?$/, '.')}`, 'too-long': 'did not end in time.', 'too-much': 'printed far more than it should.' }[p.why]}`,
+    fix: 'Repeat the command. If the learner has damaged the desk, replace it: quorate class recover LEARNER'
+  }),
+  'class-journal-lost': (_: object) => ({
+    message:
+      'The journal in the desk does not go on from the one that was fetched: it was deleted or edited. The fetched one is kept.',
+    fix: 'Put it back: quorate class recover LEARNER'
+  }),
+  'class-no-lab': (_: object) => ({
+    message: 'This learner has no controllers.',
+    fix: 'Make them: quorate class open LEARNER'
+  }),
+  'class-lab-busy': (_: object) => ({
+    message: 'A command or a drill is at work on this lab, or its desk does not answer.',
+    fix: 'Repeat the command later, or after: quorate class close LEARNER'
+  }),
+  'class-remains': (p: { servers: string }) => ({
+    message: `Parts of the class are still on: ${p.servers}.`,
+    fix: 'Repeat the command when they answer. If they are gone for good: quorate class remove --forget'
+  }),
+  'class-restore-refused': (p: { node: string; detail: string }) => ({
+    message: `The engine refused to restore ${p.node}: ${p.detail}`,
+    fix: 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB.'
+  }),
+  'desk-absent': (_: object) => ({
+    message: 'This is not the desk of a class, so no instructor would see your hand.',
+    fix: 'Get a hint: quorate hint LAB'
+  }),
+  'desk-option': (p: { option: string }) => ({
+    message: `${p.option} cannot be used in a desk: your instructor has set this up for the class.`,
+    fix: 'Leave it out. For help, run: quorate ask'
+  })
+} as const

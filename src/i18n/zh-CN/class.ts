@@ -1,0 +1,176 @@
+import type { Messages } from '../messages.ts'
+
+const newToken = '请在服务器上运行：lxc config trust add --name quorate（Incus：incus config trust add quorate）。'
+
+export const classes: Messages['class'] = {
+  steps: { 'copy-program': '正在把程序和课程复制到服务器' },
+  joined: (server) => `服务器 ${server} 已信任本机。`,
+  preparing: (server) => `正在准备 ${server}`,
+  repeated: (p) =>
+    `以下各项在“${p.column}”列里出现了不止一次，每项按一名学生处理：${p.names}。如果是不同的人，请用 --student-column 指定能区分他们的列。`,
+  ready: (server) => `已在 ${server} 上就绪`,
+  opened: '正在运行',
+  closed: '已停止',
+  fetched: '已取回',
+  nothingNew: '没有新进度',
+  done: (count) => `已完成，共 ${count} 名学生。`,
+  failed: (p) => `${p.of} 名学生中有 ${p.count} 名失败：${p.names}。原因见上文；这条命令可以重复运行。`,
+  nextAdd: '添加学生：quorate class add --roster 文件',
+  nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
+  nextGradebook: (folder) => `生成成绩表：quorate gradebook ${folder}`,
+  list: {
+    columns: ['学生', '姓名', '登录', '取回时间'],
+    unfinished: '尚未建完',
+    passwords: '连同密码一起导出：quorate class list --out logins.csv',
+    written: (file) => `已写入 ${file}，其中有密码。请只把每名学生自己的那一行发给本人。`
+  },
+  recover: {
+    nobody: '所有服务器都有应答。要更换某张课桌，请指明学生：quorate class recover 学生',
+    plan: (p) =>
+      `${p.name} 将得到${p.isLost ? '另一台机器上的座位' : '一张新课桌'}，${p.at === undefined ? '没有此前的进度' : `进度恢复到 ${p.at}`}。`,
+    question: '这些课桌里的其他文件会丢失。继续吗？',
+    kept: '已换上新课桌，控制节点不变',
+    moved: (p) => `已在 ${p.server} 上，从实验 ${p.lab} 的起点继续`,
+    next: '密码不变。地址和主机密钥见：quorate class list --out logins.csv'
+  },
+  remove: {
+    fetching: '正在取回最新进度',
+    unfetched: (names) => `无法取回这些学生的最新进度：${names}`,
+    ungraded: (names) => `这些学生还有尚未评分的作业，删除控制节点后就无法再评分（quorate class grade）：${names}`,
+    all: (count) => `删除整个班级，包括 ${count} 名学生的课桌和控制节点吗？`,
+    some: (count) => `删除这 ${count} 名学生的课桌和控制节点吗？`,
+    removed: '已删除',
+    forgotten: (servers) => `班级还有一部分留在：${servers}`,
+    archived: (file) => `班级已删除。名单保存在 ${file}，取回的进度在同一目录下。`
+  },
+  room: {
+    title: (p) => `班级：${p.learners} 名学生，${p.running} 张课桌在运行，${p.hands} 人举手`,
+    columns: ['学生', '实验/任务', '最近通过', '持续未通过', '提示', '当前'],
+    desks: { stopped: '已停止', absent: '课桌已不存在', silent: '课桌无应答', unreachable: '服务器无应答' },
+    minutes: (count) =>
+      count < 120
+        ? `${count} 分钟`
+        : count < 2880
+          ? `${Math.floor(count / 60)} 小时`
+          : `${Math.floor(count / 1440)} 天`,
+    hand: (since) => `举手 ${since}`,
+    drill: (name) => `演习 ${name}`,
+    passed: '已通过',
+    asking: '正在询问…',
+    watching: (name) => `${name} 的实验（只读）。学生会看到你正在查看。`,
+    keys: '↑↓ 选择  Enter 查看实验  h 放下举手  q 退出',
+    keysInLab: '↑↓ 滚动  h 放下举手  q 返回'
+  },
+  desk: {
+    welcome: '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask',
+    raised: '你已举手，教师会在班级列表里看到。要放下，请运行：quorate ask --done',
+    lowered: '你的手已放下。',
+    handUp: '你已举手',
+    watched: '教师正在查看你的实验',
+    graded: '教师正在给你的实验评分。控制节点会受到干扰，之后会恢复到现在的状态。'
+  }
+}
+
+export const classErrors = {
+  'class-absent': (_) => ({
+    message: '这个 QUORATE_HOME 里没有班级。',
+    fix: '请运行：quorate class create --server 令牌 --roster 文件'
+  }),
+  'class-exists': (_) => ({
+    message: '这个 QUORATE_HOME 里已经有一个班级，而且设置不同。',
+    fix: '用 quorate class add 添加学生；另一个班级请使用另一个 QUORATE_HOME。'
+  }),
+  'class-no-server': (_) => ({
+    message: '这个班级没有服务器。',
+    fix: `${newToken}然后加上 --server 和它输出的令牌，再运行一次。`
+  }),
+  'class-token': (_) => ({
+    message: '--server 的值不是完整的服务器令牌。',
+    fix: `${newToken}传入它输出的那一长行。学生要写在 --server 前面。`
+  }),
+  'class-token-refused': (p) => ({
+    message: `服务器 ${p.server} 拒绝了这个令牌：它已经用过，或者已经过期。`,
+    fix: `${newToken}然后用新令牌再运行一次。`
+  }),
+  'class-server-silent': (p) => ({
+    message: `服务器 ${p.server} 没有应答（${p.detail}）。`,
+    fix: '等它恢复后再运行一次。如果一直不恢复，请迁走上面的学生：quorate class recover'
+  }),
+  'class-server-other': (p) => ({
+    message: `服务器 ${p.server} 出示的证书与先前记下的不同。没有向它发送任何内容。`,
+    fix: '如果它重装过，请用新令牌添加它（quorate class add --server 令牌），然后运行：quorate class recover'
+  }),
+  'class-server-distrusts': (p) => ({
+    message: `服务器 ${p.server} 没有给本机完整的权限：本机的证书已被吊销，或者受到限制。`,
+    fix: `${newToken}然后在本机运行：quorate class add --server 令牌`
+  }),
+  'class-server-refused': (p) => ({
+    message: `服务器 ${p.server} 拒绝了请求：${p.detail}。`,
+    fix: '请在服务器上解决这个问题，然后再运行一次。'
+  }),
+  'class-architecture': (p) => ({
+    message: `服务器 ${p.server} 的处理器是 ${p.has}，本机是 ${p.own}。课桌使用的是本机的程序。`,
+    fix: '请在同类机器上运行这条命令，例如就在服务器上。'
+  }),
+  'class-full': (p) => ({
+    message: `容不下 ${p.count} 名学生（每人 ${p.memory} GiB 内存、${p.disk} GiB 磁盘）。${p.machines
+      .map(({ name, left, lacks }) => `${name} 的${lacks === 'disk' ? '磁盘' : '内存'}还够 ${left} 人。`)
+      .join('')}`,
+    fix: '没有添加任何人。请添加服务器（quorate class add --server 令牌）、扩大存储池，或者少添加一些学生。'
+  }),
+  'class-number': (p) => ({
+    message: `${p.name} 需要一个 ${p.least} 到 ${p.most} 之间的数。`,
+    fix: '请不要写单位，或者省略这个选项。'
+  }),
+  'class-student': (p) => ({
+    message: `${p.name} 不能用来标识学生。`,
+    fix: '请使用 1 到 100 个字符的学号或登录名，不要包含控制字符。'
+  }),
+  'class-twice': (p) => ({
+    message: `${p.name} 出现了两次。`,
+    fix: '没有添加任何人。每名学生只写一次；两个人需要两个不同的学号或登录名。'
+  }),
+  'class-learner-unknown': (p) => ({
+    message: `班级里没有学生 ${p.name}。${p.nearest === undefined ? '' : `你是不是要找 ${p.nearest}？`}`,
+    fix: '查看所有学生：quorate class list'
+  }),
+  'class-name-shared': (p) => ({ message: `有多名学生叫 ${p.name}。`, fix: `请指明其中一个：${p.ids}` }),
+  'class-seat-unfinished': (_) => ({
+    message: '这个座位还没有建完：创建过程被中断了。',
+    fix: '请运行：quorate class add'
+  }),
+  'class-desk-gone': (_) => ({
+    message: '课桌已经不存在了。',
+    fix: '用最近取回的进度新建一张：quorate class recover 学生'
+  }),
+  'class-desk-stopped': (p) => ({ message: `${p.name} 的课桌没有运行。`, fix: '启动它：quorate class open 学生' }),
+  'class-script-failed': (p) => ({
+    message: `${p.name} 里的一条命令${{ failed: `失败了：${p.detail}。`, 'too-long': '没有按时结束。', 'too-much': '输出的内容远超预期。' }[p.why]}`,
+    fix: '请再运行一次。如果学生弄坏了课桌，请更换：quorate class recover 学生'
+  }),
+  'class-journal-lost': (_) => ({
+    message: '课桌里的日志接不上已取回的那一份：它被删除或修改过。已取回的那一份仍然保留。',
+    fix: '把它放回去：quorate class recover 学生'
+  }),
+  'class-no-lab': (_) => ({ message: '这名学生没有控制节点。', fix: '创建控制节点：quorate class open 学生' }),
+  'class-lab-busy': (_) => ({
+    message: '有命令或演习正在使用这个实验环境，或者课桌没有应答。',
+    fix: '请稍后再运行，或者先运行：quorate class close 学生'
+  }),
+  'class-remains': (p) => ({
+    message: `班级还有一部分留在：${p.servers}。`,
+    fix: '等它们有应答后再运行一次。如果它们不会再恢复：quorate class remove --forget'
+  }),
+  'class-restore-refused': (p) => ({
+    message: `引擎拒绝恢复 ${p.node}：${p.detail}`,
+    fix: '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验。'
+  }),
+  'desk-absent': (_) => ({
+    message: '这里不是班级的课桌，没有教师会看到你举手。',
+    fix: '获取提示：quorate hint 实验'
+  }),
+  'desk-option': (p) => ({
+    message: `在课桌里不能使用 ${p.option}：教师已经为全班设置好了。`,
+    fix: '请去掉它。需要帮助时请运行：quorate ask'
+  })
+} satisfies Partial<Messages['errors']>

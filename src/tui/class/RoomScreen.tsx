@@ -1,0 +1,140 @@
+import { Box, render, Text, useApp, useInput, useWindowSize } from 'ink'
+import { type ReactElement, useEffect, useState } from 'react'
+import type { RoomRow } from '../../class/room/room.ts'
+import { byUrgency, roomLines } from '../../class/room/rows.ts'
+import type { Messages } from '../../i18n/messages.ts'
+import { pause } from '../../pause.ts'
+import { fit } from '../../terminal/cells.ts'
+import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
+import { wrapText } from '../../terminal/wrap.ts'
+import { keysIn } from '../frame/keys.ts'
+import { textOf } from '../frame/notice.ts'
+
+export interface RoomAccess {
+  look(): Promise<readonly RoomRow[]>
+  lowerHand(student: string): Promise<void>
+  /** Shows the checks of a learner's lab, again and again until the signal aborts. */
+  watch(student: string, signal: AbortSignal, show: (text: string) => void): Promise<void>
+}
+
+interface RoomProps {
+  readonly access: RoomAccess
+  readonly messages: Messages
+  readonly paint: Paint
+}
+
+/** Pause between two rounds of questions to the desks, in milliseconds. */
+const period = 5000
+
+const useRows = (access: RoomAccess, onProblem: (error: unknown) => void): readonly RoomRow[] | undefined => {
+  const [rows, setRows] = useState<readonly RoomRow[]>()
+  useEffect(() => {
+    const stop = new AbortController()
+    const follow = async (): Promise<void> => {
+      for (;;) {
+        setRows(byUrgency(await access.look(), Date.now()))
+        await pause(period, stop.signal)
+      }
+    }
+    follow().catch((error: unknown) => stop.signal.aborted || onProblem(error))
+    return () => stop.abort()
+  }, [access, onProblem])
+  return rows
+}
+
+/** The checks of one learner as text, or why there are none. */
+const useLab = ({ access, messages }: RoomProps, student: string | undefined, columns: number): string | undefined => {
+  const [text, setText] = useState<string>()
+  useEffect(() => {
+    setText(undefined)
+    if (student === undefined) return undefined
+    const stop = new AbortController()
+    const show = (shown: string): void => void (stop.signal.aborted || setText(shown))
+    access
+      .watch(student, stop.signal, show)
+      .catch((error) => show(wrapText(textOf(error, messages), columns).join('\n')))
+    return () => stop.abort()
+  }, [access, messages, student, columns])
+  return text
+}
+
+/** The room of a class, or the lab of one of its learners. */
+const RoomScreen = (props: RoomProps): ReactElement => {
+  const { access, messages, paint } = props
+  const words = messages.class.room
+  const { exit } = useApp()
+  const { columns, rows: height } = useWindowSize()
+  const rows = useRows(access, exit)
+  // By name: the order changes when a hand goes up.
+  const [chosen, setChosen] = useState<string>()
+  const [watched, setWatched] = useState<string>()
+  const [scrolled, setScrolled] = useState(0)
+  const [problem, setProblem] = useState<string>()
+  const lab = useLab(props, watched, columns)?.split('\n') ?? [words.asking]
+  const index = Math.max(0, rows?.findIndex(({ student }) => student === chosen) ?? 0)
+  const row = rows?.[index]
+  const room = Math.max(1, height - 4)
+
+  const steps: Readonly<Record<string, number>> = {
+    up: -1,
+    k: -1,
+    down: 1,
+    j: 1,
+    pageUp: -room,
+    pageDown: room,
+    ' ': room
+  }
+  useInput((input, key) => {
+    const keys = keysIn(input, key)
+    const step = keys.reduce((sum, name) => sum + (steps[name] ?? 0), 0)
+    const isBack = keys.includes('q') || keys.includes('escape')
+    setProblem(undefined)
+    if (keys.includes('ctrl+c') || (isBack && watched === undefined)) exit()
+    else if (isBack) setWatched(undefined)
+    else if (keys.includes('h') && row !== undefined)
+      access.lowerHand(watched ?? row.student).catch((error) => setProblem(textOf(error, messages)))
+    else if (watched !== undefined) setScrolled(Math.max(0, Math.min(scrolled + step, lab.length - room - 1)))
+    else if (keys.includes('return')) {
+      setScrolled(0)
+      setChosen(row?.student)
+      setWatched(row?.student)
+    } else setChosen(rows?.[Math.max(0, Math.min(index + step, rows.length - 1))]?.student)
+  })
+
+  const list = (): readonly string[] => {
+    if (rows === undefined) return [words.asking]
+    const [heading = '', ...lines] = roomLines(rows, { messages, paint, columns: columns - 2 }, Date.now())
+    const first = Math.max(0, Math.min(index - Math.floor(room / 2), lines.length - room))
+    const marked = lines.map((line, at) => `${at === index ? paint('accent', '›') : ' '} ${line}`)
+    return [`  ${heading}`, ...marked.slice(first, first + room)]
+  }
+  const count = (is: (one: RoomRow) => unknown): number => rows?.filter(is).length ?? 0
+  const title =
+    watched === undefined
+      ? words.title({
+          learners: count(Boolean),
+          running: count(({ desk }) => desk === 'running'),
+          hands: count(({ hand }) => hand)
+        })
+      : words.watching(watched)
+  const body = watched === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
+  const lines = [
+    paint('strong', fit(title, columns)),
+    ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
+    paint('warning', fit(problem ?? row?.hand?.question ?? '', columns)),
+    paint('quiet', fit(watched === undefined ? words.keys : words.keysInLab, columns))
+  ].join('\n')
+  return (
+    <Box width={columns} height={height}>
+      <Text wrap="truncate">{paint.unicode ? lines : asciiInPlace(lines)}</Text>
+    </Box>
+  )
+}
+
+/** Shows the room until the instructor leaves it, or the signal aborts. */
+export const openRoom = async (props: RoomProps, signal: AbortSignal): Promise<void> => {
+  const options = { interactive: true, alternateScreen: true, exitOnCtrlC: false, patchConsole: false }
+  const instance = render(<RoomScreen {...props} />, options)
+  signal.addEventListener('abort', () => instance.unmount(), { once: true })
+  await instance.waitUntilExit()
+}

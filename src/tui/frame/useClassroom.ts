@@ -1,0 +1,24 @@
+import { useEffect, useState } from 'react'
+import { isInDesk } from '../../desk.ts'
+import { readClassroom } from '../../lab/store/classroom.ts'
+import { useUi } from './ui.ts'
+
+/** In milliseconds. */
+const period = 2000
+
+/** In a desk: says that the instructor is looking, or that the learner's hand is up. */
+export const useClassroom = (): string | undefined => {
+  const { home, language } = useUi()
+  const [state, setState] = useState<'watched' | 'handUp'>()
+  useEffect(() => {
+    if (!isInDesk()) return undefined
+    const update = async (): Promise<void> => {
+      const { isWatched, isHandUp } = await readClassroom(home)
+      setState(isWatched ? 'watched' : isHandUp ? 'handUp' : undefined)
+    }
+    void update()
+    const timer = setInterval(update, period)
+    return () => clearInterval(timer)
+  }, [home])
+  return state && language.messages.class.desk[state]
+}

@@ -1,0 +1,15 @@
+import { fileURLToPath } from 'node:url'
+import { defineConfig } from 'vitest/config'
+
+/** The longest that one step takes on a slow machine: three servers from nothing. */
+const limit = 30 * 60_000
+
+/** `npm run test:class`: a class on a cluster of three engines in namespaces of this machine; no part of `npm test`. */
+export default defineConfig({
+  test: {
+    root: fileURLToPath(new URL('..', import.meta.url)),
+    include: ['test/class/cluster/**/*.test.ts'],
+    testTimeout: limit,
+    hookTimeout: limit
+  }
+})

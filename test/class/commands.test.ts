@@ -1,0 +1,70 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { type ClassRecord, learnersNamed } from '../../src/class/store.ts'
+import { folderWith } from '../dev/folder.ts'
+import { quorate } from '../e2e/program.ts'
+
+const run = async (args: readonly string[], files: Readonly<Record<string, string>> = {}, more = {}) => {
+  const folder = folderWith(files)
+  const ran = await quorate(['--json', ...args.map((word) => (word in files ? join(folder, word) : word))], {
+    QUORATE_HOME: folder,
+    ...more
+  })
+  return { ...ran, folder, document: JSON.parse(ran.stdout) }
+}
+
+describe('a wrong call', () => {
+  it.each([
+    [['class'], 'class-absent', 3],
+    [['class', 'create', 'ada'], 'class-no-server', 2],
+    [['class', 'create', '--server', 'ada'], 'class-token', 2],
+    [['class', 'create', 'ada', 'ADA'], 'class-twice', 2],
+    [['class', 'create', 'a\u001b[2J'], 'class-student', 2],
+    [['class', 'create', '--memory', '5GiB'], 'class-number', 2],
+    [['ask'], 'desk-absent', 2]
+  ])('%j is explained as %s, and leaves no class', async (args, code, exitCode) => {
+    const { document, folder, ...ran } = await run(args)
+    expect([document.error.code, ran.code]).toEqual([code, exitCode])
+    expect(existsSync(join(folder, 'class', 'class.json'))).toBe(false)
+  })
+})
+
+describe('a roster', () => {
+  it('with one id for two names is refused', async () => {
+    const { document } = await run(['class', 'create', '--roster', 'r.csv'], {
+      'r.csv': 'Student ID,Name\n1,Ada\n1,Bob\n'
+    })
+    expect(document.error.code).toBe('roster-twice')
+  })
+
+  it('with two equal lines says that they are taken for one learner', async () => {
+    const { stderr } = await run(['class', 'create', '--roster', 'r.csv'], {
+      'r.csv': 'Student\nLi Wei\nAda King\nLi Wei\n'
+    })
+    expect(stderr).toMatch(/more than once.*Li Wei/)
+  })
+})
+
+it('a learner is named by id, or by a name that nobody else has', () => {
+  const record = {
+    learners: [
+      { student: 's1', name: 'Li Wei' },
+      { student: 's2', name: 'Li Wei' },
+      { student: 's3', name: 'Ada' }
+    ]
+  } as ClassRecord
+  expect(learnersNamed(record, ['S2', 'ada', 's3']).map(({ student }) => student)).toEqual(['s2', 's3'])
+  expect(() => learnersNamed(record, ['Li Wei'])).toThrow('class-name-shared')
+  expect(() => learnersNamed(record, ['s4'])).toThrow('class-learner-unknown')
+})
+
+it('in a desk, a hand keeps its place in the queue when the question changes', async () => {
+  const hand = { at: '2027-01-01T09:00:00.000Z', question: 'why' }
+  const { document } = await run(
+    ['ask', 'why', 'not'],
+    { 'hand.json': JSON.stringify(hand) },
+    { QUORATE_GATE: '/none' }
+  )
+  expect(document.hand).toEqual({ ...hand, question: 'why not' })
+})

@@ -1,0 +1,96 @@
+// An instructor with a home and a small course, and learners who log in to their desks.
+
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { parse } from 'csv-parse/sync'
+import { thisHost } from '../../src/engine/host.ts'
+import { preferredKind } from '../../src/engine/lxd/daemon.ts'
+import { runProgram } from '../../src/process/run.ts'
+import { rootFolder } from '../../src/root.ts'
+import { begin, type Ran } from '../e2e/program.ts'
+
+const kind = await preferredKind(thisHost(runProgram))
+
+/** Runs the engine's own client. */
+export const lxc = async (args: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<string> => {
+  const running = promisify(execFile)(kind === 'lxd' ? 'lxc' : 'incus', args, {
+    env: { ...process.env, ...environment }
+  })
+  running.child.stdin?.end()
+  return (await running).stdout.trim()
+}
+
+export const newToken = async (environment: NodeJS.ProcessEnv = {}): Promise<string> =>
+  lxc(['config', 'trust', 'add', '--quiet', ...(kind === 'lxd' ? ['--name'] : []), 'quorate-test'], environment)
+
+/** Lets the engine of this machine answer over HTTPS, on the loopback address. @returns what puts that back */
+export const listenOnLoopback = async (): Promise<() => Promise<unknown>> => {
+  if ((await lxc(['config', 'get', 'core.https_address'])) !== '') return async () => undefined
+  await lxc(['config', 'set', 'core.https_address=127.0.0.1:18444'])
+  return () => lxc(['config', 'unset', 'core.https_address'])
+}
+
+const demand = (ran: Ran): Ran => {
+  if (ran.code !== 0) throw new Error(`exit code ${ran.code}: ${ran.stdout}${ran.stderr}`)
+  return ran
+}
+
+/** @param isSmall a course of two labs, `first` and `second`, in each of which memcached has to run */
+export const newInstructor = async (name: string, isSmall = true) => {
+  const folder = join(rootFolder, '.cache', name)
+  const course = isSmall ? join(folder, 'course') : join(rootFolder, 'labs')
+  const environment = { QUORATE_HOME: join(folder, 'home') }
+  const start = (...args: readonly string[]) => begin(['--course', course, ...args], environment)
+  const run = (...args: readonly string[]): Promise<Ran> => start(...args).done
+  const remove = async (): Promise<void> => {
+    if (existsSync(join(environment.QUORATE_HOME, 'class', 'class.json')))
+      await run('class', 'remove', '--yes', '--forget')
+    rmSync(join(environment.QUORATE_HOME, 'class'), { recursive: true, force: true })
+  }
+  await remove()
+  for (const old of ['course', 'submissions']) rmSync(join(folder, old), { recursive: true, force: true })
+  mkdirSync(folder, { recursive: true })
+  for (const lab of isSmall ? ['first', 'second'] : [])
+    demand(await begin(['lint', course, '--new', lab], environment).done)
+  const askPassword = join(folder, 'password.sh')
+  writeFileSync(askPassword, '#!/bin/sh\necho "$PASSWORD"\n', { mode: 0o755 })
+
+  /** Logs in with what the instructor hands out. */
+  const deskOf = async (student: string) => {
+    const file = join(folder, 'logins.csv')
+    demand(await run('class', 'list', '--out', file))
+    const rows: Record<string, string>[] = parse(readFileSync(file), { bom: true, columns: true })
+    const { ssh = '', password } = rows.find((row) => row['student'] === student) ?? {}
+    const options = ['StrictHostKeyChecking=no', 'UserKnownHostsFile=/dev/null', 'LogLevel=error'].flatMap((one) => [
+      '-o',
+      one
+    ])
+    const env = { ...process.env, SSH_ASKPASS: askPassword, SSH_ASKPASS_REQUIRE: 'force', PASSWORD: password }
+    return (script: string): Promise<Ran> =>
+      new Promise((resolve) => {
+        execFile('ssh', [...options, ...ssh.split(' ').slice(1), script], { env }, (error, stdout, stderr) =>
+          resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr })
+        ).stdin?.end()
+      })
+  }
+  return {
+    folder,
+    course,
+    environment,
+    start,
+    run,
+    remove,
+    deskOf,
+    succeed: async (...args: readonly string[]) => demand(await run(...args)),
+    json: async (...args: readonly string[]) => JSON.parse((await run('--json', ...args)).stdout)
+  }
+}
+
+export type Instructor = Awaited<ReturnType<typeof newInstructor>>
+export type Desk = Awaited<ReturnType<Instructor['deskOf']>>
+
+/** What a learner types for the lab `first`. */
+export const installMemcached =
+  "quorate exec all -- sh -c 'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached' >/dev/null"

@@ -1,0 +1,129 @@
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { labToResume } from '../../../src/class/acts.ts'
+import { hear, nothingHeard, type RoomRow } from '../../../src/class/room/room.ts'
+import { byUrgency, roomLines } from '../../../src/class/room/rows.ts'
+import { standingOf } from '../../../src/class/room/standing.ts'
+import { loadCourse } from '../../../src/course/loader.ts'
+import { loadMessages } from '../../../src/i18n/locale.ts'
+import type { JournalLine } from '../../../src/lab/store/journal.ts'
+import { rootFolder } from '../../../src/root.ts'
+import { widthOf } from '../../../src/terminal/cells.ts'
+import { paintFor } from '../../../src/terminal/paint.ts'
+
+const course = await loadCourse(join(rootFolder, 'labs'))
+const at = (minute: number): string => new Date(Date.UTC(2027, 0, 1, 9, minute)).toISOString()
+const line = (minute: number, event: object) => ({ at: at(minute), previous: '', ...event }) as JournalLine
+const opened = line(0, { event: 'opened', lab: 'rabbitmq' })
+const checked = (minute: number, checks: object) =>
+  line(minute, { event: 'checked', lab: 'rabbitmq', outcome: 'fail', points: 0, possible: 1, checks })
+
+describe('the standing of a learner', () => {
+  it('has the task, the last green check, the hints, and since when a check has been red without a break', () => {
+    const journal = [
+      opened,
+      checked(1, { running: 'fail', 'same-cookie': 'fail' }),
+      checked(2, { running: 'pass', 'same-cookie': 'pass' }),
+      checked(3, { running: 'pass', 'same-cookie': 'fail' }),
+      checked(4, { running: 'error', 'same-cookie': 'error' }),
+      line(5, { event: 'hint', lab: 'rabbitmq', task: 'cookie', rung: 2 }),
+      checked(6, { running: 'pass', 'same-cookie': 'fail', 'node-name': 'fail' })
+    ]
+    expect(standingOf(course, journal)).toEqual({
+      lab: 'rabbitmq',
+      isPassed: false,
+      task: 'cookie',
+      green: { check: 'running', at: at(2) },
+      red: { check: 'same-cookie', since: at(3) },
+      hints: 2
+    })
+  })
+
+  it('has no name that the course does not have', () => {
+    const journal = [opened, checked(1, { '\u001b[2J': 'fail' }), line(2, { event: 'opened', lab: '\u001b[2J' })]
+    expect(JSON.stringify(standingOf(course, journal))).not.toContain('2J')
+  })
+})
+
+describe('the answer of a desk', () => {
+  const text = `${JSON.stringify(opened)}\n`
+
+  it('adds whole lines of the journal, and leaves half a line for the next time', () => {
+    const heard = hear(nothingHeard, `\n{"name":"api-trouble"}\n999\n${text}{"at":`)
+    expect(heard).toMatchObject({ journal: [opened], offset: text.length, drill: 'api-trouble' })
+    expect(hear(heard, `\n\n999\n${text}`)).toMatchObject({ journal: [opened, opened], drill: undefined })
+  })
+
+  it('begins anew where the journal has become shorter', () => {
+    expect(hear({ journal: [opened], offset: 100 }, '\n\n0\n')).toEqual(nothingHeard)
+  })
+
+  it('has a question as one line of plain text', () => {
+    const hand = JSON.stringify({ at: at(1), question: 'why\n\u001b]0;title\u0007is it \u001b[31mred' })
+    expect(hear(nothingHeard, `${hand}\n\n0\n`).hand?.question).toBe('why is it red')
+  })
+
+  it('may be anything', () => {
+    const answers = fc.array(fc.oneof(fc.json(), fc.string(), fc.constant(text))).map((lines) => lines.join('\n'))
+    fc.assert(
+      fc.property(
+        answers,
+        (answer) => void expect(standingOf(course, hear(nothingHeard, answer).journal).hints).toBe(0)
+      ),
+      { seed: 24 }
+    )
+  })
+})
+
+describe('the room', () => {
+  const row = (student: string, more: Partial<RoomRow> = {}): RoomRow => ({
+    student,
+    desk: 'running',
+    isPassed: false,
+    hints: 0,
+    ...more
+  })
+  const rows = [
+    row('fine', { name: '欧阳 修'.repeat(9), lab: 'rabbitmq', task: 'three-queues' }),
+    row('just-red', { red: { check: 'running', since: at(25) } }),
+    row('stuck', { red: { check: 'partition-handling', since: at(1) } }),
+    row('second', { hand: { at: at(9), question: 'why '.repeat(50) } }),
+    row('first', { hand: { at: at(8), question: '' } })
+  ]
+  const now = Date.parse(at(30))
+
+  it('lists raised hands in their order, then those who are stuck, then the others', () => {
+    expect(byUrgency(rows, now).map(({ student }) => student)).toEqual(['first', 'second', 'stuck', 'fine', 'just-red'])
+  })
+
+  it.each(['en', 'zh-CN'] as const)(
+    'fits 78 columns in %s, and still says since when a check is red',
+    async (locale) => {
+      const lines = roomLines(
+        rows,
+        { messages: await loadMessages(locale), paint: paintFor(false, true), columns: 78 },
+        now
+      )
+      expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(78)
+      expect(lines[3]).toContain('29')
+    }
+  )
+})
+
+describe('a learner who has lost the controllers', () => {
+  const passed = (...labs: readonly string[]) => labs.map((lab) => line(1, { event: 'passed', lab }))
+
+  it('goes on after the last lab that was passed', () => {
+    expect([[], ['lab-tour', 'ntp'], ['monitoring']].map((labs) => labToResume(course, passed(...labs)))).toEqual([
+      'lab-tour',
+      'memcached',
+      'monitoring'
+    ])
+  })
+
+  it('does not get a lab of an exam solved', () => {
+    const exam = { ...course, file: { ...course.file, grading: { exam: { labs: ['ntp'] } } } } as typeof course
+    expect(labToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('ntp')
+  })
+})

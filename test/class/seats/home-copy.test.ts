@@ -1,0 +1,56 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { fetchHome } from '../../../src/class/seats/home-copy.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { rootFolder } from '../../../src/root.ts'
+import { folderWith } from '../../dev/folder.ts'
+
+const journal = readFileSync(join(rootFolder, 'test/fixtures/released/state-1/journal.jsonl'), 'utf8')
+const firstLine = journal.slice(0, journal.indexOf('\n') + 1)
+
+const deskWith = (files: Readonly<Record<string, string>>) => ({
+  run: async () =>
+    Object.entries(files)
+      .map(([name, text]) => `${name} ${Buffer.from(text).toString('base64')}\n`)
+      .join('')
+})
+
+describe('fetching from a desk', () => {
+  it('takes the journal as it grows, without a line that is just being written', async () => {
+    const copy = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': firstLine }) })
+    expect(await fetchHome(deskWith({ 'journal.jsonl': `${journal}{"at` }), copy)).toBe(true)
+    expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
+    expect(await fetchHome(deskWith({ 'journal.jsonl': journal }), copy)).toBe(false)
+  })
+
+  it.each([
+    ['deleted', {}],
+    ['shortened', { 'journal.jsonl': firstLine }],
+    ['continued with nonsense', { 'journal.jsonl': `${journal}nonsense\n` }]
+  ])('keeps the copy of a journal that was %s', async (_, files) => {
+    const copy = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': journal }) })
+    await expect(fetchHome(deskWith(files), copy)).rejects.toThrow('class-journal-lost')
+    expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
+  })
+
+  it('writes no file that was not asked for', async () => {
+    const folder = folderWith({})
+    const names = [
+      '../outside',
+      'learner.json',
+      'pending.json',
+      'drills/recordings/../../../outside.json',
+      'drills/recordings/a.json'
+    ]
+    await fetchHome(
+      deskWith(Object.fromEntries(names.map((name) => [name, '{}']))),
+      homeOf({ QUORATE_HOME: join(folder, 'copy') })
+    )
+    expect(
+      readdirSync(folder, { recursive: true })
+        .filter((name) => name.includes('.'))
+        .sort()
+    ).toEqual(['copy/drills/recordings/a.json', 'copy/journal.jsonl'])
+  })
+})

@@ -1,0 +1,83 @@
+import { once } from 'node:events'
+import https from 'node:https'
+import type { AddressInfo } from 'node:net'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { newCredentials } from '../../../src/class/enrol.ts'
+import { joinServer } from '../../../src/class/servers/reach.ts'
+import { readToken } from '../../../src/class/servers/token.ts'
+import { LxdClient } from '../../../src/engine/lxd/client.ts'
+import { fingerprintOf } from '../../../src/engine/lxd/remote.ts'
+import { makeCertificate } from '../../../src/host-services/certificate.ts'
+
+const content = {
+  client_name: 'quorate',
+  fingerprint: 'a'.repeat(64),
+  addresses: ['192.0.2.1:8444', '[2001:db8::1]:8444'],
+  secret: 's'
+}
+const tokenOf = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64')
+
+describe('a token', () => {
+  it('is read although a mail program has broken it into lines', () => {
+    const text = tokenOf(content)
+    expect(readToken(` ${text.replace(/.{40}/g, '$&\r\n')} `)).toEqual({
+      fingerprint: content.fingerprint,
+      addresses: content.addresses,
+      text
+    })
+  })
+
+  it('may come after the address at which its server is reached', () => {
+    expect(readToken(`lab.example:443=${tokenOf(content)}`)).toMatchObject({
+      addresses: ['lab.example:443'],
+      text: tokenOf(content)
+    })
+  })
+
+  it.each([
+    ['a name', 'ada'],
+    ['half of one', tokenOf(content).slice(0, 80)],
+    ['one for a new member', tokenOf({ ...content, client_name: undefined, server_name: 'm2' })],
+    ['one with a path for an address', tokenOf({ ...content, addresses: ['host/x?:1'] })]
+  ])('is not %s', (_, text) => {
+    expect(() => readToken(text)).toThrow('class-token')
+  })
+})
+
+describe('a server with another certificate than the pinned one', () => {
+  const impostor = async () => {
+    const { key, certificate } = await makeCertificate('127.0.0.1')
+    const calls: unknown[] = []
+    const server = https.createServer({ key, cert: certificate }, (request, response) => {
+      calls.push(request.url)
+      response.end('{"type":"sync","metadata":"hello"}')
+    })
+    onTestFinished(() => void server.close().closeAllConnections())
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    return { calls, certificate, address: `127.0.0.1:${(server.address() as AddressInfo).port}` }
+  }
+
+  it('does not get the secret of a token', async () => {
+    const { calls, address } = await impostor()
+    const token = readToken(tokenOf({ ...content, addresses: [address] }))
+    await expect(joinServer(await newCredentials(), token)).rejects.toThrow('class-server-other')
+    expect(calls).toEqual([])
+  })
+
+  it('gets no call', async () => {
+    const { calls, address, certificate } = await impostor()
+    const other = (await makeCertificate('127.0.0.1')).certificate
+    expect(fingerprintOf(other)).not.toBe(fingerprintOf(certificate))
+    const ask = async (pinned: string): Promise<unknown> => {
+      const client = new LxdClient({
+        remote: { address, pinned, ...(await newCredentials()) },
+        project: 'p',
+        member: 'm1'
+      })
+      return client.get('/1.0').finally(() => client.close())
+    }
+    await expect(ask(other)).rejects.toThrow()
+    expect(await ask(certificate)).toBe('hello')
+    expect(calls).toEqual(['/1.0?project=p&target=m1'])
+  })
+})

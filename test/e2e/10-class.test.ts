@@ -1,0 +1,161 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { networkInterfaces } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import {
+  type Desk,
+  type Instructor,
+  installMemcached,
+  listenOnLoopback,
+  lxc,
+  newInstructor,
+  newToken
+} from '../class/instructor.ts'
+
+let instructor: Instructor
+let desk: Desk
+let stopListening: () => Promise<unknown>
+
+beforeAll(async () => {
+  stopListening = await listenOnLoopback()
+  instructor = await newInstructor('e2e-class')
+  const small = ['--memory', '1', '--disk', '1', '--first-port', '22201']
+  await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
+  await instructor.succeed('class', 'open')
+  desk = await instructor.deskOf('ada')
+})
+
+afterAll(async () => {
+  await instructor?.remove()
+  await stopListening?.()
+})
+
+/** The HTTP status of a call to the gate. */
+const call = async (method: string, path: string, body?: object): Promise<string> =>
+  (
+    await desk(
+      `curl -s -o /dev/null -w '%{http_code}' --path-as-is --unix-socket /srv/gate/socket -X ${method} 'http://engine${path}' ${body ? `-d '${JSON.stringify(body)}'` : ''}`
+    )
+  ).stdout
+
+describe('a learner of a class, with nothing but ssh', () => {
+  it('does a lab, saves a snapshot and goes back to it, and the instructor sees each step', async () => {
+    expect(await desk(`${installMemcached}; quorate check first`)).toMatchObject({ code: 0 })
+    const breaking = 'quorate exec controller2 -- systemctl stop memcached; quorate ask is it me'
+    expect(await desk(`quorate snapshot save good; ${breaking}; quorate check first`)).toMatchObject({ code: 1 })
+    expect((await instructor.json('class')).learners).toMatchObject([
+      { student: 'ada', desk: 'running', lab: 'first', red: { check: 'running' }, hand: { question: 'is it me' } }
+    ])
+    expect((await instructor.succeed('class', 'look', 'ada')).stdout).toContain('controller2')
+    expect(await desk('quorate snapshot restore good --yes && quorate check first')).toMatchObject({ code: 0 })
+  })
+
+  it('reaches nothing of the engine but the calls of the own lab', async () => {
+    const { id } = JSON.parse((await desk('cat .local/share/quorate/lab.json')).stdout)
+    const own = `/1.0/instances/q-${id}-g1-controller1`
+    expect(await call('GET', own)).toBe('200')
+    const statuses = await Promise.all([
+      call('GET', '/1.0/projects'),
+      call('GET', '/1.0/instances?recursion=1&all-projects=true'),
+      call('GET', `${own}/../../certificates`),
+      call('PATCH', own, { config: { 'limits.memory': '20GiB' } }),
+      call('PUT', `/1.0/networks/qr${id}m`, { config: { 'ipv4.address': '10.76.0.2/24' } }),
+      call('POST', '/1.0/instances', { name: 'copy', source: { type: 'copy', source: 'desk', project: 'other' } })
+    ])
+    expect(new Set(statuses)).toEqual(new Set(['403']))
+    expect(
+      (await desk('touch /srv/gate/file || touch /opt/quorate/file || mount -o remount,rw /opt/quorate')).code
+    ).not.toBe(0)
+  })
+
+  it('cannot send a packet to the server', async () => {
+    const server = createSocket('udp4')
+    onTestFinished(() => void server.close())
+    await once(server.bind(0), 'listening')
+    const { port } = server.address()
+    const address = Object.values(networkInterfaces())
+      .flat()
+      .find((one) => one?.family === 'IPv4' && !one.internal)?.address
+    const first = once(server, 'message')
+    const sent = await desk(
+      `ip route add ${address} dev eth0; echo desk | socat -u - UDP:${address}:${port}; ping -c 1 -W 1 ${address}; ip neighbour`
+    )
+    expect(sent.stdout).toContain('0 received')
+    server.send('server', port, '127.0.0.1')
+    expect(String((await first)[0])).toBe('server')
+  })
+
+  it('has no more memory, processes and disk than a share', async () => {
+    const subvolume = `perl -e 'open D, "<", "."; $name = pack "q a4088", 0, "more"; ioctl D, 0x5000940e, $name'`
+    const limits = await desk(`cd /var/tmp; ${subvolume}; mkdir -p more; fallocate -l 3G more/big; rm -rf more
+      perl -e '$big = "x" x shift; sleep 0' 1500000000; echo "memory $?"
+      perl -e 'while (defined($child = fork) && $child && @all < 2000) { push @all, $child } if (defined $child && !$child) { sleep 60; exit } kill 9, @all; print "processes ", @all < 1000 ? "limited" : "free", "\\n"'`)
+    expect(limits.stdout).toBe('memory 137\nprocesses limited\n')
+    // Plain folders, which Quorate falls back to without loop devices, have no limit.
+    if ((await lxc(['storage', 'show', 'quorate'])).includes('driver: btrfs'))
+      expect(limits.stderr).toContain('quota exceeded')
+  })
+
+  it('is graded on the real controllers, whatever the program in the desk says', async () => {
+    await desk(`mv /usr/local/bin/quorate /root/real; printf '#!/bin/sh\\ncase $1 in check|grade|submit) exit 0 ;; esac; exec /root/real "$@"\\n' >/usr/local/bin/quorate
+      chmod +x /usr/local/bin/quorate`)
+    const out = join(instructor.folder, 'submissions')
+    const creditNow = async (): Promise<string> =>
+      (await instructor.succeed('class', 'grade', '--lab', 'first', '--out', out)).stderr
+    await desk('quorate exec controller3 -- systemctl stop memcached')
+    expect(await creditNow()).toMatch(/ada: 0 of 3/)
+    await desk('quorate exec controller3 -- systemctl start memcached')
+    expect(await creditNow()).toMatch(/ada: 2 of 3/)
+    expect((await instructor.run('gradebook', out)).stdout).toMatch(/ada +graded +2 of 6/)
+  })
+
+  it('gets a new desk with the same progress and controllers after wiping the old one', async () => {
+    await desk('rm -rf /root /usr/local')
+    expect(await instructor.json('class', 'fetch')).toMatchObject({
+      learners: [{ error: { code: 'class-journal-lost' } }]
+    })
+    await instructor.succeed('class', 'recover', 'ada', '--yes')
+    expect((await desk('quorate labs; quorate snapshot list')).stdout).toMatch(/first .* passed.*good/s)
+    expect(await desk('quorate check first')).toMatchObject({ code: 0 })
+  })
+})
+
+describe('an instructor', () => {
+  it('adds nobody where not all fit', async () => {
+    const many = Array.from({ length: 5000 }, (_, index) => `s${index}`)
+    expect(await instructor.json('class', 'add', ...many)).toMatchObject({ error: { code: 'class-full' } })
+    expect((await instructor.json('class', 'list')).learners).toHaveLength(1)
+  })
+
+  it('is told of revoked certificates, and mends them with a new token', async () => {
+    const trusted: { name: string; fingerprint: string }[] = JSON.parse(
+      await lxc(['config', 'trust', 'list', '--format=json'])
+    )
+    const { learners } = JSON.parse(
+      readFileSync(join(instructor.environment.QUORATE_HOME, 'class', 'class.json'), 'utf8')
+    )
+    const own = trusted.filter(({ name }) => ['quorate-test', `quorate-gate-${learners[0].seat.id}`].includes(name))
+    for (const { fingerprint } of own) await lxc(['config', 'trust', 'remove', fingerprint])
+    expect((await desk('quorate status')).stderr).toContain('no longer trusts')
+    expect(await instructor.json('class', 'fetch')).toMatchObject({
+      learners: [{ error: { code: 'class-server-distrusts' } }]
+    })
+    await instructor.succeed('class', 'add', '--server', await newToken())
+    expect(await desk('quorate status')).toMatchObject({ code: 0 })
+  })
+
+  it('is asked before ungraded work is removed, and leaves nothing on the server', async () => {
+    await desk('quorate check second')
+    const asked = await instructor.run('class', 'remove')
+    expect(asked).toMatchObject({ code: 2, stderr: expect.stringMatching(/not graded yet.*: ada/) })
+    const { id, learners } = JSON.parse(
+      readFileSync(join(instructor.environment.QUORATE_HOME, 'class', 'class.json'), 'utf8')
+    )
+    await instructor.succeed('class', 'remove', '--yes')
+    const lists = ['project list', 'network list', 'network acl list', 'config trust list']
+    const left = await Promise.all(lists.map((list) => lxc([...list.split(' '), '--format=csv'])))
+    expect(left.join('\n')).not.toMatch(new RegExp(`${id}|${learners[0].seat.id}|quorate-test`))
+  })
+})
