@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { locales } from '../i18n/messages.ts'
 import { rootFolder } from '../root.ts'
 import { environmentOf, programFile, runProgram } from './program.ts'
-import { svgOf } from './svg.ts'
+import { frameOf, movingSvgOf, svgOf } from './svg.ts'
 import { openTerminal } from './terminal.ts'
 
 const folder = join(rootFolder, 'docs', 'captures')
@@ -42,7 +42,27 @@ const captureDrill = async (): Promise<void> => {
   }
 }
 
+/** Plays the recording of a real drill, and keeps two frames a second. */
+const captureReplay = async (): Promise<void> => {
+  const window = { columns: 100, rows: 24 }
+  const seconds = 0.5
+  for (const locale of locales) {
+    const replay = ['drill', 'replay', join(folder, 'replay.json'), '--lang', locale]
+    const terminal = openTerminal([programFile, ...replay], window, environment)
+    await terminal.until((screen) => screen.trim() !== '', limit)
+    const frames: (readonly string[])[] = []
+    const timer = setInterval(() => frames.push(frameOf(terminal.buffer, window)), seconds * 1000)
+    await terminal.ended
+    clearInterval(timer)
+    // The result stays for five seconds.
+    const last = Array.from({ length: 5 / seconds }, () => frameOf(terminal.buffer, window))
+    writeFileSync(join(folder, `replay.${locale}.svg`), movingSvgOf([...frames, ...last], seconds, window))
+  }
+}
+
 mkdirSync(folder, { recursive: true })
+await captureReplay()
+if (process.argv.includes('replay')) process.exit(0)
 // The seed gives the same values in every picture.
 await quorate('up', '--seed', 'captures')
 await quorate('goto', 'memcached')

@@ -1,4 +1,5 @@
 import type xterm from '@xterm/headless'
+import type { TerminalSize } from './terminal.ts'
 
 /** The sixteen colours of the terminal: eight normal ones, then the bright ones. */
 const palette = [
@@ -90,27 +91,44 @@ const drawn = ({ x, cells, text, color, background, isBold }: TextRun, row: numb
   return box + words.join('')
 }
 
-/** Draws the screen of a terminal. Every character is in its cell, whatever the font. */
-export const svgOf = (
-  buffer: xterm.IBuffer,
-  { columns, rows }: { readonly columns: number; readonly rows: number }
-): string => {
-  const width = rounded(2 * margin + columns * cell.width)
-  const height = rounded(2 * margin + rows * cell.height)
-  const lines = Array.from({ length: rows }, (_, row) => {
+/** The rows of the screen, drawn. Every character is in its cell, whatever the font. */
+export const frameOf = (buffer: xterm.IBuffer, { columns, rows }: TerminalSize): readonly string[] =>
+  Array.from({ length: rows }, (_, row) => {
     const line = buffer.getLine(buffer.baseY + row)
     return line === undefined
       ? ''
       : textRunsOf(line, columns)
           .map((run) => drawn(run, row))
           .join('')
-  })
+  }).filter((line) => line !== '')
+
+const pictureOf = (lines: readonly string[], { columns, rows }: TerminalSize): string => {
+  const width = rounded(2 * margin + columns * cell.width)
+  const height = rounded(2 * margin + rows * cell.height)
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}">`,
     `<rect width="100%" height="100%" rx="8" fill="${defaultBackground}"/>`,
     '<g font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, monospace" font-size="14">',
-    ...lines.filter((line) => line !== ''),
+    ...lines,
     '</g></svg>',
     ''
   ].join('\n')
+}
+
+/** Draws the screen of a terminal. */
+export const svgOf = (buffer: xterm.IBuffer, size: TerminalSize): string => pictureOf(frameOf(buffer, size), size)
+
+/** Shows frames one after the other, each for so many seconds, in a loop. A viewer without animation shows the last one. */
+export const movingSvgOf = (frames: readonly (readonly string[])[], seconds: number, size: TerminalSize): string => {
+  // A row that several frames have is drawn once.
+  const lines = [...new Set(frames.flat())].map((line) => {
+    const states = frames.map((frame) => (frame.includes(line) ? 'visible' : 'hidden'))
+    const changes = states.flatMap((state, index) =>
+      state === states[index - 1] ? [] : { state, at: index / frames.length }
+    )
+    const timing = `values="${changes.map(({ state }) => state).join(';')}" keyTimes="${changes.map(({ at }) => at.toFixed(4)).join(';')}"`
+    const animation = `<animate attributeName="visibility" calcMode="discrete" ${timing} dur="${rounded(frames.length * seconds)}s" repeatCount="indefinite"/>`
+    return `<g visibility="${states.at(-1)}">${changes.length > 1 ? animation : ''}${line}</g>`
+  })
+  return pictureOf(lines, size)
 }

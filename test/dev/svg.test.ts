@@ -1,6 +1,6 @@
 import xterm from '@xterm/headless'
 import { describe, expect, it } from 'vitest'
-import { svgOf } from '../../src/dev/svg.ts'
+import { movingSvgOf, svgOf } from '../../src/dev/svg.ts'
 
 const size = { columns: 20, rows: 2 }
 
@@ -39,4 +39,19 @@ describe('a picture of a terminal', () => {
   it('has no markup of what a program printed', async () => {
     expect(await textsOf('<b>&"')).toEqual([[0, 5, '&lt;b&gt;&amp;&quot;']])
   })
+})
+
+it('a moving picture has each row once, and shows it during its frames', () => {
+  const svg = movingSvgOf(
+    [
+      ['<a/>', '<b/>'],
+      ['<a/>', '<c/>']
+    ],
+    1.5,
+    size
+  )
+  expect(svg).toContain('<g visibility="visible"><a/></g>')
+  expect(svg).toMatch(
+    /<g visibility="hidden"><animate [^>]*values="visible;hidden" keyTimes="0.0000;0.5000" dur="3s"[^>]*><b\/>/
+  )
 })
