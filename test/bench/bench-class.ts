@@ -129,9 +129,9 @@ const row = (what: string, unit: Unit, run: () => Promise<number>, budget?: numb
 export const classRows: readonly BenchRow[] = [
   row('one: building a seat with its lab', 'ms', command('add', 'learner')),
   row('one: opening it', 'ms', command('open', 'learner')),
-  row('one: processor time each second, nobody logged in', 'ms', withWork(load)),
-  row('one: processor time each second, terminal UI open', 'ms', withUi(false), 85),
-  row('one: processor time each second, a key every 5 s', 'ms', withUi(true), 85),
+  row('one: processor use each second, nobody logged in', 'ms', withWork(load)),
+  row('one: processor use each second, terminal UI open', 'ms', withUi(false), 85),
+  row('one: processor use each second, a key every 5 s', 'ms', withUi(true), 85),
   row(
     'one: memory',
     'MB',
@@ -150,5 +150,5 @@ export const classRows: readonly BenchRow[] = [
     'ms',
     inRoom((_work, room) => timed(() => room.look())())
   ),
-  row(`${desks}: processor time each second, room open`, 'ms', inRoom(load))
+  row(`${desks}: processor use each second, room open`, 'ms', inRoom(load))
 ]
