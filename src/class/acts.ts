@@ -1,4 +1,4 @@
-// What an instructor does with the seat of one learner.
+// The instructor's actions on the seat of one learner.
 
 import type { Course } from '../course/course.ts'
 import { isOfQuestions } from '../course/course.ts'

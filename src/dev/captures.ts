@@ -47,7 +47,7 @@ const captureReplay = async (): Promise<void> => {
   const window = { columns: 100, rows: 24 }
   const seconds = 0.5
   for (const locale of locales) {
-    const replay = ['drill', 'replay', join(folder, 'replay.json'), '--lang', locale]
+    const replay = ['drill', 'replay', 'docs/captures/replay.json', '--lang', locale]
     const terminal = openTerminal([programFile, ...replay], window, environment)
     await terminal.until((screen) => screen.trim() !== '', limit)
     const frames: (readonly string[])[] = []

@@ -1,4 +1,4 @@
-// What a class costs its server: one learner with a lab, and 30 desks without controllers that hold a recorded journal.
+// The cost of a class for its server: one learner with a lab, and 30 desks without controllers that hold a recorded journal.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -91,6 +91,6 @@ export const newInstructor = async (name: string, isSmall = true) => {
 export type Instructor = Awaited<ReturnType<typeof newInstructor>>
 export type Desk = Awaited<ReturnType<Instructor['deskOf']>>
 
-/** What a learner types for the lab `first`. */
+/** A learner's command for the lab `first`. */
 export const installMemcached =
   "quorate exec all -- sh -c 'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached' >/dev/null"

@@ -1,4 +1,4 @@
-// What a desk may ask of the engine. Nothing is passed on as it came: each allowed call is made anew from the few values that
+// The calls that a desk may make. Nothing is passed on as it came: each allowed call is made anew from the few values that
 // it needs (docs/decisions/020-gate.md).
 
 import { z } from 'zod'
@@ -6,7 +6,6 @@ import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
 import { controllerRecipe } from '../../engine/lxd/template.ts'
 import { learnerLimits } from '../limits.ts'
 
-/** What a gate knows of its seat. */
 export interface GateSeat {
   /** The hash of the recipe that the template is made from. */
   readonly template: string

@@ -128,7 +128,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
         const accept = `Sec-WebSocket-Accept: ${headers['sec-websocket-accept']}`
         desk.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n${accept}\r\n\r\n`)
         socket.unshift(head)
-        // What the engine has sent reaches the desk, also where the engine closes first.
+        // The engine's last output reaches the desk, also where the engine closes first.
         socket
           .setNoDelay()
           .setTimeout(0)

@@ -53,7 +53,7 @@ const linesIn = (line: string): readonly JournalLine[] => {
 
 const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
 
-/** What is known of one desk. */
+/** The state of one desk, from its answers so far. */
 export interface Heard {
   readonly journal: readonly JournalLine[]
   /** The bytes of the journal that have been read. */
@@ -64,7 +64,7 @@ export interface Heard {
 
 export const nothingHeard: Heard = { journal: [], offset: 0 }
 
-/** Adds the answer of a desk to what is known. It is the learner's text: whatever is not understood is left out. */
+/** Adds the answer of a desk to its state. It is the learner's text: whatever is not understood is left out. */
 export const hear = (before: Heard, answer: string): Heard => {
   const [hand, drill, size, ...lines] = answer.split('\n')
   if (Number(size) < before.offset) return nothingHeard

@@ -6,7 +6,7 @@ export interface Amounts {
   readonly disk: number
 }
 
-/** What a machine has. */
+/** The memory and disk of a machine, in GiB. */
 export interface Capacity {
   readonly memory: number
   /** Memory that no program uses now. */

@@ -1,7 +1,8 @@
-// What a machine needs once, before it gets seats: pool, template, the project of the class, and the program.
+// Prepares a machine for seats: pool, template, the project of the class, and the program.
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { z } from 'zod'
 import { loadCourse } from '../../course/loader.ts'
 import { deskPrefix } from '../../desk.ts'
 import { gibibyte } from '../../engine/amounts.ts'
@@ -27,7 +28,7 @@ import type { Site } from './reach.ts'
 
 const mark = { 'user.quorate': 'true' }
 
-/** What the instructor's machine gives to servers. @throws environment error `platform-unsupported` */
+/** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
 export const shipmentOf = async (home: Home, { release }: ClassRecord, courseFolder: string): Promise<Shipment> => {
   const architecture = architectureOf(process.arch)
   if (architecture === undefined || process.platform !== 'linux')
@@ -54,7 +55,7 @@ export const ensureOnAll = async (
   }
   const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
   if (isCreated(found)) return
-  const { locations } = (found ?? {}) as { locations?: readonly string[] }
+  const { locations } = z.object({ locations: z.array(z.string()).nullish() }).parse(found ?? {})
   for (const member of site.members.filter((one) => !locations?.includes(one))) {
     const config = await own(member)
     await on(member, (client) => client.change('POST', collection, { ...wanted, config }))

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import { createReadStream, globSync } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { z } from 'zod'
 import type { Course } from '../../course/course.ts'
 import type { Job } from '../../engine/engine.ts'
 import type { Target } from '../../engine/image/recipe.ts'
@@ -63,6 +64,7 @@ const send = async (
 }
 
 const marked = 'user.quorate.program'
+const volumeSchema = z.object({ config: z.record(z.string(), z.string()) })
 
 /**
  * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
@@ -74,7 +76,7 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   const digest = await digestOf(shipment)
   const volume = `${volumesPath}/${programVolume}`
   await ensure(client, volumesPath, { name: programVolume }, signal)
-  if (JSON.stringify(await client.get(volume)).includes(`"${marked}":"${digest}"`)) return
+  if (volumeSchema.parse(await client.get(volume)).config[marked] === digest) return
   job.report({ step: 'copy-program' })
   const name = `loader-${site.members.indexOf(site.member ?? '') + 1}`
   const devices = { program: volumeDevice(programVolume, inside.programs, 'write') }

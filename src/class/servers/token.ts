@@ -12,7 +12,7 @@ const tokenSchema = z.object({
   client_name: z.string()
 })
 
-/** What `lxc config trust add` prints: where the engine is, which certificate it has, and a secret that counts once. */
+/** The output of `lxc config trust add`: the engine's addresses, its fingerprint, and a secret that counts once. */
 export interface Token extends Pick<z.infer<typeof tokenSchema>, 'fingerprint' | 'addresses'> {
   readonly text: string
 }

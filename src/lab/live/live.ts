@@ -89,6 +89,7 @@ export class LiveCluster {
   #pages: LiveSnapshot['pages']
   #inspectedAt = 0
   #changedAt = Date.now()
+  readonly #startedAt = Date.now()
   #activeAt: number | undefined
   #workedAt = 0
   #isShown = false
@@ -328,8 +329,10 @@ export class LiveCluster {
   async #readActivity(): Promise<void> {
     const { activity: path } = this.#options
     const activeAt = path === undefined ? undefined : await lastActivity(path)
-    if (activeAt !== this.#activeAt) this.#noteWork()
+    // A note from before the start would only run the first checks twice.
+    if (activeAt === undefined || activeAt <= (this.#activeAt ?? this.#startedAt)) return
     this.#activeAt = activeAt
+    this.#noteWork()
   }
 
   #noteWork(): void {

@@ -1,4 +1,4 @@
-// What passes between a learner's desk and the instructor: a raised hand, and that the instructor is looking.
+// Signals between a learner's desk and the instructor: a raised hand, and that the instructor is looking.
 
 import { stat } from 'node:fs/promises'
 import { z } from 'zod'

@@ -1,4 +1,4 @@
-// What the commands of `quorate class` share.
+// Shared parts of the commands of `quorate class`.
 
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { Campus } from '../../../class/servers/campus.ts'
