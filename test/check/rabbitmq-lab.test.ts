@@ -178,6 +178,9 @@ const cases: Readonly<Record<string, Case>> = {
   },
   'login-missing': { on: one, facts: { transportUsers: ['openstack', ''], transportAccepted: false }, check: 'login' },
   'transport-virtual-host': { on: one, facts: { transportVirtualHost: 'nova' }, check: 'login' },
+  'no-password-mechanism': { on: one, facts: { transportAccepted: false, loginBarrier: 'mechanism' }, check: 'login' },
+  'backend-refuses': { on: one, facts: { transportAccepted: false, loginBarrier: 'backend' }, check: 'login' },
+  'connection-limit': { on: one, facts: { transportAccepted: false, loginBarrier: 'limit' }, check: 'login' },
   'login-refused': { on: one, facts: { transportAccepted: false }, check: 'login' },
 
   'mirroring-gone': {

@@ -49,13 +49,13 @@ export class ClassEngine implements Engine {
     try {
       const free = await freeSpace(client)
       return [
-        { id: 'lxd.gate', level: 'ok', fixable: false },
+        { id: 'desk.gate', level: 'ok', fixable: false },
         { id: 'lxd.image', level: 'ok', fixable: false },
         { id: 'lxd.disk', level: levelOf(free, spaceLimits), detail: amount(free), fixable: false }
       ]
     } catch (error) {
       if (!(error instanceof EngineRefusal || error instanceof EngineUnreachable)) throw error
-      return [{ id: 'lxd.gate', level: 'error', detail: error.message, fixable: false }]
+      return [{ id: 'desk.gate', level: 'error', detail: error.message, fixable: false }]
     } finally {
       client.close()
     }

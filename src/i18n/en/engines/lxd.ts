@@ -16,7 +16,7 @@ export const lxd = {
         fix: 'Use a Linux machine, or a Linux virtual machine on this one.'
       })
     ),
-    'lxd.gate': finding(
+    'desk.gate': finding(
       () => ({ message: 'This is a desk of a class, and it reaches its controllers.' }),
       ({ detail }) => ({
         message: `This desk does not reach its controllers (${detail}).`,

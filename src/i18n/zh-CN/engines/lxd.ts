@@ -16,7 +16,7 @@ export const lxd = {
         fix: '请使用一台 Linux 机器，或在本机上使用 Linux 虚拟机。'
       })
     ),
-    'lxd.gate': finding(
+    'desk.gate': finding(
       () => ({ message: '这是班级的一张课桌，可以连到它的控制节点。' }),
       ({ detail }) => ({
         message: `这张课桌连不上它的控制节点（${detail}）。`,
