@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   type Desk,
   type Instructor,
@@ -50,6 +50,22 @@ describe('a learner of a class, with nothing but ssh', () => {
     ])
     expect((await instructor.succeed('class', 'look', 'ada')).stdout).toContain('controller2')
     expect(await desk('quorate snapshot restore good --yes && quorate check first')).toMatchObject({ code: 0 })
+  })
+
+  it('leaves no connection in the gate when commands have ended', async () => {
+    const { id, learners } = JSON.parse(
+      readFileSync(join(instructor.environment.QUORATE_HOME, 'class', 'class.json'), 'utf8')
+    )
+    const inGate = ['exec', '--project', `quorate-class-${id}`, `gate-${learners[0].seat.id}`, '--', 'sh', '-c']
+    const openFiles = async () =>
+      Number(await lxc([...inGate, 'ls /proc/$(systemctl show -P MainPID quorate-gate)/fd | wc -l']))
+    const before = await openFiles()
+    expect(before).toBeGreaterThan(0)
+    await desk('for round in 1 2 3 4 5; do quorate exec all -- true; quorate check first; done')
+    await vi.waitFor(async () => expect(await openFiles()).toBeLessThanOrEqual(before), {
+      timeout: 30_000,
+      interval: 500
+    })
   })
 
   it('reaches nothing of the engine but the calls of the own lab', async () => {

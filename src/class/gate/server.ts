@@ -111,7 +111,8 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
 
   /** Bytes pass only once the engine has switched to the stream. Before that, they would be calls. */
   const stream = async (request: http.IncomingMessage, desk: Duplex): Promise<void> => {
-    const deny = (status: number): void => void desk.end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\n\r\n`)
+    const deny = (status: number): void =>
+      void desk.resume().end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\n\r\n`)
     const decision = decide(settings, { method: request.method ?? '', path: request.url ?? '' })
     const key = request.headers['sec-websocket-key']
     if (decision.kind !== 'pass' || request.method !== 'GET' || key === undefined) return deny(403)
@@ -133,7 +134,8 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
           .setNoDelay()
           .setTimeout(0)
           .on('error', () => undefined)
-          .on('close', () => desk.end())
+          // Unread bytes would keep the desk's side open for ever.
+          .on('close', () => desk.unpipe().resume().end())
         desk.on('close', () => socket.destroy())
         if (desk.destroyed) socket.destroy()
         socket.pipe(desk).pipe(socket)
