@@ -51,7 +51,8 @@ printf '%s\\n' 'PasswordAuthentication yes' 'PermitRootLogin yes' 'ClientAliveIn
 mkdir -p /run/sshd
 ! /usr/sbin/sshd -t -o PerSourcePenalties=no 2>/dev/null || echo 'PerSourcePenalties no' >>$settings
 ${untilBooted}
-systemctl try-reload-or-restart ssh
+# A reload fails where systemd holds the socket. Open sessions outlive a restart.
+systemctl try-restart ssh
 sync; ssh-keygen -l -f $key.pub`
 
 /** Shell text that waits until the gate of a desk listens. */
