@@ -12,7 +12,7 @@ import { type ClassWork, forLearners } from '../../src/class/work.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { rootFolder } from '../../src/root.ts'
-import { listenOnLoopback, lxc, newInstructor, newToken } from '../class/instructor.ts'
+import { allowSeats, listenOnLoopback, lxc, newInstructor, newToken } from '../class/instructor.ts'
 import { type BenchRow, timed, type Unit } from './measure.ts'
 
 const desks = 30
@@ -20,6 +20,7 @@ const measuredTime = 30_000
 const job = { report: () => undefined, signal: new AbortController().signal }
 
 const openServer = async () => {
+  await allowSeats(desks + 1)
   const stopListening = await listenOnLoopback()
   const instructor = await newInstructor('bench-class')
   const small = ['--memory', '0.2', '--disk', '0.2', '--first-port', '22301']

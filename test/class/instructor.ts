@@ -5,8 +5,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'csv-parse/sync'
+import { controllersPerSeat } from '../../src/class/servers/kernel.ts'
 import { thisHost } from '../../src/engine/host.ts'
 import { preferredKind } from '../../src/engine/lxd/daemon.ts'
+import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { rootFolder } from '../../src/root.ts'
 import { begin, type Ran } from '../e2e/program.ts'
@@ -24,6 +26,12 @@ export const lxc = async (args: readonly string[], environment: NodeJS.ProcessEn
 
 export const newToken = async (environment: NodeJS.ProcessEnv = {}): Promise<string> =>
   lxc(['config', 'trust', 'add', '--quiet', ...(kind === 'lxd' ? ['--name'] : []), 'quorate-test'], environment)
+
+/** Raises the limits of this kernel where they are too low for so many seats, as `class create` would ask for. */
+export const allowSeats = async (seats: number): Promise<void> => {
+  const host = thisHost(runProgram)
+  await raiseLimits(host, await findLimits(host, () => seats * controllersPerSeat))
+}
 
 /** Lets the engine of this machine answer over HTTPS, on the loopback address. @returns what puts that back */
 export const listenOnLoopback = async (): Promise<() => Promise<unknown>> => {

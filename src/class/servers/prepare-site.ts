@@ -22,6 +22,7 @@ import type { ClassRecord } from '../store.ts'
 import type { Campus } from './campus.ts'
 import { capacityOf, isCreated } from './capacity.ts'
 import { ensure } from './containers.ts'
+import { checkKernel } from './kernel.ts'
 import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
 import type { Site } from './reach.ts'
@@ -120,5 +121,10 @@ export const prepareSite = async (
   }
   const preparation = { client: campus.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
   await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
-  await shipProgram(campus.client(site, classProject(record.id)), site, shipment, job)
+  const client = campus.client(site, classProject(record.id))
+  const here = record.learners.filter(
+    ({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member
+  )
+  await checkKernel(client, { site, hash, seats: here.length }, job.signal)
+  await shipProgram(client, site, shipment, job)
 }

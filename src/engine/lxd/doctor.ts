@@ -20,7 +20,7 @@ import {
   startDaemon
 } from './daemon.ts'
 import { translateErrors } from './failure.ts'
-import { inotifyLimit, raiseInotifyLimit } from './inotify.ts'
+import { findLimits, inotifyInstances, type LimitFound, raiseLimits } from './kernel-limits.ts'
 import { keys, poolName, projectName } from './names.ts'
 import { missingBuildPackages, missingEnginePackages } from './packages.ts'
 import { ensureProjectAndPool } from './prepare.ts'
@@ -110,6 +110,21 @@ const builderFinding = async ({ host }: Installation): Promise<readonly DoctorFi
   return detail === undefined ? [] : [{ id: 'lxd.builder', level: 'error', fixable: false, detail }]
 }
 
+/**
+ * Without inotify instances a new lab is unusable, so there has to be room for one more. Keys are judged for the labs that
+ * exist: else every learner with one lab would be warned.
+ */
+const kernelLimitsOf = (host: Host, controllers: number): Promise<readonly LimitFound[]> =>
+  findLimits(host, (limit) => (limit === inotifyInstances ? controllers + 3 : Math.max(controllers, 3)))
+
+const kernelFindings = (found: readonly LimitFound[]): readonly DoctorFinding[] =>
+  [...Map.groupBy(found, ({ limit }) => (limit === inotifyInstances ? 'lxd.watchers' : 'lxd.keys'))].map(
+    ([id, own]) => {
+      const low = own.find(({ isEnough }) => !isEnough)
+      return { id, level: low === undefined ? 'ok' : 'warn', fixable: true, detail: String((low ?? own[0])?.value) }
+    }
+  )
+
 /** Findings that members of the engine's group can fix. The others need root. */
 const fixableByMembers: readonly DoctorFindingId[] = ['lxd.project', 'lxd.pool']
 
@@ -143,7 +158,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     missing.length === 0 ? finding(id, 'ok') : finding(id, level, missing.join(' '), hasApt)
   const disk = Math.min(hostFree, ours.pool?.free ?? hostFree)
   const memory = host.freeMemoryBytes()
-  const watchers = await inotifyLimit(host, ours.controllers)
+  const kernel = await kernelLimitsOf(host, ours.controllers)
 
   const findings = [
     finding('lxd.platform', 'ok', platform),
@@ -162,9 +177,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
   }
   findings.push(
     lxcfs ? finding('lxd.lxcfs', 'ok') : finding('lxd.lxcfs', 'warn', undefined, true),
-    ...(watchers === undefined
-      ? []
-      : [finding('lxd.watchers', watchers.isEnough ? 'ok' : 'warn', String(watchers.limit), true)]),
+    ...kernelFindings(kernel),
     packages('lxd.image-tools', buildPackages, ours.hasTemplate ? 'warn' : 'error'),
     ...(buildPackages.length === 0 && !ours.hasTemplate ? await builderFinding(installation) : []),
     ...(hasApt && !ours.hasTemplate ? await mirrorFinding(installation) : [])
@@ -199,7 +212,7 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
   if (missing.length > 0) await installPackages(host, missing, job)
   if (host.user === 'root') {
     await mountLxcfs(host, kind, found, job)
-    if ((await inotifyLimit(host, controllers))?.isEnough === false) await raiseInotifyLimit(host)
+    await raiseLimits(host, await kernelLimitsOf(host, controllers))
   }
   const daemon =
     found.state !== 'ready'

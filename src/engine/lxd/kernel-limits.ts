@@ -1,38 +1,75 @@
+// Limits of the kernel that all unprivileged containers of a machine share, because their root is one user of that machine.
+
 import type { Host } from '../host.ts'
 
-/**
- * The limit of inotify instances, which systemd, udev, D-Bus and others use to watch files. The kernel counts those of all
- * unprivileged containers together, for the user of the daemon, and many systems allow 128. When none is left,
- * systemd-networkd does not start in a new controller, which then has no addresses.
- */
-const limitFile = '/proc/sys/fs/inotify/max_user_instances'
-
-/** Measured on Debian 12: 9 in a new controller, 12 with every service of the course. */
-const perController = 12
-
-/** Programs of this machine that run as the same user. */
-const ownPrograms = 16
-
-/** Set where the limit is too low. Enough for a class. */
-const generousLimit = 1024
-
-/** Read at each start of the system, after the distribution's own settings. */
-const settingsFile = '/etc/sysctl.d/60-quorate.conf'
-
-/** The limit of this machine, and whether it is enough for `controllers` and three more. */
-export const inotifyLimit = async (
-  host: Host,
-  controllers: number
-): Promise<{ readonly limit: number; readonly isEnough: boolean } | undefined> => {
-  const limit = Number.parseInt((await host.readText(limitFile)) ?? '', 10)
-  if (!Number.isSafeInteger(limit)) return undefined
-  return { limit, isEnough: limit >= (controllers + 3) * perController + ownPrograms }
+export interface KernelLimit {
+  /** As `sysctl` calls it. */
+  readonly name: string
+  /** Measured in a controller with every service of the course, and rounded up. */
+  readonly perController: number
+  /** Used by programs of the machine itself. */
+  readonly others: number
 }
 
-const script = `printf 'fs.inotify.max_user_instances = %s\\n' "$LIMIT" >"$SETTINGS" && printf '%s\\n' "$LIMIT" >"$NOW"`
+/** Many systems allow 128. When none is left, systemd-networkd does not start in a new controller, which then has no addresses. */
+export const inotifyInstances: KernelLimit = { name: 'fs.inotify.max_user_instances', perController: 12, others: 16 }
 
-/** Raises the limit for now and for later starts. Needs root. Read the limit again to see whether it worked. */
-export const raiseInotifyLimit = async (host: Host): Promise<void> => {
-  const environment = { LIMIT: String(generousLimit), SETTINGS: settingsFile, NOW: limitFile }
-  await host.runProgram('sh', ['-c', script], { environment })
+/** systemd makes two keys for each service, and the kernel allows 200. When none is left, mounts such as `/tmp` fail at boot. */
+export const keyCount: KernelLimit = { name: 'kernel.keys.maxkeys', perController: 45, others: 0 }
+
+export const keyBytes: KernelLimit = { name: 'kernel.keys.maxbytes', perController: 1000, others: 0 }
+
+export const kernelLimits: readonly KernelLimit[] = [inotifyInstances, keyCount, keyBytes]
+
+/** Can be read in a container, too. */
+export const fileOf = ({ name }: KernelLimit): string => `/proc/sys/${name.replaceAll('.', '/')}`
+
+const needOf = ({ perController, others }: KernelLimit, controllers: number): number =>
+  controllers * perController + others
+
+export interface LimitFound {
+  readonly limit: KernelLimit
+  readonly value: number
+  readonly isEnough: boolean
+}
+
+/** @param text that of the limit's file @returns undefined where the kernel has no such limit */
+export const judgeLimit = (
+  limit: KernelLimit,
+  text: string | undefined,
+  controllers: number
+): LimitFound | undefined => {
+  const value = Number.parseInt(text ?? '', 10)
+  return Number.isSafeInteger(value) ? { limit, value, isEnough: value >= needOf(limit, controllers) } : undefined
+}
+
+/** A limit costs nothing until it is used, so it is raised once for more controllers than a large server holds. */
+const generousControllers = 1000
+
+/** Read at each start of the system, after the distribution's own settings. A later line wins. */
+const settingsFile = '/etc/sysctl.d/60-quorate.conf'
+
+/** The shell command with which root raises limits, for now and for later starts. */
+export const raisingCommand = (limits: readonly KernelLimit[], controllers: number): string => {
+  const settings = limits.map((limit) => `${limit.name}=${needOf(limit, Math.max(controllers, generousControllers))}`)
+  return `sysctl -w ${settings.join(' ')} | tee -a ${settingsFile}`
+}
+
+/** Judges the limits of this machine. */
+export const findLimits = async (host: Host, controllers: (limit: KernelLimit) => number): Promise<LimitFound[]> => {
+  const found = await Promise.all(
+    kernelLimits.map(async (limit) => judgeLimit(limit, await host.readText(fileOf(limit)), controllers(limit)))
+  )
+  return found.filter((one) => one !== undefined)
+}
+
+/** Not by `sysctl`, which a small system may lack. */
+const raisingScript = `printf '%s\\n' "$2" >"$3" && printf '%s = %s\\n' "$1" "$2" >>"$4"`
+
+/** Raises those limits that are too low, for now and for later starts. Needs root. Read them again to see whether it worked. */
+export const raiseLimits = async (host: Host, found: readonly LimitFound[]): Promise<void> => {
+  for (const { limit } of found.filter(({ isEnough }) => !isEnough)) {
+    const value = String(needOf(limit, generousControllers))
+    await host.runProgram('sh', ['-c', raisingScript, 'sh', limit.name, value, fileOf(limit), settingsFile])
+  }
 }

@@ -122,6 +122,10 @@ export const classErrors = {
       .join(' ')}`,
     fix: 'Nobody was added. Add a server (quorate class add --server TOKEN), enlarge the storage pool, or add fewer learners.'
   }),
+  'class-kernel-limits': (p: { server: string; count: number; limits: string; command: string }) => ({
+    message: `The kernel of ${p.server} has limits that are too low for ${learners(p.count)} (${p.limits}): controllers would not boot properly when all run.`,
+    fix: `Run this as root on that server, then repeat the command: ${p.command}`
+  }),
   'class-number': (p: { name: string; least: number; most: number }) => ({
     message: `${p.name} takes a number from ${p.least} to ${p.most}.`,
     fix: 'Write it without a unit, or leave the option out.'

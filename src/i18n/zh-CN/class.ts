@@ -118,6 +118,10 @@ export const classErrors = {
       .join('')}`,
     fix: '没有添加任何人。请添加服务器（quorate class add --server 令牌）、扩大存储池，或者少添加一些学生。'
   }),
+  'class-kernel-limits': (p) => ({
+    message: `${p.server} 的内核限额（${p.limits}）不够 ${p.count} 名学生使用：全部运行时，控制节点将无法正常启动。`,
+    fix: `请在该服务器上以 root 身份运行以下命令，然后重试：${p.command}`
+  }),
   'class-number': (p) => ({
     message: `${p.name} 需要一个 ${p.least} 到 ${p.most} 之间的数。`,
     fix: '请不要写单位，或者省略这个选项。'

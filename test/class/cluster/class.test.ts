@@ -1,13 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type Instructor, installMemcached, lxc, newInstructor, newToken } from '../instructor.ts'
+import { allowSeats, type Instructor, installMemcached, lxc, newInstructor, newToken } from '../instructor.ts'
 import { memberNames, startCluster } from './members.ts'
 
 let cluster: Awaited<ReturnType<typeof startCluster>>
 let instructor: Instructor
 
 beforeAll(async () => {
+  await allowSeats(memberNames.length)
   instructor = await newInstructor('cluster-class')
   cluster = await startCluster()
 })

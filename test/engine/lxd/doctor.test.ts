@@ -15,6 +15,7 @@ const findingIds = Object.keys(en.doctor.findings) as DoctorFindingId[]
 const gibibyte = 1024 ** 3
 
 const watcherFile = '/proc/sys/fs/inotify/max_user_instances'
+const keyFolder = '/proc/sys/kernel/keys'
 
 const everyProgram = ['lxd', 'dnsmasq', 'nft', 'mkfs.btrfs', 'lxcfs', 'mmdebstrap', 'mksquashfs', 'apt-ftparchive']
 
@@ -30,6 +31,8 @@ class Machine implements Host {
     ['/var/lib/lxcfs/proc', ''],
     ['/etc/group', 'root:x:0:\nlxd:x:112:student\n'],
     [watcherFile, '128\n'],
+    [`${keyFolder}/maxkeys`, '200\n'],
+    [`${keyFolder}/maxbytes`, '20000\n'],
     ['/usr/share/keyrings/debian-archive-keyring.gpg', ''],
     ['/usr/lib/systemd/system/lxd.service', '']
   ])
@@ -251,14 +254,15 @@ describe('examine', () => {
     expect(await found('lxd.lxcfs')).toMatchObject({ level: 'warn', fixable: true })
   })
 
+  const addLab = (id: string): void => {
+    for (const node of ['controller1', 'controller2', 'controller3']) {
+      const config = { 'user.quorate.lab': id }
+      engine.instances.set(`q-${id}-g1-${node}`, { status: 'Running', config, devices: {}, snapshots: new Set() })
+    }
+  }
+
   it('warns if another lab would use up the inotify instances that all controllers share', async () => {
     prepared()
-    const addLab = (id: string): void => {
-      for (const node of ['controller1', 'controller2', 'controller3']) {
-        const config = { 'user.quorate.lab': id }
-        engine.instances.set(`q-${id}-g1-${node}`, { status: 'Running', config, devices: {}, snapshots: new Set() })
-      }
-    }
     addLab('00000001')
     addLab('00000002')
     expect(await found('lxd.watchers')).toMatchObject({ level: 'ok', detail: '128' })
@@ -266,6 +270,16 @@ describe('examine', () => {
     expect(await found('lxd.watchers')).toMatchObject({ level: 'warn', detail: '128', fixable: true })
     machine.files.set(watcherFile, '1024\n')
     expect(await found('lxd.watchers')).toMatchObject({ level: 'ok', detail: '1024' })
+  })
+
+  it('warns of the usual quota of kernel keys with two labs, and not with one', async () => {
+    prepared()
+    addLab('00000001')
+    expect(await found('lxd.keys')).toMatchObject({ level: 'ok', detail: '200' })
+    addLab('00000002')
+    expect(await found('lxd.keys')).toMatchObject({ level: 'warn', detail: '200', fixable: true })
+    machine.files.set(`${keyFolder}/maxkeys`, '2000\n').set(`${keyFolder}/maxbytes`, '3000\n')
+    expect(await found('lxd.keys')).toMatchObject({ level: 'warn', detail: '3000' })
   })
 
   it('has no finding about inotify if the kernel has no limit', async () => {
@@ -340,7 +354,7 @@ describe('fix', () => {
     expect(machine.calls).toEqual([])
     machine.user = 'root'
     await fix(patient, job())
-    expect(machine.calls).toEqual([expect.stringMatching(/^sh -c .*max_user_instances/)])
+    expect(machine.calls).toEqual([expect.stringMatching(/^sh -c .* fs\.inotify\.max_user_instances 12016 /)])
     machine.files.set(watcherFile, '1024\n')
     await fix(patient, job())
     expect(machine.calls).toHaveLength(1)

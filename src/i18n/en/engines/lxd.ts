@@ -72,6 +72,13 @@ export const lxd = {
         fix: 'Run as root: quorate doctor --fix, which raises fs.inotify.max_user_instances for now and for later starts.'
       })
     ),
+    'lxd.keys': finding(
+      ({ detail }) => ({ message: `The kernel's quota of keys is enough for the controllers (${detail}).` }),
+      ({ detail }) => ({
+        message: `The kernel's quota of keys (${detail}), which all controllers of all labs share, is too low: mounts such as /tmp may fail when a controller boots.`,
+        fix: 'Run as root: quorate doctor --fix, which raises kernel.keys.maxkeys or maxbytes for now and for later starts.'
+      })
+    ),
     'lxd.image-tools': finding(
       () => ({ message: 'The programs that build the controller image are installed.' }),
       ({ detail }) => ({

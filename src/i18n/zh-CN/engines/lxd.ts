@@ -72,6 +72,13 @@ export const lxd = {
         fix: '请以 root 身份运行：quorate doctor --fix。它会调高 fs.inotify.max_user_instances，立即生效，重启后依然有效。'
       })
     ),
+    'lxd.keys': finding(
+      ({ detail }) => ({ message: `内核的密钥配额（${detail}）足够控制节点使用。` }),
+      ({ detail }) => ({
+        message: `内核的密钥配额（${detail}）太低，而所有实验环境的控制节点共用这一配额：控制节点启动时，/tmp 等挂载可能失败。`,
+        fix: '请以 root 身份运行：quorate doctor --fix。它会调高 kernel.keys.maxkeys 或 maxbytes，立即生效，重启后依然有效。'
+      })
+    ),
     'lxd.image-tools': finding(
       () => ({ message: '构建控制节点镜像的程序都已安装。' }),
       ({ detail }) => ({

@@ -1,0 +1,50 @@
+// Whether the kernel of a server allows enough for its seats. The engine does not say, so a container is asked.
+
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { fileOf, judgeLimit, kernelLimits, raisingCommand } from '../../engine/lxd/kernel-limits.ts'
+import { removeInstance } from '../../engine/lxd/template.ts'
+import { environmentError } from '../../errors.ts'
+import { ensureContainer, runIn, switchTo } from './containers.ts'
+import type { Site } from './reach.ts'
+
+/** Desk and gate together use about as much as a fourth controller. */
+export const controllersPerSeat = 4
+
+/** Prints a line for each limit, an empty one where the kernel lacks it. */
+const script = kernelLimits.map((limit) => `cat ${fileOf(limit)} 2>/dev/null || echo`).join('\n')
+
+/** @param printed the output of `script` @throws environment error `class-kernel-limits` */
+export const judgeKernel = (server: string, printed: string, seats: number): void => {
+  const lines = printed.split('\n')
+  const controllers = seats * controllersPerSeat
+  const low = kernelLimits
+    .flatMap((limit, index) => judgeLimit(limit, lines[index], controllers) ?? [])
+    .filter(({ isEnough }) => !isEnough)
+  if (low.length === 0) return
+  throw environmentError('class-kernel-limits', {
+    server,
+    count: seats,
+    limits: low.map(({ limit, value }) => `${limit.name}=${value}`).join(', '),
+    command: raisingCommand(
+      low.map(({ limit }) => limit),
+      controllers
+    )
+  })
+}
+
+/**
+ * Seats are built a few at a time, so low limits would otherwise show only when the whole class starts.
+ * @throws environment error `class-kernel-limits`
+ */
+export const checkKernel = async (
+  client: LxdClient,
+  { site, hash, seats }: { readonly site: Site; readonly hash: string; readonly seats: number },
+  signal: AbortSignal
+): Promise<void> => {
+  const name = `limits-${site.members.indexOf(site.member ?? '') + 1}`
+  await ensureContainer(client, { site, hash }, { name, config: {}, devices: {} }, signal)
+  await switchTo(client, name, 'Running')
+  const printed = await runIn(client, name, script, { signal })
+  await removeInstance(client, name, signal)
+  judgeKernel(site.name, printed, seats)
+}

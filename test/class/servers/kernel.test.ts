@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest'
+import { judgeKernel } from '../../../src/class/servers/kernel.ts'
+import { QuorateError } from '../../../src/errors.ts'
+import { loadMessages } from '../../../src/i18n/locale.ts'
+
+const debian = '128\n200\n20000\n'
+
+const refusal = async (printed: string, seats: number) => {
+  try {
+    judgeKernel('big1', printed, seats)
+  } catch (error) {
+    if (error instanceof QuorateError) return error.render(await loadMessages('en'))
+    throw error
+  }
+  return undefined
+}
+
+describe('the kernel of a server', () => {
+  it('holds one learner with the settings of Debian, but not two', async () => {
+    expect(await refusal(debian, 1)).toBeUndefined()
+    expect((await refusal(debian, 2))?.message).toMatch(/big1 .* 2 learners \(kernel\.keys\.maxkeys=200\)/)
+  })
+
+  it('holds a class after the command that the refusal gives', async () => {
+    const values = [...((await refusal(debian, 30))?.fix ?? '').matchAll(/=(\d+)/g)].map(([, value]) => value)
+    expect(values).toHaveLength(3)
+    expect(await refusal(values.join('\n'), 200)).toBeUndefined()
+  })
+
+  it('keeps a limit that is high enough, and one that it does not have', async () => {
+    expect((await refusal('1048576\n200\n\n', 30))?.fix).toMatch(/sysctl -w kernel\.keys\.maxkeys=\d+ \| /)
+  })
+})
