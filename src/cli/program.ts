@@ -72,9 +72,21 @@ export const programOf = ({ messages, invocation, columns, print, execute }: Pro
   return program
 }
 
-const unknownCommand = (name: string): QuorateError => {
-  const names = commands.filter(({ hidden }) => !hidden).map(({ syntax }) => syntax.split(' ')[0] ?? '')
-  return callError('command-unknown', { name, nearest: nearest(name, names) })
+const nameOf = ({ syntax }: CommandDefinition): string => syntax.split(' ')[0] ?? ''
+
+/** The error for the first word that names no command or subcommand. Undefined where all do. */
+const unknownCommand = (
+  [word, ...rest]: readonly string[],
+  among: readonly CommandDefinition[] | undefined,
+  before = ''
+): QuorateError | undefined => {
+  if (word === undefined || among === undefined) return undefined
+  const known = among.find((one) => nameOf(one) === word)
+  // After a command that has arguments of its own, a word may be one of those.
+  if (known !== undefined)
+    return known.syntax === word ? unknownCommand(rest, known.subcommands, `${before}${word} `) : undefined
+  const meant = nearest(word, among.filter(({ hidden }) => !hidden).map(nameOf))
+  return callError('command-unknown', { name: before + word, nearest: meant && before + meant })
 }
 
 /** An error of commander's as one of ours, which has a text in every language. */
@@ -83,13 +95,10 @@ export const callErrorOf = ({ code, message }: CommanderError, program: Command)
   const detail = message.replace(/^error: /, '')
   switch (code) {
     case 'commander.unknownCommand':
-      return unknownCommand(name)
-    case 'commander.excessArguments': {
+      return unknownCommand(program.args, commands) ?? callError('call-wrong', { detail })
+    case 'commander.excessArguments':
       // Commander takes an unknown command for an argument of the default command.
-      const [first = ''] = program.args
-      const isCommand = program.commands.some((command) => command.name() === first)
-      return isCommand ? callError('arguments-excess', { command: name }) : unknownCommand(first)
-    }
+      return unknownCommand(program.args, commands) ?? callError('arguments-excess', { command: name })
     case 'commander.unknownOption':
       return callError('option-unknown', { name })
     case 'commander.missingArgument':
