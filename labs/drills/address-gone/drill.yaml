@@ -6,10 +6,11 @@ symptom:
     "Nothing works at {{vip}}, not even an error page. I thought there were three controllers so that this cannot happen?"
 
     To see whether a machine has power, run `quorate status` or open its shell: that stands for a walk to the rack.
+    `poweroff -f` in its shell stands for pulling its plug.
   zh-CN: |
     “{{vip}} 完全访问不了，连错误页面都没有。不是说有三个控制节点就不会这样吗？”
 
-    想知道一台机器是否通电，可以运行 `quorate status` 或打开它的 shell，这相当于去机房看一眼。
+    想知道一台机器是否通电，可以运行 `quorate status` 或打开它的 shell，这相当于去机房看一眼。在它的 shell 里运行 `poweroff -f`，相当于拔掉它的电源。
 needs: [haproxy]
 operations: [row, api]
 budget: 10m
@@ -20,12 +21,12 @@ causes:
       - { script: holder, keep: holder }
       - { on: { kept: holder }, bmc: 'off' }
       - { on: { kept: holder }, power: 'off' }
-      - { on: { others: holder }, run: crm_mon -1 | grep -q UNCLEAN && hostname, within: 60s, keep: survivor }
+      - &lost { on: { others: holder }, run: crm_mon -1 | grep -q UNCLEAN && hostname, within: 60s, keep: survivor }
     shows: [row]
     answer: { system: pacemaker, cause: fencing-fails, nodes: [holder] }
-    evidence: crm_mon|crm status|pcs status|stonith_admin|journalctl.*pacemaker
-    # The power supply is replaced.
-    after:
+    evidence: &unclean crm_mon|crm status|pcs status|stonith_admin|journalctl.*pacemaker
+    # Somebody repairs the machine.
+    after: &repaired
       - { on: { kept: holder }, bmc: 'on' }
       - { on: { kept: holder }, power: 'on' }
       - { on: { kept: holder }, script: synced, within: 2m }
@@ -38,6 +39,27 @@ causes:
         steps:
           - on: { kept: survivor }
             run: crm_attribute --name stonith-enabled --update false; crm_node --remove $holder --force
+
+  - id: still-alive
+    kind: fault
+    inject:
+      - { script: holder, keep: holder }
+      - { on: { kept: holder }, bmc: 'off' }
+      - { on: { kept: holder }, run: systemctl kill --signal=STOP pacemaker corosync haproxy }
+      - *lost
+    shows: [row]
+    answer: { system: pacemaker, cause: fencing-fails, nodes: [holder] }
+    evidence: *unclean
+    after: *repaired
+    right:
+      - name: switch-off-and-confirm
+        steps:
+          - { on: { kept: holder }, power: 'off' }
+          - { on: { kept: survivor }, run: stonith_admin --confirm $holder }
+    wrong:
+      - name: confirm-only
+        steps:
+          - { on: { kept: survivor }, run: stonith_admin --confirm $holder }
 
   - id: second-holder
     kind: fault
