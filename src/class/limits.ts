@@ -14,3 +14,12 @@ export const learnerLimits = {
     .map((request) => `ioctl errno ${notSupported} [1,${request},SCMP_CMP_MASKED_EQ,0xffff]`)
     .join('\n')
 } as const
+
+/** Settings of the root disk: more than an installation needs, and a small part of what a server's disk does. */
+export const diskSpeed = { 'limits.read': '200MB', 'limits.write': '50MB' } as const
+
+/**
+ * Settings of each network card. All traffic of a seat ends at one of its own cards, so a limit on receiving is enough. A limit
+ * on sending needs a module that not every kernel has.
+ */
+export const cardSpeed = { 'limits.ingress': '500Mbit' } as const

@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
 import { controllerRecipe } from '../../engine/lxd/template.ts'
-import { learnerLimits } from '../limits.ts'
+import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 
 export interface GateSeat {
   /** The hash of the recipe that the template is made from. */
@@ -69,8 +69,9 @@ const newController = ({ template, networks }: GateSeat) =>
       config: { ...config, ...recipe.config, ...learnerLimits },
       devices: {
         ...recipe.devices,
-        eth0: { type: 'nic', name: 'eth0', network: management },
-        eth1: { type: 'nic', name: 'eth1', network: cluster }
+        root: { ...recipe.devices['root'], ...diskSpeed },
+        eth0: { type: 'nic', name: 'eth0', network: management, ...cardSpeed },
+        eth1: { type: 'nic', name: 'eth1', network: cluster, ...cardSpeed }
       },
       source: { type: 'copy', source: recipe.source }
     }

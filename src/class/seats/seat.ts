@@ -8,7 +8,7 @@ import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/
 import { environmentError } from '../../errors.ts'
 import { nodeNames, topologyOf } from '../../topology.ts'
 import type { GateSettings } from '../gate/server.ts'
-import { learnerLimits } from '../limits.ts'
+import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 import { classFilter, classProject, inside, programVolume, seatKeys, seatNames, templateProject } from '../names.ts'
 import { type Campus, targetOf } from '../servers/campus.ts'
 import {
@@ -18,6 +18,7 @@ import {
   ensureContainer,
   instancesOf,
   type RunOptions,
+  rootDisk,
   runIn,
   statusOf,
   switchTo,
@@ -195,7 +196,8 @@ export class SeatOnSite {
       devices: {
         program,
         socket: volumeDevice(this.#names.volume, inside.gateFolder, 'read'),
-        eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management },
+        root: { ...rootDisk, ...diskSpeed },
+        eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management, ...cardSpeed },
         ssh: { type: 'proxy', bind: 'host', listen, connect: 'tcp:127.0.0.1:22' }
       }
     }

@@ -44,6 +44,8 @@ export interface Container {
   readonly devices: Readonly<Record<string, object>>
 }
 
+export const rootDisk = { type: 'disk', pool: poolName, path: '/', size: '2GiB' } as const
+
 /** A stopped copy of the controllers' template, without their package archive. */
 export const ensureContainer = (
   client: LxdClient,
@@ -61,7 +63,7 @@ export const ensureContainer = (
       // One map of user ids for all, so that they can share volumes.
       config: { 'security.idmap.isolated': 'false', ...config },
       devices: {
-        root: { type: 'disk', pool: poolName, path: '/', size: '2GiB' },
+        root: rootDisk,
         archive: { type: 'none' },
         ...devices
       },

@@ -68,7 +68,10 @@ describe('the gate', () => {
       body: {
         profiles: [],
         config: { 'limits.memory': '2GiB', 'limits.cpu.allowance': '100ms/100ms' },
-        devices: { eth0: { network: 'qr0a0b0c0dm' } },
+        devices: {
+          root: { size: '6GiB', 'limits.write': '50MB' },
+          eth0: { network: 'qr0a0b0c0dm', 'limits.ingress': '500Mbit' }
+        },
         source: { source: 'template-abc123/ready' }
       }
     })
