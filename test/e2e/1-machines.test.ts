@@ -22,7 +22,7 @@ describe('three controllers from one command', () => {
 
   it('have their own host name and machine id, resolve one another, and booted without a failed unit', async () => {
     const script =
-      'hostname; cat /etc/machine-id; getent hosts controller1 controller2 controller3 | cut -d" " -f1; systemctl is-system-running'
+      'hostname; cat /etc/machine-id; getent hosts controller1 controller2 controller3 | cut -d" " -f1; systemctl is-system-running || ! systemctl --failed'
     const { nodes } = (await json(['exec', 'all', '--', 'sh', '-c', script])) as unknown as {
       nodes: { name: string; exitCode: number; stdout: string }[]
     }

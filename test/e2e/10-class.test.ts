@@ -5,6 +5,7 @@ import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
+  allowSeats,
   type Desk,
   type Instructor,
   installMemcached,
@@ -19,6 +20,8 @@ let desk: Desk
 let stopListening: () => Promise<unknown>
 
 beforeAll(async () => {
+  // The lab of the other tests runs beside the seat.
+  await allowSeats(2)
   stopListening = await listenOnLoopback()
   instructor = await newInstructor('e2e-class')
   const small = ['--memory', '1', '--disk', '1', '--first-port', '22201']

@@ -15,9 +15,9 @@ export interface KernelLimit {
 export const inotifyInstances: KernelLimit = { name: 'fs.inotify.max_user_instances', perController: 12, others: 16 }
 
 /** systemd makes two keys for each service, and the kernel allows 200. When none is left, mounts such as `/tmp` fail at boot. */
-export const keyCount: KernelLimit = { name: 'kernel.keys.maxkeys', perController: 45, others: 0 }
+const keyCount: KernelLimit = { name: 'kernel.keys.maxkeys', perController: 45, others: 0 }
 
-export const keyBytes: KernelLimit = { name: 'kernel.keys.maxbytes', perController: 1000, others: 0 }
+const keyBytes: KernelLimit = { name: 'kernel.keys.maxbytes', perController: 1000, others: 0 }
 
 export const kernelLimits: readonly KernelLimit[] = [inotifyInstances, keyCount, keyBytes]
 
