@@ -58,7 +58,7 @@ export const looksAt = (openSolved: () => Promise<{ lab: OpenLab; study: Study }
     await reader.look({ facts: expectedFacts(labs), toExplain: [] })
     return processorTime(lab.record.id) - before - idle * (performance.now() - start)
   }
-  return ['memcached', 'galera', 'haproxy', 'pacemaker', undefined].map((id) => ({
+  return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
     what: `processor time of one look at a solved controller, ${id ?? 'all labs'}`,
     unit: 'ms',
     budget: id === undefined ? undefined : 150,

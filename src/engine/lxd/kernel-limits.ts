@@ -5,7 +5,7 @@ import type { Host } from '../host.ts'
 export interface KernelLimit {
   /** As `sysctl` calls it. */
   readonly name: string
-  /** Measured in a controller with every service of the course, and rounded up. */
+  /** Measured in a controller with the services of the course, with room to spare. */
   readonly perController: number
   /** Used by programs of the machine itself. */
   readonly others: number
