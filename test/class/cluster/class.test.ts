@@ -2,15 +2,15 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { allowSeats, type Instructor, installMemcached, lxc, newInstructor, newToken } from '../instructor.ts'
-import { memberNames, startCluster } from './members.ts'
+import { memberNames, startDaemons } from './members.ts'
 
-let cluster: Awaited<ReturnType<typeof startCluster>>
+let cluster: Awaited<ReturnType<typeof startDaemons>>
 let instructor: Instructor
 
 beforeAll(async () => {
   await allowSeats(memberNames.length)
   instructor = await newInstructor('cluster-class')
-  cluster = await startCluster()
+  cluster = await startDaemons(memberNames, 'cluster')
 })
 
 afterAll(async () => {

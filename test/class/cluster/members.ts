@@ -1,4 +1,4 @@
-// A cluster of three LXD daemons on this machine, each in its own namespaces for network, mounts and processes. Needs root.
+// LXD daemons on this machine, each in its own namespaces for network, mounts and processes. Needs root.
 
 import { type ChildProcess, execFileSync, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -19,7 +19,7 @@ const daemon = `mkdir -p "$LXD_DIR/cgroup"; mount --rbind /sys/fs/cgroup "$LXD_D
 mount -t sysfs sysfs /sys; mount --rbind "$LXD_DIR/cgroup" /sys/fs/cgroup; umount -l "$LXD_DIR/cgroup"
 lxd --group root & wait`
 
-export const startCluster = async () => {
+export const startDaemons = async (names: readonly string[], form: 'cluster' | 'single') => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-members-'))
   const environmentOf = (name: string) => ({ LXD_DIR: join(folder, name), LXD_CONF: join(folder, 'client') })
   const running = new Map<string, ChildProcess>()
@@ -40,7 +40,7 @@ export const startCluster = async () => {
   shell(`ip link delete ${bridge} 2>/dev/null || true
 ip link add ${bridge} type bridge; ip address add ${network}.1/24 dev ${bridge}; ip link set ${bridge} up`)
   try {
-    for (const [index, name] of memberNames.entries()) {
+    for (const [index, name] of names.entries()) {
       const address = `${network}.${11 + index}`
       const environment = environmentOf(name)
       shell(`ip netns add qr${name}; ip link add qr${name} type veth peer name eth0 netns qr${name}
@@ -52,11 +52,14 @@ ip -n qr${name} address add ${address}/24 dev eth0; ip -n qr${name} link set eth
       const isolated = ['unshare', '--mount', '--propagation=private', '--pid', '--kill-child', '--mount-proc']
       const options = { env: { ...process.env, ...environment }, stdio: ['ignore', log, log] } satisfies SpawnOptions
       running.set(name, spawn('nsenter', [`--net=/run/netns/qr${name}`, ...isolated, 'sh', '-ec', daemon], options))
-      const token = index === 0 ? '' : await lxc(['cluster', 'add', name, '--quiet'], environmentOf('m1'))
-      const settings =
-        index === 0
-          ? { config: { 'core.https_address': `${address}:8443` }, cluster: { enabled: true, server_name: name } }
-          : { cluster: { enabled: true, server_address: `${address}:8443`, cluster_token: token } }
+      const joins = form === 'cluster' && index > 0
+      const token = joins ? await lxc(['cluster', 'add', name, '--quiet'], environmentOf('m1')) : ''
+      const settings = joins
+        ? { cluster: { enabled: true, server_address: `${address}:8443`, cluster_token: token } }
+        : {
+            config: { 'core.https_address': `${address}:8443` },
+            ...(form === 'cluster' && { cluster: { enabled: true, server_name: name } })
+          }
       shell('lxd waitready --timeout 120; lxd init --preseed', JSON.stringify(settings), environment)
     }
   } catch (error) {
