@@ -64,7 +64,8 @@ describe('a learner of a class, with nothing but ssh', () => {
       Number(await lxc([...inGate, 'ls /proc/$(systemctl show -P MainPID quorate-gate)/fd | wc -l']))
     const before = await openFiles()
     expect(before).toBeGreaterThan(0)
-    await desk('for round in 1 2 3 4 5; do quorate exec all -- true; quorate check first; done')
+    const ran = await desk('set -e; for round in 1 2 3 4 5; do quorate exec all -- true; quorate check first; done')
+    expect(ran).toMatchObject({ code: 0 })
     await vi.waitFor(async () => expect(await openFiles()).toBeLessThanOrEqual(before), {
       timeout: 30_000,
       interval: 500
