@@ -16,6 +16,7 @@ install -o root -g clustercheck -m 640 /dev/stdin /etc/clustercheck.cnf <<'CONF'
 user = clustercheck
 password = {{healthCheckPassword}}
 connect-timeout = 1
+skip-ssl
 CONF
 
 install -m 755 /dev/stdin /usr/local/bin/clustercheck <<'CHECK'
