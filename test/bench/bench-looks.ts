@@ -61,7 +61,7 @@ export const looksAt = (openSolved: () => Promise<{ lab: OpenLab; study: Study }
   return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
     what: `processor time of one look at a solved controller, ${id ?? 'all labs'}`,
     unit: 'ms',
-    budget: id === undefined ? undefined : 150,
+    budget: id === undefined ? undefined : 120,
     runs: 10,
     needsLab: true,
     isOnlyByName: true,

@@ -1,5 +1,8 @@
 import { execFile } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { askingCommand, type Needs } from '../../src/probe/ask/needs.ts'
 import type { ProbeContext } from '../../src/probe/context.ts'
@@ -40,6 +43,19 @@ export const printed = (
       resolve({ output, exitCode: shell.exitCode ?? -1 })
     })
   })
+}
+
+/** Makes files until the test ends, below `root`. `moved` makes a script look there for their folders, such as `/etc/mysql`. */
+export const withFiles = (files: Readonly<Record<string, string>>) => {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-files-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true })
+    writeFileSync(join(root, path), text)
+  }
+  const folders = new Set(Object.keys(files).map((path) => path.split('/').slice(0, 3).join('/')))
+  const moved = (text: string): string => [...folders].reduce((all, one) => all.replaceAll(one, root + one), text)
+  return { root, moved }
 }
 
 /** Starts a server on a loopback address until the test ends, and returns its port. */

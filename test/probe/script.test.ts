@@ -1,10 +1,10 @@
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { program } from '../../src/probe/ask/program.ts'
+import { programFor } from '../../src/probe/ask/program.ts'
 import { readOutput, splitOutput } from '../../src/probe/read.ts'
 import { probeIds, probes, sectionsOf } from '../../src/probe/registry.ts'
 import { buildScript } from '../../src/probe/script.ts'
@@ -15,19 +15,33 @@ const run = promisify(execFile)
 
 const names = probeIds.flatMap((id) => Object.keys(probes[id].sections).map((name) => `${id}.${name}`))
 
+const allSections = sectionsOf(probeIds).map(({ section }) => section)
+
+/** The whole program, and the code of all sections. */
+const perl = [
+  programFor(['ask', 'sockets', 'unit']),
+  ...allSections.flatMap(({ needs }) => Object.values(needs?.perl ?? {})).map((code) => `sub { ${code}\n};`)
+].join('\n')
+
 describe('the script for a controller', { timeout: 30_000 }, () => {
   it('has the sections of the given probes only', () => {
-    const sections = (text: string) => [...text.matchAll(/begin (\w+\.\w+)/g)].map(([, name]) => name)
-    expect(sections(scriptFor('controller1').text)).toEqual(names)
-    expect(sections(scriptFor('controller1', ['oslo']).text)).toEqual(['oslo.file', 'oslo.reader'])
+    const namesIn = (text: string) => [...text.matchAll(/begin (\w+\.\w+)/g)].map(([, name]) => name)
+    expect(namesIn(scriptFor('controller1').text)).toEqual(names)
+    expect(namesIn(scriptFor('controller1', ['oslo']).text)).toEqual(['oslo.file', 'oslo.reader'])
   })
 
   it('writes to no file', () => {
-    // The program in perl uses `>` for comparisons.
-    const text = scriptFor('controller2').text.replace(program, '')
+    const text = allSections.map(({ script }) => script({ node: 'controller2', topology })).join('\n')
     const targets = [...text.matchAll(/>\s*["']?(\/[a-z][^\s"';)]*|\$\{?\w[^\s"';)]*)/g)]
     const written = targets.map(([, target = '']) => target)
     expect(written.filter((target) => target !== '/dev/null')).toEqual([])
+    // `>&` only duplicates a descriptor, and `-|` reads from a program.
+    const modes = [...perl.matchAll(/\bopen\b[^,;]*, "([^"]*)"/g)].map(([, mode]) => mode)
+    expect(new Set(modes)).toEqual(new Set(['<', '<&', '>&', '-|']))
+  })
+
+  it.runIf(onLinux)('is valid for a strict Perl', () => {
+    expect(spawnSync('perl', ['-Mstrict', '-c'], { input: perl, encoding: 'utf8' }).stderr).toBe('- syntax OK\n')
   })
 
   it('is valid for a POSIX shell', () => {

@@ -11,7 +11,6 @@
  * 4 if the path is not a socket; 124 for a time-out.
  */
 export const asker = String.raw`
-sub AF_UNIX () { 1 } sub AF_INET () { 2 } sub SOCK_STREAM () { 1 } sub SOCK_DGRAM () { 2 } sub SOCK_NONBLOCK () { 04000 }
 sub SOL_SOCKET () { 1 } sub SO_ERROR () { 4 } sub SIOCGSTAMP () { 0x8906 }
 sub EAGAIN () { 11 } sub EPIPE () { 32 } sub ECONNRESET () { 104 } sub EINPROGRESS () { 115 }
 
@@ -28,14 +27,30 @@ sub ended {
   delete $ask->{handle};
 }
 
-# A name can be waited for only as long as its resolver likes: that is done by a process which can be left behind.
+# The addresses of a name with blanks between them, or the error.
+sub addresses_of {
+  my (undef, undef, undef, undef, @found) = gethostbyname shift;
+  return @found ? join " ", map { join ".", unpack "C4", $_ } @found : $unresolved[$?] // $unresolved[0];
+}
+
+# Whether the resolver finds a name in /etc/hosts before it asks anybody else.
+sub is_in_hosts_file {
+  my $host = shift;
+  my $number = qr/25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d/;
+  my ($order, $hosts) = map { -f $_ ? beginning($_, 65536) : return } "/etc/nsswitch.conf", "/etc/hosts";
+  my @orders = $order =~ /^[ \t]*hosts\b(.*)/mg;
+  return @orders == 1 && $orders[0] =~ /^:\s*files(?:\s+\w|\s*$)/
+    && $hosts =~ /^$number(?:\.$number){3}[ \t](?:[\w. \t-]*[ \t])?\Q$host\E(?:[ \t]|$)/m;
+}
+
+# Any other name can be waited for only as long as its resolver likes: that is done by a process which can be left behind.
 sub resolver {
   my $host = shift;
+  return { said => addresses_of($host) } if is_in_hosts_file($host);
   my $process = open(my $pipe, "-|") // die;
   return { process => $process, pipe => $pipe } if $process;
   alarm 5;
-  my (undef, undef, undef, undef, @found) = gethostbyname $host;
-  print @found ? join " ", map { join ".", unpack "C4", $_ } @found : $unresolved[$?] // $unresolved[0];
+  print addresses_of($host);
   exit;
 }
 
@@ -153,7 +168,9 @@ sub ask_all {
   for (grep { $_->{kind} ne "unix" && $_->{host} =~ /[^\d.]/ } @asks) {
     $_->{handle} = ($resolvers{$_->{host}} //= resolver($_->{host}))->{pipe};
   }
-  for (grep { !$_->{handle} } @asks) { $_->{kind} eq "unix" ? named($_) : reach($_, inet($_->{host}, $_->{port})) }
+  for (grep { !$_->{handle} } @asks) {
+    $_->{kind} eq "unix" ? named($_) : $resolvers{$_->{host}} ? resolved($_) : reach($_, inet($_->{host}, $_->{port}));
+  }
 
   while (my @open = grep { !defined $_->{code} } @asks) {
     my ($readable, $writable) = ("", "");
@@ -176,7 +193,7 @@ sub ask_all {
     }
   }
   alarm 0;
-  kill KILL => $_->{process} for values %resolvers;
+  kill KILL => $_ for map { $_->{process} // () } values %resolvers;
   return @asks;
 }
 `

@@ -1,11 +1,9 @@
 /**
- * Perl functions that read processes, packages and sockets of the machine. One process reads them all, because starting
+ * Perl functions that read files, processes and packages of the machine. One process reads them all, because starting
  * another program costs more than everything here. They use no modules: see `asker.ts`.
  */
 export const machineReader = String.raw`
-sub NETLINK () { 16 } sub SOCK_RAW () { 3 } sub SOCK_DIAG () { 4 } sub BY_FAMILY () { 20 } sub DUMP () { 0x301 }
-sub NLMSG_ERROR () { 2 } sub NLMSG_DONE () { 3 } sub AF_INET6 () { 10 }
-sub TCP () { 6 } sub UDP () { 17 } sub ESTABLISHED () { 1 << 1 } sub CLOSE () { 1 << 7 } sub LISTEN () { 1 << 10 }
+sub AF_UNIX () { 1 } sub AF_INET () { 2 } sub SOCK_STREAM () { 1 } sub SOCK_DGRAM () { 2 } sub SOCK_NONBLOCK () { 04000 }
 
 # Reads the beginning of a file; undefined if there is no such file.
 sub beginning {
@@ -14,6 +12,29 @@ sub beginning {
   open my $file, "<", $path or return;
   while (my $count = sysread $file, $text, $bytes - length $text, length $text) { last if length $text >= $bytes }
   return $text;
+}
+
+# The lines at the beginning of a file, without their ends.
+sub first_lines {
+  my ($path, $count) = @_;
+  my @lines = split /^/, beginning($path, 4e6);
+  $#lines = $count - 1 if @lines > $count;
+  chomp @lines;
+  return @lines;
+}
+
+# The paths in a folder. Perl's glob would load a module, which takes longer than compiling all of this program.
+sub entries {
+  my $path = shift;
+  opendir my $folder, $path or return;
+  return map { "$path/$_" } sort grep { !/^\./ } readdir $folder;
+}
+
+# Some hexadecimal digits of a salted hash: enough to compare secrets without showing them. crypt takes up to 511 bytes.
+sub fingerprint {
+  my ($secret, $digits) = @_;
+  my ($hash) = crypt(substr($secret =~ tr/\0//dr, 0, 511), '$5$rounds=1000$quorate$') =~ /([^\$]{43})$/ or die "crypt failed\n";
+  return unpack "H$digits", $hash;
 }
 
 # Converts shell patterns to one regular expression.
@@ -66,90 +87,5 @@ sub packages {
     $unknown .= "dpkg-query: no packages found matching $name\n" if !%named;
   }
   return $unknown . join("", sort { (split / /, $a)[1] cmp (split / /, $b)[1] } @lines), $unknown eq "" ? 0 : 1;
-}
-
-# The sockets of a protocol in some states, from the netlink interface that ss uses; undefined if that fails.
-sub sockets_of {
-  my ($protocol, $states) = @_;
-  my @found;
-  for my $family (AF_INET, AF_INET6) {
-    socket(my $link, NETLINK, SOCK_RAW, SOCK_DIAG) or return;
-    syswrite $link, pack "LSSLL CCCxL x48", 72, BY_FAMILY, DUMP, 1, 0, $family, $protocol, 0, $states or return;
-    my $type = 0;
-    while ($type != NLMSG_DONE && sysread $link, my $heard, 65536) {
-      while (length $heard) {
-        (my $length, $type) = unpack "LS", $heard;
-        return if $type == NLMSG_ERROR;
-        last if $type == NLMSG_DONE;
-        my ($port, $other, $local, $peer, $card, $received, $sent, $inode, $more) =
-          unpack "x20 nn a16a16 L x12 LL x4 L a*", substr $heard, 0, $length;
-        my $six = $family == AF_INET6;
-        my $only = $six && $more =~ /\x05\0\x0b\0\x01/;
-        push @found, {
-          received => $received, sent => $sent, inode => $inode, ports => [$port, $other],
-          local => address($local, $six, $only) . ($card ? "%" . card($card) : ""), port => $port || "*",
-          peer => address($peer, $six, $only), other => $other || "*"
-        };
-        substr $heard, 0, ($length + 3) & ~3, "";
-      }
-    }
-  }
-  return \@found;
-}
-
-sub card {
-  my $number = shift;
-  my ($found) = grep { beginning($_, 20) == $number } glob "/sys/class/net/*/ifindex";
-  return $found =~ m,([^/]+)/ifindex$, ? $1 : "if$number";
-}
-
-# Formats an address like ss.
-sub address {
-  my ($bytes, $six, $only) = @_;
-  return join ".", unpack "C4", $bytes if !$six;
-  return $only ? "[::]" : "*" if $bytes !~ /[^\0]/;
-  return "[::ffff:" . join(".", unpack "x12 C4", $bytes) . "]" if $bytes =~ /^\0{10}\xff\xff/;
-  my $text = join ":", map { sprintf "%x", $_ } unpack "n8", $bytes;
-  my ($zeros) = sort { length $b <=> length $a } $text =~ /(?:^|(?<=:))0(?::0)+(?=:|$)/g;
-  $text =~ s/(?:^|:)$zeros(?::|$)/::/ if defined $zeros;
-  return "[$text]";
-}
-
-sub widest { my $field = shift; my ($most) = sort { $b <=> $a } map { length $_->{$field} } @_; return $most }
-
-# Formats sockets like ss, in columns. The field first is the beginning of the line.
-sub lines_of {
-  my @widths = map { widest($_, @_) } "first", "local", "port", "peer", "other";
-  return join "", map {
-    sprintf("%-*s%-6d %-6d %*s:%-*s %*s:%-*s %s", $widths[0], $_->{first}, $_->{received}, $_->{sent}, $widths[1], $_->{local},
-      $widths[2], $_->{port}, $widths[3], $_->{peer}, $widths[4], $_->{other}, $_->{users}) =~ s/ *$/\n/r
-  } @_;
-}
-
-# The output of ss -Hltunp.
-sub listening {
-  my $processes = shift;
-  my $udp = sockets_of(UDP, CLOSE);
-  my $tcp = $udp && sockets_of(TCP, LISTEN) or return said_by("ss", "-Hltunp");
-  $_->{first} = "udp UNCONN " for @$udp;
-  $_->{first} = "tcp LISTEN " for @$tcp;
-  my %users = map { $_->{inode} => "" } @$udp, @$tcp;
-  for my $process (sort { $a <=> $b } keys %$processes) {
-    opendir my $folder, "/proc/$process/fd" or next;
-    my ($name) = $processes->{$process} =~ /\((.*)\)/s;
-    for (readdir $folder) {
-      my ($inode) = (readlink("/proc/$process/fd/$_") // next) =~ /^socket:\[(\d+)/ or next;
-      $users{$inode} = qq{("$name",pid=$process,fd=$_)} . ($users{$inode} && ",$users{$inode}") if defined $users{$inode};
-    }
-  }
-  $_->{users} = $users{$_->{inode}} && "users:($users{$_->{inode}})" for @$udp, @$tcp;
-  return lines_of(@$udp, @$tcp), 0;
-}
-
-# The output of ss -Htn state established, for connections from or to some ports.
-sub connections {
-  my %ports = map { $_ => 1 } @_;
-  my $all = sockets_of(TCP, ESTABLISHED) or return "", 1;
-  return lines_of(grep { $ports{$_->{ports}[0]} || $ports{$_->{ports}[1]} } @$all), 0;
 }
 `

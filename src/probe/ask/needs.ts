@@ -1,6 +1,6 @@
 import type { ProbeContext } from '../context.ts'
 import { type Ask, type ConditionalAsk, wordsOfAsks } from './asks.ts'
-import { program } from './program.ts'
+import { programFor } from './program.ts'
 import { quote, statLine } from './shell.ts'
 
 /**
@@ -13,6 +13,8 @@ export interface Needs {
   readonly units?: readonly string[]
   /** The same for units that few machines have: systemd is asked only if the unit has a file. Otherwise `$block` is empty. */
   readonly rareUnits?: readonly string[]
+  /** The same for socket units that matter only while they are enabled or active: loading one takes systemd a while. */
+  readonly optionalSockets?: readonly string[]
   /** Packages, as patterns of dpkg-query: their state, name and version, a line each, in `$packages`. */
   readonly packages?: readonly string[]
   /**
@@ -21,18 +23,28 @@ export interface Needs {
    * command line into `$words`, a line each.
    */
   readonly processes?: readonly string[]
-  /** Listening sockets, as ss prints them, in `$sockets`. */
-  readonly sockets?: true
+  /**
+   * All listening sockets, as ss prints them, in `$sockets`. Those on these ports and those of `processes` have the names of
+   * their programs; others may not.
+   */
+  readonly sockets?: readonly number[]
+  /** The output of `ip -4 -oneline address show` in `$addresses`. */
+  readonly addresses?: true
   /** Established TCP connections from or to these ports, as ss prints them, in `$connections`. */
   readonly connections?: readonly number[]
   /**
-   * Files, and the maximum number of bytes to read of each. `text_of <path>` puts the text into `$text`, and the time of the
-   * last change into `$changed`; `$time` is the present time, both in seconds since 1970. It returns 1 if there is no such
-   * file, and 2 if it is not a regular file.
+   * Files, and the maximum number of bytes to read of each. `text_of <path>` puts the text into `$text`. It returns 1 if there
+   * is no such file, and 2 if it is not a regular file.
    */
   readonly files?: Readonly<Record<string, number>>
   /** Questions over sockets: `answer <to>` puts one answer into `$answer`. */
   readonly asks?: (context: ProbeContext) => readonly Ask[]
+  /**
+   * Perl code by a name, for work that would take the shell one or more programs. It returns an exit code and a text, and
+   * may use the functions of `machine.ts`, `processes_named` with `processes`, and those of `sockets.ts` with `sockets`.
+   * `result_of <name>` puts the text into `$result`.
+   */
+  readonly perl?: Readonly<Record<string, string>>
 }
 
 /** A system that may not be installed, and the patterns of packages and processes that show that it is. */
@@ -48,27 +60,33 @@ export interface ConditionalNeeds {
   readonly system: string | undefined
 }
 
-/** All properties of units that sections read. */
-const unitProperties = [
-  'LoadState',
-  'ActiveState',
-  'SubState',
-  'Result',
-  'UnitFileState',
-  'NRestarts',
-  'StatusText',
-  'Listen',
-  'DropInPaths',
-  'Environment',
-  'EnvironmentFiles',
-  'Restart',
-  'MainPID',
-  'NeedDaemonReload',
-  'StateChangeTimestampMonotonic',
-  'ExecMainStartTimestampMonotonic',
-  'ExecStart'
-] as const
-export type UnitProperty = (typeof unitProperties)[number]
+/** All properties of units that sections read, by the D-Bus interface that has them. */
+const unitProperties = {
+  Service: [
+    'Restart',
+    'MainPID',
+    'StatusText',
+    'Result',
+    'NRestarts',
+    'ExecMainStartTimestampMonotonic',
+    'ExecStart',
+    'Environment',
+    'EnvironmentFiles'
+  ],
+  Socket: ['Listen', 'Result'],
+  Unit: [
+    'LoadState',
+    'ActiveState',
+    'SubState',
+    'DropInPaths',
+    'UnitFileState',
+    'StateChangeTimestampMonotonic',
+    'NeedDaemonReload'
+  ]
+} as const
+export type UnitProperty = (typeof unitProperties)[keyof typeof unitProperties][number]
+
+const propertyWords = Object.entries(unitProperties).flatMap(([kind, names]) => names.map((name) => `${kind}.${name}`))
 
 /** A line break, as a word of the shell. */
 const newline = quote('\n')
@@ -88,6 +106,15 @@ for line in $stats; do
 done
 unset IFS; set +f`
 
+/** A text as a literal of Perl. */
+export const perlText = (text: string): string => `'${text.replaceAll(/['\\]/g, '\\$&')}'`
+
+/** The parts of a section that prints the result of Perl code: see `Needs.perl`. */
+export const inPerl = (name: string, code: string, others: Needs = {}): { needs: Needs; script: () => string } => ({
+  needs: { ...others, perl: { [name]: code } },
+  script: () => `result_of ${name}; code=$?; printf %s "$result"; exit $code`
+})
+
 /** A script, and the data that have to be collected before it runs. */
 export interface AskingScript {
   readonly needs: readonly ConditionalNeeds[]
@@ -105,8 +132,24 @@ export const askingCommand = ({ needs, systems, context, text, seconds, bytes }:
   const all = <T>(of: (one: Needs) => readonly T[] | undefined): readonly T[] => [
     ...new Set(needs.flatMap((one) => of(one.needs) ?? []))
   ]
-  const units = all((one) => one.units)
-  const rareUnits = all((one) => one.rareUnits).filter((unit) => !units.includes(unit))
+  /** The systems of the sections that have a need. */
+  const systemsWith = (has: (one: Needs) => unknown): readonly string[] => [
+    ...new Set(needs.filter((one) => has(one.needs)).map(({ system }) => system ?? ''))
+  ]
+  const unitsOf = (one: Needs): readonly string[] => [
+    ...(one.units ?? []),
+    ...(one.rareUnits ?? []),
+    ...(one.optionalSockets ?? [])
+  ]
+  const whenAsked = (unit: string): string =>
+    all((one) => one.units).includes(unit)
+      ? 'always'
+      : all((one) => one.rareUnits).includes(unit)
+        ? 'has-file'
+        : 'in-use'
+  const units = all(unitsOf).map(
+    (unit): Row => ['unit', unit, whenAsked(unit), ...systemsWith((one) => unitsOf(one).includes(unit))]
+  )
   const files = new Map(all((one) => Object.entries(one.files ?? {})))
   const asks = needs.flatMap(({ needs: one, system }) =>
     (one.asks?.(context) ?? []).map((ask): ConditionalAsk => ({ ask, system }))
@@ -122,16 +165,19 @@ export const askingCommand = ({ needs, systems, context, text, seconds, bytes }:
       all((one) => one.processes)
     ),
     ...systems.map((system): Row => ['system', system.id, system.packages.join(' '), system.processes.join(' ')]),
-    ...(needs.some((one) => one.needs.sockets) ? [['sockets'] as const] : []),
+    ...(needs.some((one) => one.needs.sockets) ? [['sockets', ...all((one) => one.sockets).map(String)] as const] : []),
+    ...(needs.some((one) => one.needs.addresses) ? [['addresses'] as const] : []),
     ...ifAny('connections', all((one) => one.connections).map(String)),
-    ...(units.length + rareUnits.length > 0
-      ? [['units', units.join(' '), rareUnits.join(' '), unitProperties.join(',')] as const]
-      : []),
+    ...units,
+    ...ifAny('properties', units.length > 0 ? propertyWords : []),
     ...[...files].map(([path, most]): Row => ['file', path, String(most)]),
-    ...wordsOfAsks(asks).map((words): Row => ['ask', ...words])
+    ...wordsOfAsks(asks).map((words): Row => ['ask', ...words]),
+    ...[...new Map(all((one) => Object.entries(one.perl ?? {})))].map(
+      ([name, code]): Row => ['perl', name, code, ...systemsWith((one) => one.perl?.[name])]
+    )
   ]
   const words = rows.flatMap(([kind, ...rest]) => [kind, String(rest.length), ...rest])
-  return `perl -e ${quote(program)} -- ${[String(seconds), String(bytes), text, ...words].map(quote).join(' ')}`
+  return `perl -e ${quote(programFor(rows.map(([kind]) => kind)))} -- ${[String(seconds), String(bytes), text, ...words].map(quote).join(' ')}`
 }
 
 /** One need for `program.ts`: its kind, and the words that it takes. */

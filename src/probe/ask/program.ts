@@ -1,19 +1,17 @@
 import { asker } from './asker.ts'
 import { machineReader } from './machine.ts'
+import { socketReader } from './sockets.ts'
+import { unitReader } from './units.ts'
 
 /**
- * The Perl program that runs a script on a controller. It collects the data that the sections need, passes them to a shell
- * as variables and functions, and runs the sections in that shell. It also limits time and output, because starting
- * programs and forking is most of the processor time of a look.
+ * The main part of the Perl program that runs a script on a controller. It collects the data that the sections need,
+ * passes them to a shell as variables and functions, and runs the sections in that shell. It also limits time and output,
+ * because starting programs and forking is most of the processor time of a look.
  *
  * Arguments: seconds, bytes, the text of the sections, and the needs of the sections. Each need is a kind, the number of its
  * words, and the words; `needs.ts` writes them.
  */
-export const program = String.raw`
-use strict;
-${asker}
-${machineReader}
-
+const main = String.raw`
 # Quotes a text for the shell.
 sub word { my $text = shift; $text =~ tr/\0//d; $text =~ s/\x27/\x27\\\x27\x27/g; return "\x27$text\x27" }
 
@@ -39,13 +37,13 @@ sub knows { while (my ($name, $value) = splice @_, 0, 2) { $known .= "$name=" . 
 
 my $processes = $needs{processes} || $needs{sockets} ? all_processes() : {};
 my ($packages, $packages_code) = $needs{packages} ? packages(@{$needs{packages}[0]}) : ("", 0);
-knows(time => time);
 knows(packages => $packages, packages_code => $packages_code);
 
 my $wanted = either(map { @$_ } @{$needs{processes}});
 my @wanted = grep { $processes->{$_} =~ /^\d+ \((?:$wanted)\) /s } sort keys %$processes;
 my @halted = map { $processes->{$_} =~ /\((.*)\) [Tt]/s } @wanted;
 knows(processes => join("", @$processes{@wanted}), halted => join " ", "", @halted, "");
+sub processes_named { my $name = shift; grep { $processes->{$_} =~ /^\d+ \(\Q$name\E\) /s } @wanted }
 $known .= lookup("command_line", 1, ["words"], map { [$_, 0, beginning("/proc/$_/cmdline", 65536) =~ tr/\0\n/\n /r] } @wanted);
 
 # The systems that have a package or a process on this controller; all systems if dpkg fails.
@@ -56,26 +54,36 @@ my %there = map {
   $packages_code > 1 || @installed || grep({ $processes->{$_} =~ /^\d+ \((?:$program)\) /s } @wanted) ? ($system => 1) : ();
 } @{$needs{system}};
 knows(there => join " ", "", sort(keys %there), "");
+# An empty name stands for a section that runs whichever systems there are.
+sub is_any_there { grep { $_ eq "" || $there{$_} } @_ }
 
 if ($needs{sockets}) {
-  my ($text, $code) = listening($processes);
+  my ($text, $code) = listening($processes, \@wanted, @{$needs{sockets}[0]});
   knows(sockets => $text, sockets_code => $code);
 }
 my ($connections, $connections_code) = $needs{connections} ? connections(@{$needs{connections}[0]}) : ("", 0);
 knows(connections => $connections, connections_code => $connections_code);
 
-if ($needs{units}) {
-  my ($always, $rare) = map { [split / /] } @{$needs{units}[0]};
-  my $has_file = sub { my $unit = shift; grep { -e "$_/$unit" } qw(/etc/systemd/system /lib/systemd/system /run/systemd/system) };
-  my @units = (@$always, grep { $has_file->($_) } @$rare);
-  my ($text, $code) = @units ? said_by("systemctl", "show", @units, "--property=$needs{units}[0][2]") : ("", 0);
-  my @blocks = split /\n\n/, $text =~ s/\n\z//r;
-  $known .= lookup("unit", 0, ["block"], map { [$units[$_], $code, $blocks[$_]] } 0 .. $#units) . "units_code=$code\n";
+if ($needs{unit}) {
+  my $has = sub { my $path = shift; grep { -e "$_/$path" } qw(/etc/systemd/system /lib/systemd/system /run/systemd/system) };
+  my (@units, @if_in_memory);
+  for (@{$needs{unit}}) {
+    my ($name, $when, @systems) = @$_;
+    next if !is_any_there(@systems) || $when ne "always" && !$has->($name);
+    push @{$when eq "in-use" && !$has->("sockets.target.wants/$name") ? \@if_in_memory : \@units}, $name;
+  }
+  my ($code, $blocks) = show_units($needs{properties}[0], \@units, \@if_in_memory);
+  $known .= lookup("unit", 0, ["block"], map { [$_, $code, $blocks->{$_}] } @units, @if_in_memory) . "units_code=$code\n";
 }
 
-$known .= lookup("text_of", 1, ["text", "changed"], map {
+if ($needs{addresses}) {
+  my ($text, $code) = said_by(qw(ip -4 -oneline address show));
+  knows(addresses => $text, addresses_code => $code);
+}
+
+$known .= lookup("text_of", 1, ["text"], map {
   my ($path, $most) = @$_;
-  !-e $path ? () : [$path, -f _ ? (0, beginning($path, $most), (stat _)[9]) : 2];
+  !-e $path ? () : [$path, -f _ ? (0, beginning($path, $most)) : 2];
 } @{$needs{file}}) if $needs{file};
 
 # A condition has the system that must be present, and the addresses that must not be connected.
@@ -88,6 +96,16 @@ if ($needs{ask}) {
   my @asks = ask_all(grep { grep { is_to_be_asked($_) } split / /, $_->[6], -1 } @{$needs{ask}});
   $known .= lookup("answer", 127, ["connected", "answer"], map { [@$_{qw(to code connected)}, shown($_)] } @asks);
 }
+
+sub evaluated { my @result = eval shift; return $@ ? (125, $@) : @result }
+
+# In case a file never answers.
+alarm $seconds;
+$known .= lookup("result_of", 127, ["result"], map {
+  my ($name, $code, @systems) = @$_;
+  is_any_there(@systems) ? [$name, evaluated($code)] : ();
+} @{$needs{perl}}) if $needs{perl};
+alarm 0;
 
 # All descendants of a process.
 sub below {
@@ -135,3 +153,23 @@ waitpid $shell, 0;
 print substr $said, 0, $bytes;
 exit($left <= 0 ? 124 : $? & 127 ? 128 + ($? & 127) : $? >> 8);
 `
+
+/** The parts of the program that only some kinds of needs use. */
+const parts = [
+  { kinds: ['ask'], text: asker },
+  { kinds: ['sockets', 'connections'], text: socketReader },
+  { kinds: ['unit'], text: unitReader }
+]
+
+/**
+ * The program for some kinds of needs. Perl compiles it for each look, so it has no other parts, no comments and no
+ * `use strict`, which a test adds.
+ */
+export const programFor = (kinds: readonly string[]): string =>
+  [
+    machineReader,
+    ...parts.filter((part) => part.kinds.some((kind) => kinds.includes(kind))).map(({ text }) => text),
+    main
+  ]
+    .join('\n')
+    .replaceAll(/^\s*(?:#.*\n\s*)*/gm, '')

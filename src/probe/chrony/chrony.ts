@@ -114,10 +114,20 @@ done; true`,
     changes: {
       command: () => 'stat -c "%z %n" /etc/chrony/chrony.conf /etc/default/chrony',
       // The times of the last changes, and two clocks: that of files, and that of process starts.
-      script: () => `(read -r now </proc/self/stat; echo "now $now"); date +'clock %s.%N'
-stat -c 'source %.9Z %n' /etc/chrony/sources.d /etc/chrony/sources.d/*.sources 2>/dev/null
-stat -c 'changed %.9Z %n' /etc/chrony/chrony.conf /etc/chrony/conf.d /etc/chrony/conf.d/*.conf /etc/default/chrony \\
-  /etc/systemd/system/chrony.service /etc/systemd/system/chrony.service.d/*.conf 2>/dev/null; true`,
+      // The kernel makes the files of a process in /proc when they are first used, so their time is the present.
+      script: () => `(read -r now </proc/self/stat; echo "now $now")
+times=$(stat -c '%.9Z %n' /proc/self/stat /etc/chrony/sources.d /etc/chrony/sources.d/*.sources /etc/chrony/chrony.conf \\
+  /etc/chrony/conf.d /etc/chrony/conf.d/*.conf /etc/default/chrony \\
+  /etc/systemd/system/chrony.service /etc/systemd/system/chrony.service.d/*.conf 2>/dev/null)
+IFS='
+'; set -f
+for line in $times; do
+  case \${line#* } in
+  /proc/*) echo "clock \${line%% *}" ;;
+  /etc/chrony/sources.d*) printf 'source %s\\n' "$line" ;;
+  *) printf 'changed %s\\n' "$line" ;;
+  esac
+done`,
       excerpt: linesLike(/^changed /)
     },
     daemon: {

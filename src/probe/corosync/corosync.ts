@@ -79,8 +79,14 @@ sed -E 's/^([[:space:]]*to_(logfile|syslog)[[:space:]]*:).*/\\1 no/' ${configura
     journal: journalSection('corosync'),
     key: {
       command: () => `stat -c '%a %U:%G %s bytes' ${keyFile}; sha256sum ${keyFile}`,
-      script: () =>
-        `[ -f ${keyFile} ] || { echo '${keyFile}: No such file'; exit 1; }; stat -c '%a %U:%G %s bytes' ${keyFile} && sha256sum ${keyFile}`
+      needs: {
+        perl: {
+          corosync_key: `-f "${keyFile}" or return 1, "${keyFile}: No such file";
+my (undef, undef, $mode, undef, $user, $group, undef, $size) = stat _;
+0, sprintf "%o %s:%s %d bytes", $mode & oct(7777), scalar getpwuid($user) // "UNKNOWN", scalar getgrgid($group) // "UNKNOWN", $size`
+        }
+      },
+      script: () => `result_of corosync_key; code=$?; echo "$result"; [ $code = 0 ] && sha256sum ${keyFile}`
     },
     members: {
       command: () => `corosync-cmapctl ${runtimeKeys.join(' ')}`,
@@ -88,8 +94,9 @@ sed -E 's/^([[:space:]]*to_(logfile|syslog)[[:space:]]*:).*/\\1 no/' ${configura
       excerpt: linesLike(/^runtime\.members\.\d+\.(?:ip|status)|^(?!runtime|totem|nodelist|quorum)/)
     },
     quorum: {
-      command: () => 'corosync-quorumtool -s',
-      script: () => `${unlessStopped('corosync')}corosync-quorumtool -s`,
+      command: () => 'corosync-quorumtool -s -i',
+      // Without -i it would open one more connection to corosync, for the names of the members.
+      script: () => `${unlessStopped('corosync')}corosync-quorumtool -s -i`,
       excerpt: linesLike(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
     },
     links: {

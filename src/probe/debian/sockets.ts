@@ -7,20 +7,23 @@ export type Bound = (typeof boundWords)[number]
 
 const printSockets = `printf '%s\\n' "$sockets"; exit "$sockets_code"`
 
-/** Prints all listening sockets of a controller. The evidence shows those that the pattern `shown` of grep -E matches. */
-export const socketsSection = (shown: string): ProbeSection => ({
-  command: () => `ss -Hltunp | grep -E '${shown}'`,
-  needs: { sockets: true },
-  script: () => printSockets,
-  excerpt: linesLike(new RegExp(shown))
-})
+/** Prints all listening sockets of a controller. The evidence shows those on the ports and those of the programs. */
+export const socketsSection = (ports: readonly number[], ...programs: readonly string[]): ProbeSection => {
+  const shown = [...programs, ...ports.map((port) => `:${port} `)].join('|')
+  return {
+    command: () => `ss -Hltunp | grep -E '${shown}'`,
+    needs: { sockets: ports, processes: programs },
+    script: () => printSockets,
+    excerpt: linesLike(new RegExp(shown))
+  }
+}
 
 /** One listening socket. */
 export interface Socket {
   readonly protocol: 'tcp' | 'udp'
   readonly address: string
   readonly port: number
-  /** Undefined for a socket that belongs to the kernel. */
+  /** Undefined for a socket that belongs to the kernel, and possibly for one that the section is not about. */
   readonly program: string | undefined
 }
 

@@ -1,5 +1,6 @@
 import { nearest } from '../../nearest.ts'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
+import { inPerl, perlText } from '../ask/needs.ts'
 import { quote } from '../ask/shell.ts'
 import { linesOf, type ProbeSection, type SectionOutput, timedOut } from '../probe.ts'
 
@@ -58,29 +59,33 @@ export const asServer = (command: string): string => `{
  */
 export const configurationSection: ProbeSection = {
   command: () => 'my_print_defaults --mysqld | grep -v auth',
-  script: () => `text=$(${asServer('my_print_defaults --mysqld 2>&1')}) || text=$(my_print_defaults mysqld server 2>&1)
-echo "exit $?"
-IFS='
-'; set -f; authentication=
-for line in $text; do
-  case $line in --wsrep[-_]sst[-_]auth=*|--loose[-_]wsrep[-_]sst[-_]auth=*) authentication=\${line#*=} ;; esac
-done
-unset IFS; set +f
-if [ -n "$authentication" ]; then
-  hash=$(printf '%s\\n' "$authentication" | sha256sum); echo "authentication \${hash%"\${hash#????????????????}"}"
-fi
-for tool in ${[...new Set(Object.values(toolsOf).flat())].join(' ')}; do ! command -v "$tool" >/dev/null || echo "tool $tool"; done
-set -- -
-for file in /etc/mysql/* /etc/mysql/*/* /etc/my.cnf /etc/my.cnf.d/*; do [ ! -f "$file" ] || set -- "$@" "$file"; done
-printf '%s\\n' "$text" | awk 'FNR == 1 { section = "" }
-FILENAME == "-" {
-  if (/^--/ && !/^--(loose[-_])?(${anyOption})(=|$)/) sub(/=.*/, "=…")
-  if (/^--/ || /World-writable/ || (/^[Ee][Rr][Rr][Oo][Rr]:/ && !error++)) print substr($0, 1, 2000)
-  next
+  ...inPerl(
+    'server_options',
+    String.raw`my ($text, $code) = said_by("my_print_defaults", "--mysqld");
+($text, $code) = said_by("sh", "-c", ${perlText(asServer('my_print_defaults --mysqld 2>&1'))}) if $text =~ /World-writable/;
+($text, $code) = said_by("my_print_defaults", "mysqld", "server") if $code && $code != 124;
+my ($errors, @lines) = (0, "exit $code");
+my ($authentication) = reverse $text =~ /^--(?:loose[-_])?wsrep[-_]sst[-_]auth=(.*)/mg;
+push @lines, "authentication " . fingerprint($authentication, 16) if length $authentication;
+for my $tool (qw(${[...new Set(Object.values(toolsOf).flat())].join(' ')})) {
+  push @lines, "tool $tool" if grep { -f "$_/$tool" && -x _ } split /:/, $ENV{PATH};
 }
-/^[ \\t]*\\[/ { section = $0 }
-/^[ \\t]*(loose[-_])?wsrep[-_]provider[-_]options/ { print "provider " FILENAME ":" FNR " " substr(section, 1, 100) }
-/^[ \\t]*(loose[-_])?wsrep[-_][a-z]/ && !seen[FILENAME section]++ { print "written " FILENAME " " substr(section, 1, 100) }' "$@"`,
+for (split /\n/, $text) {
+  s/=.*/=…/ if /^--/ && !/^--(?:loose[-_])?(?:${anyOption})(?:=|$)/;
+  push @lines, substr $_, 0, 2000 if /^--|World-writable/ || /^error:/i && !$errors++;
+}
+for my $file (grep { -f } entries("/etc/mysql"), map({ entries($_) } entries("/etc/mysql")), "/etc/my.cnf", entries("/etc/my.cnf.d")) {
+  my ($group, $number, %seen) = ("", 0);
+  for (first_lines($file, 20000)) {
+    $number++;
+    $group = substr $_, 0, 100 if /^[ \t]*\[/;
+    my ($name) = /^[ \t]*(?:loose[-_])?wsrep[-_]([a-z].*)/ or next;
+    push @lines, "provider $file:$number $group" if $name =~ /^provider[-_]options/;
+    push @lines, "written $file $group" if !$seen{$group}++;
+  }
+}
+0, join "", map { "$_\n" } @lines`
+  ),
   excerpt: (output) =>
     linesOf(output)
       .filter((line) => /^(?:error:|warning:|written )/i.test(line) || isAboutCluster(line))

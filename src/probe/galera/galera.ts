@@ -79,7 +79,7 @@ export const galera = defineProbe({
     },
     socket: {
       command: () => 'systemctl show mariadb.socket -p UnitFileState',
-      needs: { rareUnits: ['mariadb.socket'] },
+      needs: { optionalSockets: ['mariadb.socket'] },
       script: () => `unit mariadb.socket; code=$?; printf '%s\\n' "$block"; exit $code`,
       excerpt: linesLike(/^UnitFileState=/)
     },
@@ -100,7 +100,7 @@ ${overProcesses(['mariadbd', 'mysqld'], `printf 'process %s\\n' "$line"`)}`,
     },
     configuration: configurationSection,
     saved: savedSection,
-    listeners: socketsSection('mariadbd|mysqld|:3306 |:4567 |:4444 |:4568 '),
+    listeners: socketsSection([servicePort, groupPort, 4444, 4568], 'mariadbd', 'mysqld'),
     status: statusSection,
     peers: peersSection,
     transfer: transferSection,

@@ -76,12 +76,19 @@ const statements = [
 const asTable = '--connect-timeout=1 -N -B'
 
 /**
+ * Shell text that puts the command of the client into `$client`. Since 11.4 MariaDB's client uses TLS even over the socket,
+ * which more than doubles the processor time of a call.
+ */
+const findClient = `export HOME=/root
+client='mariadb --skip-ssl'
+command -v mariadb >/dev/null || client=mysql`
+
+/**
  * Shell text that asks for some status variables, in a form that `readGaleraStatus` reads. `limit` is a command that
  * limits the time.
  */
-export const askGaleraStatus = (names: readonly string[], limit: string): string => `export HOME=/root client=mariadb
-command -v mariadb >/dev/null || client=mysql
-${limit} "$client" ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN (${quoted(names)}); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
+export const askGaleraStatus = (names: readonly string[], limit: string): string => `${findClient}
+${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN (${quoted(names)}); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
 
 /** Printed if systemd listens on the socket and no server is running. */
 const noServer = 'no server behind mariadb.socket'
@@ -92,16 +99,14 @@ const noServer = 'no server behind mariadb.socket'
  */
 export const statusSection: ProbeSection = {
   command: () => `mariadb -e "SHOW GLOBAL STATUS LIKE 'wsrep_%'; SHOW GLOBAL VARIABLES LIKE 'wsrep_%'"`,
-  needs: { units: ['mariadb.service'], rareUnits: ['mariadb.socket'] },
+  needs: { units: ['mariadb.service'], optionalSockets: ['mariadb.socket'] },
   script: () => `unit mariadb.socket
 case $block in *ActiveState=active*)
   unit mariadb.service
   case $block in *ActiveState=active*) ;; *) echo '${noServer}'; exit 1 ;; esac
 esac
-export HOME=/root
-client=mariadb
-command -v mariadb >/dev/null || client=mysql
-"$client" ${asTable} -e '${statements}'`,
+${findClient}
+$client ${asTable} -e '${statements}'`,
   excerpt: (output) =>
     linesOf(output)
       .filter((line) => !/^(?:database|account|wsrep_provider_options)\t/.test(line))

@@ -11,7 +11,7 @@ const patience = 15
 export const transferSection: ProbeSection = {
   explains: true,
   command: () => `ss -Htn '( sport = :${port} or dport = :${port} )'`,
-  needs: { sockets: true },
+  needs: { sockets: [port] },
   script: () => `read -r now </proc/self/stat; echo "now $now"
 timeout 2 ss -Htn '( sport = :${port} or dport = :${port} )' || exit
 waiting=$(printf '%s\\n' "$sockets" | sed -n 's/^tcp .*:${port} .*[(,]pid=\\([0-9]*\\),.*/\\1/p' | head -n 1)

@@ -1,10 +1,9 @@
 import { type NodeName, nodeNames } from '../../topology.ts'
+import { inPerl } from '../ask/needs.ts'
 import type { ProbeContext } from '../context.ts'
-import { overProcesses } from '../debian/processes.ts'
 import { linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
 
 const port = 3306
-const portInHex = port.toString(16).toUpperCase().padStart(4, '0')
 
 /**
  * The connections of HAProxy to databases, from all of its processes: after a reload, an old one keeps its clients, and
@@ -12,11 +11,15 @@ const portInHex = port.toString(16).toUpperCase().padStart(4, '0')
  */
 export const clientsSection: ProbeSection = {
   command: () => `ss -Htnp state established 'dport = :${port}' | grep haproxy`,
-  needs: { processes: ['haproxy'] },
-  script: () => `while read -r number own other state queues timer retries user rest; do
-  case "$state $other" in '01 '*:${portInHex}) echo "to \${other%:*} $user" ;; esac
-done </proc/net/tcp
-${overProcesses(['haproxy'], 'while read -r field; do case $field in Uid:*) echo "user ${field##*[!0-9]}" ;; esac; done <"$folder/status"')}`,
+  // Addresses in the notation of /proc/net/tcp, which itself takes much longer to read.
+  ...inPerl(
+    'database_clients',
+    String.raw`0, join "",
+  (map { sprintf "to %08X %d\n", unpack("V", pack "C4", split /\./, $_->{peer}), $_->{user} }
+    grep { $_->{other} eq "${port}" && $_->{peer} =~ /^\d/ } @{established() // return 1}),
+  map { "user $_\n" } map { beginning("/proc/$_/status", 1024) =~ /^Uid:.*\s(\d+)$/m } processes_named("haproxy")`,
+    { processes: ['haproxy'], sockets: [] }
+  ),
   excerpt: (output) =>
     connectionsIn(output)
       .map((address) => `${address}:${port}`)

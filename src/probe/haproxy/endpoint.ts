@@ -61,10 +61,10 @@ echo "unit $found"
 timeout 2 systemctl show "$found" --property=ActiveState,UnitFileState,Result`
 
 const sections = (endpoint: Endpoint) => ({
-  sockets: socketsSection(`:${endpoint.port} `),
+  sockets: socketsSection([endpoint.port]),
   unit: {
     command: () => `systemctl status ${endpoint.usualUnits[0]}`,
-    needs: { sockets: true, rareUnits: endpoint.usualUnits },
+    needs: { sockets: [endpoint.port], rareUnits: endpoint.usualUnits },
     script: (context) => findUnit(endpoint, context)
   } satisfies ProbeSection,
   answer: httpSection(({ node, topology }) => topology.nodes[node].management, endpoint.port, endpoint.path)

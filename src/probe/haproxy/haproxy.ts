@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames } from '../../topology.ts'
+import { inPerl } from '../ask/needs.ts'
 import type { ProbeContext } from '../context.ts'
 import { packageSection, readPackage } from '../debian/packages.ts'
 import { isStopped, processesSection, readProcesses } from '../debian/processes.ts'
@@ -26,7 +27,7 @@ import {
 import { en } from './haproxy.en.ts'
 import { zhCN } from './haproxy.zh-CN.ts'
 import { haproxyLive } from './live.ts'
-import { findNamed, printNamed } from './named-files.ts'
+import { namedFilesNeeds, printNamedFiles } from './named-files.ts'
 import { type HaproxyState, isUp, readHaproxyState, type ServerState, servingOf } from './stats.ts'
 import { type Candidate, type Choice, preferredOf, writersAmong } from './writers.ts'
 
@@ -57,16 +58,13 @@ const socketWords = ['answered', 'not-configured', 'absent', 'refused', 'silent'
 /** The programs that start HAProxy on this controller. */
 const starterWords = ['pacemaker', 'systemd', 'both', 'nobody'] as const
 
-/** Shell command that removes passwords from a configuration, before it leaves the controller. */
-const withoutPasswords = `sed -E -e 's/^([[:space:]]*stats[[:space:]]+auth[[:space:]]+[^:[:space:]]*:).*/\\1***/' -e 's/(password[[:space:]]+).*/\\1***/'`
-
 /** The first statistics socket in the configuration. Its path may only have characters that are safe in a shell. */
 const namedSocket = '^[ \\t]*stats[ \\t]+socket[ \\t]+(?:unix@)?(/[A-Za-z0-9_./-]+)(?:\\s.*)?$'
 const stateSource = `unix ${file}` as const
 
 /** Shell text that prints what HAProxy says about its files. It takes longer than all other sections. */
-const judgeFile = `${findNamed}
-set --; for one in $named; do set -- "$@" -f "$one"; done
+const judgeFile = `result_of haproxy_files
+set --; for one in $result; do set -- "$@" -f "$one"; done
 said=$(timeout -k 1 4 haproxy -c -V "$@" 2>&1); code=$?
 printf '%.8000s\\n' "$said"; exit "$code"`
 
@@ -92,19 +90,16 @@ export const haproxy = defineProbe({
     unit: unitSection('haproxy'),
     resource: {
       command: () => 'crm configure show type:primitive | grep haproxy',
-      needs: { files: { [clusterFile]: 300_000 } },
-      script: () => `text_of ${clusterFile}
-case $text in *' type="haproxy'*) printf %s "$text" | grep -m 5 -ohE '<primitive [^>]*type="haproxy[^>]*>' ;; esac; true`
+      ...inPerl(
+        'haproxy_resources',
+        String.raw`-f "${clusterFile}" or return 0;
+0, join "", map { "$_\n" } grep { defined } (beginning("${clusterFile}", 300000) =~ /<primitive [^>\n]*type="haproxy[^>\n]*>/g)[0 .. 4]`
+      )
     },
     processes: processesSection('haproxy'),
     file: {
       command: () => `grep -v -E '^ *(#|$)' ${file}`,
-      needs: { files: { [file]: maxFileBytes + 1 }, processes: ['haproxy'] },
-      script: () => `text_of ${file} || exit $?
-echo "changed $changed"
-${findNamed}
-{ ${printNamed}
-} | ${withoutPasswords}`,
+      ...printNamedFiles,
       excerpt: (output) =>
         linesOf(output)
           .slice(1)
@@ -116,7 +111,7 @@ ${findNamed}
       // HAProxy would read an endless file to its end, so only regular files of a limited length are checked. The check
       // takes longer than all other sections, and is left out if the running HAProxy has loaded the file. Without -V,
       // HAProxy 3 prints nothing for a valid file.
-      needs: { files: { [file]: maxFileBytes + 1 }, processes: ['haproxy'] },
+      needs: namedFilesNeeds,
       script: () => `text_of ${file} || exit 3
 [ \${#text} -le ${maxFileBytes} ] || exit 4
 if [ /run/haproxy.pid -nt ${file} ] && read -r pid </run/haproxy.pid && read -r name <"/proc/$pid/comm" && [ "$name" = haproxy ]; then
@@ -127,7 +122,7 @@ ${judgeFile}`,
     },
     remarks: {
       command: () => `haproxy -c -V -f ${file}`,
-      needs: { files: { [file]: maxFileBytes + 1 }, processes: ['haproxy'] },
+      needs: namedFilesNeeds,
       script: () => `text_of ${file} && [ \${#text} -le ${maxFileBytes} ] || exit 0
 ${judgeFile}`,
       excerpt: linesLike(/ALERT|WARNING/),
@@ -161,11 +156,16 @@ printf '%s' "$answer"; [ "$code" = 0 ] || echo; echo "end $code"`,
       excerpt: linesLike(/ALERT/),
       explains: true
     },
-    sockets: socketsSection(`haproxy|:${databasePort} `),
+    sockets: socketsSection([databasePort], 'haproxy'),
     kernel: {
       command: () => `sysctl ${nonlocalBind}; grep -rs ${nonlocalBind} /etc/sysctl.d /etc/sysctl.conf`,
-      script: () => `read -r now </proc/sys/net/ipv4/ip_nonlocal_bind; echo "now $now"
-grep -rsE '^[[:space:]]*-?net[./]ipv4[./]ip_nonlocal_bind[[:space:]]*=' -m 5 /usr/lib/sysctl.d /run/sysctl.d /etc/sysctl.d; true`,
+      ...inPerl(
+        'nonlocal_bind',
+        String.raw`0, join "", "now ", beginning("/proc/sys/net/ipv4/ip_nonlocal_bind", 20), map {
+  my $path = $_;
+  map { "$path:$_\n" } grep { defined } (grep { m,^\s*-?net[./]ipv4[./]ip_nonlocal_bind\s*=, } first_lines($path, 5000))[0 .. 4]
+} grep { -f } map { entries($_) } qw(/usr/lib/sysctl.d /run/sysctl.d /etc/sysctl.d)`
+      ),
       excerpt: (output) => output.replace(/^now /, `${nonlocalBind} = `)
     }
   },

@@ -1,5 +1,7 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
+import { inPerl } from '../ask/needs.ts'
+import { addressesSection } from '../debian/addresses.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../probe.ts'
 import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
@@ -16,12 +18,12 @@ export const host = defineProbe({
   sections: {
     identity: {
       command: () => 'cat /proc/sys/kernel/hostname /etc/machine-id /etc/os-release',
-      script: () => 'cat /proc/sys/kernel/hostname /etc/machine-id && head -c 4096 /etc/os-release'
+      ...inPerl(
+        'identity',
+        '0, join "", map { -f $_ ? beginning($_, 4096) : return 1 } qw(/proc/sys/kernel/hostname /etc/machine-id /etc/os-release)'
+      )
     },
-    addresses: {
-      command: () => 'ip -4 -oneline address show',
-      script: () => 'ip -4 -oneline address show'
-    },
+    addresses: addressesSection,
     links: {
       explains: true,
       command: () => 'ip -oneline link show',
@@ -37,8 +39,13 @@ for name in ${nodeNames.join(' ')}; do echo "name $name"; getent ahostsv4 "$name
     services: {
       explains: true,
       command: () => 'systemctl list-units --type=service --state=running',
-      // A question to systemd would take five times the processor time. grep fails if a process ends meanwhile.
-      script: () => `grep -hosE '^(0|[0-9]+:name=systemd):.*/system\\.slice/.*\\.service' /proc/[0-9]*/cgroup; true`
+      // A question to systemd would take five times the processor time.
+      ...inPerl(
+        'services',
+        String.raw`0, join "", map { "$_\n" } map {
+  beginning("$_/cgroup", 8192) =~ m,^((?:0|\d+:name=systemd):.*/system\.slice/.*\.service),mg
+} grep { m,/\d+$, } entries("/proc")`
+      )
     },
     units: {
       explains: true,

@@ -37,11 +37,12 @@ export const memcached = defineProbe({
     processes: processesSection('memcached'),
     file: {
       command: () => "grep -v -E '^#|^$' /etc/memcached.conf",
-      script: () => `if [ -f /etc/memcached.conf ]; then head -c 65536 /etc/memcached.conf; else exit 1; fi`,
+      needs: { files: { '/etc/memcached.conf': 65_536 } },
+      script: () => `text_of /etc/memcached.conf || exit 1; printf %s "$text"`,
       excerpt: linesLike(/^\s*[^#\s]/)
     },
     journal: journalSection('memcached'),
-    listeners: socketsSection('memcached|:11211 '),
+    listeners: socketsSection([servicePort], 'memcached'),
     statistics: {
       command: ({ node, topology }) =>
         `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc ${topology.nodes[node].management} ${servicePort}`,

@@ -31,7 +31,7 @@ export const apiSections = ({ port, path, stranger }: Api) => {
   const ask = (context: ProbeContext): string =>
     `curl -sS -m 3 -w '\\n%{http_code}\\n' ${stranger[1]} http://${ownAddress(context)}:${port}${stranger[0]}`
   return {
-    sockets: socketsSection(`:${port} `),
+    sockets: socketsSection([port]),
     answer: httpSection(ownAddress, port, path),
     vip: { ...httpSection(({ topology }) => topology.vip, port, path), explains: true },
     stranger: { explains: true, command: ask, script: (context) => `timeout 4 ${ask(context)} 2>&1 | tail -c 600` },

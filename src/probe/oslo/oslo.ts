@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { nearest } from '../../nearest.ts'
 import { isNodeName, type NodeName, nodeNames, type Topology } from '../../topology.ts'
 import { withUnseen } from '../../unseen.ts'
+import { inPerl } from '../ask/needs.ts'
 import { defineProbe, linesLike, linesOf, notUnderstood } from '../probe.ts'
 import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
 import { commentBehind, findSlips } from './options.ts'
@@ -98,13 +99,15 @@ export const oslo = defineProbe({
   sections: {
     file: {
       command: () => `grep -E '^\\[|memcache|enabled|backend' ${serviceConfiguration}`,
-      script: () => `file=${serviceConfiguration}
-set -- ${furtherFiles}
-[ -f "$1" ] || shift
-if [ ! -e "$file" ] && [ $# = 0 ]; then echo "$file: No such file or directory"; exit 1; fi
-if [ -e "$file" ] && [ ! -f "$file" ]; then echo "$file: not a regular file"; exit 2; fi
-if [ -f "$file" ]; then head -c ${maxFileBytes} "$file" || exit 3; fi
-for file; do printf '\\n\\034%s\\n' "$file"; head -c 65536 "$file" || exit 3; done`,
+      ...inPerl(
+        'oslo_files',
+        String.raw`my $file = "${serviceConfiguration}";
+my @further = grep { /\.conf$/ && -f } entries("$file.d");
+return 1, "$file: No such file or directory\n" if !-e $file && !@further;
+return 2, "$file: not a regular file\n" if -e $file && !-f _;
+0, join "", -f $file ? beginning($file, ${maxFileBytes}) // return(3) : (),
+  map { ("\n\x1c$_\n", beginning($_, 65536) // return 3) } @further`
+      ),
       excerpt: linesLike(/^\[|memcache|enabled|backend|No such file|not a regular file/)
     },
     reader: {

@@ -33,7 +33,7 @@ export interface CibConfiguration {
 }
 
 /**
- * Names of parameters whose values may be printed, as an extended regular expression. Any other parameter may be a
+ * Names of parameters whose values may be printed, as a regular expression. Any other parameter may be a
  * password.
  */
 export const harmlessNames = [

@@ -1,25 +1,20 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
 import { logClock, readLog } from '../corosync/log.ts'
+import { addressesSection } from '../debian/addresses.ts'
 import { packageSection, readPackage } from '../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../debian/systemd.ts'
 import { defineProbe, linesLike, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../probe.ts'
 import { readAddresses } from '../vip/vip.ts'
-import {
-  type CibConfiguration,
-  type ConfiguredResource,
-  harmlessNames,
-  readCib,
-  secondsOfDuration
-} from './configuration.ts'
+import { type CibConfiguration, type ConfiguredResource, readCib, secondsOfDuration } from './configuration.ts'
+import { configurationFile, configurationSection } from './configuration-section.ts'
 import { journalSection, readAgentErrors, readFatalError } from './journal.ts'
 import { pacemakerLive } from './live.ts'
 import { en } from './pacemaker.en.ts'
 import { zhCN } from './pacemaker.zh-CN.ts'
 import { type ClusterStatus, type Failure, type Fencing, type RunningResource, readCrmMon } from './status.ts'
 
-const configurationFile = '/var/lib/pacemaker/cib/cib.xml'
 const logFile = '/var/log/pacemaker/pacemaker.log'
 const defaultsFile = '/etc/default/pacemaker'
 
@@ -66,33 +61,8 @@ crm_status=$(crm_mon --output-as=xml 2>/dev/null); code=$?
 printf '%s\\n' "$crm_status"; exit $code`,
       excerpt: essence
     },
-    configuration: {
-      command: () => 'crm configure show',
-      // A CIB has passwords in plain text. Only values that are known to be no passwords leave the controller.
-      // Pacemaker writes each change to its file at once. The file is read instead of asking if it has the last change
-      // that crm_mon tells of, and is old enough to have all changes of that second.
-      needs: { files: { [configurationFile]: 300_000 } },
-      script: () => `${unlessStopped(...askedProcesses)}
-text_of ${configurationFile}
-written=\${text#*cib-last-written=\\"}; written=\${written%%\\"*}
-case $((time - \${changed:-0} > 10))$text$crm_status in
-1*'</configuration>'*"<last_change time=\\"$written\\""*)
-  cib="<configuration\${text#*<configuration}"; cib="\${cib%%</configuration>*}</configuration>" ;;
-*) cib=$(cibadmin -Q --scope configuration 2>/dev/null) || exit $? ;;
-esac
-printf '%s' "$cib" | sed -z 's/\\n/ /g; s/> *</>\\n</g' | sed -n -E '/^<[^!<>][^<>]*>$/!d
-/ name="(${harmlessNames})"/! s/ value="[^"]*"/ value="(not shown)"/
-p'`,
-      excerpt: (output) =>
-        [/<(?:primitive|rsc_)/, /<nvpair/]
-          .map((sign) => linesLike(sign)(output))
-          .filter((part) => part !== '')
-          .join('\n')
-    },
-    addresses: {
-      command: () => 'ip -4 -oneline address show',
-      script: () => 'ip -4 -oneline address show'
-    },
+    configuration: configurationSection(askedProcesses),
+    addresses: addressesSection,
     defaults: {
       explains: true,
       command: () => `grep PCMK_node_start_state ${defaultsFile}`,

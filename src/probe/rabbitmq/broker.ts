@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { Needs } from '../ask/needs.ts'
 import type { SectionOutput } from '../probe.ts'
 import { serviceFiles } from './transport.ts'
 
@@ -185,41 +186,37 @@ const callWhereItListens = (argument: string): string => `ask 127.0.0.1 ${argume
   ask "$address" ${argument}`
 
 /**
+ * The needs of `askBroker`: the `transport_url` of each service as an Erlang list of bytes, so that no character in it is
+ * taken for code.
+ */
+export const brokerNeeds: Needs = {
+  perl: {
+    transport_urls: String.raw`0, join ",", map {
+  my ($url, $is_continued, $is_default) = ("");
+  for (-f $_ ? first_lines($_, 5000) : ()) {
+    tr/\r//d;
+    if (s/^[ \t]+//) { $url .= $_ if $is_continued; next }
+    $is_default = /^\[DEFAULT\][ \t]*$/ if /^\[/;
+    $url = $_ if $is_continued = $is_default && s/^transport_url[ \t]*[=:][ \t]*//;
+  }
+  $url =~ s/[ \t]+$//;
+  $url =~ s/^(["'])(.*)\1$/$2/;
+  "[" . join(",", 0, -f $_ ? unpack("C2000", "$url/") : (), 0) . "]";
+} qw(${serviceFiles.join(' ')})`
+  }
+}
+
+/**
  * Shell text that runs the expression in the broker of this controller. erl_call reads the cookie from the broker's
  * home directory: a command line, which every user can read, has neither the cookie nor a password. The port is used
  * directly, so that a broker answers even if it has a wrong name or epmd has forgotten it.
  */
 export const askBroker = `
-urls() {
-  awk 'function url_in(file,  line, url, open, inside, count) {
-      while (count++ < 5000 && (getline line <file) > 0) {
-        gsub(/\\r/, "", line)
-        if (sub(/^[ \\t]+/, "", line)) { if (open) url = url line; continue }
-        open = 0
-        if (line ~ /^\\[/) inside = line ~ /^\\[DEFAULT\\][ \\t]*$/
-        if (inside && sub(/^transport_url[ \\t]*[=:][ \\t]*/, "", line)) { url = line; open = 1 }
-      }
-      sub(/[ \\t]+$/, "", url)
-      if (url ~ /^".*"$/ || url ~ /^\\047.*\\047$/) url = substr(url, 2, length(url) - 2)
-      return substr(url "/", 1, 2000)
-    }
-    BEGIN {
-      for (byte = 1; byte < 256; byte++) code[sprintf("%c", byte)] = byte
-      for (number = 1; number < ARGC; number++) {
-        url = ARGV[number] == "" ? "" : url_in(ARGV[number])
-        printf "%s[0", (number > 1 ? "," : "")
-        for (at = 1; at <= length(url); at++) printf ",%d", code[substr(url, at, 1)]
-        printf ",0]"
-      }
-    }' "$@"
-}
 ${callBroker({ atMost: 3, grace: 1 }, `Urls = [$2],${expression}`)}
 export HOME=/var/lib/rabbitmq
 if command -v erl_call >/dev/null; then
-  set --
-  for file in ${serviceFiles.join(' ')}; do [ -f "$file" ] || file=; set -- "$@" "$file"; done
-  urls=$(urls "$@")
-  ${callWhereItListens('"$urls"')}
+  result_of transport_urls
+  ${callWhereItListens('"$result"')}
 else
   # Its command line can be read by everybody: passwords are not asked about in this way.
   timeout -k 1 4 rabbitmqctl --quiet eval "$(cat <<EXPRESSION

@@ -1,12 +1,21 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames } from '../../topology.ts'
+import { inPerl } from '../ask/needs.ts'
 import type { ProbeContext } from '../context.ts'
 import { packageSection, readPackage } from '../debian/packages.ts'
 import { isStopped, overProcesses, readStat } from '../debian/processes.ts'
 import { boundOf, boundWords, readSockets, socketsSection, spellSocket } from '../debian/sockets.ts'
 import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../debian/systemd.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../probe.ts'
-import { askBroker, type Broker, type BrokerAnswer, distributionPort, loginBarriers, readBroker } from './broker.ts'
+import {
+  askBroker,
+  type Broker,
+  type BrokerAnswer,
+  brokerNeeds,
+  distributionPort,
+  loginBarriers,
+  readBroker
+} from './broker.ts'
 import { rabbitmqLive } from './live.ts'
 import { logSection, problemWords, readLog } from './log.ts'
 import {
@@ -78,17 +87,18 @@ export const rabbitmq = defineProbe({
       script: () =>
         overProcesses(
           ['beam.smp'],
-          `tr '\\0' ' ' <"$folder/cmdline" 2>/dev/null | grep -q -e ' -s rabbit boot' && echo "process $line"`
+          `command_line "\${line%% *}"; case $words in *'\n-s\nrabbit\nboot'*) echo "process $line" ;; esac`
         )
     },
     cookie: {
       command: () => `stat -c '%U %a %n' ${home}/.erlang.cookie; sha256sum ${home}/.erlang.cookie`,
-      // Twelve digits of a salted hash are enough to compare cookies, and do not reveal them.
-      script: () => `file=${home}/.erlang.cookie
-if [ ! -e "$file" ]; then echo absent; exit 0; fi
-stat -L -c '%U %a' "$file" || exit 2
-head -c 4096 "$file" | { IFS= read -r cookie; printf 'quorate:%s' "$cookie"; } | sha256sum |
-  { read -r hash rest; echo "\${hash%"\${hash#????????????}"}"; }`
+      ...inPerl(
+        'cookie',
+        String.raw`my $file = "${home}/.erlang.cookie";
+my (undef, undef, $mode, undef, $user) = stat $file or return 0, "absent\n";
+my ($cookie) = -f _ ? beginning($file, 4096) =~ /(.*)/ : "";
+0, sprintf "%s %o\n%s\n", scalar getpwuid($user) // "UNKNOWN", $mode & oct(7777), fingerprint($cookie, 12)`
+      )
     },
     files: {
       explains: true,
@@ -105,9 +115,14 @@ file=/etc/rabbitmq/rabbitmq.conf
 [ -f "$file" ] && sed -n -E -e '2000q' -e 's/^[[:space:]]*(cluster_partition_handling)/setting \\1/p' "$file"
 true`
     },
-    listeners: socketsSection(':(4369|5672|25672) '),
+    listeners: {
+      ...socketsSection([epmdPort, amqpPort, distributionPort]),
+      // No fact names the program of epmd's port, which systemd opens: that would take a search of all processes.
+      needs: { sockets: [amqpPort, distributionPort], processes: ['beam.smp'] }
+    },
     broker: {
       command: () => 'rabbitmqctl cluster_status; rabbitmqctl list_queues name type; rabbitmqctl list_permissions',
+      needs: brokerNeeds,
       script: () => askBroker,
       excerpt: (output) => output.replaceAll(/,(?="[a-z]+":)/gi, '\n').slice(0, 8000)
     },

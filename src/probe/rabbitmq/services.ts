@@ -1,4 +1,5 @@
 import { nodeNames, type Topology } from '../../topology.ts'
+import { inPerl } from '../ask/needs.ts'
 import { linesLike, type ProbeSection, type SectionOutput } from '../probe.ts'
 import type { Login } from './broker.ts'
 import { type Mirroring, serviceQueuesOf, serviceQueueWords } from './queues.ts'
@@ -10,23 +11,30 @@ import { readTransport, type ServiceFile, serviceFiles, type Transport } from '.
  */
 export const serviceSection: ProbeSection = {
   command: () => `grep -E '^\\[|^transport_url|^rabbit_|^amqp_' /etc/{nova,cinder,neutron,ceilometer}/*.conf`,
-  script: () => `set --
-for file in ${serviceFiles.join(' ')}; do [ ! -f "$file" ] || set -- "$@" "$file"; done
-[ $# != 0 ] || exit 1
-awk 'function close_value() { if (open) { print value; while (more-- > 0) print "#"; open = 0 } }
-    function head(last) { while (headed < ARGC - 1 && ARGV[headed] != last) print "== " ARGV[++headed] }
-    FNR == 1 { close_value(); head(FILENAME) }
-    FNR > 20000 { nextfile }
-    { sub(/[ \\t\\r]+$/, "") }
-    open && /^[ \\t]/ { sub(/^[ \\t]+/, ""); value = value $0; more++; next }
-    { close_value() }
-    /^(transport_url|rabbit_|amqp_)/ { value = $0; more = 0; open = 1; next }
-    /^[#;]/ { print "#"; next }
-    /^\\[/ { print; next }
-    !/[:=]/ { sub(/[ \\t].*/, " ***"); print; next }
-    { sub(/^=/, " ="); sub(/[:=].*/, "= ***"); print }
-    END { close_value(); head("") }' "$@" |
-    sed -E -e 's#(//|,)([^:,@]*):[^,]*@#\\1\\2:***@#g' -e '/:\\/\\//!s#[=:] *.*@#= ***@#' -e '/^rabbit_pass/s#[=:].*#= ***#' -e 's/^(.{2000}).*/\\1/'`,
+  ...inPerl(
+    'service_files',
+    String.raw`my @files = grep { -f } qw(${serviceFiles.join(' ')}) or return 1;
+my @lines;
+for my $file (@files) {
+  push @lines, "== $file";
+  my $continued;
+  for (first_lines($file, 20000)) {
+    s/[ \t\r]+$//;
+    if (defined $continued && s/^[ \t]+//) { $lines[$continued] .= $_; push @lines, "#"; next }
+    $continued = /^(?:transport_url|rabbit_|amqp_)/ ? @lines : undef;
+    push @lines, defined $continued || /^\[/ ? $_
+      : /^[#;]/ ? "#"
+      : /[:=]/ ? s/^=/ =/r =~ s/[:=].*/= ***/r
+      : s/[ \t].*/ ***/r;
+  }
+}
+for (@lines) {
+  s#(//|,)([^:,@]*):[^,]*\@#$1$2:***\@#g;
+  s/[=:].*\@/= ***\@/ if !m,://,;
+  s/[=:].*/= ***/ if /^rabbit_pass/;
+}
+0, join "", map { substr($_, 0, 2000) . "\n" } @lines`
+  ),
   excerpt: linesLike(/^(?:== |\[|transport_url|rabbit_|amqp_)/)
 }
 

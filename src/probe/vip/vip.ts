@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { printAnswer } from '../ask/asks.ts'
+import { inPerl } from '../ask/needs.ts'
 import type { ProbeContext } from '../context.ts'
+import { addressesSection } from '../debian/addresses.ts'
 import {
   disabledScripts,
   instanceWith,
@@ -53,10 +55,7 @@ export const vip = defineProbe({
   files: ['/etc/haproxy/haproxy.cfg', '/etc/keepalived/keepalived.conf', '/var/lib/pacemaker/cib/cib.xml'],
   ownWords: [{ fact: 'remarks', explains: ['holds', 'answers', 'followsHaproxy'] }],
   sections: {
-    addresses: {
-      command: () => 'ip -4 -oneline address show',
-      script: () => 'ip -4 -oneline address show'
-    },
+    addresses: addressesSection,
     answer: {
       // Newer clients end with a TLS error before the server rejects a user without a password.
       command: ({ topology }) => `mariadb --skip-ssl --connect-timeout=1 -h ${topology.vip} -u quorate-probe`,
@@ -75,10 +74,13 @@ export const vip = defineProbe({
       command: () => 'crm configure show type:primitive type:clone type:group type:colocation type:order',
       // Every member of the cluster has this file, whether Pacemaker is running or not. Lines with passwords do not
       // leave the controller.
-      needs: { files: { [configuration]: maxConfigurationBytes } },
-      script:
-        () => `read -r seconds rest </proc/uptime; echo "up $seconds"; echo "now $time"; text_of ${configuration} || exit 0
-echo "changed $changed"; printf %s "$text" | grep -v -i passw`,
+      ...inPerl(
+        'vip_resource',
+        String.raw`my $clocks = sprintf "up %s\nnow %d\n", beginning("/proc/uptime", 100) =~ /(\S+)/, time;
+-f "${configuration}" or return 0, $clocks;
+0, join "", $clocks, "changed ", (stat _)[9], "\n",
+  map { "$_\n" } grep { !/passw/i } split /\n/, beginning("${configuration}", ${maxConfigurationBytes})`
+      ),
       excerpt: (output) => shownResource(output)
     },
     keepalived: {

@@ -181,17 +181,41 @@ describe.runIf(onLinux)('the answer to a question over a socket', { timeout: 30_
   it('comes from the first address of a name that has one', async () => {
     const port = await serve('127.0.0.3', 0, (socket) => socket.end('here'))
     const found = (text: string) =>
-      text.replace('gethostbyname $host', '((0) x 4, map { pack "C4", 127, 0, 0, $_ } 2 .. 4)')
+      text.replace('gethostbyname shift', '((0) x 4, map { pack "C4", 127, 0, 0, $_ } 2 .. 4)')
     expect(await answersWith(found, tcp(port, {}, 'name'))).toEqual([{ connected: true, code: 0, answer: 'here' }])
   })
 
   it('is not waited for where a name is not resolved in time', async () => {
-    const hanging = (text: string) => text.replace('gethostbyname $host', 'sleep 60')
+    const hanging = (text: string) => text.replace('gethostbyname shift', 'sleep 60')
     const port = await serve('127.0.0.1', 0, (socket) => socket.end('here'))
     const answers = await answersWith(hanging, tcp(port, {}, 'name'), tcp(port + 1, {}, 'name'), tcp(port))
     const late = { connected: false, code: 124, answer: 'no name resolution within 0.5 s' }
     expect(answers).toEqual([late, late, { connected: true, code: 0, answer: 'here' }])
   })
+
+  it.each([
+    ['that has it, read first', 'files dns', '127.0.0.1 other name # ours', true],
+    ['that has it, read after DNS', 'dns files', '127.0.0.1 name', false],
+    ['after which the search goes on', 'files [SUCCESS=continue] dns', '127.0.0.1 name', false],
+    ['that has it in a comment', 'files dns', '127.0.0.1 other # name', false],
+    ['that has a longer name', 'files dns', '127.0.0.1 name.example', false],
+    ['that has it with no address', 'files dns', '127.0.0.256 name', false]
+  ])(
+    'is asked without a second process only if no name server can be asked: a hosts file %s',
+    async (_, order, line, isDirect) => {
+      const folder = mkdtempSync(join(tmpdir(), 'quorate-names-'))
+      onTestFinished(() => rmSync(folder, { recursive: true }))
+      writeFileSync(join(folder, 'nsswitch.conf'), `passwd: files\nhosts: ${order}\n`)
+      writeFileSync(join(folder, 'hosts'), `::1 localhost\n${line}\n`)
+      const changed = (text: string) =>
+        text
+          .replaceAll('"/etc/', `"${folder}/`)
+          .replace('addresses_of($host) }', '"direct" }')
+          .replace('print addresses_of($host)', 'print "forked"')
+      const [found] = await answersWith(changed, tcp(1, { seconds: 10 }, 'name'))
+      expect(found?.answer).toBe(isDirect ? 'direct' : 'forked')
+    }
+  )
 
   const hostile = Buffer.from(Array.from({ length: 256 }, (_, at) => at))
 

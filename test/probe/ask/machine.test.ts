@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import type { Needs } from '../../../src/probe/ask/needs.ts'
 import { readSockets } from '../../../src/probe/debian/sockets.ts'
 import { topologyOf } from '../../../src/topology.ts'
 import { onLinux, printed, serve } from '../asking.ts'
@@ -20,12 +21,26 @@ describe.runIf(onLinux)('what the machine tells', { timeout: 30_000 }, () => {
   it('has every listening socket, with its program', async () => {
     const port = await serve('127.0.0.7', 0, () => {})
     const other = await serve('::1', 0, () => {})
-    const section = await printed({ needs: { sockets: true }, script: () => 'printf %s "$sockets"' }, context)
+    const section = await printed({ needs: { sockets: [port, other] }, script: () => 'printf %s "$sockets"' }, context)
     const own = (readSockets(section) ?? []).filter((socket) => [port, other].includes(socket.port))
     expect(own.map(({ protocol, address }) => `${protocol} ${address}`).sort()).toEqual(['tcp 127.0.0.7', 'tcp ::1'])
     expect(section.output).toMatch(
       new RegExp(`^tcp LISTEN \\d+ +\\d+ +127\\.0\\.0\\.7:${port} .*pid=${process.pid},fd=`, 'm')
     )
+  })
+
+  it('names the program of a socket only for the ports and processes that were asked about', async () => {
+    const port = await serve('127.0.0.7', 0, () => {})
+    const programOf = async (needs: Needs) => {
+      const section = await printed({ needs, script: () => 'printf %s "$sockets"' }, context)
+      return readSockets(section)?.flatMap((one) =>
+        one.port === port && one.address === '127.0.0.7' ? [one.program] : []
+      )
+    }
+    const name = readFileSync('/proc/self/comm', 'utf8').trimEnd()
+    expect(await programOf({ sockets: [port] })).toEqual([name])
+    expect(await programOf({ sockets: [], processes: [name] })).toEqual([name])
+    expect(await programOf({ sockets: [] })).toEqual([undefined])
   })
 
   const status = [

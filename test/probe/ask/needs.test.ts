@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { askProcesses, type Needs } from '../../../src/probe/ask/needs.ts'
+import { askingCommand, askProcesses, type Needs, perlText } from '../../../src/probe/ask/needs.ts'
 import { topologyOf } from '../../../src/topology.ts'
 import { commandFor, onLinux } from '../asking.ts'
 
@@ -53,6 +53,32 @@ describe.runIf(onLinux)('what a script asks once', () => {
     expect(
       run({ units, rareUnits: ['never-there.socket'] }, 'echo "Names=$*"', 'unit one.service; echo "$block"')
     ).toMatch(/^Names=show one\.service two\.socket --property=/)
+  })
+
+  it('does not ask about the units of a system that is absent, nor run its Perl code', () => {
+    const needs = { units, perl: { answer: '0, "ran"' } }
+    const output = (processes: readonly string[]) =>
+      execFileSync('sh', [
+        '-c',
+        askingCommand({
+          needs: [{ needs: { ...needs, processes }, system: 'one' }],
+          systems: [{ id: 'one', packages: ['never-there'], processes }],
+          context,
+          text: 'unit one.service; result_of answer; echo "[$block] [$result]"',
+          seconds: 30,
+          bytes: 1000
+        }).replace('"systemctl"', '"echo"')
+      ]).toString()
+    expect(output(['never-there'])).toBe('[] []\n')
+    expect(output(['perl'])).toMatch(/^\[show one\.service .*\] \[ran\]\n$/)
+  })
+
+  it.each([
+    ['its text and exit code', `3, ${perlText("it's $(id) \\")}`, "3 [it's $(id) \\]\n"],
+    ['an early return', 'return 1; 0, "late"', '1 []\n'],
+    ['a failure', 'die "broken\\n"', '125 [broken\n]\n']
+  ])('passes on what Perl code gives: %s', (_, code, expected) => {
+    expect(run({ perl: { one: code } }, '', 'result_of one; printf "%s [%s]\\n" "$?" "$result"')).toBe(expected)
   })
 
   it('finds processes by name, and those that a signal has stopped', async () => {

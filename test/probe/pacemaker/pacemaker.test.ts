@@ -381,7 +381,7 @@ describe('secrets', () => {
   /** The output of the script for a CIB, made by the commands that run on a controller. */
   const filtered = (cib: string): string => {
     const script = pacemaker.sections.configuration.script({ node: 'controller1', topology })
-    const pipe = /printf '%s' "\$cib" \| (sed [\s\S]*)$/.exec(script)?.[1]
+    const pipe = /printf %s "\$cib" \| (perl [\s\S]*)$/.exec(script)?.[1]
     if (pipe === undefined) throw new Error('no filter in the script')
     return execFileSync('sh', ['-c', pipe], { input: cib, encoding: 'utf8' })
   }

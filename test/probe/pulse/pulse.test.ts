@@ -338,7 +338,7 @@ describe('the text of a pulse', () => {
       'erl_call',
       'socat',
       'chronyc',
-      '"\\$client"'
+      '\\$client'
     ]) {
       expect(text).toMatch(new RegExp(`timeout -k [\\d.]+ [\\d.]+ ${program}`))
     }

@@ -1,0 +1,135 @@
+// Sections that read files in Perl, run on this machine with files of the test.
+
+import { chmodSync, symlinkSync, utimesSync } from 'node:fs'
+import { connect } from 'node:net'
+import { userInfo } from 'node:os'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { readGaleraConfiguration } from '../../src/probe/galera/configuration.ts'
+import type { ProbeSection } from '../../src/probe/probe.ts'
+import { probes } from '../../src/probe/registry.ts'
+import { onLinux, printed, serve, withFiles } from './asking.ts'
+import { topology } from './recorded.ts'
+
+const { galera, haproxy, oslo, pacemaker, rabbitmq } = probes
+const context = { node: 'controller1', topology } as const
+
+const print = async (section: ProbeSection, files: Readonly<Record<string, string>>, prepare = (_: string) => {}) => {
+  const { root, moved } = withFiles(files)
+  prepare(root)
+  const { output, exitCode } = await printed(section, context, (text) => `PATH=${root}/bin:$PATH ${moved(text)}`)
+  return { output: output.replaceAll(root, ''), exitCode }
+}
+
+describe.runIf(onLinux)('the section', { timeout: 30_000 }, () => {
+  it('of the Erlang cookie tells cookies apart by their first line, and shows none', async () => {
+    const file = '/var/lib/rabbitmq/.erlang.cookie'
+    const of = async (cookie: string) =>
+      (await print(rabbitmq.sections.cookie, { [file]: cookie }, (root) => chmodSync(root + file, 0o400))).output
+    const first = await of('SECRET')
+    expect(first).toMatch(new RegExp(`^${userInfo().username} 400\n[0-9a-f]{12}\n$`))
+    expect(await of('SECRET\n')).toBe(first)
+    expect(await of('SECRET ')).not.toBe(first)
+    expect((await print(rabbitmq.sections.cookie, { '/var/lib/other': '' })).output).toBe('absent\n')
+  })
+
+  it('of the broker gets each transport_url as bytes', async () => {
+    const { needs } = rabbitmq.sections.broker
+    const section = {
+      ...rabbitmq.sections.broker,
+      needs: needs ?? {},
+      script: () => 'result_of transport_urls; echo "$result"'
+    }
+    const { output } = await print(section, {
+      '/etc/nova/nova.conf': '[DEFAULT]\r\ntransport_url = "a,\r\n  ]."\r\n[other]\ntransport_url = b\n',
+      '/etc/cinder/cinder.conf': '[DEFAULT]\n'
+    })
+    expect(JSON.parse(`[${output}]`).map((bytes: number[]) => Buffer.from(bytes).toString())).toEqual([
+      '\0a,]./\0',
+      '\0/\0',
+      '\0\0',
+      '\0\0'
+    ])
+  })
+
+  it("of MariaDB's options has no passwords, and says where wsrep settings are written", async () => {
+    const of = (password: string) =>
+      print(
+        galera.sections.configuration,
+        {
+          '/bin/my_print_defaults': `#!/bin/sh\nprintf '%s\\n' --wsrep-on=ON --wsrep_sst_auth=root:${password} --password=${password}`,
+          '/etc/mysql/conf.d/own.cnf':
+            '[galera]\nwsrep_on = ON\nwsrep_provider_options = "a=1"\n[client]\n wsrep_on = ON\n'
+        },
+        (root) => chmodSync(`${root}/bin/my_print_defaults`, 0o755)
+      )
+    const section = await of('s3cret')
+    expect(section.output).not.toContain('s3cret')
+    const read = readGaleraConfiguration(section)
+    expect(read).toMatchObject({ ignoredGroups: ['[client]'], providerOptionsAt: ['/etc/mysql/conf.d/own.cnf:3'] })
+    expect(read?.values.get('wsrep_on')).toBe('ON')
+    expect(read?.authentication).toBe(readGaleraConfiguration(await of('s3cret'))?.authentication)
+    expect(read?.authentication).not.toBe(readGaleraConfiguration(await of('other'))?.authentication)
+  })
+
+  it("of HAProxy's file has no passwords", async () => {
+    const text = 'listen stats\n  stats auth admin:s3cret\nuserlist all\n  user a insecure-password s3cret\n'
+    const { output } = await print(haproxy.sections.file, { '/etc/haproxy/haproxy.cfg': text })
+    expect(output.replace(/^changed \d+\n/, '')).toBe(text.replaceAll('s3cret', '***'))
+    expect((await print(haproxy.sections.file, { '/etc/haproxy/other': '' })).exitCode).toBe(1)
+  })
+
+  it('of ip_nonlocal_bind follows the link by which Debian 12 reads /etc/sysctl.conf', async () => {
+    const files = { '/etc/sysctl.d/README': '', '/etc/sysctl.conf': '# a\nnet.ipv4.ip_nonlocal_bind = 1\n' }
+    const { output } = await print(haproxy.sections.kernel, files, (root) =>
+      symlinkSync('../sysctl.conf', `${root}/etc/sysctl.d/99-sysctl.conf`)
+    )
+    expect(output).toMatch(/^now [01]\n/)
+    expect(output).toContain('\n/etc/sysctl.d/99-sysctl.conf:net.ipv4.ip_nonlocal_bind = 1\n')
+  })
+
+  it("of HAProxy's clients has the address and the user of each connection to a database", async () => {
+    const port = await serve('127.0.0.9', 0, () => {})
+    const client = connect(port, '127.0.0.9')
+    onTestFinished(() => void client.destroy())
+    await new Promise((resolve) => client.once('connect', resolve))
+    const { output } = await printed(haproxy.sections.clients, context, (text) => text.replace('"3306"', `"${port}"`))
+    expect(output.match(/^to .*/gm)).toEqual([`to 0900007F ${userInfo().uid}`])
+  })
+
+  it("of a service's configuration has its further files in order", async () => {
+    const further = {
+      '/etc/nova/nova.conf.d/b.conf': 'b',
+      '/etc/nova/nova.conf.d/a.conf': 'a',
+      '/etc/nova/nova.conf.d/c.bak': 'c'
+    }
+    expect((await print(oslo.sections.file, { '/etc/nova/nova.conf': 'main', ...further })).output).toBe(
+      'main\n\u001c/etc/nova/nova.conf.d/a.conf\na\n\u001c/etc/nova/nova.conf.d/b.conf\nb'
+    )
+    expect((await print(oslo.sections.file, { '/etc/nova/nova.conf/inside': '' })).exitCode).toBe(2)
+  })
+
+  it.each([
+    ['its file, if that has the last change', 'Monday', 60, 'saved'],
+    ['the cluster, if that has a later change', 'Tuesday', 60, 'asked'],
+    ['the cluster, if the file has just been written', 'Monday', 0, 'asked']
+  ])("of Pacemaker's configuration comes from %s", async (_, lastChange, age, source) => {
+    const file = '/var/lib/pacemaker/cib/cib.xml'
+    const configuration = (id: string) =>
+      `<configuration><nvpair id="${id}" name="passwd" value="s3cret"/></configuration>`
+    const { configuration: section } = pacemaker.sections
+    const { output } = await print(
+      { ...section, script: () => `crm_status='<last_change time="${lastChange}"/>'\n${section.script(context)}` },
+      {
+        [file]: `<cib cib-last-written="Monday">\n${configuration('saved')}\n</cib>`,
+        '/bin/cibadmin': `#!/bin/sh\necho '${configuration('asked')}'`
+      },
+      (root) => {
+        chmodSync(`${root}/bin/cibadmin`, 0o755)
+        utimesSync(root + file, new Date(), new Date(Date.now() - age * 1000))
+      }
+    )
+    expect(output).toBe(
+      `<configuration>\n<nvpair id="${source}" name="passwd" value="(not shown)"/>\n</configuration>\n`
+    )
+  })
+})
