@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFor } from '../../src/probe/ask/program.ts'
+import { quote } from '../../src/probe/ask/shell.ts'
 import { readOutput, splitOutput } from '../../src/probe/read.ts'
 import { probeIds, probes, sectionsOf } from '../../src/probe/registry.ts'
 import { buildScript } from '../../src/probe/script.ts'
@@ -15,13 +16,10 @@ const run = promisify(execFile)
 
 const names = probeIds.flatMap((id) => Object.keys(probes[id].sections).map((name) => `${id}.${name}`))
 
-const allSections = sectionsOf(probeIds).map(({ section }) => section)
-
-/** The whole program, and the code of all sections. */
-const perl = [
-  programFor(['ask', 'sockets', 'unit']),
-  ...allSections.flatMap(({ needs }) => Object.values(needs?.perl ?? {})).map((code) => `sub { ${code}\n};`)
-].join('\n')
+const program = programFor(['ask', 'sockets', 'unit'])
+const perlOfSections = sectionsOf(probeIds).flatMap(({ section }) => Object.values(section.needs?.perl ?? {}))
+const perlParts = [program, ...perlOfSections]
+const perl = [program, ...perlOfSections.map((code) => `sub { ${code}\n};`)].join('\n')
 
 describe('the script for a controller', { timeout: 30_000 }, () => {
   it('has the sections of the given probes only', () => {
@@ -31,7 +29,8 @@ describe('the script for a controller', { timeout: 30_000 }, () => {
   })
 
   it('writes to no file', () => {
-    const text = allSections.map(({ script }) => script({ node: 'controller2', topology })).join('\n')
+    // Perl uses `>` for comparisons, and is checked by the modes in which it opens files.
+    const text = perlParts.reduce((all, code) => all.replace(quote(code), ''), scriptFor('controller2').text)
     const targets = [...text.matchAll(/>\s*["']?(\/[a-z][^\s"';)]*|\$\{?\w[^\s"';)]*)/g)]
     const written = targets.map(([, target = '']) => target)
     expect(written.filter((target) => target !== '/dev/null')).toEqual([])
