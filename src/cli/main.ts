@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path'
 import { CommanderError } from 'commander'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../errors.ts'
+import { preventDeadlockAtExit } from '../garbage.ts'
 import { setEngine, setInvocation } from '../i18n/invocation.ts'
 import { loadMessages, localeOf } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
@@ -23,6 +24,7 @@ const interruptedCode = 130
 
 /** Runs the program. @returns its exit code */
 export const main = async (argv: readonly string[]): Promise<number> => {
+  preventDeadlockAtExit()
   const { env, platform, stdout } = process
   const { globals, rest, typed } = callIn(argv.slice(2))
   const unicode = supportsUnicode(env, platform) && !globals.includes('--ascii')

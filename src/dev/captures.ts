@@ -3,11 +3,14 @@
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { preventDeadlockAtExit } from '../garbage.ts'
 import { locales } from '../i18n/messages.ts'
 import { rootFolder } from '../root.ts'
 import { environmentOf, programFile, runProgram } from './program.ts'
 import { frameOf, movingSvgOf, svgOf } from './svg.ts'
 import { openTerminal } from './terminal.ts'
+
+preventDeadlockAtExit()
 
 const folder = join(rootFolder, 'docs', 'captures')
 const size = { columns: 120, rows: 36 }

@@ -13,12 +13,15 @@ import { parseArgs } from 'node:util'
 import { type CourseLab, isOfQuestions } from '../course/course.ts'
 import { loadCourse } from '../course/loader.ts'
 import { messageOf } from '../errors.ts'
+import { preventDeadlockAtExit } from '../garbage.ts'
 import { digestOf, isFresh } from '../launch/fresh.js'
 import { runProgram } from '../process/run.ts'
 import { type Release, releases } from '../release.ts'
 import { rootFolder } from '../root.ts'
 import { environmentOf, programFile } from './program.ts'
 import { isShort, proofOf } from './proof.ts'
+
+preventDeadlockAtExit()
 
 const { positionals: asked, values: options } = parseArgs({
   allowPositionals: true,

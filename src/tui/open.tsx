@@ -1,8 +1,8 @@
 import type { ReadStream, WriteStream } from 'node:tty'
 import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { render } from 'ink'
 import type { Job, Report } from '../engine/engine.ts'
+import { collectGarbage } from '../garbage.ts'
 import type { LabConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -135,8 +135,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
   setFlagsFromString('--semi-space-growth-factor=1')
   setFlagsFromString('--optimize-for-size')
   // V8 applies them with its next full collection, which may not come before the heap has doubled.
-  setFlagsFromString('--expose-gc')
-  runInNewContext('gc()')
+  collectGarbage()
   try {
     const code = await instance.waitUntilExit()
     return typeof code === 'number' ? code : 0

@@ -2,12 +2,15 @@
 // printed as soon as it is measured. What needs controllers works on a lab of its own, on networks of its own, which is
 // removed at the end.
 
+import { preventDeadlockAtExit } from '../../src/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved } from './bench-commands.ts'
 import { liveRows } from './bench-live.ts'
 import { looksAt } from './bench-looks.ts'
 import { uiRows } from './bench-ui.ts'
 import { measure, tableFor } from './measure.ts'
+
+preventDeadlockAtExit()
 
 const words = process.argv.slice(2)
 const rows = [...uiRows, ...commandRows, ...looksAt(openSolved), ...liveRows(openSolved), ...classRows]

@@ -8,6 +8,7 @@ import { PassThrough, Writable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
 import type { ReadStream, WriteStream } from 'node:tty'
 import type { Outcome } from '../../src/check/outcome.ts'
+import { preventDeadlockAtExit } from '../../src/garbage.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { eventsBetween, record } from '../../src/lab/live/live-events.ts'
 import { type LiveNodes, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
@@ -231,4 +232,5 @@ for (let time = 1; time <= Number(minutes) * 60 * Number(times); time += 1) {
 }
 end.abort()
 await exited
+preventDeadlockAtExit()
 process.exit(0)

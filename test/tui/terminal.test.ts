@@ -129,7 +129,8 @@ describe('in a real terminal, the UI', () => {
     terminal.press(`NODE_OPTIONS='--import ${crash}' ${command('concepts', '--mouse')}\r`)
     await isOpen(terminal)
     process.kill(programIn(terminal), 'SIGUSR2')
-    await terminal.until((text) => !terminal.isFullScreen() && text.includes('as a test wants'), patience)
+    await isLeft(terminal)
+    expect(terminal.text()).toContain('as a test wants')
     await isClean(terminal)
   })
 

@@ -1,0 +1,15 @@
+/** Collects all garbage now. The modules are loaded here, because most runs never need them. */
+export const collectGarbage = (): void => {
+  process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
+  process.getBuiltinModule('node:vm').runInNewContext('gc()')
+}
+
+/**
+ * Keeps Node from hanging after `process.exit()` or an uncaught error. It then waits for V8's compiler threads, and one that finds
+ * the heap full waits for a collection that never comes (https://github.com/nodejs/node/issues/54918). So this makes room first.
+ */
+export const preventDeadlockAtExit = (): void => {
+  process.on('exit', collectGarbage)
+  // A program that runs to its end is not affected, and is spared the time.
+  process.once('beforeExit', () => process.off('exit', collectGarbage))
+}
