@@ -2,6 +2,7 @@
 
 import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix, relative } from 'node:path'
+import { transformSync } from 'esbuild'
 import { parse } from 'yaml'
 import { explainedBy } from '../check/diagnose.ts'
 import { type Course, type CourseLab, factChecksOf, factsOfCheck, neededFor } from '../course/course.ts'
@@ -34,6 +35,10 @@ export const withoutTexts = (value: unknown): unknown => {
 const contentOf = (file: string): string => readFileSync(join(rootFolder, file), 'utf8')
 
 const definitionsIn = (file: string): string => `${file}\n${JSON.stringify(withoutTexts(parse(contentOf(file))))}`
+
+/** TypeScript without comments, types and layout, on which no proof depends. */
+export const codeOf = (source: string): string =>
+  transformSync(source, { loader: 'ts', minifyWhitespace: true, legalComments: 'none' }).code
 
 const filesOf = (folder: string): readonly string[] =>
   readdirSync(join(rootFolder, folder))
@@ -85,6 +90,15 @@ const sourcesOf = (probes: readonly ProbeId[]): readonly string[] => {
   return [...found].sort()
 }
 
+/** The source files that every proof depends on. */
+const commonSources = [
+  ...['read.ts', 'registry.ts', 'script.ts'].map((file) => `src/probe/${file}`),
+  ...filesOf('src/check'),
+  'src/engine/channel.ts',
+  'src/engine/exec.ts',
+  ...['controllers.ts', 'create.ts', 'names.ts', 'prepare.ts', 'template.ts'].map((file) => `src/engine/lxd/${file}`)
+]
+
 /** The proof of a lab on a release, with everything that its result depends on. */
 export const proofOf = (course: Course, lab: CourseLab, release: Release): Product => {
   const own = relative(rootFolder, lab.folder)
@@ -92,6 +106,8 @@ export const proofOf = (course: Course, lab: CourseLab, release: Release): Produ
   const probes = probesOf([...factsOf(lab), ...causes.flatMap(({ when }) => Object.keys(when))])
   const definitions = [definitionsIn(`${own}/lab.yaml`), ...causes.map((cause) => JSON.stringify(withoutTexts(cause)))]
   const scripts = [...neededFor(course, lab), lab].flatMap(scriptsOf)
+  const variables = variablesIn(course.file.variables, [...definitions, ...scripts])
+  const code = [...sourcesOf(probes), ...commonSources].map((file) => `${file}\n${codeOf(contentOf(file))}`)
   return {
     stampFile: `.ci/proved/debian-${release}/${lab.id}`,
     madeFrom: [
@@ -100,18 +116,8 @@ export const proofOf = (course: Course, lab: CourseLab, release: Release): Produ
       ...filesOf(own).filter(
         (path) => !/\/(?:lesson\..*|lab\.yaml)$/.test(path) && !(isShort(release) && path.endsWith('/routes'))
       ),
-      ...sourcesOf(probes),
-      ...['read.ts', 'registry.ts', 'script.ts'].map((file) => `src/probe/${file}`),
-      'src/check',
-      'src/engine/channel.ts',
-      'src/engine/exec.ts',
-      'src/engine/image',
-      ...['controllers.ts', 'create.ts', 'names.ts', 'prepare.ts', 'template.ts'].map(
-        (file) => `src/engine/lxd/${file}`
-      )
+      'src/engine/image'
     ],
-    madeFor: [...definitions, JSON.stringify(variablesIn(course.file.variables, [...definitions, ...scripts]))].join(
-      '\n'
-    )
+    madeFor: [...definitions, JSON.stringify(variables), ...code].join('\n')
   }
 }

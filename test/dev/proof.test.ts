@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { variablesIn, withoutTexts } from '../../src/dev/proof.ts'
+import { codeOf, variablesIn, withoutTexts } from '../../src/dev/proof.ts'
 
 it('a better sentence changes no proof, and everything else does', () => {
   const check = (title: string, size: number) => ({
@@ -12,6 +12,13 @@ it('a better sentence changes no proof, and everything else does', () => {
     checks: [{ id: 'size', expect: { 'galera.clusterSize': 3 }, on: {} }],
     hints: []
   })
+})
+
+it('comments, types and layout of a source file change no proof, and its code and strings do', () => {
+  const code = codeOf("export const script = (port: number) => 'ss # all' + port")
+  expect(codeOf("/** Sockets. */\nexport const script = (port: 80) =>\n  // One.\n  'ss # all' + port")).toBe(code)
+  expect(codeOf("export const script = (port: number) => 'ss # some' + port")).not.toBe(code)
+  expect(codeOf("export const script = (port: number) => 'ss # all' + -port")).not.toBe(code)
 })
 
 it('a proof depends on the variables that its lab uses, and on the passwords behind their hashes', () => {
