@@ -11,7 +11,7 @@ import { isNodeName, type NodeName, nodeNames } from './topology.ts'
 export const codeKinds = ['sh', 'host', 'output', 'file', 'diagram'] as const
 export type CodeKind = (typeof codeKinds)[number]
 
-/** What a block of code says of itself after the opening back-ticks. */
+/** The info string of a code block, after its opening back-ticks. */
 export interface CodeInfo {
   readonly kind: CodeKind
   /** The controllers that its commands are for: `sh controller1`, `sh each`. None where a learner stays on the last one. */

@@ -19,7 +19,7 @@ const isExecutable = (path: string): boolean => {
 }
 
 /**
- * What a person types here to run Quorate:
+ * The command that runs Quorate here:
  * - `quorate` if the shell finds it, which in a clone takes `npm link`
  * - `npm start --` in the clone
  * - `node …/dist/bin.js` elsewhere: npm would change to the clone, where relative paths mean other files

@@ -32,7 +32,7 @@ tasks:
 
   - id: single-points
     title:
-      en: Find what everything hangs on
+      en: Find the single points of failure
       zh-CN: 找出单点故障
     hints:
       - en: >-

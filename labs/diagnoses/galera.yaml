@@ -287,7 +287,7 @@
   message:
     en: >-
       {{node}} was to give a full copy of its database to another node and could not read all of it:
-      «{{galera.donorError}}». The copy is made as the user mysql. What lies in the data directory and belongs to somebody
+      «{{galera.donorError}}». The copy is made as the user mysql. A file in the data directory that belongs to somebody
       else, such as a backup of root or `lost+found`, ends it.
     zh-CN: >-
       {{node}} 要把数据库全量同步给另一个节点，却有内容读不了：“{{galera.donorError}}”。复制是以 mysql 用户进行的。数据目录里如果有属于别人的东西，例如 root 的备份或 `lost+found`，复制就会中止。

@@ -25,7 +25,7 @@ export interface Diagnosis {
   readonly look?: string
 }
 
-/** What a system itself says about a failure, without control characters. */
+/** A system's own message about a failure, without control characters. */
 export interface OwnWords {
   readonly node: NodeName
   /** The command that shows it. */

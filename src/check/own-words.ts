@@ -7,7 +7,7 @@ import { excerptOf } from './text.ts'
 const textOf = (value: FactValue): string =>
   typeof value === 'object' ? value.join('\n') : value === undefined ? '' : String(value)
 
-/** What the systems themselves say about failed checks. Each text is shown once, under the first check that it explains. */
+/** The systems' own messages about failed checks. Each text is shown once, under the first check that it explains. */
 export const ownWordsOf = (
   judgements: readonly Judgement[],
   facts: ClusterFacts

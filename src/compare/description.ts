@@ -7,7 +7,7 @@ import { linesOf } from './lines.ts'
  */
 export type Description = Readonly<Record<string, readonly string[]>>
 
-/** What is compared beside files: rules of the packet filter, units that start at boot, TCP ports in use, packages. */
+/** Things that are compared besides files: rules of the packet filter, units that start at boot, TCP ports in use, packages. */
 const places = ['firewall', 'units', 'sockets', 'packages'] as const
 export type Place = (typeof places)[number]
 

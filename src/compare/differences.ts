@@ -137,7 +137,7 @@ export const fromEarlier = (
 }
 
 /**
- * All differences of a controller, those in files first. What changed since an earlier time is left out where the other
+ * All differences of a controller, those in files first. A change since an earlier time is left out where the other
  * controllers show it, too.
  */
 export const together = (others: readonly Difference[], earlier: readonly Difference[]): readonly Difference[] => {

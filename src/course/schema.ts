@@ -335,7 +335,7 @@ const percent = z.number().min(0).max(100)
 const grading = z.strictObject({
   hintCost: percent
     .default(0)
-    .describe("What each hint taken costs, in percent of the points of its task's checks and questions"),
+    .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
   drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
   late: z
     .strictObject({
@@ -397,7 +397,9 @@ const diagnosis = z.strictObject({
     .array(z.string())
     .default([])
     .describe('Further facts that this cause spoils. It is shown only where one of them failed, or one of `when`'),
-  message: text.describe('What is wrong, and why. {{node}} is the controller, {{memcached.port}} the value of a fact'),
+  message: text.describe(
+    'The fault and its reason. {{node}} is the controller, {{memcached.port}} the value of a fact'
+  ),
   look: z.string().optional().describe('A command that shows more, not the fix'),
   fallback: z
     .boolean()

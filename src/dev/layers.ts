@@ -4,7 +4,7 @@ import { posix } from 'node:path'
 import { importsIn } from './sources.ts'
 
 interface Layer {
-  /** What the folder does, as in "it …". */
+  /** The folder's job, as in "it …". */
   readonly job: string
   /**
    * Folders of src with everything below them, or single files. Every folder may also import its own files, `i18n` and

@@ -105,7 +105,7 @@ export interface HealthSign<Name extends string = string> {
 }
 
 /**
- * What a system itself says about a failure: the output of its validator, or the first error since its last start. It is
+ * A system's own message about a failure: the output of its validator, or the first error since its last start. It is
  * shown word for word where one of the facts in `explains` failed, so it helps with faults that no diagnosis knows.
  */
 export interface OwnWords<Name extends string = string> {
@@ -143,7 +143,7 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
   ) => Facts<z.infer<z.ZodObject<Shape<G>>>>
 }
 
-/** What the live view shows of the system, if it shows it at all: `pulse/live-system.ts`. */
+/** The system's row in the live view, if it has one: `pulse/live-system.ts`. */
 interface Live<L extends object> {
   readonly live?: L
 }

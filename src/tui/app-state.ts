@@ -5,7 +5,7 @@ import { indexWithin, type LabAction, type LabState, type LabToOpen, newLabState
 /** Screens about the machines. They open over the course or a lab, and lead back there. */
 export type MachineScreen = 'snapshots' | 'setup'
 
-/** What the person has chosen and opened. What shows there comes from elsewhere: course, journal, controllers. */
+/** The user's selection and open screens. Their content comes from elsewhere: course, journal, controllers. */
 export interface AppState {
   /** The index of the chosen lab in the course. */
   readonly chosen: number

@@ -1,4 +1,4 @@
-// What is measured of the commands, and of what the UI does with the controllers.
+// Measurements of the commands, and of the UI's work on the controllers.
 
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -59,7 +59,7 @@ export const openSolved = async () => {
   return { lab, study: await openStudy(home, courseFolder) }
 }
 
-/** What the UI has open all the time. */
+/** Opens the channels that the UI keeps open. */
 const openChannels = async (): Promise<void> => {
   const solved = await openSolved()
   study = solved.study

@@ -34,7 +34,7 @@ export const processorTime = (labId: string, node: NodeName = measuredNode): num
 /** In milliseconds. */
 const idleTime = 5000
 
-/** What the services of the controller use in a millisecond in which nobody asks them. */
+/** The processor time that the controller's services use in a millisecond in which nobody asks them. */
 const idleUsage = async (labId: string): Promise<number> => {
   const before = processorTime(labId)
   const start = performance.now()

@@ -1,4 +1,4 @@
-// What is measured of the terminal UI: the real program in a terminal of its own.
+// Measurements of the terminal UI: the real program in a terminal of its own.
 
 import { mkdirSync, readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
@@ -61,7 +61,7 @@ const openShell = async (): Promise<void> => {
 /** Which part of the lesson shows, as the first row has it. */
 const partOf = (screen: string): string => /\d+\/\d+(?= · )/.exec(screen.split('\n')[0] ?? '')?.[0] ?? ''
 
-/** What stands behind the last prompt of the shell. */
+/** The text after the last prompt of the shell. */
 const typedIn = (screen: string): string | undefined => screen.match(/(?<=controller1:~# ?)[a-z]*/g)?.at(-1)
 
 /** Lets a frame pass, as there is between the keys of a person. */
@@ -99,7 +99,7 @@ const flood = async (): Promise<void> => {
   )
 }
 
-/** What the memory was while a UI was kept open for so many hours, speeded up. */
+/** The memory use of a UI that was kept open for so many hours, speeded up. */
 let soaked: readonly SoakReport[] = []
 
 const soakFor = (hours: number) => async (): Promise<void> => {

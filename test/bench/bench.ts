@@ -1,5 +1,5 @@
 // `npm run bench [-- WORD…]`: measures what has a budget on this machine, or just the rows that contain a word; a row is
-// printed as soon as it is measured. What needs controllers works on a lab of its own, on networks of its own, which is
+// printed as soon as it is measured. Rows that need controllers use a separate lab on separate networks, which is
 // removed at the end.
 
 import { preventDeadlockAtExit } from '../../src/garbage.ts'

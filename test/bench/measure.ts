@@ -1,13 +1,13 @@
 // Values of repeated runs, and the table that shows them against their budgets. Pure, but for the clock.
 
-/** What values count. */
+/** The unit of a row's values. */
 export type Unit = 'ms' | 'MB' | 'B/s'
 
 /** One thing that is measured. */
 export interface BenchRow {
   readonly what: string
   readonly unit: Unit
-  /** What it may be (design: Budgets); none where nothing was promised. */
+  /** The highest acceptable value; none where nothing was promised. */
   readonly budget: number | undefined
   /** The share of the values that the budget is for: half of them, if nothing is said. */
   readonly share?: 0.95
@@ -64,7 +64,7 @@ const shown = (value: number, unit: Unit): string =>
     ? `${(value / 1000).toFixed(1)} s`
     : `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`
 
-/** What stands beside a budget, and the ratio to it, marked where it is over. */
+/** The budget as text, and the ratio to it, marked where it is over. */
 const judged = ({ unit, budget, share, values }: Measured): readonly [budget: string, ratio: string] => {
   if (budget === undefined) return ['-', '-']
   const ratio = percentile(values, share ?? 0.5) / budget
@@ -74,7 +74,7 @@ const judged = ({ unit, budget, share, values }: Measured): readonly [budget: st
   ]
 }
 
-/** What the table says of a row, cell by cell. */
+/** The cells of a row in the table. */
 const cellsOf = (row: Measured): readonly string[] => {
   const [budget, ratio] = judged(row)
   const at = (share: number): string => shown(percentile(row.values, share), row.unit)

@@ -8,7 +8,7 @@ import { type Case, type Changes, changedBy, everywhere, factsOfProbe, labOf } f
 
 /**
  * Every known cause of the system, from what a probe sees of it: the recording of the solved lab with the facts that
- * the cause changes. What mistakes really do to controllers, `quorate verify galera` shows.
+ * the cause changes. `quorate verify galera` makes the mistakes on real controllers.
  */
 
 const all = nodeNames

@@ -9,7 +9,7 @@ import { type Case, type Changes, changedBy, everywhere, labOf } from './lab.ts'
 
 /**
  * Every known cause about HAProxy, the VIP and keepalived, from what the probes see of it: the recording of the solved
- * lab with the facts that the cause changes. What mistakes really do to controllers, `quorate verify haproxy` shows.
+ * lab with the facts that the cause changes. `quorate verify haproxy` makes the mistakes on real controllers.
  */
 
 const all = nodeNames

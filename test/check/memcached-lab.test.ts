@@ -6,7 +6,7 @@ import { everywhere, labOf } from './lab.ts'
 
 /**
  * The mistakes of the lab as they look in a probe's output: the recording of the solved lab, edited as each script
- * edits the machine. What the scripts really do to controllers, `quorate verify memcached` shows.
+ * edits the machine. `quorate verify memcached` runs the scripts on real controllers.
  */
 
 type Outputs = Record<NodeName, string>

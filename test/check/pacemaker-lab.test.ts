@@ -9,7 +9,7 @@ import { type Case, type Changes, changedBy, everywhere, labOf } from './lab.ts'
 
 /**
  * Every known cause of the cluster stack, from what the probes see of it: the recording of the solved lab with the facts
- * that the cause changes. What mistakes really do to controllers, `quorate verify pacemaker` shows.
+ * that the cause changes. `quorate verify pacemaker` makes the mistakes on real controllers.
  */
 
 const all = nodeNames

@@ -5,8 +5,8 @@ import { type Changes, changedBy, factsOfProbe, labOf } from './lab.ts'
 
 /**
  * Every known cause of the system, from what a probe sees of it: outputs that were recorded in such a situation, or the
- * recording of the solved lab with the facts that the cause changes. What mistakes really do to controllers,
- * `quorate verify rabbitmq` shows.
+ * recording of the solved lab with the facts that the cause changes. `quorate verify rabbitmq` makes the
+ * mistakes on real controllers.
  */
 
 interface Case {

@@ -6,7 +6,7 @@ import { globalOptions } from '../../src/cli/global-options.ts'
 
 const table = { commands, globalOptions }
 
-/** What can stand at the end of a line: the candidates, or the name of a value. */
+/** The completions at the end of a line: the candidates, or the name of a value. */
 const at = (...words: string[]) => {
   const { completion, prefix } = parseCommandLine(table, words)
   return (

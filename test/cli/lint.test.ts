@@ -7,7 +7,7 @@ import type { Locale } from '../../src/i18n/messages.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
-/** What `quorate lint` prints, with its exit code. */
+/** The output of `quorate lint`, with its exit code. */
 const lint = async (
   { json = false, locale = 'en' }: { json?: boolean; locale?: Locale },
   folder: string,

@@ -55,7 +55,7 @@ const learner = async (options: Partial<Pick<CliContext, 'json' | 'locale'>> = {
     folder,
     context,
     answer: (...answer: string[]) => quiz(context, 'ideas', undefined, { answer }),
-    /** What was printed since it was asked last. */
+    /** The output since the last call. */
     said: (): string => {
       const all = said.join('\n')
       said = []

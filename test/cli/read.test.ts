@@ -11,7 +11,7 @@ import { paintFor } from '../../src/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/screens', import.meta.url))
 
-/** What `read` prints where standard output is not a terminal. */
+/** The output of `read` where standard output is not a terminal. */
 const read = async (lab: string, options: { readonly json: boolean; readonly locale: Locale }) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-read-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }))

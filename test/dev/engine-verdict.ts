@@ -1,12 +1,12 @@
 import { z } from 'zod'
 
-/** What becomes of the tests that need an engine. */
+/** Whether the tests that need an engine run, are skipped or fail. */
 export type EngineVerdict =
   | { readonly kind: 'run' }
   | { readonly kind: 'skip'; readonly reason: string }
   | { readonly kind: 'fail'; readonly reason: string }
 
-/** What `quorate doctor --json` prints: its findings, or why it could not look. */
+/** The output of `quorate doctor --json`: its findings, or why it could not look. */
 const doctorSchema = z.union([
   z.object({ findings: z.array(z.object({ level: z.string(), message: z.string(), fix: z.string().optional() })) }),
   z.object({ error: z.object({ message: z.string(), fix: z.string() }) })

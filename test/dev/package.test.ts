@@ -9,7 +9,7 @@ import { recipeFiles } from '../../src/engine/image/recipe.ts'
 
 const listSchema = z.tuple([z.object({ files: z.array(z.object({ path: z.string() })) })])
 
-/** What npm would pack, as paths. Not built for it: what a build makes is not looked at. */
+/** The paths that npm would pack. No build runs first, so its output is not checked. */
 const packedFiles = (): string[] => {
   const call = ['pack', '--dry-run', '--json', '--ignore-scripts']
   const list = execFileSync('npm', call, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })

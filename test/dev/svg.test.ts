@@ -4,7 +4,7 @@ import { movingSvgOf, svgOf } from '../../src/dev/svg.ts'
 
 const size = { columns: 20, rows: 2 }
 
-/** What is written where: the column, how many cells, and the text. */
+/** Each text of the picture, after its column and its width in cells. */
 const textsOf = async (written: string): Promise<readonly (readonly [number, number, string])[]> => {
   const terminal = new xterm.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true })
   await new Promise<void>((resolve) => terminal.write(written, resolve))

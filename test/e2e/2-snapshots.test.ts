@@ -10,7 +10,7 @@ interface Snapshots {
 const names = async (): Promise<string[]> =>
   ((await json(['snapshot', 'list'])) as unknown as Snapshots).snapshots.map(({ name }) => name)
 
-/** What a file on each controller holds. */
+/** The content of a marker file on each controller. */
 const marks = async (): Promise<string[]> => {
   const { nodes } = (await json([
     'exec',

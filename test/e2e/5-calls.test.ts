@@ -170,7 +170,7 @@ describe('completion in bash', () => {
   mkdirSync(home)
   writeFileSync(join(home, 'lab.json'), JSON.stringify(record))
 
-  /** What bash is offered for a line, as bash would read it again. */
+  /** The completions that bash gets for a line, as bash would read them. */
   const offered = (...words: string[]) => {
     const script = `eval "$(quorate completion bash)"
       COMP_WORDS=(quorate "$@") COMP_CWORD=$#

@@ -25,7 +25,7 @@ const shows = (terminal: Terminal, wanted: string | RegExp): Promise<void> =>
 const typeOn = async (terminal: Terminal, node: NodeName, line: string): Promise<void> => {
   terminal.press(String(nodeNames.indexOf(node) + 1))
   await shows(terminal, new RegExp(`${node}:~# *([│┃]|$)`, 'm'))
-  // What is typed shows as well: only the shell can work out the number.
+  // The typed line shows as well, but only the shell can work out the number.
   terminal.press(`${line}; echo ended-$((6 * 7))${enter}`)
   await shows(terminal, 'ended-42')
   terminal.press(`clear${enter}`)

@@ -13,7 +13,7 @@ describe('a lab of the course', () => {
     expect(labs.map(({ id }) => id)).toEqual(['lab-tour'])
     expect(labs[0]?.mistakes.filter((mistake) => !mistake.ok)).toEqual([])
     expect(ok).toBe(true)
-    // What was there before is there again, and what proving needed is gone.
+    // The learner's file is back, and the snapshots of the proof are gone.
     expect(await quorate(['exec', 'all', '--', 'test', '-e', file])).toMatchObject({ code: 0 })
     const { snapshots } = (await json(['snapshot', 'list'])) as unknown as { snapshots: { name: string }[] }
     expect(snapshots.filter(({ name }) => name.startsWith('verify/'))).toEqual([])

@@ -29,7 +29,7 @@ export const environment = {
  */
 export const testPrefix = (await readRecord(homeOf(environment)))?.prefix ?? freePrefix('10.87')
 
-/** What a run of the program gave. */
+/** The result of a run of the program. */
 export interface Ran {
   readonly code: number
   readonly stdout: string

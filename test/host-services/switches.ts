@@ -11,9 +11,9 @@ export class Switches implements PowerOptions {
   readonly failures: unknown[] = []
   engineLimit = 0
   operationLimit = 0
-  /** What Quorate itself is doing, look by look; the last word stays. */
+  /** Quorate's own operation, call by call; the last one stays. */
   work: LabOperation[] = ['none']
-  /** What reaching the engine fails with, call by call. */
+  /** The errors of connecting to the engine, call by call. */
   absences: ('engine-not-running' | 'engine-refused')[] = []
   /** Called before a change takes effect. */
   onChange: (call: string) => Promise<void> | void = () => undefined

@@ -30,7 +30,7 @@ const textsOf = (value: unknown, path: string): [string, string][] => {
   return []
 }
 
-/** What the systems bring along: names of facts, words for their values, and those of the live view. */
+/** The texts of the systems: names of facts, words for their values, and those of the live view. */
 const wordsOfSystems = (locale: Locale) =>
   Object.fromEntries(
     probeIds.map((id) => {
@@ -41,7 +41,7 @@ const wordsOfSystems = (locale: Locale) =>
 
 const chinese = /\p{Script=Han}/u
 
-/** What changes the language is named in the one that it changes to: whoever needs it reads that one. */
+/** The key that switches the language is labelled in the other language, which its user can read. */
 const isLanguageKey = (path: string): boolean => path.startsWith('.tui.') && /\.language\./u.test(path)
 
 /** Texts that are the same in every language: signs, units, and words as the programs themselves print them. */
@@ -78,7 +78,7 @@ describe('the message catalogues', () => {
 })
 
 describe('the states of the cluster', () => {
-  /** What a cell of the table has for text in the smallest window with four panes. */
+  /** The width for text in a cell of the table, in the smallest window with four panes. */
   const narrowest = 7
 
   it.each([

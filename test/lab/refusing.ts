@@ -3,8 +3,8 @@ import { environmentError } from '../../src/errors.ts'
 import { type NodeName, nodeNames } from '../../src/topology.ts'
 
 /**
- * Machines that can be made to refuse at any step. What real ones do when Quorate or the engine is killed is tested end
- * to end; a refusal of one machine at a chosen step can only be had from machines like these.
+ * Machines that can be made to refuse at any step. Killing Quorate or the engine is tested end to end with
+ * real ones; a refusal of one machine at a chosen step can only be had from machines like these.
  */
 export class Machines {
   readonly states = new Map<NodeName, MachineState>(nodeNames.map((node) => [node, 'running']))

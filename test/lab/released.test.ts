@@ -13,7 +13,7 @@ import { identityOf, readRecord, writeRecord } from '../../src/lab/store/record.
 import { openStudy } from '../../src/lab/study/study.ts'
 import { ownGradingContext } from '../grade/handed-in.ts'
 
-/** What the first release of each format wrote: a home with a lab on LXD and its snapshots, and a file that was handed in. */
+/** Samples from the first release of each format: a home with a lab on LXD and its snapshots, and a file that was handed in. */
 const released = 'test/fixtures/released'
 
 let home: Home

@@ -86,7 +86,7 @@ describe('colours of code', () => {
   })
 })
 
-/** What the languages have marks for, and what the marks of terminals, of HTML and of ours are made of. */
+/** Text with the syntax of the languages, and with pieces of terminal sequences, HTML and our own marks. */
 const codeText = fc
   .array(
     fc.oneof(

@@ -47,7 +47,7 @@ describe('a terminal shows links', () => {
     [{ WT_SESSION: 'x' }, true],
     [{ TERM: 'xterm-256color' }, false],
     [{}, false],
-    // What is around it says nothing of tmux or screen.
+    // The outer terminal's variables say nothing about tmux or screen.
     [{ TERM: 'tmux-256color', TMUX: '/tmp/tmux', VTE_VERSION: '6800' }, false],
     [{ TERM: 'screen', STY: '1.pts', WT_SESSION: 'x' }, false],
     [{ TERM: 'screen', TMUX: 'x', FORCE_HYPERLINK: '1' }, true],

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MouseAct, MouseReader } from '../../src/terminal/mouse.ts'
 
-/** What is read of pieces that arrive one after the other. */
+/** The keys and mouse events in pieces that arrive one after the other. */
 const readAll = (pieces: readonly string[]): { keys: string; acts: readonly MouseAct[] } => {
   const reader = new MouseReader()
   const read = pieces.map((piece) => reader.take(Buffer.from(piece)))

@@ -14,5 +14,5 @@ export const mixedText: fc.Arbitrary<string> = fc
   )
   .map((pieces) => pieces.join(''))
 
-/** What must come through whatever the width: everything but the spaces between words. */
+/** The text that must come through at any width: everything but the spaces between words. */
 export const solid = (text: string): string => text.replace(/\s/g, '')

@@ -103,7 +103,7 @@ describe('an experiment in the UI', () => {
     expect(window.screen.text).not.toContain('✔ It comes back')
   })
 
-  it('keeps whoever leaves until it is put back', async () => {
+  it('keeps the UI from quitting while it runs', async () => {
     const window = await atExperiment()
     window.press('e')
     await window.waitFor(() => window.machines.experimenting !== undefined)

@@ -543,7 +543,7 @@ describe('a shell in a pane', () => {
     await window.shows('ping -c 1 10.77.0.10 ←')
     window.press('t')
     await window.waitFor(() => window.machines.shells[0]?.received === 'ping -c 1 10.77.0.10')
-    // What follows is what a command prints, and what is for the lab host.
+    // The next blocks are the output of a command, and a command for the lab host.
     window.press(key.leaveShell, 'c', 'c', 'c')
     await window.shows("cat > /etc/example.conf <<'CONF' ←")
     window.press('t')
@@ -613,7 +613,7 @@ describe('a shell in a pane', () => {
     expect(shell?.received).toBe('')
     shell?.print('\u001b[?2004h# ')
     await window.waitFor(() => shell?.received.includes('listen = 10.77.0.11') === true)
-    // What is chosen is still in view, in what the shell left of the lesson's room.
+    // The selected block is still in view, in the space that the shell leaves the lesson.
     await window.shows("cat > /etc/example.conf <<'CONF' ←")
   })
 

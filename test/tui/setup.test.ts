@@ -34,7 +34,7 @@ const blocked = surveyOf([finding('lxd.permission', 'error', false, 'lxd')], 'ab
 
 const open = async (survey: Survey | undefined, options: WindowOptions = {}): Promise<Window> => {
   const window = await Window.open({ setup: 'ask', ...options })
-  // What the UI asked first is answered here: it asks again.
+  // The UI's first survey is answered here: it asks again.
   await window.shows(options.locale === 'zh-CN' ? '正在检查本机' : 'Examining this machine')
   if (survey !== undefined) window.answer(survey)
   // A key that comes before there is an answer is for nobody.

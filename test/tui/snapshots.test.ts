@@ -18,7 +18,7 @@ const snapshotOf = (name: string, lab?: string): SnapshotRecord => ({
   machines: { controller1: machine, controller2: machine, controller3: machine }
 })
 
-/** What `actOnSnapshot` leaves of new snapshots. */
+/** Stores new snapshots as `actOnSnapshot` does. */
 const keep = async (home: Home, ...snapshots: readonly SnapshotRecord[]): Promise<void> => {
   const record = (await readRecord(home)) ?? newRecord('lxd', '10.77')
   await writeRecord(home, { ...record, snapshots: [...record.snapshots, ...snapshots] })
@@ -130,7 +130,7 @@ describe('saving', () => {
     window.press('s')
     await window.shows('Name: quorum-1')
     expect(window.screen.cursor).toEqual({ x: 'Name: quorum-1'.length, y: 4 })
-    // What is typed takes the place of the name that was offered.
+    // Typed text replaces the name that was offered.
     window.press('/')
     await window.shows('Name: /', '«/» cannot be the name of a snapshot.')
     window.press(key.enter, '\u007f', ...'quorum-1')

@@ -23,7 +23,7 @@ import { openUi } from '../../src/tui/open.tsx'
 import { galeraText, pulseFor } from '../probe/pulse/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
 
-/** What the memory is after some time, in megabytes. */
+/** The memory use after some time, in megabytes. */
 export interface SoakReport {
   readonly minutes: number
   /** Objects that are still in use. */
@@ -95,14 +95,14 @@ const resize = ([columns, rows]: readonly [number, number]): void => {
 }
 
 const arrow = { up: '\u001b[A', down: '\u001b[B', right: '\u001b[C', left: '\u001b[D' }
-/** What a person does all the time; it ends where it began, in a lab. */
+/** The keys that a user presses over and over; they end where they began, in a lab. */
 const habit = [
   ...[arrow.right, arrow.right, 'c', 'j', 'j', arrow.left, 'l', '\t', arrow.down, '\r', arrow.down, 'q'],
   ...[
     arrow.right,
     'h',
     'h',
-    // A hint is written down before it shows, which takes real time: whoever wants to read it leaves no sooner.
+    // A hint is written down before it shows, which takes real time: a user would wait to read it.
     ...Array<string>(12).fill(''),
     'q',
     'z',
@@ -145,7 +145,7 @@ const outcomes: readonly Outcome[] = ['fail', 'fail', 'fail', 'pass', 'fail', 'n
 
 const parts = { 'galera.status': { text: galeraText('partition-minority.controller3') } }
 const solved = forNodes((node) => pulseFor(node))
-/** What happens to the cluster, one after the other. */
+/** The states of the cluster, one after the other. */
 const situations: readonly Readonly<Record<NodeName, Pulse | undefined>>[] = [
   solved,
   { ...solved, controller1: pulseFor('controller1', {}, { without: ['haproxy'] }) },
@@ -190,7 +190,7 @@ const pass = (time: number): void => {
 const megabytes = (bytes: number): number => Number((bytes / 1e6).toFixed(1))
 
 const reportAt = async (at: number): Promise<SoakReport> => {
-  // What is on its way arrives first.
+  // Lets pending work finish first.
   await setTimeout(500)
   const memory = megabytes(process.memoryUsage().rss)
   globalThis.gc?.()

@@ -15,7 +15,7 @@ const size = { columns: 100, rows: 30 }
 const right = '\u001b[C'
 const ctrlZ = '\u001a'
 
-/** What a shell says that knows how its terminal is. */
+/** Expects that the UI's modes are off, and that the shell has echo and line editing. */
 const isClean = (terminal: Terminal): Promise<void> => {
   const written = terminal.written()
   for (const mode of ['1000', '1006', '1049']) {

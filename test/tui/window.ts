@@ -76,7 +76,7 @@ export class Screen {
     }) as unknown as ReadStream
   }
 
-  /** What is on its way to the screen arrives before: later it would be drawn larger than the window. */
+  /** Pending output is drawn first: later it would be drawn larger than the window. */
   async resize({ columns, rows }: Size): Promise<void> {
     await new Promise<void>((resolve) => this.#emulator.write('', resolve))
     this.#emulator.resize(columns, rows)
@@ -160,7 +160,7 @@ export interface WindowOptions {
   readonly course?: 'screens' | 'questions' | 'experiments' | 'shipped'
   /** Whether the set-up comes first. */
   readonly setup?: UiStart['setup']
-  /** What is in the home when the UI opens. */
+  /** Fills the home before the UI opens. */
   readonly prepare?: (home: Home) => Promise<void>
   /** Between two runs of the checks when nothing happens, in milliseconds. */
   readonly pause?: number
@@ -174,25 +174,25 @@ export class Window {
   readonly machines: PreparedMachines
   readonly exited: Promise<number>
   readonly interruption: AbortController
-  /** What happens before the machines are reached. */
+  /** Runs before the machines are reached. */
   reach: (report: Report) => Promise<void> = async () => undefined
   /** Why the machines cannot be reached, if they cannot. */
   unreachable: unknown
   /** Continues the program after it was stopped. */
   readonly stopped = Promise.withResolvers<void>()
-  /** What was done with snapshots. */
+  /** The actions on snapshots so far. */
   readonly acts: SnapshotAct[] = []
-  /** What happens meanwhile. */
+  /** Runs during each of them. */
   actOnSnapshot: (act: SnapshotAct, job: Job) => Promise<void> = async () => undefined
   readonly #survey = Promise.withResolvers<Survey>()
-  /** What is found of the machine: as long as a test says nothing else, what it answers. */
+  /** The survey of the machine. By default it waits for the test's answer. */
   survey: () => Promise<Survey> = () => this.#survey.promise
   readonly answer = this.#survey.resolve
   readonly fail = this.#survey.reject
-  /** What happens while it is made ready. */
+  /** Runs while the machine is set up. */
   setUp: (survey: Survey, job: Job) => Promise<void> = async () => undefined
 
-  /** What happens when a drill is begun or ended. */
+  /** Runs when a drill is begun or ended. */
   drills: DrillAccess = { begin: async () => undefined, end: () => Promise.reject(new Error('no drill runs')) }
 
   private constructor(
@@ -282,7 +282,7 @@ export class Window {
     onTestFinished(async () => {
       interruption.abort()
       await window.exited
-      // What is written behind the UI, such as the cache of the course, may still be on its way.
+      // Background writes, such as the cache of the course, may still be under way.
       await rm(folder, { recursive: true, force: true, maxRetries: 5 })
     })
     return window

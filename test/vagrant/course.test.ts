@@ -24,7 +24,7 @@ const withMachines = (use: (controllers: VagrantControllers) => Promise<void>): 
     return use(controllers)
   })
 
-/** What libvirt has of labs. */
+/** The objects of labs that libvirt still has. */
 const left = (): string[] =>
   ['list --all --name', 'net-list --all --name']
     .flatMap((call) =>

@@ -1,4 +1,4 @@
-// Copies a learner's home between the desk and the instructor's machine. Whatever comes from a desk is untrusted.
+// Copies a learner's home between the desk and the instructor's machine. Data from a desk is untrusted.
 
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'

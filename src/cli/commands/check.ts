@@ -104,7 +104,7 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
   const { context, open, study, checker, labs } = session
   const texts = context.messages.cli.check
   const experiments = behaviour ? { run: experimentRunner(session) } : undefined
-  /** What was printed before the checks ran again. */
+  /** The output from before the checks ran again. */
   let known: string | undefined
   const onWait = (sofar: CheckReport): void => {
     if (context.json) return

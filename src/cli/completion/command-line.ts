@@ -14,7 +14,7 @@ export interface Choice {
     | { readonly of: 'options'; readonly key: OptionDefinition['help'] }
 }
 
-/** What the last word can become: one of some choices, or a value of a kind such as `lab` or `file`. */
+/** The completions of the last word: one of some choices, or a value of a kind such as `lab` or `file`. */
 export type Completion =
   | { readonly kind: 'choices'; readonly choices: readonly Choice[] }
   /** `before` are the arguments before it. */

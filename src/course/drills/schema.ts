@@ -4,7 +4,7 @@ import { duration, step as experimentStep, id, text } from '../schema.ts'
 
 /** The schemas of `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */
 
-/** What the client can do. `connect` and `login` open a new connection each time; the others keep theirs. */
+/** The client's operations. `connect` and `login` open a new connection each time; the others keep theirs. */
 export const operationNames = ['row', 'connect', 'message', 'api', 'login', 'token'] as const
 export type OperationName = (typeof operationNames)[number]
 
@@ -41,7 +41,9 @@ const fault = z.strictObject({
     nodes: z.union([z.literal('each'), z.array(z.string()).min(1)]).describe('each, or names of kept values')
   }),
   evidence: z.string().min(1).describe('A regular expression for commands that show the cause'),
-  after: steps.default([]).describe('What others do once the service is back, such as replacing a power supply'),
+  after: steps
+    .default([])
+    .describe('Steps that others take once the service is back, such as replacing a power supply'),
   again: z
     .strictObject({
       steps: steps.min(1),
@@ -74,9 +76,9 @@ const plannedWork = z.strictObject({
 export const drillSchema = z.strictObject({
   id: id.describe('As the name of the folder. It names the symptom, and must not give the cause away'),
   title: text,
-  symptom: text.describe('What the users report, or the order for planned work; Markdown'),
+  symptom: text.describe('The report of the users, or the order for planned work; Markdown'),
   needs: z.array(id).min(1).describe('Labs whose checks have to pass before and after, with the labs that they need'),
-  operations: operations.describe('What the client does'),
+  operations: operations.describe('The operations of the client'),
   budget: duration.describe('The outage that still earns all points; slower machines get more'),
   prepare: steps.default([]).describe('Steps before those of every cause'),
   causes: z

@@ -19,7 +19,7 @@ import { followLog, type ReadLog } from './log-file.ts'
 import { clientSettings } from './recorder.ts'
 import type { Stage } from './steps.ts'
 
-/** What drills and measurements share: a snapshot before, a recorder, and waiting for what its client sees. */
+// Shared by drills and measurements: a snapshot before, a recorder, and waiting for the results of its client.
 
 /** A stage with a recorder. */
 export interface Watched extends Stage {

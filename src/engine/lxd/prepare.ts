@@ -24,7 +24,7 @@ export interface Preparation {
   readonly build: BuildContext
   /** The hash of the recipe, which names the image, the template and the archive. */
   readonly hash: string
-  /** The hashes of the present recipes of all releases. What is made from others is removed. */
+  /** The hashes of the present recipes of all releases. Images and templates of other recipes are removed. */
   readonly kept: readonly string[]
   /** Free space where the engine keeps its disks, in bytes. */
   readonly freeBytes: () => Promise<number>

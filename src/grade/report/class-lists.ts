@@ -54,8 +54,8 @@ interface Item {
 }
 
 /**
- * The checks or questions that most students do not get past, with who they are. Of those who got there: blocked checks, and
- * those not begun or not run, would hide where students are stuck. What only a few have reached is left out.
+ * The checks or questions that most students fail, with their names. Only students who got there count: checks that are
+ * blocked, not begun or not run would hide where they are stuck. Items that only a few have reached are left out.
  */
 export const stuckList = (
   title: string,

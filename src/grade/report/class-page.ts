@@ -186,7 +186,7 @@ const matrixOf = ({ course, messages, locale }: ClassPage, present: readonly Gra
   )}</tbody></table></div></details>`
 }
 
-/** What has to be looked at, by file; then notes, each once with the number of its files. */
+/** Remarks that need a review, by file; then notes, each once with the number of its files. */
 const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
   const words = messages.grade
   const remarks = gradebook.judged.flatMap(({ file, findings }) =>

@@ -17,7 +17,7 @@ export const keysIn = (names: string): ReadonlySet<string> =>
       .filter((key) => key !== '')
   )
 
-/** What a column of a list of students says. */
+/** The meaning of a column in a list of students. */
 export type Meaning = keyof typeof columnNames
 
 const byKey: ReadonlyMap<string, Meaning> = new Map(

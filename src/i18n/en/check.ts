@@ -73,7 +73,7 @@ export const check = {
     cause: 'cause',
     look: 'look',
     says: 'says',
-    /** What a system itself says about a failure. */
+    /** A system's own message about a failure. */
     saidBy: (p: { node: string; command: string }) => `${p.command} on ${p.node}:`,
     differs: 'differs',
     waitsFor: (p: { check: string }) => `waits for: ${p.check}`,

@@ -149,7 +149,7 @@ const problem = (p: Problem): string => {
 const example = {
   course: 'A new course',
   title: 'A new lab',
-  summary: 'What learners build in this lab, in one or two sentences for the list of labs.',
+  summary: 'The goal of this lab, in one or two sentences for the list of labs.',
   introduction: `Say here what the lab is about: what goes wrong without it, and how it works. Learners read this first.`,
   task: 'Install memcached on every controller',
   section: `Each task has a section like this one. It explains what is to be done and why; the checks then look at the
@@ -174,7 +174,7 @@ controllers. On each of them:`,
   diagnosis: 'memcached on {{node}} is not running, so the keys that it held are gone.',
   /** Comments in `lab.yaml`, for its author. */
   comments: {
-    tasks: 'What learners do, step by step. Each task has a section in the lessons and a script in solution/.',
+    tasks: 'The steps of the lab, in order. Each task has a section in the lessons and a script in solution/.',
     checks: 'The required state of the controllers after each task.',
     quiz: 'Questions about the lesson.',
     mistakes: 'Wrong set-ups that the checks must catch: scripts in mistakes/, run after the solution.',

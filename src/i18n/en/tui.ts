@@ -220,7 +220,7 @@ export const tui = {
         'Services that ran when it was saved have to run again, and clusters have to form again. That takes a while.'
     }
   },
-  /** What to do about an error, where a key of the UI replaces the command that other messages name. */
+  /** The fix for an error, where a key of the UI replaces the command that other messages name. */
   fixes: {
     'drill-running': 'Press d to return to it.',
     'drill-unanswered': 'Press a to answer.',

@@ -209,7 +209,7 @@ export const tui = {
       'wait-for-services': '保存时运行的服务要重新运行，集群要重新组成：这需要一些时间。'
     }
   },
-  /** What to do about an error, where a key of the UI replaces the command that other messages name. */
+  /** The fix for an error, where a key of the UI replaces the command that other messages name. */
   fixes: {
     'drill-running': '按 d 返回演习。',
     'drill-unanswered': '按 a 回答。',

@@ -397,7 +397,7 @@ const readChanges = ({ output, exitCode }: SectionOutput) => {
   return { now, clock, files: newest('changed'), sources: newest('source') }
 }
 
-/** What chronyd says in any container, where it runs all the same. */
+/** Messages that chronyd logs in any container, where it runs all the same. */
 const isNoise = (line: string): boolean => /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME/.test(line)
 
 /** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */

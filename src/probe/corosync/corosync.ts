@@ -167,7 +167,7 @@ my (undef, undef, $mode, undef, $user, $group, undef, $size) = stat _;
       notLoaded: z.array(z.string())
     },
     validation: {
-      /** What corosync finds wrong with its file as it is now: it will not load it, nor start with it. */
+      /** The errors that corosync finds in its file as it is now: it will not load it, nor start with it. */
       configurationErrors: z.array(z.string())
     },
     key: {

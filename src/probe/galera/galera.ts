@@ -330,7 +330,7 @@ ${overProcesses(['mariadbd', 'mysqld'], `printf 'process %s\\n' "$line"`)}`,
       donorError: z.string().optional()
     },
     validation: {
-      /** What the server itself does not accept in its files, word for word, with file and line. */
+      /** The errors that the server itself finds in its files, word for word, with file and line. */
       complaints: z.array(z.string()),
       /** Options in its files that the server does not know. */
       unknownOptions: z.array(z.string())

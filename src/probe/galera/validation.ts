@@ -3,7 +3,7 @@ import { linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
 import { asServer, options } from './configuration.ts'
 
 /**
- * What the server itself says about its files: with `--help --verbose` it reads all of them, names what it does not
+ * The server's own report on its files: with `--help --verbose` it reads all of them, names what it does not
  * accept, and starts nothing. After that come the places where these options stand. The value of an unknown option does
  * not leave the controller: it may be a password whose option is misspelt.
  */
@@ -37,7 +37,7 @@ plain($0) != "" && plain($0) in wanted { print "at " FILENAME ":" FNR " " plain(
       .join('\n')
 }
 
-/** What the server does not accept in its files. */
+/** The errors that the server finds in its files. */
 export interface Validation {
   /** Its own words, each with the file and line that it is about. */
   readonly complaints: readonly string[]

@@ -12,7 +12,7 @@ const endpoint = endpointAt({
 })
 
 /**
- * What the programs behind the port have said in the last minute, in which they were asked, and the line that names the
+ * The messages of the programs behind the port in the last minute, in which they were asked, and the line that names the
  * interpreter of the usual script.
  */
 const wordsSection: ProbeSection = {

@@ -1,4 +1,4 @@
-/** What decides which of its servers a service uses. */
+/** The settings that decide which of its servers a service uses. */
 export interface Choice {
   readonly balance: string
   readonly allBackups: boolean

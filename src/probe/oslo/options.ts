@@ -30,7 +30,7 @@ const options = {
 
 export type CacheSection = keyof typeof options
 
-/** What looks like a comment behind a value. oslo.config knows none there: it belongs to the value. */
+/** Text that looks like a comment behind a value. oslo.config knows none there: it belongs to the value. */
 export const commentBehind = /\s[#;].*$/s
 
 /** Options whose value means something else than was written, or nothing. Each has its section: `[cache] enabled = maybe`. */

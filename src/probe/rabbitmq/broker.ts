@@ -261,7 +261,7 @@ export type Policy = z.infer<typeof policy>
 /** Why a broker refuses a right password: it offers no mechanism for one, a backend refuses, or a limit is reached. */
 export const loginBarriers = ['mechanism', 'backend', 'limit'] as const
 
-/** What a broker says to a user and password; `local` is one who may only connect from the loopback address. */
+/** A broker's answer to a login; `local` is a user who may only connect from the loopback address. */
 const login = z.enum(['accepted', 'local', 'refused', ...loginBarriers])
 export type Login = z.infer<typeof login>
 

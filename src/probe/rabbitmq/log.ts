@@ -107,7 +107,7 @@ export interface Log {
    * may be fixed.
    */
   readonly problems: readonly Problem[]
-  /** What the broker said when its last start failed. */
+  /** The broker's message about its last failed start. */
   readonly startErrors: readonly string[]
 }
 

@@ -57,7 +57,7 @@ export const readQueues = (
 /** The kind of queue that services get when they declare a durable one, from the best to the worst. */
 export const serviceQueueWords = ['quorum', 'mirrored', 'late-mirrors', 'single', 'contradictory'] as const
 
-/** What a policy does with classic queues. New mirrors are empty unless they are synchronised automatically. */
+/** The effect of a policy on classic queues. New mirrors are empty unless they are synchronised automatically. */
 export type Mirroring = 'none' | 'empty' | 'synchronised'
 
 /**

@@ -271,7 +271,7 @@ done`
     log: {
       /** Known errors in the log of the last three minutes. */
       problems: z.array(z.enum(problemWords)),
-      /** What the broker said when its last start failed. */
+      /** The broker's message about its last failed start. */
       startErrors: texts
     },
     service: {

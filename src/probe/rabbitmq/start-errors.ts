@@ -1,6 +1,6 @@
 /**
- * Shell text that prints the errors of the last starts: of each log the last messages, one a line. What goes wrong
- * before the broker opens its own log is in those of the unit, and that for errors has no times. All lines of one
+ * Shell text that prints the errors of the last starts: of each log the last messages, one a line. Errors from
+ * before the broker opens its own log are in the unit's logs, whose error log has no times. All lines of one
  * message have the same time.
  */
 export const printStartErrors = `echo errors
@@ -31,13 +31,13 @@ interface Message {
 
 const bootFailed = /^BOOT FAILED =+ /
 
-/** What the broker prints around the reason: an introduction, and places in its code. */
+/** The text that the broker prints around the reason: an introduction, and places in its code. */
 const around = /^BOOT FAILED =+ (?:(?:Error|Exception) during startup: )?| [a-z_]+:[\w$/<>-]+\/\d+, line \d+.*$/g
 
 const mostMessages = 4
 
 /**
- * What the broker said when its last start failed: the errors of the process that gave up, or else the reason that it
+ * The broker's message about its last failed start: the errors of the process that gave up, or else the reason that it
  * gave at its end, or else what the start script printed.
  * @param now in seconds since 1970
  * @param startedAgo seconds since the last start

@@ -12,7 +12,7 @@ export interface PageOfLesson {
   readonly heading: string
 }
 
-/** What Enter does with a lab: begin it, go on at a page, or look at it again. */
+/** The action of Enter on a lab: begin it, go on at a page, or look at it again. */
 export const goOnRow = (
   lab: CourseLab,
   page: PageOfLesson | undefined,

@@ -7,7 +7,7 @@ import { readRecord } from '../../lab/store/record.ts'
 import { pause } from '../../pause.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** What the log of the running drill says so far. */
+/** The progress of the running drill, from its log. */
 export interface DrillProgress {
   readonly timeline: Timeline
   readonly answer: DrillAnswer

@@ -53,7 +53,7 @@ export type UiCommand =
   | 'suspend'
   | 'quit'
 
-/** What commands do; the argument is a direction, or the index of a controller. */
+/** The handler of each command; its argument is a direction, or the index of a controller. */
 export type CommandHandlers = Readonly<Partial<Record<UiCommand, (argument: number) => void>>>
 
 /** A command and its keys. Its words are in the catalogues (`tui.keys`). */
@@ -225,7 +225,7 @@ export const keysIn = (input: string, key: Key): readonly string[] => {
   return key.meta ? [] : Array.from(input, (character) => unnamed[character] ?? character)
 }
 
-/** What a terminal sends for keys that have names. */
+/** The sequences that a terminal sends for keys that have names. */
 const sequences: Readonly<Record<string, string>> = {
   up: '\u001b[A',
   down: '\u001b[B',

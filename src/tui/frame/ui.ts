@@ -47,7 +47,7 @@ export interface UiServices {
   readonly home: Home
   readonly courseFolder: string
   readonly paint: Paint
-  /** What the terminal can show of programs in the UI's shells. */
+  /** The colours and characters that the terminal can show in the UI's shells. */
   readonly capabilities: Capabilities
   readonly machines: MachineAccess
   readonly keyboard: Pick<Keyboard, 'capture' | 'pass' | 'isInUse' | 'idleTime' | 'onMouse'>
@@ -67,7 +67,7 @@ export interface UiServices {
   readonly signal: AbortSignal
 }
 
-/** What the UI starts with. */
+/** The state that the UI starts with. */
 export interface UiStart {
   readonly study: Study
   readonly language: Language
@@ -93,8 +93,7 @@ export interface KeyTarget {
 export type Overlay = 'help' | 'palette'
 
 /**
- * What every component of the UI can use without being handed it. Only what changes seldom has a place here: each change
- * draws the whole UI.
+ * The React context of all components. It holds only values that seldom change, because each change redraws the whole UI.
  */
 export interface Ui extends UiServices {
   readonly language: Language

@@ -26,7 +26,7 @@ export interface LabScreenProps {
   readonly node: NodeName
   readonly shells: ShellDeck
   readonly notice: string | undefined
-  /** False while another screen shows. What is known of the lab stays until it comes back. */
+  /** False while another screen shows. The lab's state is kept meanwhile. */
   readonly isVisible: boolean
   /** Whether another program has the terminal. */
   readonly isHandedOver: boolean

@@ -16,7 +16,7 @@ export interface Entry {
   readonly definition: CheckDefinition
   readonly title: string
   readonly result: CheckResult | undefined
-  /** What the list shows. */
+  /** The outcome that the list shows. */
   readonly outcome: Outcome | undefined
   /** When it passed last. */
   readonly passedAt: string | undefined
@@ -33,7 +33,7 @@ export interface Group {
   readonly questions?: { readonly right: number; readonly of: number }
 }
 
-/** What is known besides the latest results. */
+/** The learner's progress, besides the latest results. */
 export interface Known {
   /** Questions that were answered correctly. */
   readonly understood?: readonly string[]

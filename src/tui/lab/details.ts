@@ -30,7 +30,7 @@ const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage)
 const commandRows = (line: string, { columns, paint }: MarkdownPage): readonly string[] =>
   cut(line, columns).map((row) => paint('accent', row))
 
-/** What a command printed on a controller. */
+/** The output of a command on a controller. */
 const evidenceRows = (
   { node, command: line, excerpt: seen }: Evidence,
   { columns, paint }: MarkdownPage

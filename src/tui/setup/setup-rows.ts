@@ -66,7 +66,7 @@ const findingRows = (
     : signed(paint(tone, sign), rows(text.message, columns - 2))
 }
 
-/** What will be done, and the findings about this machine, errors first. */
+/** The planned steps, and the findings about this machine, errors first. */
 export const surveyRows = (survey: Survey, columns: number, language: Language, paint: Paint): readonly string[] => {
   const words = language.messages.tui.setup
   const next = nextStep(survey)

@@ -9,7 +9,7 @@ import { type ListRows, spokenList } from '../frame/spoken-list.ts'
 import { cursorSign, milestoneIcons } from '../frame/theme.ts'
 import type { Ui } from '../frame/ui.ts'
 
-/** What rows of the time line depend on, besides the snapshots. */
+/** The inputs for rows of the time line, besides the snapshots. */
 export interface TimelineSetting {
   readonly columns: number
   /** Milliseconds since 1970. */

@@ -13,7 +13,7 @@ export interface WorkScreenProps {
   readonly title: string
   readonly heading: string
   readonly work: StartedWork
-  /** What keys do after a failure. */
+  /** The key hints shown after a failure. */
   readonly failedKeys: string
   readonly onStop: () => void
   readonly onRetry: () => void

@@ -8,7 +8,7 @@ import { textOf } from '../frame/notice.ts'
 import { stepRows } from './steps.ts'
 import type { StartedWork } from './useWork.ts'
 
-/** What the present step is about, or why the work failed. */
+/** Details of the current step, or the reason for the failure. */
 const remarkRows = (
   work: StartedWork,
   now: number,

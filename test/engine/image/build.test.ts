@@ -24,7 +24,7 @@ type Behaviour = (program: string, args: readonly string[], options: ProgramOpti
 
 const ended = (exitCode = 0, stdout = '', stderr = ''): ProgramResult => ({ kind: 'ended', exitCode, stdout, stderr })
 
-/** What the programs of a build leave on the disk, without doing their work. */
+/** Leaves the files that the programs of a build would, without doing their work. */
 const leavings: Behaviour = async (program, args, options) => {
   if (program === 'apt-get') return ended(0, 'Debian\ttrixie\thttp://mirror.example/debian/\ttrixie\tmain\tamd64\n')
   if (program === 'apt-config') return ended(0, 'Acquire::http::Proxy "http://proxy.example:3142";\n')

@@ -12,7 +12,7 @@ const line = (
   architecture = 'amd64'
 ): string => [origin, codename, uri, suite, component, architecture].join('\t')
 
-/** What apt says of a source that it has no list of. */
+/** The output of apt for a source that it has no list of. */
 const configured = (uri: string, suite: string, component = 'main'): string =>
   line('$(ORIGIN)', '$(CODENAME)', uri, suite, component)
 

@@ -117,7 +117,7 @@ describe('examine', () => {
   it('has no complaint about a complete machine, and keeps the order of the findings', async () => {
     prepared()
     const findings = await examine(patient)
-    // What building an image takes is said only as long as one has to be built.
+    // The requirements of an image build are reported only as long as one has to be built.
     const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror']
     expect(findings.map(({ id }) => id)).toEqual(
       findingIds.filter((id) => id.startsWith('lxd.') && !ofBuilding.includes(id))

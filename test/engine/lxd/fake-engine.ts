@@ -56,7 +56,7 @@ export class FakeEngine {
   readonly images = new Map<string, string>()
   readonly volumes = new Map<string, Map<string, number>>()
   readonly instances = new Map<string, Instance>()
-  /** What `systemctl is-system-running` says, call by call; the last answer stays. */
+  /** The answers of `systemctl is-system-running`, call by call; the last answer stays. */
   bootStates = ['starting', 'running']
   changes = 0
   /** How many changes are refused because something else is still under way. */

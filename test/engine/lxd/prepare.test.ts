@@ -79,7 +79,7 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
   return error instanceof QuorateError ? error.code : String(error)
 }
 
-/** What a complete preparation leaves on the engine. */
+/** Expects all that a complete preparation leaves on the engine. */
 const expectComplete = (on: FakeEngine = engine): void => {
   expect([...on.projects.keys()]).toEqual(['quorate'])
   expect(on.pools.get('quorate')?.driver).toBe('btrfs')

@@ -63,7 +63,7 @@ const hypervisor = (): Hypervisor => {
     }
   return {
     state: async (node) => {
-      // What the machine itself did about its power.
+      // The machine may have switched itself off.
       if (states[node] === 'running' && existsSync(join(folder, 'off'))) {
         await rm(join(folder, 'off'))
         states[node] = 'stopped'

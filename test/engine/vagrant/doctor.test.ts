@@ -37,7 +37,7 @@ const host = (answers: Readonly<Record<string, ProgramResult>> = {}, more: Parti
 
 const libvirt: BoxChoice = { provider: 'libvirt', box: 'debian/bookworm64', isThere: true }
 
-/** What there is to choose where nothing can run a machine. */
+/** The choice of a box where nothing can run a machine. */
 const nothing = async (): Promise<BoxChoice> => {
   throw environmentError('vagrant-no-provider', { detail: '' })
 }
@@ -50,7 +50,7 @@ describe('the doctor for Vagrant', () => {
     const found = await levels(host())
     expect(found).toMatchObject({ 'vagrant.program': 'ok', 'vagrant.libvirt': 'ok', 'vagrant.box': 'ok' })
     expect(found['vagrant.hardware']).toBe('warn')
-    // What the boot sector ends QEMU with, where KVM runs it.
+    // The boot sector ends QEMU with this exit code when KVM runs it.
     expect(await levels(host({ 'qemu-system-x86_64': ended('', '', 3) }))).toMatchObject({ 'vagrant.hardware': 'ok' })
   })
 
@@ -86,7 +86,7 @@ describe('the doctor for Vagrant', () => {
     const bare = host({}, { findProgram: async (name) => (name === 'syslinux' ? undefined : `/usr/bin/${name}`) })
     const findings = await examine(bare, async () => ({ ...libvirt, isThere: false }))
     expect(findings.find(({ id }) => id === 'vagrant.box')).toMatchObject({ level: 'warn', detail: libvirt.box })
-    // Who is not root and needs no box of their own is not sent to somebody who is.
+    // A user who needs no box of their own is not told to ask root.
     expect(findings.find(({ id }) => id === 'vagrant.box-tools')).toMatchObject({
       level: 'warn',
       detail: 'syslinux',

@@ -31,7 +31,7 @@ const snapshotOf = (nodes: Partial<Record<NodeName, LiveNode>>, at = 1000): Live
 
 const solved = snapshotOf({})
 
-/** What changes where some nodes are no more as solved. */
+/** The events when some nodes leave the solved state. */
 const changes = (nodes: Partial<Record<NodeName, LiveNode>>, before = solved): readonly Omit<LiveEvent, 'at'>[] =>
   eventsBetween(before, snapshotOf(nodes, 2000)).map(({ nodes: about, change }) => ({ nodes: about, change }))
 
@@ -140,7 +140,7 @@ describe('what changed between two looks', () => {
     expect(changes({ controller2: there })).toMatchObject([
       { change: vip(['controller1'], ['controller1', 'controller2']) }
     ])
-    // Whoever falls silent has it until another one does.
+    // A controller that falls silent has it until another one does.
     const fallen = snapshotOf({ controller1: silent('controller1', 'stopped') })
     expect(eventsBetween(solved, fallen).map(({ change }) => change.kind)).toEqual(['power'])
     expect(changes({ controller1: silent('controller1', 'stopped'), controller2: there }, fallen)).toEqual([

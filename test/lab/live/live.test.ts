@@ -8,7 +8,7 @@ import { type NodeName, nodeNames } from '../../../src/topology.ts'
 import { outputOf } from '../../probe/pulse/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
-/** What a controller does with a question. */
+/** A controller's reaction to a question. */
 type Behaviour = 'answers' | 'says nothing' | 'refuses' | 'hangs at the door' | 'talks nonsense'
 
 /** Controllers without machines, which answer as told. */

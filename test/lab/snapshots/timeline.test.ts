@@ -100,7 +100,7 @@ describe('the time line of snapshots', () => {
     const timeline = timelineOf(record, journal)
     expect(of(timeline, 'untouched')?.lost).toEqual(['ntp.one', 'ntp.two'])
     expect(of(timeline, 'a')?.lost).toEqual(['ntp.two'])
-    // What failed again since then is not lost.
+    // A check that has failed again since then does not count as lost.
     expect(of(timeline, 'b')?.lost).toEqual([])
   })
 

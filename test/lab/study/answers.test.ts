@@ -45,7 +45,7 @@ describe('a lab of questions', () => {
     expect(await progressIn(home, 'work')).toMatchObject({ state: 'open' })
   })
 
-  it('is passed by whoever was wrong first, without the points for it', async () => {
+  it('is passed by a learner who was wrong first, without the points for it', async () => {
     const home = await newHome()
     const first = await answer(home, ['quorum', false], ['half', true], ['budget', true])
     expect(first).toEqual([false, false, false])

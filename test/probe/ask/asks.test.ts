@@ -17,7 +17,7 @@ import { scriptFor, topology } from '../recorded.ts'
 const context = { node: 'controller1', topology } as const
 const bounds = { seconds: 0.5, bytes: 100 }
 
-/** What the shell has of each answer, where something of the script is another. */
+/** The answers that the shell gets when the script is changed. */
 const answersWith = async (changed: (text: string) => string, ...asks: readonly Ask[]) => {
   const one = (to: string) =>
     `answer ${quote(to)}; code=$?; printf '%s\\036%s\\036%s\\036' "$connected" "$code" "$answer"`
@@ -56,7 +56,7 @@ const neverAccepting = async (): Promise<number> => {
 }
 
 describe('questions over sockets', () => {
-  it('are asked once, whoever wants to know', () => {
+  it('are asked once, however many probes need them', () => {
     const asks = () => [tcp(1)]
     const needs = [1, 2].map(() => ({ needs: { asks }, system: undefined }))
     const text = askingCommand({ needs, systems: [], context, text: '', seconds: 1, bytes: 1 })
@@ -136,12 +136,12 @@ describe.runIf(onLinux)('the answer to a question over a socket', { timeout: 30_
     ])
   })
 
-  it('is bounded in bytes, whoever floods', async () => {
+  it('is bounded in bytes when a server floods it', async () => {
     const port = await serve('127.0.0.1', 0, (socket) => socket.write('x'.repeat(1_000_000)))
     expect(await answerTo(tcp(port))).toEqual({ connected: true, code: 0, answer: 'x'.repeat(100) })
   })
 
-  it('is bounded in time, whoever goes on and on', async () => {
+  it('is bounded in time when a server never stops', async () => {
     const port = await serve('127.0.0.1', 0, (socket) => {
       const drip = setInterval(() => socket.write('x'), 1)
       socket.on('close', () => clearInterval(drip))

@@ -9,7 +9,7 @@ import { commandFor, onLinux } from '../asking.ts'
 
 const context = { node: 'controller1', topology: topologyOf('10.99') } as const
 
-/** What the shell prints after it has asked, with a program in the place of systemctl. */
+/** The shell's output after it has asked, with a program in the place of systemctl. */
 const run = (needs: Needs, systemctl: string, after: string): string => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-shared-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))

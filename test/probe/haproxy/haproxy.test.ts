@@ -321,7 +321,7 @@ describe('the running HAProxy', () => {
   })
 })
 
-/** What HAProxy prints about servers that are all active, or all backups. */
+/** HAProxy's output for servers that are all active, or all backups. */
 const servers = (backup: boolean) => (text: string) =>
   text.replace(
     /^(galera,controller\d,(?:[^,]*,){17})[01],[01],/gm,

@@ -236,7 +236,7 @@ describe('what daemons in trouble say', () => {
   )
 })
 
-/** What an answer says at the least where all is well. */
+/** The least that each answer of a healthy cluster contains. */
 const healthy: Partial<Record<QuestionId, object>> = {
   'chrony.tracking': {},
   'galera.status': { status: 'Primary' },

@@ -5,7 +5,7 @@ import type { NodeName } from '../../../src/topology.ts'
 import { recordingOf, solvedCluster } from '../pacemaker/recorded.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
 
-/** What one section printed, and its exit code. */
+/** The output of one section, and its exit code. */
 export interface Printed {
   readonly text: string
   readonly exitCode?: number
@@ -47,7 +47,7 @@ export interface MachineDifference {
 
 const units = ['chrony', 'memcached', 'mariadb', 'rabbitmq-server', 'corosync', 'pacemaker', 'haproxy']
 
-/** What the machine's part prints. */
+/** The output of the part about the machine. */
 const machineText = (node: NodeName, difference: MachineDifference = {}): string => {
   const { without = [], halted = [], uninstalled = [], cut = [], bare = [] } = difference
   const { bootedAt = 3_700_000, startedAt = 3_720_000, vip = node === 'controller1' } = difference
@@ -75,7 +75,7 @@ const machineText = (node: NodeName, difference: MachineDifference = {}): string
   ].join('\n')
 }
 
-/** What `readGaleraStatus` needs beside a recorded status. */
+/** The variables that `readGaleraStatus` needs besides a recorded status. */
 const variables = 'version\t10.11.19-MariaDB-0+deb12u1\nwsrep_on\tON\nwsrep_sst_method\trsync\n'
 
 /** A recorded status of Galera as the question gets it. */
@@ -84,7 +84,7 @@ export const galeraText = (recording: string): string => {
   return `${(fixture(`galera/${recording}.status.tsv`).match(wanted) ?? []).join('')}${variables}`
 }
 
-/** What tools of the cluster printed in a situation. */
+/** The output of the cluster's tools in a situation. */
 export const clusterText = (
   folder: 'corosync' | 'pacemaker',
   situation: string,
@@ -96,11 +96,11 @@ export const clusterText = (
   return found
 }
 
-/** What the broker's recorded answer has of what a pulse asks. */
+/** The part of the broker's recorded answer that a pulse asks for. */
 export const brokerText = (recording: string, node: NodeName): string =>
   sectionOf(fixture(`rabbitmq/${recording}.${node}.txt`), 'rabbitmq.broker')
 
-/** What HAProxy's socket printed. */
+/** The output of HAProxy's socket. */
 export const balancerText = (recording: string): string => `${fixture(`haproxy/${recording}.txt`).trimEnd()}\n\n`
 
 const tracking = (address: string): string =>
@@ -142,7 +142,7 @@ export const outputOf = (
 export const scriptFor = (node: NodeName, asked = recordedQuestions) =>
   buildPulse(asked, undefined, { node, topology }, nonce)
 
-/** What is read of an output. */
+/** The pulse that is parsed from an output. */
 export const readFrom = (node: NodeName, output: string): Pulse | undefined => readPulse(scriptFor(node), output)
 
 /** The pulse of a controller where all labs are solved, with differences. */
@@ -156,11 +156,11 @@ export const pulseFor = (
   return pulse
 }
 
-/** What is found where one question is answered like this. */
+/** The finding when one question is answered like this. */
 export const found = (id: QuestionId, printed: Printed, node: NodeName = 'controller1') =>
   findingOf(pulseFor(node, { [id]: printed }), id)
 
-/** What a controller answered to a question. */
+/** A controller's answer to a question. */
 export const findingOf = ({ findings }: Pulse, wanted: QuestionId) => {
   const question = questions.find(({ id }) => id === wanted)
   return question && findings[question.system][question.name]

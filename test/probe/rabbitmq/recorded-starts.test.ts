@@ -6,7 +6,7 @@ import { type Log, logSection, type Problem, readLog } from '../../../src/probe/
 import { onLinux, printed } from '../asking.ts'
 import { topology } from '../recorded.ts'
 
-/** What the probe reads from the log of a start that failed on a real controller, with RabbitMQ 4.0.5. */
+/** The parsed log of a start that failed on a real controller, with RabbitMQ 4.0.5. */
 const logOf = async (name: string): Promise<Log | undefined> => {
   const folder = mkdtempSync(join(tmpdir(), 'rabbitmq-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))

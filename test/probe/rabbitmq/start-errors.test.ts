@@ -3,7 +3,7 @@ import { readStartErrors } from '../../../src/probe/rabbitmq/start-errors.ts'
 
 const now = Date.parse('2026-07-01T12:00:00Z') / 1000
 
-/** What the broker said, from messages as `MM:SS TEXT`, with a process before the text if it is not the usual one. */
+/** The broker's start error, from messages as `MM:SS TEXT`, with a process before the text if it is not the usual one. */
 const said = (messages: readonly string[], startedAgo = 20, errorLog: readonly string[] = []) =>
   readStartErrors(
     [

@@ -83,7 +83,7 @@ describe('the keyboard', () => {
     expect(captured).toBe('ls\u001dq')
   })
 
-  it('leaves keys to whoever captured them last', async () => {
+  it('leaves keys to the handler that captured them last', async () => {
     const { stream, terminal } = terminalOf()
     const keyboard = keyboardOf(terminal)
     const endFirst = keyboard.capture(() => undefined)

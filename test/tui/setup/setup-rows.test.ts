@@ -31,7 +31,7 @@ describe('what is said before anything is set up', () => {
     { id: 'lxd.platform', level: 'ok', detail: 'linux x64', fixable: false }
   ]
 
-  it('says to whoever listens what is wrong in words', () => {
+  it('tells a screen reader in words what is wrong', () => {
     const spoken = paintFor(false, true, { spoken: true })
     const rows = surveyRows({ engine: 'lxd', findings, plan: planOf('lxd', findings, 'absent') }, 100, english, spoken)
     expect(rows.filter((row) => /^(?:To be fixed|Attention|All right): /.test(row))).toHaveLength(3)
@@ -47,7 +47,7 @@ describe('what is said before anything is set up', () => {
     expect(text).toContain('4.3 GB on disk')
     expect(text.indexOf('✖ Programs that the engine needs')).toBeLessThan(text.indexOf('! Only 5.0 GiB'))
     expect(text.indexOf('! Only 5.0 GiB')).toBeLessThan(text.indexOf('✔'))
-    // What Quorate mends itself is not for the person to mend.
+    // The user is not asked to fix anything that Quorate fixes itself.
     expect(text).not.toContain('doctor --fix')
   })
 

@@ -75,7 +75,7 @@ export const openLocalShell = (options: LocalShellOptions = {}) => {
   return { shell, onCommandEnd }
 }
 
-/** What shows, without colours. */
+/** The visible text, without colours. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are taken out
 export const plain = (row: string): string => row.replace(/\u001b\[[0-9;]*m/g, '')
 

@@ -26,7 +26,7 @@ const rowsAfter = async (
 const firstRow = async (output: string, capabilities?: Capabilities): Promise<string> =>
   (await rowsAfter(output, undefined, capabilities))[0]?.trimEnd() ?? ''
 
-/** What programs may send: text of any kind, sequences with any parameters, and any bytes. */
+/** Output that programs may send: text of any kind, sequences with any parameters, and any bytes. */
 const output = fc
   .array(
     fc.oneof(

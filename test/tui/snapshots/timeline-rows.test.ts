@@ -85,7 +85,7 @@ describe('the rows of the time line', () => {
     expect(inChinese[3]).toBe('  ◆ 现在：12分钟前恢复 quorum/start 之后的状态')
   })
 
-  it('are sentences for whoever listens', () => {
+  it('are sentences for a screen reader', () => {
     const timeline: Timeline = {
       milestones: [milestone({ name: 'quorum/start', role: 'start' }), milestone({ name: 'mine', isPassed: false })],
       now: { from: 'quorum/start', how: 'restored', at: new Date(start).toISOString() }

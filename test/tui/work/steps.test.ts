@@ -37,7 +37,7 @@ describe('steps', () => {
     expect(stepRows(steps, 'failed', 7300, 60, en, paint)[1]).toBe('✖ Waiting until the services are healthy again 5 s')
   })
 
-  it('are said in words, line by line, to whoever listens', () => {
+  it('are said in words, line by line, to a screen reader', () => {
     const steps = seenAfter([0, { step: 'start-controllers' }], [2100, { step: 'wait-for-services', done: 0.5 }])
     const spoken = paintFor(false, true, { spoken: true })
     expect(stepRows(steps, 'running', 7300, 80, en, spoken)).toEqual([
