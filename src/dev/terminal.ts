@@ -47,6 +47,7 @@ export const openTerminal = (
   const listeners = new Set<() => void>()
   let raw = ''
   let isOver = false
+  let isAllDrawn = false
   child.onData((data) => {
     raw += data
     screen.write(data, () => {
@@ -58,8 +59,12 @@ export const openTerminal = (
   const ended = new Promise<number>((resolve) =>
     child.onExit(({ exitCode }) => {
       isOver = true
-      resolve(exitCode)
-      for (const listener of listeners) listener()
+      // The emulator parses later than it is written to: the last output may not be on the screen yet.
+      screen.write('', () => {
+        isAllDrawn = true
+        resolve(exitCode)
+        for (const listener of listeners) listener()
+      })
     })
   )
   const text = (): string => {
@@ -94,7 +99,7 @@ export const openTerminal = (
         }
         const test = (): void => {
           if (fits(text())) resolve()
-          else if (isOver) reject(new Error(`it ended; the screen:\n${text()}`))
+          else if (isAllDrawn) reject(new Error(`it ended; the screen:\n${text()}`))
           else return
           stop()
         }
