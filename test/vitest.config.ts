@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
@@ -24,10 +25,13 @@ export default defineConfig({
           exclude: [endToEnd, ...onRequest, alone],
           // A machine that is busy with something else is no reason to fail.
           testTimeout: 30_000,
-          sequence: { groupOrder: 0 }
+          // By default one core is left free, which is half of a small machine.
+          maxWorkers: availableParallelism(),
+          // Not 0: with a single worker, Vitest would run that group last.
+          sequence: { groupOrder: 1 }
         }
       },
-      { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 1 } } },
+      { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 2 } } },
       {
         extends: true,
         test: {
@@ -40,7 +44,7 @@ export default defineConfig({
           // There is one lab on the machine: one file at a time, after the unit tests, which would slow it down.
           fileParallelism: false,
           maxWorkers: 1,
-          sequence: { groupOrder: 2 }
+          sequence: { groupOrder: 3 }
         }
       }
     ]
