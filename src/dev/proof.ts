@@ -94,6 +94,7 @@ const sourcesOf = (probes: readonly ProbeId[]): readonly string[] => {
 const commonSources = [
   ...['read.ts', 'registry.ts', 'script.ts'].map((file) => `src/probe/${file}`),
   ...filesOf('src/check'),
+  'src/lab/look/experiment.ts',
   'src/engine/channel.ts',
   'src/engine/exec.ts',
   ...['controllers.ts', 'create.ts', 'names.ts', 'prepare.ts', 'template.ts'].map((file) => `src/engine/lxd/${file}`)

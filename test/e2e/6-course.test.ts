@@ -23,6 +23,12 @@ const commands = Object.entries(commandsSchema.parse(parse(readFileSync('labs/co
   ([name, ofPackage]) => (course.labs.some(({ packages }) => packages.includes(name)) ? [] : ofPackage)
 )
 
+/**
+ * Labs whose experiments run here. They use every key of a step, and those of haproxy go through Galera and Pacemaker. The
+ * others wait for minutes; `npm run prove` runs them whenever they or their runner change.
+ */
+const withExperiments = ['ntp', 'memcached', 'haproxy']
+
 const solvedState = 'course-solved'
 
 const check = async (args: readonly string[], expected: number): Promise<readonly CheckResult[]> => {
@@ -47,16 +53,14 @@ afterAll(async () => {
 })
 
 describe('the labs in the order of the course', () => {
-  it.each(all)(
-    '%s: nothing passes before, and everything after the reference solution, experiments included',
-    async (id) => {
-      const before = await check([id], 1)
-      expect(before.filter(({ outcome }) => outcome === 'pass' || outcome === 'error')).toEqual([])
-      const solved = await quorate(['solve', id])
-      expect(solved, solved.stderr).toMatchObject({ code: 0 })
-      expect(notPassed(await check([id, '--behaviour'], 0))).toEqual([])
-    }
-  )
+  it.each(all)('%s: nothing passes before, and everything after the reference solution', async (id) => {
+    const before = await check([id], 1)
+    expect(before.filter(({ outcome }) => outcome === 'pass' || outcome === 'error')).toEqual([])
+    const solved = await quorate(['solve', id])
+    expect(solved, solved.stderr).toMatchObject({ code: 0 })
+    const options = withExperiments.includes(id) ? ['--behaviour'] : []
+    expect(notPassed(await check([id, ...options], 0))).toEqual([])
+  })
 
   it('leave one another alone: at the end, all checks of the course pass', async () => {
     expect(notPassed(await check(all, 0))).toEqual([])
