@@ -26,6 +26,7 @@ const emptyHome = { QUORATE_HOME: join(folder, 'home') }
 describe('a wrong call', () => {
   it.each([
     [['chekc', 'memcached'], 2, 'check'],
+    [['stauts'], 2, '--help'],
     [['check', 'memcachd'], 2, 'memcached'],
     [['read', 'galeria'], 2, 'labs'],
     [['hint', 'memcached', 'instal'], 2, 'install'],

@@ -112,7 +112,8 @@ export const labErrors = {
   }),
   'lab-unknown': (p: { id: string; nearest: string | undefined }) => ({
     message: `There is no lab «${p.id}» in this course.${meant(p.nearest)}`,
-    fix: 'List them: quorate labs'
+    // `quorate WORD` opens a lab, so a mistyped command ends up here too.
+    fix: p.nearest === undefined ? 'List them: quorate labs. All commands: quorate --help' : 'List them: quorate labs'
   }),
   'task-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
     message: `The lab ${p.lab} has no task «${p.id}».${meant(p.nearest)}`,

@@ -107,7 +107,10 @@ export const labErrors = {
   }),
   'lab-unknown': (p: { id: string; nearest: string | undefined }) => ({
     message: `这门课程中没有实验“${p.id}”。${meant(p.nearest)}`,
-    fix: '列出所有实验：quorate labs'
+    fix:
+      p.nearest === undefined
+        ? '列出所有实验：quorate labs。查看所有命令：quorate --help'
+        : '列出所有实验：quorate labs'
   }),
   'task-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
     message: `实验 ${p.lab} 中没有任务“${p.id}”。${meant(p.nearest)}`,
