@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
+import { programFile } from '../src/dev/program.ts'
 
 const module = JSON.stringify(new URL('../src/garbage.ts', import.meta.url).href)
 
@@ -45,5 +46,15 @@ describe('a program that is kept from a deadlock at exit', () => {
     const { status, stdout } = run('', '--trace-gc')
     expect(status).toBe(0)
     expect(stdout).not.toContain('testing')
+  })
+})
+
+describe('the built program', () => {
+  it('collects garbage before an early exit', () => {
+    const exitEarly = "data:text/javascript,process.once('beforeExit', () => process.exit(7))"
+    const argv = ['--trace-gc', '--import', exitEarly, programFile, '--version']
+    const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
+    expect(status).toBe(7)
+    expect(stdout).toContain('testing')
   })
 })
