@@ -93,7 +93,7 @@ const sourcesOf = (probes: readonly ProbeId[]): readonly string[] => {
 /** The source files that every proof depends on. */
 const commonSources = [
   ...['read.ts', 'registry.ts', 'script.ts'].map((file) => `src/probe/${file}`),
-  ...filesOf('src/check'),
+  ...globSync('src/check/**/*.ts', { cwd: rootFolder }).toSorted(),
   'src/lab/look/experiment.ts',
   'src/engine/channel.ts',
   'src/engine/exec.ts',
