@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DrillStep } from '../../course/drills/schema.ts'
-import { redact } from '../../course/redact.ts'
+import { redactCommand } from '../../course/redact.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
@@ -27,7 +27,7 @@ const commandEntry = ({ course, values }: Study, node: NodeName, typed: string):
   entry: 'command',
   at: Date.now(),
   node,
-  text: redact(
+  text: redactCommand(
     stripControl(typed.slice(0, 10 * longestText))
       .replace(/\s+/g, ' ')
       .trim(),
