@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KnownState } from '../../engine/engine.ts'
+import type { QuorateError } from '../../errors.ts'
 import type { Page } from '../../host-services/pages.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import { type Pulse, understood } from '../../probe/pulse/pulse.ts'
@@ -9,7 +10,7 @@ import type { LiveEvent } from './change.ts'
 
 /** The state of one controller at a moment. */
 export type LiveNode =
-  /** It has not answered yet. */
+  /** It has not answered yet, or Quorate failed to read its answer. */
   | { readonly kind: 'unseen' }
   /** `askedAt`: the time of the last answer to each question. */
   | {
@@ -40,6 +41,8 @@ export interface LiveSnapshot {
   readonly pages?: readonly Page[] | undefined
   /** When another command last worked on the controllers. */
   readonly activeAt?: number | undefined
+  /** The first error in Quorate's own code while it asked or read an answer. */
+  readonly defect?: QuorateError | undefined
   /** Changes, oldest first. */
   readonly events: readonly LiveEvent[]
 }

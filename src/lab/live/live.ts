@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
+import { defect, messageOf } from '../../errors.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import { buildPulse, type Pulse, readPulse } from '../../probe/pulse/pulse.ts'
 import { liveSystem, type QuestionId, questions, type SystemQuestion, systemIds } from '../../probe/pulse/systems.ts'
@@ -87,6 +88,7 @@ export class LiveCluster {
   #fencing: readonly PowerAction[] = []
   #fencingChanged: number | undefined
   #pages: LiveSnapshot['pages']
+  #defect: LiveSnapshot['defect']
   #inspectedAt = 0
   #changedAt = Date.now()
   readonly #startedAt = Date.now()
@@ -181,10 +183,12 @@ export class LiveCluster {
       if (pulse !== undefined) this.#hear(connection, pulse)
       else if (connection.channel === undefined || Date.now() - connection.answeredAt >= silentAfter)
         this.#fallSilent(connection)
-    } catch {
-      // An error of the engine is no answer either.
-      this.#drop(connection)
-      this.#fallSilent(connection)
+    } catch (error) {
+      // A fault of Quorate's own says nothing about the controller, and must not end the shells beside the view.
+      this.#defect ??= defect(messageOf(error), error)
+      connection.node = { kind: 'unseen' }
+      connection.answeredAt = Date.now()
+      this.#gather()
     } finally {
       isOwed = false
       clearTimeout(timer)
@@ -195,7 +199,8 @@ export class LiveCluster {
   async #pulse(name: NodeName, connection: Connection): Promise<Pulse | undefined> {
     const { controllers } = this.#options
     if (connection.channel === undefined) {
-      connection.channel = await this.#within(controllers.openChannel(name), (late) => late.close())
+      // An error of the engine is no answer either.
+      connection.channel = await this.#within(controllers.openChannel(name), (late) => late.close()).catch(() => undefined)
       if (connection.channel === undefined) return undefined
     }
     const now = Date.now()
@@ -209,8 +214,8 @@ export class LiveCluster {
     const context = { node: name, topology: controllers.identity.topology }
     const script = buildPulse(asked, known, context, randomBytes(16).toString('hex'))
     for (const { id } of asked) connection.askedAt.set(id, now)
-    const answer = await connection.channel.ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes })
-    if (answer.kind === 'silent') {
+    const answer = await connection.channel.ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes }).catch(() => undefined)
+    if (answer?.kind !== 'output') {
       this.#drop(connection)
       return undefined
     }
@@ -359,7 +364,7 @@ export class LiveCluster {
     const { controller1, controller2, controller3 } = this.#connections
     const nodes = { controller1: controller1.node, controller2: controller2.node, controller3: controller3.node }
     const before = this.#snapshot
-    const host = { fencing: this.#fencing, pages: this.#pages, activeAt: this.#activeAt }
+    const host = { fencing: this.#fencing, pages: this.#pages, activeAt: this.#activeAt, defect: this.#defect }
     const after = { at: Date.now(), nodes, ...host, events: before.events }
     this.#snapshot = { ...after, events: record(before.events, eventsBetween(before, after)) }
     for (const listener of this.#listeners) listener()

@@ -1,4 +1,4 @@
-import { type ReactElement, useMemo } from 'react'
+import { type ReactElement, useEffect, useMemo } from 'react'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -16,7 +16,11 @@ export interface ClusterPaneProps {
 export const ClusterPane = ({ snapshot, size }: ClusterPaneProps): ReactElement => {
   const ui = useUi()
   useWatching(ui)
-  const { paint, language } = ui
+  const { paint, language, sayProblem } = ui
+  const { defect } = snapshot
+  useEffect(() => {
+    if (defect !== undefined) sayProblem(defect)
+  }, [defect, sayProblem])
   const { columns, rows } = size
   const shown = useMemo(
     () =>

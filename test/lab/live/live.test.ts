@@ -4,9 +4,12 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Channel, ChannelAnswer, MachineState } from '../../../src/engine/engine.ts'
 import { LiveCluster } from '../../../src/lab/live/live.ts'
+import { readPulse } from '../../../src/probe/pulse/pulse.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
 import { outputOf } from '../../probe/pulse/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
+
+vi.mock('../../../src/probe/pulse/pulse.ts', { spy: true })
 
 /** A controller's reaction to a question. */
 type Behaviour = 'answers' | 'says nothing' | 'refuses' | 'hangs at the door' | 'talks nonsense'
@@ -116,6 +119,23 @@ afterEach(() => {
 const pass = (milliseconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(milliseconds)
 
 describe('the live cluster', () => {
+  it('reports a bug of a parser as a defect, and calls no controller silent for it', async () => {
+    const { live, node, kinds } = start()
+    await pass(500)
+    const before = kinds()
+    vi.mocked(readPulse).mockImplementation(() => {
+      throw new TypeError('a bug')
+    })
+    onTestFinished(() => void vi.mocked(readPulse).mockReset())
+    await pass(10_000)
+    expect(live.getSnapshot().defect).toMatchObject({ kind: 'defect', cause: { message: 'a bug' } })
+    expect(nodeNames.map((name) => node(name).kind)).toEqual(['unseen', 'unseen', 'unseen'])
+    expect(kinds()).toEqual(before)
+    vi.mocked(readPulse).mockReset()
+    await pass(2000)
+    expect(node('controller1').kind).toBe('answering')
+  })
+
   it('knows all about three controllers within the first second', async () => {
     const { live, node } = start()
     await pass(500)
