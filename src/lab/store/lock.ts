@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { link, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { link, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { z } from 'zod'
 import { environmentError, isSystemError } from '../../errors.ts'
@@ -92,24 +92,28 @@ const takeLock = async (path: string, command: string): Promise<Lock | Holder> =
       const found = await read(path)
       if (found === undefined) continue
       if (found.holder !== undefined && (await isAlive(found.holder))) return found.holder
-      await discardStale(path, found.text)
+      const rival = await discardStale(path, found.text, command)
+      if (rival !== undefined) return rival
     }
   } finally {
     await rm(unique, { force: true })
   }
 }
 
-/** Removes the lock of a process that has ended. Moves it away first, and back if it is another process's new lock by now. */
-const discardStale = async (path: string, staleText: string): Promise<void> => {
-  const aside = `${path}.stale.${randomBytes(6).toString('hex')}`
+/**
+ * Removes the lock of a process that has ended. A second lock lets only one process do that at a time: another one would remove
+ * the new lock that has taken its place meanwhile.
+ * @returns the process that is removing it just now, if that is another one
+ */
+const discardStale = async (path: string, staleText: string, command: string): Promise<Holder | undefined> => {
+  const turn = await takeLock(`${path}.stale`, command)
+  if (!isLock(turn)) return turn
   try {
-    await rename(path, aside)
-  } catch (error) {
-    if (isMissing(error)) return
-    throw error
+    if ((await read(path))?.text === staleText) await rm(path, { force: true })
+    return undefined
+  } finally {
+    await turn.release()
   }
-  if ((await readFile(aside, 'utf8')) !== staleText) await link(aside, path).catch(() => undefined)
-  await rm(aside, { force: true })
 }
 
 const tryAcquire = (path: string, command: string): Promise<Lock | Holder> =>

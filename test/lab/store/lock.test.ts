@@ -66,6 +66,31 @@ describe('a lock', () => {
     await Promise.all(rivals.filter(({ said }) => said === 'held').map(({ child }) => kill(child)))
   })
 
+  it('never has two holders, in whatever order rivals find that its process has ended', async () => {
+    const stale = JSON.stringify({ pid: process.pid, born: '1', command: 'old', since: '2020-01-01T00:00:00Z' })
+    for (let round = 0; round < 15; round += 1) {
+      await writeFile(path, stale)
+      // Each rival starts some file operations later than the one before.
+      const rivals = await Promise.allSettled(
+        Array.from({ length: 12 }, async (_, rival) => {
+          for (let step = 0; step < rival; step += 1) await readdir(folder)
+          return acquire(path, `rival ${rival}`)
+        })
+      )
+      const holders = rivals.flatMap((rival) => (rival.status === 'fulfilled' ? [rival.value] : []))
+      expect(holders).toHaveLength(1)
+      await holders[0]?.release()
+    }
+    expect(await readdir(folder)).toEqual([])
+  })
+
+  it('is taken over although a process was killed while it took it over', async () => {
+    const stale = JSON.stringify({ pid: process.pid, born: '1', command: 'old', since: '2020-01-01T00:00:00Z' })
+    for (const file of [path, `${path}.stale`]) await writeFile(file, stale)
+    await (await acquire(path, 'new')).release()
+    expect(await readdir(folder)).toEqual([])
+  })
+
   it('is free if its process number belongs to another program now', async () => {
     await writeFile(
       path,
