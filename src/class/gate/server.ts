@@ -39,6 +39,9 @@ const reasons = {
   unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
 } as const
 
+/** The engine's answer to a call whose work goes on. */
+const startedSchema = z.object({ metadata: z.object({ id: z.string() }) })
+
 const reply = (response: http.ServerResponse, status: number, document: object): void => {
   if (response.headersSent) response.destroy()
   else response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(document))
@@ -83,8 +86,43 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       })
       .end(body === undefined ? undefined : JSON.stringify(body))
 
-  const hasRoomForSnapshot = async (instance: string): Promise<boolean> =>
-    z.array(z.string()).parse(await engine.get(`${instance}/snapshots`)).length < mostSnapshots
+  /**
+   * Passes a call on, and its answer back.
+   * @param keepsBody waits for the answer also if the desk hangs up, and returns its body
+   */
+  const pass = async (call: Call, response: http.ServerResponse, keepsBody = false): Promise<unknown> => {
+    const sent = send(call)
+    if (!keepsBody) response.on('close', () => response.writableFinished || sent.destroy())
+    const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
+    sent.on('error', () => response.destroy())
+    const status = answer.statusCode ?? 502
+    if (status === 403 || status === 401) {
+      answer.resume()
+      return refuse(response, 403, reasons.revoked)
+    }
+    if (!keepsBody) return pipeline(answer, response.writeHead(status, { 'Content-Type': 'application/json' }))
+    const body = await bodyOf(answer)
+    reply(response, status, Object(body))
+    return body
+  }
+
+  /** The last call for a snapshot of each controller. */
+  const saving = new Map<string, Promise<unknown>>()
+
+  /** Counts the snapshots of a controller only when the one before is complete, so that parallel calls cannot pass the limit. */
+  const saveInTurn = async (instance: string, call: Call, response: http.ServerResponse): Promise<void> => {
+    const save = async (): Promise<void> => {
+      if (response.destroyed) return
+      const snapshots = z.array(z.string()).parse(await engine.get(`${instance}/snapshots`))
+      if (snapshots.length >= mostSnapshots) return refuse(response, 403, reasons.snapshots)
+      const operation = startedSchema.safeParse(await pass(call, response, true)).data?.metadata.id
+      // The desk learns the result by itself. The engine forgets an operation soon after its end.
+      if (operation !== undefined) await engine.get(`/1.0/operations/${operation}/wait?timeout=-1`).catch(() => undefined)
+    }
+    const turn = (saving.get(instance) ?? Promise.resolve()).then(save, save)
+    saving.set(instance, turn)
+    await turn.finally(() => saving.get(instance) === turn && saving.delete(instance))
+  }
 
   const serve = async (request: http.IncomingMessage, response: http.ServerResponse): Promise<void> => {
     const decision = decide(settings, {
@@ -95,18 +133,8 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     if (decision.kind === 'refuse') return refuse(response, 403, reasons.notAllowed)
     if (decision.kind === 'answer') return reply(response, 200, { type: 'sync', metadata: decision.metadata })
     await pause(delayOf(decision.cost))
-    if (decision.snapshotOf !== undefined && !(await hasRoomForSnapshot(decision.snapshotOf)))
-      return refuse(response, 403, reasons.snapshots)
-    if (request.socket.destroyed) return
-    const sent = send(decision.call)
-    response.on('close', () => response.writableFinished || sent.destroy())
-    const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
-    sent.on('error', () => response.destroy())
-    if (answer.statusCode === 403 || answer.statusCode === 401) {
-      answer.resume()
-      return refuse(response, 403, reasons.revoked)
-    }
-    await pipeline(answer, response.writeHead(answer.statusCode ?? 502, { 'Content-Type': 'application/json' }))
+    if (decision.snapshotOf !== undefined) await saveInTurn(decision.snapshotOf, decision.call, response)
+    else if (!request.socket.destroyed) await pass(decision.call, response)
   }
 
   /** Bytes pass only once the engine has switched to the stream. Before that, they would be calls. */
