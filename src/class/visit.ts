@@ -47,9 +47,10 @@ const mostSlowness = 4
 /** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
 export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Promise<T>): Promise<T> => {
   const { seat, learner, context } = visiting
-  const leave = await announce(visiting)
   const folder = await mkdtemp(join(context.home.folder, 'class', 'visit-'))
+  let leave: (() => Promise<unknown>) | undefined
   try {
+    leave = await announce(visiting)
     const home: Home = { ...homeOf({ QUORATE_HOME: folder }), cache: context.home.cache }
     const fetched = fetchedHome(context.home, learner)
     // All submissions of a learner have the same key.
@@ -61,8 +62,8 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, mostSlowness) })
     return await use({ ...context, home, engine: undefined, connect: async () => new ClassEngine(seat.target) })
   } finally {
+    await leave?.()
     await rm(folder, { recursive: true, force: true })
-    await leave()
   }
 }
 
