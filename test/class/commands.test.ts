@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { type ClassRecord, learnersNamed } from '../../src/class/store.ts'
 import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../e2e/program.ts'
+import { quorate } from '../dev/program.ts'
 
 const run = async (args: readonly string[], files: Readonly<Record<string, string>> = {}, more = {}) => {
   const folder = folderWith(files)

@@ -11,7 +11,7 @@ import { preferredKind } from '../../src/engine/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { rootFolder } from '../../src/root.ts'
-import { begin, type Ran } from '../e2e/program.ts'
+import { begin, type Ran } from '../dev/program.ts'
 
 const kind = await preferredKind(thisHost(runProgram))
 

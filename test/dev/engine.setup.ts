@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import type { TestProject } from 'vitest/node'
-import { environment, program, quorate } from '../e2e/program.ts'
+import { environment, program, quorate } from './program.ts'
 import { type EngineVerdict, engineVerdict } from './engine-verdict.ts'
 
 declare module 'vitest' {

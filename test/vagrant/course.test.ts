@@ -5,7 +5,7 @@ import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
-import { environment, json, quorate, withControllers } from '../e2e/program.ts'
+import { environment, json, quorate, withControllers } from '../dev/program.ts'
 
 const prefix = '10.97'
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { LabProof } from '../../src/prove/verify.ts'
-import { json, quorate, upUntouched } from './program.ts'
+import { json, quorate, upUntouched } from '../dev/program.ts'
 
 beforeAll(upUntouched)
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { begin, json, quorate, testHome, testPrefix } from './program.ts'
+import { begin, json, quorate, testHome, testPrefix } from '../dev/program.ts'
 
 interface Snapshots {
   readonly snapshots: readonly { readonly name: string; readonly createdAt: string }[]

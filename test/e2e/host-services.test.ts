@@ -8,7 +8,7 @@ import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { holderOf } from '../../src/lab/store/lock.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
-import { begin, json, quorate, testHome, testPrefix, withControllers } from './program.ts'
+import { begin, json, quorate, testHome, testPrefix, withControllers } from '../dev/program.ts'
 
 const home = homeOf({ QUORATE_HOME: testHome })
 const topology = topologyOf(testPrefix)

@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, it } from 'vitest'
 import { askingCommand, type Needs } from '../../src/probe/ask/needs.ts'
-import { upUntouched, withControllers } from './program.ts'
+import { upUntouched, withControllers } from '../dev/program.ts'
 
 const folder = '/run/systemd/system'
 

@@ -16,7 +16,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { expandTyped } from '../../src/cli/completion/quoting.ts'
 import { newRecord } from '../../src/lab/store/record.ts'
 import { rootFolder } from '../../src/root.ts'
-import { program, quorate } from './program.ts'
+import { program, quorate } from '../dev/program.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-calls-'))
 afterAll(() => rmSync(folder, { recursive: true }))

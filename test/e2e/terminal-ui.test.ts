@@ -6,7 +6,7 @@ import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { rootFolder } from '../../src/root.ts'
 import { type NodeName, nodeNames } from '../../src/topology.ts'
-import { environment, program, quorate, testPrefix, upUntouched } from './program.ts'
+import { environment, program, quorate, testPrefix, upUntouched } from '../dev/program.ts'
 
 const leaveShell = '\u001d'
 const up = '\u001b[A'

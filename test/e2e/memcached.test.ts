@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
-import { begin, json, quorate, testPrefix } from './program.ts'
+import { begin, json, quorate, testPrefix } from '../dev/program.ts'
 
 const check = async (expected: number): Promise<Map<string, CheckResult>> => {
   const report = (await json(['check', 'memcached'], expected)) as unknown as CheckReport

@@ -7,7 +7,7 @@ import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { commandsSchema } from '../../src/course/schema.ts'
 import { causeOf } from '../../src/drill/judge/draw.ts'
-import { json, quorate, upUntouched, withControllers } from './program.ts'
+import { json, quorate, upUntouched, withControllers } from '../dev/program.ts'
 
 const course = await loadCourse('labs')
 
