@@ -19,7 +19,7 @@ const common = '*'
 /** The rules by folder. A line for an inner folder replaces that of the outer one. */
 export const layers: Readonly<Record<string, Layer>> = {
   'bin.ts': { job: 'starts the program', imports: ['launch', 'cli', 'lab/store'] },
-  dev: { job: 'has the tools of developers', imports: ['launch', 'check', 'course', 'probe', 'process'] },
+  dev: { job: 'has the tools of developers', imports: ['launch', 'prove', 'course', 'process'] },
   cli: {
     job: 'has the commands',
     imports: [
@@ -83,7 +83,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   class: {
     job: 'gives the learners of a class their seats on servers',
-    imports: ['grade', 'lab', 'host-services/certificate.ts', 'course', 'engine', 'process', 'terminal']
+    imports: ['grade', 'drill/judge', 'lab', 'host-services/certificate.ts', 'course', 'engine', 'process', 'terminal']
   },
   grade: {
     job: 'makes and grades submissions',
@@ -91,7 +91,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   prove: {
     job: 'proves that a lab can be solved and catches mistakes',
-    imports: ['drill', 'lab', 'check', 'course', 'engine']
+    imports: ['drill', 'lab', 'check', 'compare', 'course', 'probe', 'engine']
   },
   'drill/run': {
     job: 'begins, watches and ends drills on the controllers',
@@ -141,7 +141,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   probe: { job: 'understands what controllers print, and reaches none', imports: [] },
   markdown: { job: 'shows Markdown in a terminal', imports: ['terminal'] },
   terminal: { job: 'knows what terminals show', imports: [] },
-  i18n: { job: 'has the texts for people', imports: ['grade/finding.ts', 'prove/part.ts'] },
+  i18n: { job: 'has the texts for people', imports: ['grade/finding.ts', 'prove/part.ts', 'prove/recording/fault.ts'] },
   [common]: { job: 'is imported everywhere', imports: [] },
   launch: { job: 'runs before there are packages or a Node that reads TypeScript', imports: [] }
 }

@@ -1,8 +1,10 @@
 // Copies a learner's home between the desk and the instructor's machine. Data from a desk is untrusted.
 
-import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { mkdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
+import { namesIn } from '../../course/sources.ts'
+import { runsOf } from '../../drill/judge/runs.ts'
 import { environmentError } from '../../errors.ts'
 import { removeFile, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -20,7 +22,11 @@ const singles = [journal, record, nameOf(deskHome.places)]
 const isWanted = (name: string): boolean =>
   singles.includes(name) || new RegExp(`^${recordings}/[\\w-]{1,80}\\.json$`).test(name)
 
-const most = { bytes: 64 * 1024 ** 2, files: 300 } as const
+/** Of the output of a desk. */
+const maxBytes = 64 * 1024 ** 2
+
+/** Of all recordings in a copy, however often it is fetched. A drill of half an hour takes about 50 kB. */
+const maxRecordings = { bytes: 16 * 1024 ** 2, files: 300 } as const
 
 /** The files in the output of `printFiles`, by their names in the home. Other names are dropped. */
 const filesIn = (printed: string): ReadonlyMap<string, Buffer> =>
@@ -29,7 +35,6 @@ const filesIn = (printed: string): ReadonlyMap<string, Buffer> =>
       .split('\n')
       .map((line) => line.split(' ', 2))
       .flatMap(([name = '', content = '']) => (isWanted(name) ? [[name, Buffer.from(content, 'base64')] as const] : []))
-      .slice(0, most.files)
   )
 
 const printFiles = `cd ${deskHome.folder} 2>/dev/null || exit 0
@@ -47,17 +52,55 @@ const isJournal = (text: string): boolean => {
 }
 
 /**
+ * The recordings that a copy has no room for. Those of runs that may count for the grade come first: the earliest runs of each
+ * drill in the journal. Then come runs with another seed, and last what the journal does not name, such as measurements.
+ */
+const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
+  const ended = runsOf(parseJournal(journalText).lines).filter((run) => run.ended !== undefined)
+  const own = Map.groupBy(
+    ended.filter(({ attempt }) => attempt !== undefined),
+    ({ drill }) => drill
+  )
+  const byTurn = [...own.values()]
+    .flatMap((runs) => runs.map(({ run }, turn) => ({ run, turn })))
+    .sort((one, other) => one.turn - other.turn)
+  const named = [...byTurn, ...ended].map(({ run }) => `${recordings}/${run}.json`).filter((name) => sizes.has(name))
+  let { bytes, files }: { bytes: number; files: number } = maxRecordings
+  return [...new Set([...named, ...sizes.keys()])].filter((name) => {
+    const size = sizes.get(name) ?? 0
+    if (files === 0 || size > bytes) return true
+    files -= 1
+    bytes -= size
+    return false
+  })
+}
+
+/** The sizes of the recordings that a copy would have with the fetched files. */
+const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, Buffer>): Promise<ReadonlyMap<string, number>> => {
+  const sizes = new Map<string, number>()
+  for (const name of await namesIn(copy.recordings)) {
+    sizes.set(`${recordings}/${name}`, (await stat(join(copy.recordings, name))).size)
+  }
+  for (const [name, { length }] of fetched) if (!singles.includes(name)) sizes.set(name, length)
+  return sizes
+}
+
+/**
  * Fetches journal, lab record and recordings. A journal only grows: one that does not go on from the copy replaces nothing.
  * @returns whether the journal has grown
  * @throws environment error `class-journal-lost`
  */
 export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
-  const files = new Map(filesIn(await desk.run(printFiles, { bytes: most.bytes })))
+  const files = new Map(filesIn(await desk.run(printFiles, { bytes: maxBytes })))
   const fetched = files.get(journal)?.toString() ?? ''
   const [before, now] = [await readJournalText(copy), fetched.slice(0, fetched.lastIndexOf('\n') + 1)]
   if (!now.startsWith(before) || !isJournal(now)) throw environmentError('class-journal-lost', {})
   files.set(journal, Buffer.from(now))
   if (!files.has(record)) await removeFile(copy.record)
+  for (const name of surplusOf(await sizesWith(copy, files), now)) {
+    files.delete(name)
+    await removeFile(join(copy.folder, name))
+  }
   for (const [name, content] of files) {
     const path = join(copy.folder, name)
     await writingState(path, async () => {
@@ -82,7 +125,7 @@ done; sync`
 
 /** Gives a desk the fetched files. The lab record is only of use with the controllers that it was fetched from. */
 export const putBack = async (desk: Desk, copy: Home, lab: 'with-lab' | 'without-lab'): Promise<void> => {
-  const recorded = (await readdir(copy.recordings).catch(() => [])).map((name) => `${recordings}/${name}`)
+  const recorded = (await namesIn(copy.recordings)).map((name) => `${recordings}/${name}`)
   const names = [...singles, ...recorded].filter((name) => isWanted(name) && (lab === 'with-lab' || name !== record))
   const files = await Promise.all(
     names.map(async (name) => {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { fetchHome } from '../../../src/class/seats/home-copy.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
+import { appendJournal } from '../../../src/lab/store/journal.ts'
 import { rootFolder } from '../../../src/root.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -32,6 +33,38 @@ describe('fetching from a desk', () => {
     const copy = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': journal }) })
     await expect(fetchHome(deskWith(files), copy)).rejects.toThrow('class-journal-lost')
     expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
+  })
+
+  it('keeps the runs that count, and a bounded rest, however many recordings the desk offers', async () => {
+    const desk = homeOf({ QUORATE_HOME: folderWith({}) })
+    const runs = [...Array.from({ length: 310 }, (_, run) => [`a${run}`, 'patch-night']), ['late', 'address-gone']]
+    await appendJournal(
+      desk,
+      ...runs.flatMap(([run = '', drill = '']) => [
+        { event: 'drill-begun', drill, run, isPractice: false } as const,
+        { event: 'drill-ended', drill, run, score: 0, digest: '' } as const
+      ])
+    )
+    const copy = homeOf({ QUORATE_HOME: folderWith({}) })
+    const fetchWith = (names: readonly unknown[], text: string) =>
+      fetchHome(
+        deskWith({
+          'journal.jsonl': readFileSync(desk.journal, 'utf8'),
+          ...Object.fromEntries(names.map((name) => [`drills/recordings/${name}.json`, text]))
+        }),
+        copy
+      )
+    for (const round of [1, 2, 3]) await fetchWith([`large-${round}`], 'x'.repeat(7_000_000))
+    expect(readdirSync(copy.recordings)).toEqual(['large-1.json', 'large-2.json'])
+    await fetchWith(
+      runs.map(([run]) => run),
+      '{}'
+    )
+    // The desk has lost them.
+    await fetchWith(['other'], '{}')
+    const kept = readdirSync(copy.recordings)
+    expect(kept).toHaveLength(300)
+    expect(kept).toEqual(expect.arrayContaining(['a0.json', 'a1.json', 'late.json']))
   })
 
   it('writes no file that was not asked for', async () => {
