@@ -150,9 +150,9 @@ const changesOfReport = (system: SystemId, before: Findings, after: Findings): r
 
 const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
   const [from, to] = [vipHolders(before), vipHolders(after)]
-  // Its place before the first answer is unknown.
+  // Its place is unknown before the first answer, and while an answer cannot be read.
   const isFirst = nodeNames.some((name) => before[name].kind === 'unseen' && pulseOf(after[name])?.machine.holdsVip)
-  if (isFirst || isDeepStrictEqual(from, to)) return []
+  if (isFirst || from.some((name) => after[name].kind === 'unseen') || isDeepStrictEqual(from, to)) return []
   return [{ nodes: to.length > 0 ? to : from, change: { kind: 'vip', from, to } }]
 }
 

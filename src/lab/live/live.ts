@@ -200,7 +200,9 @@ export class LiveCluster {
     const { controllers } = this.#options
     if (connection.channel === undefined) {
       // An error of the engine is no answer either.
-      connection.channel = await this.#within(controllers.openChannel(name), (late) => late.close()).catch(() => undefined)
+      connection.channel = await this.#within(controllers.openChannel(name), (late) => late.close()).catch(
+        () => undefined
+      )
       if (connection.channel === undefined) return undefined
     }
     const now = Date.now()
@@ -214,7 +216,9 @@ export class LiveCluster {
     const context = { node: name, topology: controllers.identity.topology }
     const script = buildPulse(asked, known, context, randomBytes(16).toString('hex'))
     for (const { id } of asked) connection.askedAt.set(id, now)
-    const answer = await connection.channel.ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes }).catch(() => undefined)
+    const answer = await connection.channel
+      .ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes })
+      .catch(() => undefined)
     if (answer?.kind !== 'output') {
       this.#drop(connection)
       return undefined

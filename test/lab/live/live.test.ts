@@ -122,7 +122,6 @@ describe('the live cluster', () => {
   it('reports a bug of a parser as a defect, and calls no controller silent for it', async () => {
     const { live, node, kinds } = start()
     await pass(500)
-    const before = kinds()
     vi.mocked(readPulse).mockImplementation(() => {
       throw new TypeError('a bug')
     })
@@ -130,7 +129,7 @@ describe('the live cluster', () => {
     await pass(10_000)
     expect(live.getSnapshot().defect).toMatchObject({ kind: 'defect', cause: { message: 'a bug' } })
     expect(nodeNames.map((name) => node(name).kind)).toEqual(['unseen', 'unseen', 'unseen'])
-    expect(kinds()).toEqual(before)
+    expect(kinds()).toEqual([])
     vi.mocked(readPulse).mockReset()
     await pass(2000)
     expect(node('controller1').kind).toBe('answering')
