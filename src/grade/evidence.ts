@@ -1,19 +1,13 @@
 import type { ClusterFacts } from '../check/evaluate.ts'
-import { type ExperimentEnd, verdictOf } from '../check/experiment.ts'
 import { expectedFacts } from '../check/run.ts'
 import type { CourseLab } from '../course/course.ts'
-import type { BehaviourCheck, ExperimentStep } from '../course/schema.ts'
-import { fillText, type Values } from '../course/variables.ts'
 import type { RecordedLook } from '../lab/look/facts-reader.ts'
 import type { ProbeContext } from '../probe/context.ts'
 import { readOutput, unknownFacts } from '../probe/read.ts'
 import { type FactKey, type NamedSection, type NodeFacts, nameOfSection, sectionsToJudge } from '../probe/registry.ts'
-import { type NodeName, nodeNames, type Topology } from '../topology.ts'
+import type { NodeName, Topology } from '../topology.ts'
 import { version } from '../version.ts'
 import { recordedBy } from './older-evidence.ts'
-import type { Submission } from './submission.ts'
-
-type Experiment = Submission['experiments'][number]
 
 /** Facts that identify the machines. They belong to the evidence even if no check needs them. */
 export const machineFacts: readonly FactKey[] = ['host.name', 'host.machineId', 'host.addresses']
@@ -68,45 +62,4 @@ const parseAgain = ({ nodes }: RecordedLook, sections: readonly NamedSection[], 
         reply.reason
       )
     : readOutput({ sections, context, nonce: reply.nonce }, reply.output)
-}
-
-/** Whether the results of a step come from the controllers that it runs on. */
-const isOfStep = ({ on }: ExperimentStep, results: Experiment['steps'][number]): boolean => {
-  const nodes = results.map(({ node }) => node)
-  if (new Set(nodes).size !== nodes.length) return false
-  if (on !== 'each' && 'kept' in on) return nodes.length === 1
-  if (on !== 'each' && 'others' in on) return nodes.length === 2
-  const expected = nodeNames.filter((node) => on === 'each' || on.includes(node))
-  return expected.length === nodes.length && expected.every((node) => nodes.includes(node))
-}
-
-/**
- * Judges a recorded experiment again. Undefined where the record does not fit the check: it has other steps or other
- * controllers.
- */
-export const endOf = (
-  check: BehaviourCheck,
-  { steps, undone }: Experiment,
-  values: Values
-): ExperimentEnd | undefined => {
-  if (steps.length > check.experiment.length) return undefined
-  for (const [index, step] of check.experiment.entries()) {
-    const given = steps[index]
-    const says = fillText(step.says, values)
-    // A step for a kept controller ends before its script runs if no step kept one.
-    if (given === undefined) return { kind: 'not-looked', says, script: step.run, results: [] }
-    if (!isOfStep(step, given)) return undefined
-    const results = given.map(({ node, exitCode, printed }) => ({
-      node,
-      exitCode: exitCode ?? undefined,
-      stdout: '',
-      printed
-    }))
-    const verdict = verdictOf(results)
-    const wrong = results.filter(({ exitCode }) => exitCode !== 0)
-    if (verdict !== 'held') return { kind: verdict, says, script: step.run, results: wrong }
-  }
-  return undone
-    ? { kind: 'held' }
-    : { kind: 'not-undone', says: fillText(check.title, values), script: '', results: [] }
 }

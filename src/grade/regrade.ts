@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClusterFacts } from '../check/evaluate.ts'
 import type { CheckReport } from '../check/outcome.ts'
+import { judgeRecordedExperiment } from '../check/recorded-experiment.ts'
 import { runChecks } from '../check/run.ts'
 import { concerns, type Description } from '../compare/description.ts'
 import { fromOthers } from '../compare/differences.ts'
@@ -16,7 +17,7 @@ import { type JournalLine, parseJournal, type SubmittedJournal } from '../lab/st
 import { type NodeName, nodeNames, type Topology, topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
-import { endOf, factsOf, hasSameSections } from './evidence.ts'
+import { factsOf, hasSameSections } from './evidence.ts'
 import type { Finding } from './finding.ts'
 import { type Grade, gradeOf } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
@@ -160,7 +161,7 @@ const judgeAgain = async (
       run: async (lab, check) => {
         const id = `${lab.id}.${check.id}`
         const given = experiments.find((experiment) => experiment.check === id)
-        const end = given && endOf(check, given, values)
+        const end = given && judgeRecordedExperiment(check, given, values)
         if (end !== undefined) return end
         if (given !== undefined) findings.push({ code: 'experiment', check: id })
         return { kind: 'not-looked', says: check.title, script: '', results: [] }

@@ -1,0 +1,19 @@
+import { describe, expect, it } from 'vitest'
+import { judgeRecordedExperiment } from '../../src/check/recorded-experiment.ts'
+import type { BehaviourCheck } from '../../src/course/schema.ts'
+
+const says = { en: 'A step', 'zh-CN': '一步' }
+const check = { title: says, experiment: [{ says, on: ['controller1'], run: 'true' }] } as BehaviourCheck
+
+describe('a recorded experiment ends as the live one did', () => {
+  it.each([
+    [0, true, 'held'],
+    [1, true, 'failed'],
+    [null, true, 'not-looked'],
+    [0, false, 'not-undone'],
+    [1, false, 'not-undone']
+  ])('exit code %s, undone %s: %s', (exitCode, undone, kind) => {
+    const steps = [[{ node: 'controller1', exitCode, printed: '' } as const]]
+    expect(judgeRecordedExperiment(check, { steps, undone }, {})?.kind).toBe(kind)
+  })
+})
