@@ -2,8 +2,14 @@ import { releaseNames } from '../release.ts'
 import { machineSizeNames } from '../topology.ts'
 import { classCommand } from './commands/class/definitions.ts'
 import type { CliContext } from './context.ts'
-import type { CommandDefinition } from './definition.ts'
+import type { CommandDefinition, OptionDefinition } from './definition.ts'
 import { globalOptions } from './global-options.ts'
+
+/** @param notInReplay options that only make sense on controllers */
+const recordingOptions = (notInReplay: readonly string[]): readonly OptionDefinition[] => [
+  { flags: '--record', help: 'record' },
+  { flags: '--replay', help: 'replay', conflicts: ['record', ...notInReplay] }
+]
 
 /** Every command, in the order in which help lists them. */
 export const commands: readonly CommandDefinition[] = [
@@ -176,7 +182,10 @@ export const commands: readonly CommandDefinition[] = [
       {
         syntax: 'verify [drill...]',
         help: 'drillVerify',
-        options: [{ flags: '--rounds <count>', help: 'rounds' }],
+        options: [
+          { flags: '--rounds <count>', help: 'rounds', conflicts: ['record'] },
+          ...recordingOptions(['rounds'])
+        ],
         load: async () => (await import('./commands/drill/verify.ts')).run
       }
     ]
@@ -259,9 +268,11 @@ export const commands: readonly CommandDefinition[] = [
     help: 'verify',
     options: [
       { flags: '--short', help: 'short' },
-      { flags: '--keep', help: 'keepSolved' }
+      { flags: '--keep', help: 'keepSolved' },
+      ...recordingOptions(['keep']),
+      { flags: '--release <release>', help: 'recordedRelease', choices: releaseNames }
     ],
-    load: async () => (await import('./commands/verify.ts')).run
+    load: async () => (await import('./commands/verify/verify.ts')).run
   },
   {
     syntax: 'completion <shell>',

@@ -53,7 +53,7 @@ show("packages", scalar qx(dpkg-query -W -f '\${db:Status-Status} \${Package} \$
 export const descriptionScript = (probes: readonly ProbeId[]): string =>
   `timeout 5 perl -e ${quote(reader)} ${patternsOf(probes).map(quote).join(' ')} 2>/dev/null </dev/null\n`
 
-const decode = (digits = ''): string => Buffer.from(digits, 'hex').toString('utf8')
+const decode = (digits: string): string => Buffer.from(digits, 'hex').toString('utf8')
 
 /** Installed packages that somebody chose: libraries come with them. */
 const packagesIn = (text: string): readonly string[] =>
@@ -85,15 +85,19 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
   packages: packagesIn
 }
 
+/** The output of `descriptionScript`, decoded: for each line its word and its texts. Secrets are not replaced yet. */
+export type RawDescription = readonly (readonly string[])[]
+
+export const decodeDescription = (output: string): RawDescription =>
+  output.split('\n').map((line) => line.split(' ').map((word, index) => (index === 0 ? word : decode(word))))
+
 /**
  * Reads the output of `descriptionScript`. Other lines are skipped.
  * @param withoutSecrets replaces secrets in the text of a file
  */
-export const readDescription = (output: string, withoutSecrets: (text: string) => string): Description =>
+export const readDescription = (raw: RawDescription, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
-    output.split('\n').flatMap((line): readonly [string, readonly string[]][] => {
-      const [word = '', ...texts] = line.split(' ')
-      const [first = '', about = '', content = ''] = texts.map(decode)
+    raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
       if (word === 'file') return [[first, [`(${about})`, ...linesOf(withoutSecrets(content))]]]
       return isPlace(word) ? [[word, readers[word](first)]] : []
     })

@@ -22,6 +22,9 @@ export interface CourseSources {
   readonly problems: readonly Problem[]
 }
 
+/** The folder of a course that has its recorded proofs. */
+export const recordingsFolder = 'recordings'
+
 const labFolder = /^\d\d-(?<id>.+)$/
 
 export const readSources = async (folder: string): Promise<CourseSources> => {

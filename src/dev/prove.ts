@@ -1,67 +1,57 @@
-// `npm run prove [-- LAB…]`: proves the course with `quorate verify`, on three sets of controllers at once, because a proof
-// spends much time waiting for clusters: in full on the release of new labs, and shortly on the older one. They are removed at
-// the end. `.cache/prove-home-1.log` to `-3.log` show the progress.
-//
-// `npm run prove -- --changed` skips labs with a valid stamp in `.ci/proved`: nothing that their proof depends on has changed.
-// Commit the stamps. `--release 12` proves on one release only, and `--keep` leaves the controllers for the next run, which then
-// need not solve earlier labs again.
+// `npm run prove [-- LAB… DRILL…]`: records what the recordings of the course do not prove, with several sets of controllers at
+// once, because a proof spends much time waiting for clusters. `.cache/prove-home-1.log` to `-3.log` show the progress.
 
-import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { appendFileSync, mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
-import { parseArgs } from 'node:util'
-import { type CourseLab, isOfQuestions } from '../course/course.ts'
+import { loadDrills } from '../course/drills/read.ts'
 import { loadCourse } from '../course/loader.ts'
-import { messageOf } from '../errors.ts'
 import { preventDeadlockAtExit } from '../garbage.ts'
-import { digestOf, isFresh } from '../launch/fresh.js'
 import { runProgram } from '../process/run.ts'
-import { type Release, releases } from '../release.ts'
+import { rehearsalsOf } from '../prove/prove-drills.ts'
+import { statesToRecord } from '../prove/recording/record-lab.ts'
+import { replayRehearsal } from '../prove/recording/replay-drill.ts'
+import { replayLab } from '../prove/recording/replay-lab.ts'
+import { recordedTargets, select } from '../prove/targets.ts'
 import { rootFolder } from '../root.ts'
 import { environmentOf, programFile } from './program.ts'
-import { isShort, proofOf } from './proof.ts'
 
 preventDeadlockAtExit()
 
-const { positionals: asked, values: options } = parseArgs({
-  allowPositionals: true,
-  options: { changed: { type: 'boolean' }, keep: { type: 'boolean' }, release: { type: 'string' } }
-})
-const course = await loadCourse(join(rootFolder, 'labs'))
-const withControllers = course.labs.filter((lab) => !isOfQuestions(lab))
 const began = performance.now()
+const course = await loadCourse(join(rootFolder, 'labs'))
+const drills = (await loadDrills(course)).all
+const asked = process.argv.slice(2)
+const isAsked = ({ id }: { readonly id: string }): boolean => asked.length === 0 || asked.includes(id)
 
-/** Labs that README promises only on the release of new labs. `--release 12` proves them there all the same. */
-const onlyOnNewRelease = options.release === undefined ? ['keystone', 'monitoring'] : []
-
-/** The proof of one lab on one release. */
-interface Task {
-  readonly lab: CourseLab
-  readonly release: Release
-}
-
-/**
- * The proofs that are still to be made. First those on the release of new labs, and the longest first, so that all three sets
- * of controllers finish together.
- */
-const waiting = releases
-  .toReversed()
-  .filter((release) => options.release === undefined || options.release === String(release))
-  .flatMap((release) => withControllers.map((lab): Task => ({ lab, release })))
-  .filter(({ lab, release }) => !(isShort(release) && onlyOnNewRelease.includes(lab.id)))
-  .filter(({ lab }) => asked.length === 0 || asked.includes(lab.id))
-  .filter(({ lab, release }) => !(options.changed && isFresh(rootFolder, proofOf(course, lab, release))))
-  .toSorted((one, other) => other.release - one.release || other.lab.minutes - one.lab.minutes)
-
-const unknown = asked.filter((id) => !withControllers.some((lab) => lab.id === id))
+const known = [...course.labs, ...drills].map(({ id }) => id)
+const unknown = asked.filter((id) => !known.includes(id))
 if (unknown.length > 0) {
-  const known = withControllers.map(({ id }) => id)
-  console.error(`Not labs with controllers: ${unknown.join(', ')}. Those are: ${known.join(', ')}.`)
+  console.error(`No labs or drills: ${unknown.join(', ')}. Those are: ${known.join(', ')}.`)
   process.exit(2)
 }
-if (waiting.length === 0) {
-  console.log('Nothing that decides the proof of a lab has changed since it was made.')
-  process.exit(0)
+
+/** The arguments of one call of `quorate`. */
+type Call = readonly string[]
+
+// The longest first, so that all sets of controllers finish together.
+const labCalls: Call[] = []
+const targets = await recordedTargets(
+  course,
+  select(course, []).filter(({ lab }) => isAsked(lab))
+)
+for (const target of targets.toSorted(
+  (one, other) => other.release - one.release || other.lab.minutes - one.lab.minutes
+)) {
+  const { lab, release } = target
+  const due = statesToRecord(lab, await replayLab(course, lab, { ...target, locale: 'en' }), [])
+  if (due.length > 0) labCalls.push(['verify', '--record', '--release', String(release), lab.id])
+}
+
+const drillCalls: Call[] = []
+for (const drill of drills.filter(isAsked)) {
+  const proofs = await Promise.all(rehearsalsOf(drill, 1, '').map((rehearsal) => replayRehearsal(course, rehearsal)))
+  if (!proofs.every(({ ok }) => ok)) drillCalls.push(['drill', 'verify', '--record', drill.id])
 }
 
 const timed = (text: string): string => {
@@ -69,73 +59,27 @@ const timed = (text: string): string => {
   return `${String(seconds).padStart(5)} s  ${text}`
 }
 
-/** Returns a function that runs `quorate` with this home, and logs its output with times. */
-const quorateOn = (home: string) => {
-  const environment = environmentOf(home) as Record<string, string>
-  const logFile = join(rootFolder, '.cache', `${home}.log`)
-  rmSync(logFile, { force: true })
-  const onLine = (line: string): void => appendFileSync(logFile, `${timed(line)}\n`)
-  return async (...argv: readonly string[]) => {
-    const ended = await runProgram(process.execPath, [programFile, ...argv, '--yes'], { environment, onLine })
-    if (ended.kind !== 'ended') throw new Error(`quorate ${argv.join(' ')}: ${ended.kind}`)
-    return ended
-  }
-}
+const homes = [1, 2, 3].map((number) => `prove-home-${number}`)
+const logOf = (home: string): string => join(rootFolder, '.cache', `${home}.log`)
+mkdirSync(join(rootFolder, '.cache'), { recursive: true })
+for (const home of homes) rmSync(logOf(home), { force: true })
 
-const homes = [1, 2, 3].slice(0, waiting.length).map((number) => quorateOn(`prove-home-${number}`))
 let isProved = true
 
-/** Runs a command that has to succeed. */
-const demand = async (quorate: (typeof homes)[number], ...argv: readonly string[]): Promise<void> => {
-  const { exitCode, stderr } = await quorate(...argv)
-  if (exitCode !== 0) throw new Error(stderr)
-}
-
-/** Creates controllers of a release. */
-const make = (quorate: (typeof homes)[number], release: Release): Promise<void> =>
-  demand(quorate, 'up', '--release', String(release))
-
-/** Makes waiting proofs with one home until none is left. Its controllers run the release that `current` names. */
-const proveOn = async (quorate: (typeof homes)[number], current: Release): Promise<void> => {
-  let running = current
-  for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
-    const { lab, release } = task
-    if (release !== running) {
-      await demand(quorate, 'destroy')
-      await make(quorate, release)
-      running = release
-    }
-    const proof = proofOf(course, lab, release)
-    // Taken before the proof: a change during it must not count as proved.
-    const digest = digestOf(rootFolder, proof)
-    const extent = isShort(release) ? ['--short'] : []
-    const { exitCode, stdout, stderr } = await quorate('verify', lab.id, '--keep', ...extent)
+/** Makes waiting calls with one home until none is left. */
+const work = async (home: string, waiting: Call[]): Promise<void> => {
+  const environment = environmentOf(home) as Record<string, string>
+  const onLine = (line: string): void => appendFileSync(logOf(home), `${timed(line)}\n`)
+  for (let call = waiting.shift(); call !== undefined; call = waiting.shift()) {
+    const ended = await runProgram(process.execPath, [programFile, ...call, '--yes'], { environment, onLine })
     // Without a result, the end of standard error has the reason.
-    console.log(timed(`Debian ${release}, ${stdout.trimEnd() || stderr.slice(-2000)}`))
-    if (exitCode === 0) {
-      mkdirSync(dirname(join(rootFolder, proof.stampFile)), { recursive: true })
-      writeFileSync(join(rootFolder, proof.stampFile), digest)
-    } else isProved = false
+    console.log(timed(ended.kind === 'ended' ? ended.stdout.trimEnd() || ended.stderr.slice(-2000) : ended.kind))
+    if (ended.kind !== 'ended' || ended.exitCode !== 0) isProved = false
   }
-  if (!options.keep) await demand(quorate, 'destroy')
 }
 
-const underWay: Promise<void>[] = []
-// Set-up is done for one home after the other: the first may install the engine and build the image, and each takes the next
-// free networks.
-for (const quorate of homes) {
-  const release = waiting[0]?.release
-  if (release === undefined) break
-  await demand(quorate, 'doctor', '--fix')
-  await make(quorate, release)
-  underWay.push(
-    proveOn(quorate, release).catch((error: unknown) => {
-      // The other sets of controllers go on, and take over what this one has left.
-      console.log(timed(messageOf(error)))
-      isProved = false
-    })
-  )
-}
-await Promise.all(underWay)
-console.log(timed(isProved ? 'All of it is proved.' : 'Not all of it is proved.'))
+await Promise.all(homes.map((home) => work(home, labCalls)))
+// A drill measures time, and two cores carry no more than two of them.
+await Promise.all(homes.slice(0, 2).map((home) => work(home, drillCalls)))
+console.log(timed(isProved ? 'The recordings prove all of it.' : 'Not all of it is proved.'))
 process.exit(isProved ? 0 : 1)

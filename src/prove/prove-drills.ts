@@ -12,6 +12,7 @@ import { runSteps, type Stage } from '../drill/run/steps.ts'
 import { leaveStage, newRun } from '../drill/run/watch.ts'
 import type { Job } from '../engine/engine.ts'
 import { QuorateError } from '../errors.ts'
+import type { RecordedLook } from '../lab/look/facts-reader.ts'
 import { type LabContext, withLab } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
 
@@ -36,6 +37,20 @@ export interface DrillProof {
   readonly noticedBy?: string | undefined
 }
 
+/** Judges a run that has come to its end. */
+export const judgeRehearsal = (
+  rehearsal: Rehearsal,
+  recording: DrillRecording,
+  unhealthy: readonly string[]
+): DrillProof => {
+  const score = scoreOf(recording, rehearsal.drill, rehearsal.cause)
+  const ok = score.isAccepted === rehearsal.isRight && unhealthy.length === 0
+  return { rehearsal, ok, unhealthy, recording, score, noticedBy: firstNotice(recording.timeline)?.source }
+}
+
+/** `DRILL/CAUSE/REPAIR` */
+export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => `${drill.id}/${cause.id}/${repair.name}`
+
 /** The runs that prove a drill: for each cause, every wrong repair once and every right one in each round, with other controllers. */
 export const rehearsalsOf = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
   drill.causes.flatMap((_, attempt) => {
@@ -59,9 +74,11 @@ export const rehearse = async (
   context: LabContext,
   study: Study,
   rehearsal: Rehearsal,
-  job: Job
+  job: Job,
+  /** Gets the output of the controllers for the checks at the end of the drill. */
+  onLook: (look: RecordedLook) => void = () => {}
 ): Promise<DrillProof> => {
-  const { drill, cause, repair, isRight, draw } = rehearsal
+  const { drill, cause, repair, draw } = rehearsal
   const onStage = <T>(work: (stage: Stage) => Promise<T>): Promise<T> =>
     withLab(context, 'exclusively', job, (lab) => work({ lab, study, job }))
   const unhealthyNow = (): Promise<readonly string[]> =>
@@ -74,15 +91,12 @@ export const rehearse = async (
       try {
         await noteAnswer(context.home, { isWrong: cause.kind === 'fault' })
         await runSteps(watched, repair.steps, watched.current.kept)
-        return await judgeDrill(watched, drill, 'finished')
+        return await judgeDrill({ ...watched, onLook }, drill, 'finished')
       } finally {
         await leaveStage(watched)
       }
     })
-    const score = scoreOf(recording, drill, cause)
-    const unhealthy = await unhealthyNow()
-    const ok = score.isAccepted === isRight && unhealthy.length === 0
-    return { rehearsal, ok, unhealthy, recording, score, noticedBy: firstNotice(recording.timeline)?.source }
+    return judgeRehearsal(rehearsal, recording, await unhealthyNow())
   } catch (error) {
     if (!(error instanceof QuorateError && error.kind === 'environment')) throw error
     return { rehearsal, ok: false, unhealthy: [], error }

@@ -22,7 +22,7 @@ const filesBelow = (folder: string): string[] =>
     .map((entry) => join(entry.parentPath, entry.name))
 
 describe('the package', () => {
-  it('holds the course, what machines are made from and what starts it, and no sources or tests', async () => {
+  it('holds the course, what machines are made from and what starts it, and no sources, tests or recordings', async () => {
     const image = 'src/engine/image'
     const needed = [
       'LICENSE',
@@ -31,7 +31,7 @@ describe('the package', () => {
       'package.json',
       'Vagrantfile.tpl',
       manifest.bin.quorate,
-      ...filesBelow('labs'),
+      ...filesBelow('labs').filter((path) => !path.startsWith('labs/recordings/')),
       ...filesBelow('src/engine/vagrant/box'),
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)
     ]

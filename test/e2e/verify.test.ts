@@ -1,10 +1,15 @@
+import { cpSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { LabProof } from '../../src/prove/verify.ts'
-import { json, quorate, upUntouched } from '../dev/program.ts'
+import type { LabProof } from '../../src/prove/proofs.ts'
+import { folderWith } from '../dev/folder.ts'
+import { json, quorate, testHome, upUntouched } from '../dev/program.ts'
+import { editFile } from '../prove/copy.ts'
 
 beforeAll(upUntouched)
 
-/** The shortest lab. `npm run prove` takes the whole course, which is far longer than all tests together. */
+/** The shortest lab. The recordings prove the whole course. */
 describe('a lab of the course', () => {
   it('is proved: red, green, red and green again, other ways green, and each mistake caught for what it is', async () => {
     const file = '/root/of-the-learner'
@@ -17,5 +22,27 @@ describe('a lab of the course', () => {
     expect(await quorate(['exec', 'all', '--', 'test', '-e', file])).toMatchObject({ code: 0 })
     const { snapshots } = (await json(['snapshot', 'list'])) as unknown as { snapshots: { name: string }[] }
     expect(snapshots.filter(({ name }) => name.startsWith('verify/'))).toEqual([])
+  })
+})
+
+describe('a mistake whose script has changed', () => {
+  it('is recorded again by itself, on controllers that are gone afterwards, and is not proved if it does nothing', async () => {
+    const course = folderWith({})
+    cpSync('labs', course, { recursive: true })
+    editFile(join(course, '02-lab-tour/mistakes/overwritten.sh'), () => 'true\n')
+    const proof = await json(['verify', '--record', 'lab-tour', '--course', course, '--yes'], 1)
+    const [{ mistakes, unrecorded }] = proof['labs'] as unknown as [LabProof & { unrecorded: unknown }]
+    expect(unrecorded).toEqual([])
+    expect(mistakes.filter(({ ok }) => !ok)).toMatchObject([{ name: 'overwritten', caught: [] }])
+
+    const folder = 'recordings/debian-13/lab-tour'
+    const contentIn = (root: string, name: string): Buffer => readFileSync(join(root, folder, name))
+    const rewritten = readdirSync(join(course, folder)).filter(
+      (name) => !contentIn(course, name).equals(contentIn('labs', name))
+    )
+    expect(rewritten).toEqual(['mistake.overwritten.json.br'])
+    const { seed } = JSON.parse(readFileSync(join(testHome, 'learner.json'), 'utf8'))
+    expect(brotliDecompressSync(contentIn(course, 'mistake.overwritten.json.br')).toString()).not.toContain(seed)
+    expect(readdirSync(testHome)).not.toContain('recording')
   })
 })

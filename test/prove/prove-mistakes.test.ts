@@ -1,69 +1,87 @@
-import { describe, expect, it } from 'vitest'
-import type { CheckResult } from '../../src/check/outcome.ts'
-import { loadCourse } from '../../src/course/loader.ts'
+import { describe, expect, it, vi } from 'vitest'
 import { valuesOf } from '../../src/course/variables.ts'
-import type { ProofContext } from '../../src/prove/proof-context.ts'
+import { labOf } from '../../src/lab/study/study.ts'
+import { type Observed, observe, type ProofContext, passes } from '../../src/prove/observe.ts'
+import { type Checked, judgeLab } from '../../src/prove/proofs.ts'
 import { proveMistakes } from '../../src/prove/prove-mistakes.ts'
+import { mistakeState, type State } from '../../src/prove/states.ts'
 import { defaultPrefix, topologyOf } from '../../src/topology.ts'
+import { original, replay } from './copy.ts'
 
-const course = await loadCourse('labs')
-const values = valuesOf(course.file.variables, 'seed', topologyOf(defaultPrefix))
-const tour = course.labs.find(({ id }) => id === 'lab-tour')
-if (tour === undefined) throw new Error('no lab lab-tour')
+vi.mock('../../src/prove/observe.ts')
+
+const values = valuesOf(original.file.variables, 'seed', topologyOf(defaultPrefix))
+const lab = labOf(original, 'lab-tour')
 /** Two that the same check catches: they are made one after the other. */
-const lab = {
-  ...tour,
-  mistakes: tour.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-loopback'].includes(name))
-}
+const mistakes = lab.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-loopback'].includes(name))
+const { replayed } = await replay(original, lab)
 
-/** Controllers on which a mistake's script is run, or refuses as long as something is left of the one before. */
-const prove = async (refusesAfterMending: boolean) => {
+/** What becomes of the script of the second mistake. */
+type Second = 'works' | 'fails until a roll-back' | 'changes nothing'
+
+/** Controllers that answer with the recording of the state that they are in. */
+const prove = async (second: Second) => {
   const log: string[] = []
-  let made: string | undefined
+  let state: State = 'solved'
   let isMended = false
   const exec = async (_node: string, [, , script = '', name = '']: readonly string[]) => {
-    const mistake = lab.mistakes.find((one) => name === `${one.name}.sh`)
+    const mistake = mistakes.find((one) => name === `${one.name}.sh`)
     if (mistake !== undefined) {
-      if (refusesAfterMending && isMended) return { exitCode: 1, stdout: '', stderr: 'in the way' }
-      made = mistake.name
+      if (second === 'fails until a roll-back' && isMended) return { exitCode: 1, stdout: '', stderr: 'in the way' }
+      if (second !== 'changes nothing' || mistake === mistakes[0]) state = mistakeState(mistake.name)
       log.push(mistake.name)
     } else if (script.includes('nft flush ruleset')) {
-      made = undefined
+      state = 'solved'
       isMended = true
     }
     return { exitCode: 0, stdout: '', stderr: '' }
   }
-  const check = async () => {
-    const mistake = lab.mistakes.find(({ name }) => name === made)
-    const checks = lab.checks.map(({ id }) => ({
-      id: `lab-tour.${id}`,
-      outcome: mistake?.fails.includes(id) ? 'fail' : 'pass',
-      ...(mistake?.fails.includes(id) && { diagnoses: [{ code: mistake.diagnosis, message: '' }] })
-    }))
-    return { labs: [{ outcome: mistake === undefined ? 'pass' : 'fail', checks: checks as unknown as CheckResult[] }] }
-  }
+  vi.mocked(passes).mockImplementation(async () => state === 'solved')
+  vi.mocked(observe).mockImplementation(
+    async (_context, _lab, states) =>
+      ({ states, result: replayed.find((one) => one.states.includes(state))?.result }) as Observed
+  )
   const context = {
     open: { controllers: { exec }, record: { slowness: 1 } },
     study: { values },
-    checker: { check },
     job: { signal: new AbortController().signal },
     onPart: () => undefined
   } as unknown as ProofContext
   const rollBack = async (): Promise<void> => {
-    made = undefined
+    state = 'solved'
     isMended = false
     log.push('rolled back')
   }
-  const proofs = await proveMistakes({ context: () => context, rollBack }, lab)
-  return { log, ok: proofs.map(({ ok }) => ok) }
+  const checked: Checked[] = []
+  await proveMistakes(
+    { context: () => context, rollBack, onState: async (one) => void checked.push(one) },
+    lab,
+    mistakes
+  )
+  const proof = judgeLab(
+    lab,
+    mistakes.map(({ name }) => mistakeState(name)),
+    checked
+  )
+  return { log, ok: proof.mistakes.map(({ ok }) => ok) }
 }
 
 describe('mistakes that are proved one after the other', () => {
   it('need no roll-back where what they did was put back', async () => {
-    expect(await prove(false)).toEqual({ log: ['overwritten', 'own-name-on-loopback'], ok: [true, true] })
+    expect(await prove('works')).toEqual({ log: ['overwritten', 'own-name-on-loopback'], ok: [true, true] })
   })
 
   it('are made once more after a roll-back where something was left in their way', async () => {
-    expect(await prove(true)).toEqual({ log: ['overwritten', 'rolled back', 'own-name-on-loopback'], ok: [true, true] })
+    expect(await prove('fails until a roll-back')).toEqual({
+      log: ['overwritten', 'rolled back', 'own-name-on-loopback'],
+      ok: [true, true]
+    })
+  })
+
+  it('count against the lab if they are not caught after a roll-back either', async () => {
+    expect(await prove('changes nothing')).toEqual({
+      log: ['overwritten', 'own-name-on-loopback', 'rolled back', 'own-name-on-loopback'],
+      ok: [true, false]
+    })
   })
 })

@@ -117,7 +117,8 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       if (snapshots.length >= mostSnapshots) return refuse(response, 403, reasons.snapshots)
       const operation = startedSchema.safeParse(await pass(call, response, true)).data?.metadata.id
       // The desk learns the result by itself. The engine forgets an operation soon after its end.
-      if (operation !== undefined) await engine.get(`/1.0/operations/${operation}/wait?timeout=-1`).catch(() => undefined)
+      if (operation !== undefined)
+        await engine.get(`/1.0/operations/${operation}/wait?timeout=-1`).catch(() => undefined)
     }
     const turn = (saving.get(instance) ?? Promise.resolve()).then(save, save)
     saving.set(instance, turn)

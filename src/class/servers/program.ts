@@ -6,6 +6,7 @@ import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import type { Course } from '../../course/course.ts'
+import { recordingsFolder } from '../../course/sources.ts'
 import type { Job } from '../../engine/engine.ts'
 import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -34,7 +35,7 @@ const programFiles = ['package.json', 'dist']
 const digestOf = async ({ courseFolder, hash }: Shipment): Promise<string> => {
   const digest = createHash('sha256').update(`${process.version} ${hash}`)
   for (const cwd of [join(rootFolder, 'dist'), courseFolder]) {
-    for (const name of globSync('**', { cwd, exclude: ['*.map'] }).sort()) {
+    for (const name of globSync('**', { cwd, exclude: ['*.map', recordingsFolder] }).sort()) {
       if (!(await stat(join(cwd, name))).isFile()) continue
       digest.update(name)
       for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
@@ -54,6 +55,8 @@ const send = async (
   try {
     const file = join(aside, 'files.tar')
     const options = ['--create', '--dereference', '--exclude=*.map', '--exclude=.git', '--mode=u=rwX,go=rX']
+    // Only authors need the recorded proofs of a course.
+    options.push(`--exclude=./${recordingsFolder}`)
     const packed = await runProgram('tar', [...options, '--file', file, '--directory', from, ...names])
     if (packed.kind !== 'ended' || packed.exitCode !== 0)
       throw environmentError('file-unreadable', { path: from, detail: 'stderr' in packed ? packed.stderr : 'tar' })

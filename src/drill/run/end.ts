@@ -11,7 +11,7 @@ import { causeOf } from '../judge/draw.ts'
 import { endOf, isServed, knownUntil } from '../judge/outage.ts'
 import { type DrillRecording, digestOf } from '../judge/recording.ts'
 import { scoreOf, servedFor } from '../judge/score.ts'
-import { unpassedChecks } from './health.ts'
+import { checksAtEnd, unpassedChecks } from './health.ts'
 import { requireLiveDrill } from './live.ts'
 import { mark } from './log-file.ts'
 import { writeRecording } from './recordings.ts'
@@ -99,8 +99,7 @@ export const judgeDrill = async (
     answer: tally.answer,
     isRolledBack,
     ...work,
-    unpassed: unpassed.filter(({ outcome }) => outcome !== 'blocked').map(({ id }) => id),
-    failed: unpassed.filter(({ outcome }) => outcome === 'fail').map(({ id }) => id)
+    ...checksAtEnd(unpassed)
   }
 }
 

@@ -2,18 +2,19 @@ import type { CheckResult } from '../../check/outcome.ts'
 import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/study/checker.ts'
+import type { DrillRecording } from '../judge/recording.ts'
 import type { Stage } from './steps.ts'
 
 /** Runs the checks that a drill needs. @returns those that do not pass, the ones that only wait for others last */
 export const unpassedChecks = async (
-  { lab, study, job }: Stage,
+  { lab, study, job, onLook }: Stage,
   drill: Drill,
   locale: Locale
 ): Promise<readonly CheckResult[]> => {
   job.report({ step: 'check-health' })
   const checker = openChecker(lab, study, locale)
   try {
-    const { labs } = await checker.check(labsOfDrill(study.course, drill), { settle: true, signal: job.signal })
+    const { labs } = await checker.check(labsOfDrill(study.course, drill), { settle: true, signal: job.signal, onLook })
     return labs
       .flatMap(({ checks }) => checks.filter(({ outcome }) => outcome !== 'pass'))
       .toSorted((one, other) => Number(one.outcome === 'blocked') - Number(other.outcome === 'blocked'))
@@ -21,3 +22,9 @@ export const unpassedChecks = async (
     checker.close()
   }
 }
+
+/** What the recording of a drill keeps of the checks at its end. */
+export const checksAtEnd = (checks: readonly CheckResult[]): Pick<DrillRecording, 'unpassed' | 'failed'> => ({
+  unpassed: checks.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'blocked').map(({ id }) => id),
+  failed: checks.filter(({ outcome }) => outcome === 'fail').map(({ id }) => id)
+})

@@ -6,6 +6,7 @@ import { fill } from '../../course/variables.ts'
 import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
 import { runUntilHeld } from '../../lab/look/experiment.ts'
+import type { RecordedLook } from '../../lab/look/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -16,7 +17,16 @@ export interface Stage {
   readonly lab: OpenLab
   readonly study: Study
   readonly job: Job
+  /** Gets the output of the controllers whenever checks run. */
+  readonly onLook?: (look: RecordedLook) => void
 }
+
+/** The script of a step, with the learner's values. */
+export const scriptOfStep = async (
+  { course, values }: Pick<Study, 'course' | 'values'>,
+  step: Extract<DrillStep, { run: string } | { script: string }>
+): Promise<string> =>
+  fill('run' in step ? step.run : await readFile(drillFiles(course).script(step.script), 'utf8'), values)
 
 const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
   const { home, controllers, record } = lab
@@ -31,9 +41,8 @@ const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept):
     await (step.power === 'off' ? controllers.stop(nodes, 'at-once') : controllers.start(nodes))
     return kept
   }
-  const script = 'run' in step ? step.run : await readFile(drillFiles(study.course).script(step.script), 'utf8')
   const context = { controllers, signal: job.signal, slowness: record.slowness }
-  const results = await runUntilHeld(context, nodes, fill(script, study.values), kept, step.within ?? 0)
+  const results = await runUntilHeld(context, nodes, await scriptOfStep(study, step), kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {
     const detail = stripControl(lastLinesOf(failed.printed)).replaceAll('\n', ' ').slice(-300)

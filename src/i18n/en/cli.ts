@@ -70,7 +70,7 @@ export const cli = {
     ask: 'raise your hand in a class, with a short question if you like',
     gradeWorker: 'grade submissions for another process (Quorate starts this itself)',
     lint: 'validate a course, or begin a new lab (authors)',
-    verify: 'prove the checks of a lab on real controllers (authors)',
+    verify: 'prove the checks of a lab on real controllers or on recordings: LAB or LAB/MISTAKE (authors)',
     completion: 'print the script that completes commands in bash, zsh or fish',
     complete: 'list the completions of a command line (shells call this themselves)'
   },
@@ -99,6 +99,9 @@ It completes the command quorate; in a clone, npm link creates that command.`
     newLab: 'write a small, complete lab to start from; if the folder does not exist, also a course',
     prefix: "first two numbers of the lab's addresses; 10.77 by default, or the next free ones",
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
+    record: 'record on new controllers what has no valid recording in the course, or what is named',
+    replay: 'judge the recordings of the course; needs no controllers',
+    recordedRelease: 'with --record or --replay: the Debian release of the recordings',
     short: 'only the solution, and the mistakes that depend on the Debian release',
     release: 'Debian release of the controllers: 13, or 12 to practise with what older clouds run',
     size: 'size of each virtual machine: small (1.5 GiB of memory, 1 processor) or full, as the HA guide recommends (12 GiB, 4)',

@@ -8,6 +8,7 @@ import { engine, engineErrors } from './engine.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
+import { recordings, recordingsErrors } from './recordings.ts'
 import { tui } from './tui.ts'
 
 /** The English catalogue; its type is the shape of every other one. */
@@ -22,6 +23,7 @@ export const en = {
   grade,
   lab,
   live,
+  recordings,
   tui,
   errors: {
     ...checkErrors,
@@ -32,6 +34,7 @@ export const en = {
     ...drillErrors,
     ...engineErrors,
     ...gradeErrors,
-    ...labErrors
+    ...labErrors,
+    ...recordingsErrors
   }
 } as const

@@ -69,7 +69,7 @@ export const cli = {
     ask: '在班级里举手，可以附上一个简短的问题',
     gradeWorker: '为另一个进程给提交评分（由 Quorate 自动启动）',
     lint: '校验课程，或新建一个实验（供作者使用）',
-    verify: '在真实的控制节点上证明检查有效（供作者使用）',
+    verify: '在真实的控制节点上或通过回放证明检查有效：LAB 或 LAB/MISTAKE（供作者使用）',
     completion: '输出用于 bash、zsh 或 fish 的命令补全脚本',
     complete: '列出命令行的补全候选（由 shell 自动调用）'
   },
@@ -97,6 +97,9 @@ export const cli = {
     newLab: '写出一个完整的小实验作为起点；如果文件夹不存在，就新建一门课程',
     prefix: '实验地址的前两段数字（默认 10.77，被占用时顺延）',
     keepSolved: '保留已解答实验的快照，下次验证从那里开始',
+    record: '在新的控制节点上录制还没有有效录制文件的状态，或指定的状态',
+    replay: '回放课程中的录制文件进行验证；不需要控制节点',
+    recordedRelease: '与 --record 或 --replay 一起使用：录制所用的 Debian 版本',
     short: '只验证参考解答，以及与 Debian 版本有关的错误',
     release: '控制节点的 Debian 版本：13，或 12（练习旧云环境中的版本）',
     size: '每台虚拟机的配置：small（1.5 GiB 内存、1 个处理器），或 full，即高可用指南的要求（12 GiB、4 个）',

@@ -9,6 +9,7 @@ import { engine, engineErrors } from './engine.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
+import { recordings, recordingsErrors } from './recordings.ts'
 import { tui } from './tui.ts'
 
 /** The Simplified Chinese catalogue. */
@@ -23,6 +24,7 @@ export const zhCN = {
   grade,
   lab,
   live,
+  recordings,
   tui,
   errors: {
     ...checkErrors,
@@ -33,6 +35,7 @@ export const zhCN = {
     ...drillErrors,
     ...engineErrors,
     ...gradeErrors,
-    ...labErrors
+    ...labErrors,
+    ...recordingsErrors
   }
 } as const satisfies Messages

@@ -6,7 +6,6 @@ import type { UnknownReason } from '../../probe/probe.ts'
 import { type Reply, readReplies, unknownFacts } from '../../probe/read.ts'
 import {
   type NamedSection,
-  type NodeFacts,
   nameOfSection,
   type ProbeId,
   probesOf,
@@ -14,7 +13,7 @@ import {
   sectionsToJudge
 } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
-import type { NodeName } from '../../topology.ts'
+import type { NodeName, Topology } from '../../topology.ts'
 import { forEachNode } from '../store/record.ts'
 
 /**
@@ -37,14 +36,6 @@ const reasonOf = {
 /** The part of `Controllers` that is enough to ask them. */
 type Askable = Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'>
 
-/** A controller that could not be asked. */
-interface NoReply {
-  readonly reason: UnknownReason
-}
-
-const factsIn = (probes: readonly ProbeId[], reply: Reply | NoReply): NodeFacts =>
-  'output' in reply ? readReplies([reply]) : unknownFacts(probes, reply.reason)
-
 /** The raw answers to the first question of a look. Grading makes facts of them again. */
 export interface RecordedLook {
   readonly at: string
@@ -54,10 +45,55 @@ export interface RecordedLook {
 }
 
 /** The output of one controller, with the random text that marks its sections. */
-export type RecordedReply = { readonly nonce: string; readonly output: string } | NoReply
+export type RecordedReply = { readonly nonce: string; readonly output: string } | { readonly reason: UnknownReason }
 
-const recordOf = (reply: Reply | NoReply): RecordedReply =>
-  'output' in reply ? { nonce: reply.script.nonce, output: reply.output } : reply
+/** Runs sections on a controller, or takes their output from a recording. */
+export type AskSections = (node: NodeName, sections: readonly NamedSection[]) => Promise<RecordedReply>
+
+/** One look at all controllers; the facts of one that cannot be asked are unknown, with the reason. */
+export const takeLook = async (
+  ask: AskSections,
+  topology: Topology,
+  { facts, toExplain }: WantedFacts
+): Promise<Look & { readonly recorded: RecordedLook }> => {
+  const at = new Date().toISOString()
+  const probes = probesOf(facts)
+  const atFirst = sectionsToJudge(facts)
+  const later = sectionsOf(toExplain).filter(
+    ({ probe, name }) => !atFirst.some((first) => first.probe === probe && first.name === name)
+  )
+  const replyOf = (
+    node: NodeName,
+    sections: readonly NamedSection[],
+    { nonce, output }: Extract<RecordedReply, { nonce: string }>
+  ): Reply => ({ script: { sections, context: { node, topology }, nonce }, output })
+  // The first answer is parsed while the other controllers are still busy.
+  const answers = await forEachNode(async (node) => {
+    const reply = await ask(node, atFirst)
+    const seen = 'output' in reply ? readReplies([replyOf(node, atFirst, reply)]) : unknownFacts(probes, reply.reason)
+    return { reply, seen }
+  })
+  return {
+    facts: await forEachNode(async (node) => answers[node].seen),
+    recorded: {
+      at,
+      sections: atFirst.map(nameOfSection),
+      nodes: await forEachNode(async (node) => answers[node].reply)
+    },
+    explained: () =>
+      forEachNode(async (node) => {
+        const { reply: first, seen } = answers[node]
+        // A controller that has just not answered is not asked again.
+        if (!('output' in first)) return unknownFacts([...probes, ...toExplain], first.reason)
+        const second = await ask(node, later)
+        if (!('output' in second)) return { ...unknownFacts(toExplain, second.reason), ...seen }
+        // Facts of the first answer stay, even if the second one cannot be parsed.
+        const whole = readReplies([replyOf(node, atFirst, first), replyOf(node, later, second)])
+        const isLost = (id: ProbeId): boolean => whole[id]?.facts.kind === 'unknown'
+        return { ...whole, ...Object.fromEntries(probes.flatMap((id) => (isLost(id) ? [[id, seen[id]]] : []))) }
+      })
+  }
+}
 
 /** Reads facts from the controllers, in one round trip each, over channels that stay open. */
 export class FactsReader {
@@ -71,39 +107,8 @@ export class FactsReader {
     this.#slowness = slowness
   }
 
-  /** One look at all controllers; the facts of one that cannot be asked are unknown, with the reason. */
-  async look({ facts, toExplain }: WantedFacts): Promise<Look & { readonly recorded: RecordedLook }> {
-    const at = new Date().toISOString()
-    const probes = probesOf(facts)
-    const atFirst = sectionsToJudge(facts)
-    const later = sectionsOf(toExplain).filter(
-      ({ probe, name }) => !atFirst.some((first) => first.probe === probe && first.name === name)
-    )
-    // The first answer is parsed while the other controllers are still busy.
-    const answers = await forEachNode(async (node) => {
-      const reply = await this.#ask(node, atFirst)
-      return { reply, seen: factsIn(probes, reply) }
-    })
-    return {
-      facts: await forEachNode(async (node) => answers[node].seen),
-      recorded: {
-        at,
-        sections: atFirst.map(nameOfSection),
-        nodes: await forEachNode(async (node) => recordOf(answers[node].reply))
-      },
-      explained: () =>
-        forEachNode(async (node) => {
-          const { reply: first, seen } = answers[node]
-          // A controller that has just not answered is not asked again.
-          if (!('output' in first)) return unknownFacts([...probes, ...toExplain], first.reason)
-          const second = await this.#ask(node, later)
-          if (!('output' in second)) return { ...unknownFacts(toExplain, second.reason), ...seen }
-          // Facts of the first answer stay, even if the second one cannot be parsed.
-          const whole = readReplies([first, second])
-          const isLost = (id: ProbeId): boolean => whole[id]?.facts.kind === 'unknown'
-          return { ...whole, ...Object.fromEntries(probes.flatMap((id) => (isLost(id) ? [[id, seen[id]]] : []))) }
-        })
-    }
+  look(wanted: WantedFacts): ReturnType<typeof takeLook> {
+    return takeLook((node, sections) => this.ask(node, sections), this.#controllers.identity.topology, wanted)
   }
 
   /** A look that is still under way gets no answer. It must not open a channel again, which would keep the program running. */
@@ -113,7 +118,7 @@ export class FactsReader {
     this.#channels.clear()
   }
 
-  async #ask(node: NodeName, sections: readonly NamedSection[]): Promise<Reply | NoReply> {
+  async ask(node: NodeName, sections: readonly NamedSection[]): Promise<RecordedReply> {
     const seconds = secondsFor(new Set(sections.map(({ probe }) => probe)).size) * this.#slowness
     const context = { node, topology: this.#controllers.identity.topology }
     // A channel that was open may have closed since (a reboot, a restore): then a new one is tried, once.
@@ -127,7 +132,7 @@ export class FactsReader {
       const script = buildScript(sections, context, randomBytes(16).toString('hex'), seconds, this.#slowness)
       const milliseconds = seconds * 1000 + transportTime
       const answer = await channel.ask(script.text, { milliseconds, bytes: script.bytes })
-      if (answer.kind === 'output') return { script, output: answer.text }
+      if (answer.kind === 'output') return { nonce: script.nonce, output: answer.text }
       this.#channels.delete(node)
       channel.close()
       if (answer.reason === 'time-out') return { reason: await this.#whyNot(node, 'time-out') }

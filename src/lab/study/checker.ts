@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import type { SettleOptions } from '../../check/retry.ts'
+import type { Clock, SettleOptions } from '../../check/retry.ts'
 import { type ExperimentOptions, runChecks } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
@@ -29,13 +29,13 @@ export interface Checker {
       /** Without it, behaviour checks are left out. */
       readonly experiments?: ExperimentOptions | undefined
       /** Called after each look with the output of the controllers. */
-      readonly onLook?: (look: RecordedLook) => void
+      readonly onLook?: ((look: RecordedLook) => void) | undefined
     }
   ): Promise<CheckReport>
   close(): void
 }
 
-const clock = {
+export const clock: Clock = {
   now: () => performance.now(),
   sleep: pause
 }

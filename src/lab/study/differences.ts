@@ -2,8 +2,10 @@ import type { CheckReport, CheckResult, Difference } from '../../check/outcome.t
 import {
   concerns,
   type Description,
+  decodeDescription,
   descriptionScript,
   maxDescriptionBytes,
+  type RawDescription,
   readDescription
 } from '../../compare/description.ts'
 import { fromEarlier, fromOthers, together } from '../../compare/differences.ts'
@@ -37,32 +39,29 @@ const differencesIn =
   ({ id }: CheckResult): readonly Difference[] =>
     found?.get(id) ?? []
 
-export const openDifferenceFinder = (
-  { home, record, controllers }: OpenLab,
-  { course, values }: Study,
-  /** Whether it keeps the set-up of today for later comparisons, and compares with earlier ones. */
-  { remembers }: { readonly remembers: boolean } = { remembers: true }
-): DifferenceFinder => {
+/** Asks a controller for its set-up. One that cannot be entered has none to compare: its checks say so. */
+export const describeNode = async (
+  { record, controllers }: OpenLab,
+  node: NodeName,
+  probes: readonly ProbeId[]
+): Promise<RawDescription> => {
+  const channel = await controllers.openChannel(node).catch(() => undefined)
+  try {
+    const limits = { milliseconds: limit * record.slowness, bytes: maxDescriptionBytes }
+    const answer = await channel?.ask(descriptionScript(probes), limits).catch(() => undefined)
+    return answer?.kind === 'output' ? decodeDescription(answer.text) : []
+  } finally {
+    channel?.close()
+  }
+}
+
+export const openDifferenceFinder = (lab: OpenLab, { course, values }: Study): DifferenceFinder => {
+  const { home, record, controllers } = lab
   const { topology } = controllers.identity
   let earlier: readonly Earlier[] | undefined
   /** The checks that passed at the last look. */
   let passedBefore: readonly string[] | undefined
   let seen: { readonly failures: string; readonly found: Found; readonly at: number } | undefined
-
-  const describe = async (node: NodeName, probes: readonly ProbeId[]): Promise<Description> => {
-    const channel = await controllers.openChannel(node)
-    try {
-      const answer = await channel.ask(descriptionScript(probes), {
-        milliseconds: limit * record.slowness,
-        bytes: maxDescriptionBytes
-      })
-      return answer.kind === 'output'
-        ? readDescription(answer.text, (text) => redact(text, course.file.variables, values))
-        : {}
-    } finally {
-      channel.close()
-    }
-  }
 
   const differencesOf = (
     check: CheckResult,
@@ -94,7 +93,7 @@ export const openDifferenceFinder = (
         ({ id, failedOn = [] }) => failedOn.length > 0 && probesOfCheck(course.labs, id).length > 0
       )
       const passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id] : []))
-      earlier ??= remembers ? await readEarlier(home, record.id) : []
+      earlier ??= await readEarlier(home, record.id)
       const last = earlier.at(-1)
       const isOld = last === undefined || Date.now() - Date.parse(last.at) > freshFor
       const known = passedBefore ?? last?.passed ?? []
@@ -106,15 +105,15 @@ export const openDifferenceFinder = (
         .flatMap(({ id, outcome }) =>
           (outcome === 'fail' || outcome === 'not-yet') && !judgedBefore.includes(id) ? [id] : []
         )
-      const isNews =
-        remembers && passed.length > 0 && (isOld || begun.length > 0 || passed.some((id) => !known.includes(id)))
+      const isNews = passed.length > 0 && (isOld || begun.length > 0 || passed.some((id) => !known.includes(id)))
       passedBefore = passed
       const failures = JSON.stringify(failed.map(({ id, observed }) => [id, observed]))
       const isKnown = seen?.failures === failures && Date.now() - seen.at < validFor
       if (!isNews && (failed.length === 0 || isKnown)) return withDifferences(report, differencesIn(seen?.found))
       const probes = [...new Set(checks.flatMap(({ id }) => probesOfCheck(course.labs, id)))]
-      // A controller that cannot be entered has no set-up to compare: its checks say so.
-      const nodes = await forEachNode((node) => describe(node, probes).catch(() => ({})))
+      const nodes = await forEachNode(async (node) =>
+        readDescription(await describeNode(lab, node, probes), (text) => redact(text, course.file.variables, values))
+      )
       const times = earlier
       const found = new Map(failed.map((check) => [check.id, differencesOf(check, nodes, times)]))
       seen = { failures, found, at: Date.now() }

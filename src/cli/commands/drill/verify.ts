@@ -1,66 +1,130 @@
-import { named } from '../../../course/drills/drills.ts'
+import { randomBytes } from 'node:crypto'
+import type { Course } from '../../../course/course.ts'
+import { type Drill, named } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { finalSentence } from '../../../drill/text/sentences.ts'
 import { callError } from '../../../errors.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
-import { type DrillProof, rehearsalsOf, rehearse } from '../../../prove/prove-drills.ts'
+import { nameOfRehearsal, type Rehearsal, rehearsalsOf, rehearse } from '../../../prove/prove-drills.ts'
+import { withOwnLab } from '../../../prove/recording/own-lab.ts'
+import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../../prove/recording/record-drill.ts'
+import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
+import { mainRelease } from '../../../prove/states.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
+import { proofMark } from '../../proof-text.ts'
 
 const proofText = (
-  { messages, paint }: CliContext,
-  { rehearsal, ok, unhealthy, error, recording, score }: DrillProof
+  context: CliContext,
+  { rehearsal, ok, unhealthy, error, recording, score, unrecorded }: DrillReplay
 ): string => {
-  const { verify } = messages.cli
+  const { messages } = context
   const words = messages.drill
-  const { drill, cause, repair, isRight } = rehearsal
   const details = [
+    ...(unrecorded === undefined ? [] : [messages.recordings.fault(unrecorded)]),
     ...(error === undefined ? [] : [error.render(messages).message]),
     ...(score === undefined ? [] : [words.review.verdicts[score.verdict]]),
     ...(recording === undefined ? [] : [finalSentence(recording, messages)]),
     ...(recording?.unpassed.length ? [words.review.unpassed(recording.unpassed.join(', '))] : []),
     ...(unhealthy.length === 0 ? [] : [words.prove.unhealthy(unhealthy.join(', '))])
   ]
-  const mark = ok ? paint('good', verify.proved) : paint('bad', verify.notProved)
-  return `${mark}  ${drill.id}/${cause.id}/${repair.name} (${isRight ? words.prove.right : words.prove.wrong}): ${messages.cli.sentences(details)}`
+  const kind = rehearsal.isRight ? words.prove.right : words.prove.wrong
+  return `${proofMark(context, ok)}  ${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
 }
 
 const mostRounds = 20
 
+/** The runs that `DRILL[/CAUSE[/REPAIR]]` names. */
+const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, seed: string): readonly Rehearsal[] => {
+  const [drillId = '', causeId, repairName] = name.split('/')
+  const drill = named('drill', all, drillId)
+  const cause = causeId === undefined ? undefined : named('cause', drill.causes, causeId)
+  const ofCause = rehearsalsOf(drill, rounds, seed).filter((one) => cause === undefined || one.cause === cause)
+  if (repairName !== undefined)
+    named(
+      'repair',
+      ofCause.map(({ repair }) => ({ id: repair.name })),
+      repairName
+    )
+  return ofCause.filter(({ repair }) => repairName === undefined || repair.name === repairName)
+}
+
+/**
+ * Records the runs that their recordings do not prove, and those that are named with their repair.
+ * @returns false if the user declined, or a recording was refused
+ */
+const record = async (
+  context: CliContext,
+  course: Course,
+  rehearsals: readonly Rehearsal[],
+  names: readonly string[]
+): Promise<boolean> => {
+  const { messages, job } = context
+  const due: Rehearsal[] = []
+  for (const rehearsal of rehearsals) {
+    if (names.includes(nameOfRehearsal(rehearsal)) || !(await replayRehearsal(course, rehearsal)).ok)
+      due.push(rehearsal)
+  }
+  if (due.length > 0 && !(await confirm(context, messages.recordings.question(due.length)))) return false
+  let areStored = true
+  const watch: RecordWatch = {
+    onPart: ({ id }, part) => context.remark(messages.cli.verify.part(id, part)),
+    onProof: (proof, isRefused) => {
+      context.remark(proofText(context, proof))
+      if (isRefused) context.remark(messages.recordings.refused(nameOfRehearsal(proof.rehearsal)))
+      if (isRefused || proof.recording === undefined) areStored = false
+    }
+  }
+  if (due.length > 0) {
+    await withOwnLab(context.lab, { release: mainRelease(course), keeps: false }, job, (own, study) =>
+      recordRehearsals(own, study, due, job, watch)
+    )
+  }
+  for (const drill of new Set(rehearsals.map((one) => one.drill))) await removeDrillLeftovers(course, drill)
+  return areStored
+}
+
+interface Options {
+  readonly rounds?: string
+  readonly record?: boolean
+  readonly replay?: boolean
+}
+
 /**
  * `quorate drill verify [DRILL[/CAUSE[/REPAIR]]…]`: rehearses drills with their scripted repairs, on controllers on which their
- * labs are solved.
+ * labs are solved; or proves them by their recordings.
  */
-export const run: CommandHandler<[string[], { readonly rounds?: string }]> = async (context, names, options) => {
+export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
   const rounds = Number(options.rounds ?? 1)
   if (!(Number.isInteger(rounds) && rounds >= 1 && rounds <= mostRounds))
     throw callError('option-number', { name: '--rounds', least: 1, most: mostRounds })
   const study = await openStudy(context.home, context.courseFolder)
   const { all } = await loadDrills(study.course)
-  const rehearsals = (names.length === 0 ? all.map(({ id }) => id) : names).flatMap((name) => {
-    const [drillId = '', causeId, repairName] = name.split('/')
-    const drill = named('drill', all, drillId)
-    const cause = causeId === undefined ? undefined : named('cause', drill.causes, causeId)
-    const ofCause = rehearsalsOf(drill, rounds, study.seed).filter((one) => cause === undefined || one.cause === cause)
-    if (repairName !== undefined)
-      named(
-        'repair',
-        ofCause.map(({ repair }) => ({ id: repair.name })),
-        repairName
-      )
-    return ofCause.filter(({ repair }) => repairName === undefined || repair.name === repairName)
-  })
-  await requireRecord(context.lab)
-  if (!(await confirm(context, context.messages.drill.prove.question))) return 1
-  const proofs: DrillProof[] = []
+  const isLive = !(options.record || options.replay)
+  // A recording has the seed of its draw, and must not tell the author's.
+  const seed = isLive ? study.seed : randomBytes(8).toString('hex')
+  const rehearsals = (names.length === 0 ? all.map(({ id }) => id) : names).flatMap((name) =>
+    rehearsalsNamed(all, name, rounds, seed)
+  )
+  if (isLive) {
+    await requireRecord(context.lab)
+    if (!(await confirm(context, context.messages.drill.prove.question))) return 1
+  }
+  const isRecorded = !options.record || (await record(context, study.course, rehearsals, names))
+  const proofs: DrillReplay[] = []
   for (const rehearsal of rehearsals) {
-    const proof = await rehearse(context.lab, study, rehearsal, context.job)
+    const proof = await (isLive
+      ? rehearse(context.lab, study, rehearsal, context.job)
+      : replayRehearsal(study.course, rehearsal))
     // Also beside JSON: a proof of all drills takes more than an hour.
     ;(context.json ? context.remark : context.print)(proofText(context, proof))
     proofs.push(proof)
   }
-  const ok = proofs.every((proof) => proof.ok)
+  if (proofs.some(({ unrecorded }) => unrecorded !== undefined)) {
+    context.remark(context.messages.recordings.recordWith('quorate drill verify --record'))
+  }
+  const ok = isRecorded && proofs.every((proof) => proof.ok)
   const printed = proofs.map(({ rehearsal: { drill, cause, repair, isRight, draw }, error, ...proof }) => ({
     drill: drill.id,
     cause: cause.id,

@@ -1,0 +1,69 @@
+import type { Course, CourseLab } from '../../../course/course.ts'
+import { nameOf } from '../../../prove/proofs.ts'
+import { type LabReplay, type Replayed, replayLab } from '../../../prove/recording/replay-lab.ts'
+import { mistakesIn, nameOfState, type State } from '../../../prove/states.ts'
+import type { Target } from '../../../prove/targets.ts'
+import { checkText } from '../../check-text.ts'
+import type { CliContext } from '../../context.ts'
+import { proofMark, proofText } from '../../proof-text.ts'
+
+/** What `quorate check` would print in a state, without the failures of other mistakes in the same recording. */
+const learnerText = (
+  context: CliContext,
+  lab: CourseLab,
+  named: readonly State[],
+  { states, result, values }: Replayed
+): string => {
+  const others = states.filter((state) => !named.includes(state))
+  const theirs = mistakesIn(lab, others).flatMap(({ fails }) => fails)
+  const checks = result.checks.filter(({ id, blockedBy }) => !theirs.includes(nameOf(blockedBy ?? id)))
+  const possible = checks.reduce((sum, check) => sum + check.possible, 0)
+  const report = { ...result, durationMs: 0, labs: [{ ...result, checks, possible }] }
+  const note = others.length === 0 ? [] : [context.messages.recordings.together(others.map(nameOfState).join(', '))]
+  return [checkText(context, report, [lab], values), ...note, ''].join('\n')
+}
+
+const replayText = (context: CliContext, { lab, release, named }: Target, found: LabReplay): string => {
+  const texts = context.messages.recordings
+  const byFault = Map.groupBy(found.unrecorded, texts.fault)
+  return [
+    ...(named.length === 0 ? [] : found.replayed.map((replayed) => learnerText(context, lab, named, replayed))),
+    proofText(context, found.proof, texts.title(lab.id, release)),
+    ...[...byFault].map(
+      ([fault, all]) =>
+        `  ${proofMark(context, false)}  ${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
+    )
+  ].join('\n')
+}
+
+/** The next commands for what is not proved. */
+const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, found: LabReplay): readonly string[] => {
+  const wrong = found.proof.mistakes.find(({ ok }) => !ok)
+  const command = (how: string, what: string): string => `quorate verify --${how} --release ${release} ${what}`
+  return [
+    ...(found.unrecorded.length === 0 ? [] : [messages.recordings.recordWith(command('record', lab.id))]),
+    ...(wrong === undefined || named.length > 0
+      ? []
+      : [messages.recordings.readWith(command('replay', `${lab.id}/${wrong.name}`))])
+  ]
+}
+
+/** `quorate verify --replay`: proves labs by their recordings. For a named state it shows what a learner would read. */
+export const replay = async (context: CliContext, course: Course, targets: readonly Target[]): Promise<number> => {
+  const labs: { readonly ok: boolean }[] = []
+  const advice: string[] = []
+  for (const target of targets) {
+    const found = await replayLab(course, target.lab, { ...target, locale: context.locale })
+    const { release, named } = target
+    const checked =
+      named.length === 0 ? {} : { checked: found.replayed.map(({ states, result }) => ({ states, ...result })) }
+    const document = { ...found.proof, release, unrecorded: found.unrecorded, ...checked }
+    labs.push(document)
+    advice.push(...adviceText(context, target, found))
+    if (!context.json) context.print(replayText(context, target, found))
+  }
+  const ok = labs.every((lab) => lab.ok)
+  if (context.json) context.printJson({ labs, ok })
+  for (const line of advice) context.remark(line)
+  return ok ? 0 : 1
+}

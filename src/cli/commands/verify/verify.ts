@@ -1,0 +1,73 @@
+import { performance } from 'node:perf_hooks'
+import { isOfQuestions } from '../../../course/course.ts'
+import { callError } from '../../../errors.ts'
+import { withLab } from '../../../lab/machines/session.ts'
+import { openStudy, type Study } from '../../../lab/study/study.ts'
+import { Checkpoints } from '../../../prove/checkpoints.ts'
+import { type Checked, judgeLab, type LabProof } from '../../../prove/proofs.ts'
+import { recordedTargets, type Selection, select, targetOn } from '../../../prove/targets.ts'
+import { makeStates } from '../../../prove/verify.ts'
+import { type Release, releaseOf } from '../../../release.ts'
+import { confirm } from '../../confirm.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { proofText } from '../../proof-text.ts'
+import { record } from './record.ts'
+import { replay } from './replay.ts'
+
+interface Options {
+  readonly short?: boolean
+  readonly keep?: boolean
+  readonly record?: boolean
+  readonly replay?: boolean
+  readonly release?: `${Release}`
+}
+
+/** Proves labs on the user's own controllers, and keeps nothing. */
+const verifyLive = async (
+  context: CliContext,
+  study: Study,
+  selections: readonly Selection[],
+  { short = false, keep = false }: Options
+): Promise<number> => {
+  const { locale, job } = context
+  const texts = context.messages.cli.verify
+  const proofs: LabProof[] = []
+  if (selections.length > 0) {
+    if (!(await confirm(context, texts.question))) return 1
+    await withLab(context.lab, 'exclusively', job, (open) => {
+      const targets = selections.map((selection) => targetOn(selection, open.record.release, short ? 'short' : 'full'))
+      const points = new Checkpoints({ open, study, locale, job, records: false }, ({ id }, part) =>
+        context.remark(texts.part(id, part))
+      )
+      const proveAll = async (): Promise<void> => {
+        for (const { lab, states } of targets) {
+          const began = performance.now()
+          const checked: Checked[] = []
+          await makeStates(points, lab, states, async (observed) => void checked.push(observed))
+          const proof = judgeLab(lab, states, checked, performance.now() - began)
+          if (!context.json) context.print(proofText(context, proof))
+          proofs.push(proof)
+        }
+      }
+      return points.borrow(proveAll, { keeps: keep })
+    })
+  }
+  const ok = proofs.every((proof) => proof.ok)
+  if (context.json) context.printJson({ labs: proofs, ok })
+  return ok ? 0 : 1
+}
+
+/** `quorate verify [LAB[/NAME]…]`: proves the checks of labs; without names, of the whole course. */
+export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
+  const study = await openStudy(context.home, context.courseFolder)
+  const all = select(study.course, names)
+  const isLive = !(options.record || options.replay)
+  if (isLive && options.release !== undefined) throw callError('release-without-recording', {})
+  for (const { lab } of all) if (isOfQuestions(lab)) context.remark(context.messages.cli.verify.questionsOnly(lab.id))
+  const selections = all.filter(({ lab }) => !isOfQuestions(lab))
+  if (isLive) return verifyLive(context, study, selections, options)
+  const release = options.release === undefined ? undefined : releaseOf(options.release)
+  const targets = await recordedTargets(study.course, selections, { release, short: options.short })
+  if (options.replay) return replay(context, study.course, targets)
+  return record(context, study.course, targets, { keeps: options.keep === true })
+}

@@ -1,0 +1,148 @@
+import type { StepResult } from '../check/experiment.ts'
+import type { LabResult } from '../check/outcome.ts'
+import type { RecordedExperiment } from '../check/recorded-experiment.ts'
+import type { SettleOptions } from '../check/retry.ts'
+import type { ExperimentOptions } from '../check/run.ts'
+import type { RawDescription } from '../compare/description.ts'
+import { type CourseLab, factChecksOf } from '../course/course.ts'
+import type { Job } from '../engine/engine.ts'
+import type { Locale } from '../i18n/messages.ts'
+import { runExperiment } from '../lab/look/experiment.ts'
+import { type AskSections, FactsReader, takeLook } from '../lab/look/facts-reader.ts'
+import type { OpenLab } from '../lab/store/open-lab.ts'
+import { forEachNode } from '../lab/store/record.ts'
+import { openChecker } from '../lab/study/checker.ts'
+import { describeNode } from '../lab/study/differences.ts'
+import type { Study } from '../lab/study/study.ts'
+import { nameOfSection, probeIds, sectionsOf } from '../probe/registry.ts'
+import type { NodeName } from '../topology.ts'
+import { addDifferences, checkLab, comparedProbes } from './check-state.ts'
+import type { ProofPart } from './part.ts'
+import { type Checked, nameOf } from './proofs.ts'
+import { Outputs } from './recording/outputs.ts'
+import { experimentsIn, mistakesIn, type State } from './states.ts'
+
+export interface ProofContext {
+  readonly open: OpenLab
+  readonly study: Study
+  readonly locale: Locale
+  readonly job: Job
+  /** Whether the controllers are asked for everything that a later replay may need. */
+  readonly records: boolean
+  /** Called before each part of the proof. */
+  readonly onPart: (part: ProofPart) => void
+}
+
+/** A result of checks on real controllers, with the output that it was made from. */
+export interface Observed extends Checked {
+  readonly outputs: Outputs
+  readonly experiments: ReadonlyMap<string, RecordedExperiment>
+  /** Only where a check has failed. */
+  readonly described: Readonly<Record<NodeName, RawDescription>> | undefined
+}
+
+type Waiting = Pick<SettleOptions, 'isEnough'>
+
+/** Whether the checks of a lab pass, without its experiments. It waits for systems that are still changing. */
+export const passes = async (
+  { open, study, locale, job }: ProofContext,
+  lab: CourseLab,
+  settle: Waiting = {}
+): Promise<boolean> => {
+  const checker = openChecker(open, study, locale)
+  try {
+    return (await checker.check([lab], { settle, signal: job.signal })).outcome === 'pass'
+  } finally {
+    checker.close()
+  }
+}
+
+/** Asks for the sections of all probes that have no output yet: a later check or diagnosis may need them. */
+const askForTheRest = (ask: AskSections, outputs: Outputs): Promise<unknown> =>
+  forEachNode(async (node) => {
+    const asked = sectionsOf(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
+    await ask(node, asked)
+    // On a busy lab host a controller misses the time limit now and then.
+    const late = asked.filter((section) => 'reason' in (outputs.get(nameOfSection(section), node) ?? {}))
+    if (late.length > 0) await ask(node, late)
+  })
+
+const observeOnce = async (
+  { open, study, locale, job, records, onPart }: ProofContext,
+  lab: CourseLab,
+  states: readonly State[],
+  waiting: Waiting
+): Promise<Observed> => {
+  const { home, controllers, record } = open
+  const { topology } = controllers.identity
+  const { slowness } = record
+  const { signal } = job
+  const setting = { course: study.course, values: study.values, topology, locale }
+  const reader = new FactsReader(controllers, slowness)
+  const experiments = new Map<string, RecordedExperiment>()
+  let outputs = new Outputs()
+  let hasFailed = false
+  let described: Observed['described']
+  const ask: AskSections = async (node, sections) => {
+    const reply = await reader.ask(node, sections)
+    outputs.note(node, sections.map(nameOfSection), reply)
+    return reply
+  }
+  const compares = records || mistakesIn(lab, states).some(({ shows }) => shows !== undefined)
+  /** Runs before the first experiment, which changes the state. */
+  const complete = async (): Promise<void> => {
+    if (hasFailed && compares) described = await forEachNode((node) => describeNode(open, node, comparedProbes(lab)))
+    if (records) await askForTheRest(ask, outputs)
+  }
+  const run: ExperimentOptions['run'] = async (_lab, check) => {
+    if (experiments.size === 0) await complete()
+    onPart({ kind: 'experiment', name: check.id })
+    const steps: RecordedExperiment['steps'][number][] = []
+    const onResults = (results: readonly StepResult[]): void =>
+      void steps.push(results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed })))
+    const laboratory = { home, controllers, values: study.values, slowness, signal, onStep: () => {}, onResults }
+    const end = await runExperiment(laboratory, check)
+    experiments.set(check.id, { steps, undone: end.kind !== 'not-undone' })
+    return end
+  }
+  let allFacts: readonly string[] | undefined
+  try {
+    const result = await checkLab(setting, lab, {
+      // Every look asks for all facts of the lab, so that the last one alone gives the result.
+      collect: async (wanted) => {
+        allFacts ??= wanted.facts
+        outputs = new Outputs()
+        hasFailed = false
+        const look = await takeLook(ask, topology, { ...wanted, facts: allFacts })
+        const explained: typeof look.explained = () => {
+          hasFailed = true
+          return look.explained()
+        }
+        return { ...look, explained }
+      },
+      settle: { slowness, ...waiting },
+      experiments: { ...experimentsIn(lab, states), run },
+      signal
+    })
+    if (experiments.size === 0) await complete()
+    const explained = described === undefined ? result : await addDifferences(setting, lab, result, described)
+    return { states, result: explained, outputs, experiments, described }
+  } finally {
+    reader.close()
+  }
+}
+
+const hadNoAnswer = (lab: CourseLab, { checks }: LabResult): boolean =>
+  checks.some(({ id, outcome }) => outcome === 'error' && factChecksOf(lab).some((check) => check.id === nameOf(id)))
+
+/** Runs the checks of a lab on the controllers, with the experiments that their state needs. */
+export const observe = async (
+  context: ProofContext,
+  lab: CourseLab,
+  states: readonly State[],
+  waiting: Waiting = {}
+): Promise<Observed> => {
+  const observed = await observeOnce(context, lab, states, waiting)
+  // With other labs proved at the same time, a machine may be too busy to answer in time.
+  return hadNoAnswer(lab, observed.result) ? observeOnce(context, lab, states, waiting) : observed
+}

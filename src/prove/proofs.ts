@@ -1,0 +1,141 @@
+// Decides what the results of a lab's checks prove. It is the same for live runs and for recordings.
+
+import type { CheckResult, LabResult, Outcome } from '../check/outcome.ts'
+import type { CourseLab } from '../course/course.ts'
+import type { MistakeDefinition } from '../course/schema.ts'
+import { mistakesIn, routeState, type State } from './states.ts'
+
+export interface Proof {
+  /** Whether the outcomes are as required. */
+  readonly ok: boolean
+  /** The outcome of each check, by its name within the lab. */
+  readonly outcomes: Readonly<Record<string, Outcome>>
+  /** The observed facts of checks that did not pass, as text. */
+  readonly observed: Readonly<Record<string, string>>
+}
+
+export interface MistakeProof {
+  readonly name: string
+  /** The checks that failed. */
+  readonly caught: readonly string[]
+  /** The checks that had to fail. */
+  readonly expected: readonly string[]
+  /** The diagnosis that had to be shown first. */
+  readonly diagnosis?: string
+  /** The diagnosis that was shown first. */
+  readonly diagnosed?: string
+  /** The text that had to show in own words of a system or in a difference, and did not. */
+  readonly notShown?: string
+  readonly ok: boolean
+}
+
+/** The proof of a lab. A state that was not asked for is missing. */
+export interface LabProof {
+  readonly id: string
+  /** No check passes before the solution. */
+  readonly red?: Proof | undefined
+  /** All pass after the reference solution, whose scripts are run twice. */
+  readonly green?: Proof | undefined
+  /** Both again after roll-backs, which learners use to start anew. Not in a short proof. */
+  readonly again?: { readonly red?: Proof | undefined; readonly green?: Proof | undefined }
+  /** All pass after each route. */
+  readonly routes: readonly { readonly name: string; readonly green: Proof }[]
+  readonly mistakes: readonly MistakeProof[]
+  readonly durationMs: number
+  readonly ok: boolean
+}
+
+/** The result of a lab's checks in one state, or after several mistakes at once. */
+export interface Checked {
+  readonly states: readonly State[]
+  readonly result: LabResult
+}
+
+/** A check's name within its lab. */
+export const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
+
+/** Blocked checks do not count as failed. */
+export const isFailure = (outcome: Outcome): boolean => outcome === 'fail' || outcome === 'not-yet'
+
+const proofOf = ({ checks }: LabResult, ok: boolean): Proof => ({
+  ok,
+  outcomes: Object.fromEntries(checks.map(({ id, outcome }) => [nameOf(id), outcome])),
+  observed: Object.fromEntries(checks.flatMap(({ id, observed }) => (observed ? [[nameOf(id), observed]] : [])))
+})
+
+/** A check that could not be run proves nothing. */
+const judgeRed = (result: LabResult): Proof =>
+  proofOf(
+    result,
+    result.checks.every(({ outcome }) => outcome !== 'pass' && outcome !== 'error')
+  )
+
+const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome === 'pass')
+
+/** The lines that a failed check shows beside its causes: own words of the system, and differences between controllers. */
+export const witnessesOf = ({ ownWords = [], differences = [] }: CheckResult): readonly string[] => [
+  ...ownWords.flatMap(({ lines }) => lines),
+  ...differences.flatMap(({ here, there }) => [...here, ...there])
+]
+
+/** Each mistake of a group has to fail exactly the checks that it names, with the right diagnosis first. */
+export const judgeMistakes = (
+  mistakes: readonly MistakeDefinition[],
+  { checks }: LabResult
+): readonly MistakeProof[] => {
+  const allExpected = mistakes.flatMap(({ fails }) => fails)
+  const noError = checks.every(({ outcome }) => outcome !== 'error')
+  const failed = checks
+    .filter(({ outcome }) => isFailure(outcome))
+    .map((check) => ({ id: nameOf(check.id), diagnoses: check.diagnoses, lines: witnessesOf(check) }))
+  return mistakes.map(({ name, diagnosis, shows, fails }) => {
+    const own = failed.filter(({ id }) => fails.includes(id) || !allExpected.includes(id))
+    const caught = own.map(({ id }) => id).sort()
+    const expected = [...fails].sort()
+    const diagnosed = own.flatMap((check) => check.diagnoses ?? [])[0]?.code
+    const isShown = shows === undefined || own.some(({ lines }) => lines.some((line) => line.includes(shows)))
+    return {
+      name,
+      caught,
+      expected,
+      ...(isShown ? {} : { notShown: shows }),
+      ...(diagnosis === undefined ? {} : { diagnosis }),
+      ...(diagnosed === undefined ? {} : { diagnosed }),
+      ok: noError && isShown && diagnosed === diagnosis && caught.join() === expected.join()
+    }
+  })
+}
+
+/** The proof of some states of a lab. A state without a result is not proved. */
+export const judgeLab = (
+  lab: CourseLab,
+  wanted: readonly State[],
+  checked: readonly Checked[],
+  durationMs = 0
+): LabProof => {
+  const find = (state: State): Checked | undefined =>
+    wanted.includes(state) ? checked.find(({ states }) => states.includes(state)) : undefined
+  const judge = (state: State, by: (result: LabResult) => Proof): Proof | undefined => {
+    const found = find(state)
+    return found && by(found.result)
+  }
+  const [red, green] = [judge('start', judgeRed), judge('solved', judgeGreen)]
+  const again = { red: judge('start-again', judgeRed), green: judge('solved-again', judgeGreen) }
+  const routes = lab.routes.flatMap(({ name }) => {
+    const proof = judge(routeState(name), judgeGreen)
+    return proof === undefined ? [] : [{ name, green: proof }]
+  })
+  const judged = checked.flatMap(({ states, result }) => judgeMistakes(mistakesIn(lab, states), result))
+  const mistakes = mistakesIn(lab, wanted).flatMap(({ name }) => judged.filter((proof) => proof.name === name))
+  const proofs = [red, green, again.red, again.green, ...routes.map((route) => route.green), ...mistakes]
+  return {
+    id: lab.id,
+    red,
+    green,
+    ...((again.red ?? again.green) && { again }),
+    routes,
+    mistakes,
+    durationMs: Math.round(durationMs),
+    ok: wanted.every(find) && proofs.every((proof) => proof?.ok !== false)
+  }
+}

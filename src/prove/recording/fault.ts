@@ -1,0 +1,7 @@
+/** Why a state has no recording that counts. */
+export type RecordingFault =
+  | { readonly kind: 'missing' }
+  /** The file is not as Quorate wrote it. */
+  | { readonly kind: 'edited' }
+  /** Today something else would be sent to the controllers, such as `section galera.status`. */
+  | { readonly kind: 'stale'; readonly changed: readonly string[] }

@@ -1,0 +1,62 @@
+// The content of recordings. Each part has the digest of what was sent to the controllers to get it.
+
+import { z } from 'zod'
+import { drillRecordingSchema } from '../../drill/judge/recording.ts'
+import { unknownReasons } from '../../probe/probe.ts'
+import { releases } from '../../release.ts'
+import { nodeNames } from '../../topology.ts'
+
+const node = z.enum(nodeNames)
+const sent = z.string()
+
+/** What a section printed on a controller, or why there is nothing. */
+const output = z.union([
+  z.strictObject({ output: z.string(), exitCode: z.int() }),
+  z.strictObject({ reason: z.enum(unknownReasons) })
+])
+export type Output = z.infer<typeof output>
+
+const common = {
+  version: z.literal(1),
+  release: z.literal(releases),
+  at: z.iso.datetime(),
+  /** Seed and prefix give the values of the lab that was made for the recording. */
+  seed: z.string(),
+  prefix: z.string(),
+  /** What made the state, by a name such as `image` or `solution galera`. */
+  madeBy: z.record(z.string(), sent),
+  sections: z.record(z.string(), z.strictObject({ sent, nodes: z.partialRecord(node, output) }))
+}
+
+const stepResult = z.strictObject({ node, exitCode: z.int().nullable(), printed: z.string() })
+
+export const labRecordingSchema = z.strictObject({
+  ...common,
+  lab: z.string(),
+  /** One state, or several mistakes that were made together. */
+  states: z.array(z.string()).min(1).readonly(),
+  description: z
+    .strictObject({ sent, nodes: z.record(node, z.array(z.array(z.string()).readonly()).readonly()) })
+    .optional(),
+  experiments: z.record(
+    z.string(),
+    z.strictObject({ sent, steps: z.array(z.array(stepResult).readonly()).readonly(), undone: z.boolean() })
+  ),
+  /** How much of its `within` each check needed until it passed, ms. */
+  waited: z.record(z.string(), z.int())
+})
+export type LabRecording = z.infer<typeof labRecordingSchema>
+
+/** `sections` has the output for the checks at the end of the drill. */
+export const rehearsalRecordingSchema = z.strictObject({
+  ...common,
+  /** `DRILL/CAUSE/REPAIR` */
+  rehearsal: z.string(),
+  draw: z.strictObject({ seed: z.string(), attempt: z.int() }),
+  run: drillRecordingSchema,
+  /** Checks that did not pass after the roll-back. */
+  unhealthy: z.array(z.string()).readonly()
+})
+export type RehearsalRecording = z.infer<typeof rehearsalRecordingSchema>
+
+export type AnyRecording = LabRecording | RehearsalRecording

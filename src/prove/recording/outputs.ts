@@ -1,0 +1,65 @@
+// Takes the replies of controllers apart by section, and puts them together again for a replay.
+
+import { randomBytes } from 'node:crypto'
+import type { AskSections, RecordedReply } from '../../lab/look/facts-reader.ts'
+import { timedOut } from '../../probe/probe.ts'
+import { splitOutput } from '../../probe/read.ts'
+import { nameOfSection, probeIds, sectionsOf } from '../../probe/registry.ts'
+import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
+import { digestOfSection } from './digests.ts'
+import type { AnyRecording, Output } from './format.ts'
+
+type Sections = AnyRecording['sections']
+
+/** The last output of each section on each controller. */
+export class Outputs {
+  readonly #outputs = new Map<string, Output>()
+
+  note(node: NodeName, sections: readonly string[], reply: RecordedReply): void {
+    if ('reason' in reply) {
+      for (const name of sections) this.#outputs.set(`${node} ${name}`, reply)
+      return
+    }
+    const { sections: printed, exitCode } = splitOutput(reply.output, reply.nonce)
+    const reason = exitCode !== undefined && timedOut.includes(exitCode) ? 'time-out' : 'not-understood'
+    for (const name of sections) this.#outputs.set(`${node} ${name}`, printed.get(name) ?? { reason })
+  }
+
+  get(section: string, node: NodeName): Output | undefined {
+    return this.#outputs.get(`${node} ${section}`)
+  }
+
+  forRecording(topology: Topology): Sections {
+    const entries = sectionsOf(probeIds).flatMap((section) => {
+      const name = nameOfSection(section)
+      const nodes = nodeNames.flatMap((node) => (this.get(name, node) ? [[node, this.get(name, node)]] : []))
+      if (nodes.length === 0) return []
+      return [[name, { sent: digestOfSection(section, topology), nodes: Object.fromEntries(nodes) }]]
+    })
+    return Object.fromEntries(entries)
+  }
+}
+
+/**
+ * Answers from a recording, in the form that the script on a controller prints.
+ * @param onStale is told of each section that is asked for, and was recorded with another script or not at all
+ */
+export const answerFrom =
+  (recorded: Sections, topology: Topology, onStale: (part: string) => void): AskSections =>
+  async (node, sections) => {
+    const outputs = sections.map((section): readonly [string, Output] => {
+      const name = nameOfSection(section)
+      const found = recorded[name]
+      const output = found?.sent === digestOfSection(section, topology) ? found.nodes[node] : undefined
+      if (output === undefined) onStale(`section ${name}`)
+      return [name, output ?? { reason: 'not-understood' }]
+    })
+    const reasons = outputs.flatMap(([, output]) => ('reason' in output ? output.reason : []))
+    const [reason] = reasons
+    if (reason !== undefined && reasons.length === outputs.length) return { reason }
+    const nonce = randomBytes(16).toString('hex')
+    const marked = outputs.map(([name, one]) =>
+      'reason' in one ? '' : `\n${nonce} begin ${name}\n${one.output}\n${nonce} end ${one.exitCode}\n`
+    )
+    return { nonce, output: `${marked.join('')}\n${nonce} exit ${reason === 'time-out' ? 124 : 0}\n` }
+  }

@@ -1,0 +1,53 @@
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { z } from 'zod'
+import type { Job } from '../../engine/engine.ts'
+import { chooseEngine, openEngine } from '../../engine/open.ts'
+import { destroy } from '../../lab/machines/destroy.ts'
+import type { LabContext } from '../../lab/machines/session.ts'
+import { up } from '../../lab/machines/up.ts'
+import { readJson, writeJson } from '../../lab/store/files.ts'
+import { homeOf } from '../../lab/store/home.ts'
+import { acquire } from '../../lab/store/lock.ts'
+import { readRecord } from '../../lab/store/record.ts'
+import { openStudy, type Study } from '../../lab/study/study.ts'
+import type { Release } from '../../release.ts'
+import { digestOfImage } from './digests.ts'
+
+/**
+ * Creates controllers for a recording, and removes them afterwards. Recordings are published with all that the controllers
+ * print, so they must not come from the author's own lab, whose passwords and keys are in use. Besides, that lab may have been
+ * made from an older image.
+ */
+export const withOwnLab = async (
+  author: LabContext,
+  { release, keeps }: { readonly release: Release; readonly keeps: boolean },
+  job: Job,
+  use: (context: LabContext, study: Study) => Promise<void>
+): Promise<void> => {
+  const folder = join(author.home.folder, 'recording')
+  const home = { ...homeOf({ QUORATE_HOME: folder }), cache: author.home.cache }
+  const context: LabContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
+  const remove = async (): Promise<void> => {
+    // Also after Ctrl-C.
+    if (await readRecord(home)) await destroy(context, { ...job, signal: new AbortController().signal })
+    await rm(folder, { recursive: true, force: true })
+  }
+  const lock = await acquire(`${folder}.lock`, author.command)
+  try {
+    const image = await digestOfImage(release)
+    const imageFile = join(folder, 'image.json')
+    // An earlier run may have kept its controllers, or was killed.
+    if ((await readJson(imageFile, z.string())) !== image) await remove()
+    await writeJson(imageFile, image)
+    try {
+      const engine = author.engine ?? (await readRecord(author.home))?.engine
+      await up(context, () => chooseEngine(engine), { release }, job)
+      await use(context, await openStudy(home, author.courseFolder))
+    } finally {
+      if (!keeps) await remove()
+    }
+  } finally {
+    await lock.release()
+  }
+}

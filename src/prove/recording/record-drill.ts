@@ -1,0 +1,92 @@
+import type { Course } from '../../course/course.ts'
+import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
+import type { Job } from '../../engine/engine.ts'
+import { type LabContext, requireRecord, withLab } from '../../lab/machines/session.ts'
+import type { Study } from '../../lab/study/study.ts'
+import { nodeNames, topologyOf } from '../../topology.ts'
+import { Checkpoints, type OnPart } from '../checkpoints.ts'
+import { type DrillProof, nameOfRehearsal, type Rehearsal, rehearsalsOf, rehearse } from '../prove-drills.ts'
+import { digestsOfRehearsal } from './digests.ts'
+import { drillFolder, recordingsIn, removeRecording, writeRecording } from './files.ts'
+import type { RehearsalRecording } from './format.ts'
+import { Outputs } from './outputs.ts'
+import { fileOfRehearsal, replayRun } from './replay-drill.ts'
+
+/** Everything of a run that a proof judges. */
+const verdictOf = ({ ok, score, recording }: DrillProof): string => JSON.stringify([ok, score, recording?.unpassed])
+
+export interface RecordWatch {
+  readonly onPart: OnPart
+  /** `isRefused`: the replay of the run gave another verdict, so it was not stored. */
+  readonly onProof: (proof: DrillProof, isRefused: boolean) => void
+}
+
+/** Rehearses one run and stores it, if it came to its end. @returns whether it is proved */
+const recordRehearsal = async (
+  context: LabContext,
+  study: Study,
+  rehearsal: Rehearsal,
+  job: Job,
+  onProof: RecordWatch['onProof']
+): Promise<boolean> => {
+  const { release, prefix } = await requireRecord(context)
+  // Taken first: a script that the author changes during the run must not count as recorded.
+  const madeBy = await digestsOfRehearsal(study, release, rehearsal)
+  const outputs = new Outputs()
+  const live = await rehearse(context, study, rehearsal, job, ({ sections, nodes }) => {
+    for (const node of nodeNames) outputs.note(node, sections, nodes[node])
+  })
+  if (live.recording === undefined) {
+    onProof(live, false)
+    return false
+  }
+  const { course, seed } = study
+  const topology = topologyOf(prefix)
+  const recording: RehearsalRecording = {
+    version: 1,
+    rehearsal: nameOfRehearsal(rehearsal),
+    release,
+    at: new Date().toISOString(),
+    seed,
+    prefix,
+    madeBy,
+    draw: rehearsal.draw,
+    run: live.recording,
+    unhealthy: live.unhealthy,
+    sections: outputs.forRecording(topology)
+  }
+  const isRefused = verdictOf(await replayRun(course, rehearsal, recording)) !== verdictOf(live)
+  if (!isRefused) await writeRecording(drillFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal), recording)
+  onProof(live, isRefused)
+  return live.ok
+}
+
+/** Records runs of drills, each on controllers on which just the labs of its drill are solved. */
+export const recordRehearsals = async (
+  context: LabContext,
+  study: Study,
+  rehearsals: readonly Rehearsal[],
+  job: Job,
+  { onPart, onProof }: RecordWatch
+): Promise<void> => {
+  /** The drill for which the controllers are ready. A run that is not proved may have left them otherwise. */
+  let ready: Drill | undefined
+  for (const rehearsal of rehearsals) {
+    const { drill } = rehearsal
+    if (ready !== drill) {
+      await withLab(context, 'exclusively', job, (open) =>
+        new Checkpoints({ open, study, job, locale: 'en', records: false }, onPart).reach(
+          labsOfDrill(study.course, drill)
+        )
+      )
+    }
+    ready = (await recordRehearsal(context, study, rehearsal, job, onProof)) ? drill : undefined
+  }
+}
+
+/** Removes the recordings of causes and repairs that the drill does not have. */
+export const removeDrillLeftovers = async (course: Course, drill: Drill): Promise<void> => {
+  const folder = drillFolder(course, drill.id)
+  const known = rehearsalsOf(drill, 1, '').map(fileOfRehearsal)
+  for (const name of await recordingsIn(folder)) if (!known.includes(name)) await removeRecording(folder, name)
+}

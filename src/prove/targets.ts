@@ -1,0 +1,73 @@
+import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
+import { callError } from '../errors.ts'
+import { labOf } from '../lab/study/study.ts'
+import { type Release, releases } from '../release.ts'
+import { labFolder, recordingsIn } from './recording/files.ts'
+import { type Extent, mainRelease, nameOfState, type State, statesNamed, statesToProve } from './states.ts'
+
+/** A whole lab, or with `named` some of its states. */
+export interface Selection {
+  readonly lab: CourseLab
+  readonly named: readonly State[]
+}
+
+/** The states of a lab that are to be proved on one release. */
+export interface Target extends Selection {
+  readonly release: Release
+  readonly states: readonly State[]
+}
+
+/** Reads `LAB` and `LAB/NAME`; without names, the whole course. @returns each lab once, in the order of the course */
+export const select = (course: Course, names: readonly string[]): readonly Selection[] => {
+  const asked = names.map((text): Selection => {
+    const [id = '', ...rest] = text.split('/')
+    const lab = labOf(course, id)
+    // A shell completes the name of a folder with a slash.
+    return { lab, named: rest.join('') === '' ? [] : statesNamed(lab, rest.join('/')) }
+  })
+  return course.labs.flatMap((lab) => {
+    const ofLab = asked.filter((one) => one.lab === lab)
+    if (names.length > 0 && ofLab.length === 0) return []
+    return [{ lab, named: ofLab.some(({ named }) => named.length === 0) ? [] : ofLab.flatMap(({ named }) => named) }]
+  })
+}
+
+/** @throws call error `state-not-on-release` */
+export const targetOn = ({ lab, named }: Selection, release: Release, extent: Extent): Target => {
+  const all = statesToProve(lab, release, extent)
+  const foreign = named.find((state) => !all.includes(state))
+  if (foreign !== undefined) {
+    throw callError('state-not-on-release', { name: `${lab.id}/${nameOfState(foreign)}`, release })
+  }
+  return { lab, named, release, states: named.length === 0 ? all : all.filter((state) => named.includes(state)) }
+}
+
+/**
+ * What recordings have to prove: each lab in full on the main release of the course, and in short form on another release
+ * where it has recordings of that. `asked` limits it to one release.
+ */
+export const recordedTargets = async (
+  course: Course,
+  selections: readonly Selection[],
+  { release: asked, short }: { readonly release?: Release | undefined; readonly short?: boolean | undefined } = {}
+): Promise<readonly Target[]> => {
+  const main = mainRelease(course)
+  const on = (selection: Selection, release: Release): Target =>
+    targetOn(selection, release, short || release !== main ? 'short' : 'full')
+  const labs = selections.filter(({ lab }) => !isOfQuestions(lab))
+  if (asked !== undefined) return labs.map((selection) => on(selection, asked))
+  const targets: Target[] = []
+  for (const release of [main, ...releases.filter((other) => other !== main)]) {
+    for (const selection of labs) {
+      const { lab, named } = selection
+      // A named state is taken from the main release, unless it can be made only on the other one.
+      const isOnMain = named.every((state) => statesToProve(lab, main, 'full').includes(state))
+      const isWanted =
+        named.length > 0
+          ? isOnMain === (release === main)
+          : release === main || (await recordingsIn(labFolder(course, release, lab.id))).length > 0
+      if (isWanted) targets.push(on(selection, release))
+    }
+  }
+  return targets
+}

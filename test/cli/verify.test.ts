@@ -1,0 +1,56 @@
+import { cpSync, readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { folderWith } from '../dev/folder.ts'
+import { quorate } from '../dev/program.ts'
+import { editFile } from '../prove/copy.ts'
+
+/** A home without a lab, on a machine without an engine. */
+const verify = (...args: readonly string[]) => {
+  const home = folderWith({})
+  return quorate(['verify', ...args], { QUORATE_HOME: home, LXD_DIR: home, INCUS_DIR: home })
+}
+
+describe('quorate verify', () => {
+  it('shows from a recording what a learner would read after a mistake, without the others of its group', async () => {
+    const { code, stdout } = await verify('--replay', 'lab-tour/one-network')
+    expect(code).toBe(0)
+    expect(stdout).toMatch(
+      /cause +\/root\/baseline\.txt on controller3 has no answer.*Recorded together with: copied-banner/s
+    )
+    expect(stdout).not.toContain('/etc/motd')
+  })
+
+  it('names a stale recording, what has changed, and the command that records it', async () => {
+    const course = folderWith({})
+    cpSync('labs', course, { recursive: true })
+    editFile(join(course, '02-lab-tour/mistakes/overwritten.sh'), (text) => `${text}true\n`)
+    const { code, stdout, stderr } = await verify('--replay', 'lab-tour', '--course', course, '--json')
+    expect(code).toBe(1)
+    expect(JSON.parse(stdout)).toMatchObject({
+      ok: false,
+      labs: [
+        { release: 13, ok: false, unrecorded: [{ state: 'mistake.overwritten', changed: ['mistake overwritten'] }] },
+        { release: 12, ok: true }
+      ]
+    })
+    expect(stderr).toContain('verify --record --release 13 lab-tour')
+  })
+
+  it('needs no controllers and writes no file with --record where nothing has changed', async () => {
+    const folder = 'labs/recordings/debian-13/lab-tour'
+    const times = () => readdirSync(folder).map((name) => statSync(join(folder, name)).mtimeMs)
+    const before = times()
+    expect(await verify('--record', '--release', '13', 'lab-tour')).toMatchObject({ code: 0, stderr: '' })
+    expect(times()).toEqual(before)
+  })
+
+  it.each([
+    [['--replay', 'galera/other-nmae'], 'Did you mean other-name?'],
+    [['--replay', '--release', '12', 'lab-tour/overwritten'], 'not part of the proof on Debian 12'],
+    [['--release', '12'], 'Add --record or --replay'],
+    [['--record', '--replay'], '--record']
+  ])('refuses %j with exit code 2', async (args, words) => {
+    expect(await verify(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(words) })
+  })
+})

@@ -1,0 +1,50 @@
+// The proof of the course: today's checks, diagnoses and scoring over what real controllers printed.
+
+import { describe, expect, it } from 'vitest'
+import { proofText } from '../../src/cli/proof-text.ts'
+import { loadDrills } from '../../src/course/drills/read.ts'
+import { loadCourse } from '../../src/course/loader.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { nameOfRehearsal, rehearsalsOf } from '../../src/prove/prove-drills.ts'
+import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
+import { replayLab } from '../../src/prove/recording/replay-lab.ts'
+import { recordedTargets, select } from '../../src/prove/targets.ts'
+import { plainPage } from './copy.ts'
+
+const course = await loadCourse('labs')
+const targets = await recordedTargets(course, select(course, []))
+const rehearsals = (await loadDrills(course)).all.flatMap((drill) => rehearsalsOf(drill, 1, 'seed'))
+
+describe('the recordings of the course', () => {
+  it('cover on Debian 12 all labs that README promises there', () => {
+    expect(targets.flatMap(({ lab, release }) => (release === 12 ? lab.id : []))).toEqual([
+      'lab-tour',
+      'ntp',
+      'memcached',
+      'galera',
+      'rabbitmq',
+      'pacemaker',
+      'haproxy'
+    ])
+  })
+
+  it.each(targets.map((target) => [target.lab.id, target.release, target] as const))(
+    'prove the lab %s on Debian %i',
+    async (id, _release, target) => {
+      const { proof, unrecorded } = await replayLab(course, target.lab, { ...target, locale: 'en' })
+      const faults = unrecorded.map((one) => `${one.state}: ${en.recordings.fault(one)}`)
+      expect(faults, `Record it again: npm run prove -- ${id}`).toEqual([])
+      const lines = proofText(plainPage, proof).split('\n')
+      expect(proof.ok, lines.filter((line) => !line.startsWith('  ok')).join('\n')).toBe(true)
+    }
+  )
+
+  it.each(rehearsals.map((rehearsal) => [nameOfRehearsal(rehearsal), rehearsal] as const))(
+    'prove the repair %s',
+    async (name, rehearsal) => {
+      const { ok, unrecorded } = await replayRehearsal(course, rehearsal)
+      expect(unrecorded, `Record it again: npm run prove -- ${rehearsal.drill.id}`).toBeUndefined()
+      expect(ok, `See why: npm start -- drill verify --replay ${name}`).toBe(true)
+    }
+  )
+})
