@@ -4,11 +4,9 @@ import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema.ts'
 import { type Values, valuesOf } from '../../src/course/variables.ts'
-import type { FactValue } from '../../src/probe/probe.ts'
-import type { NodeFacts, ProbeId } from '../../src/probe/registry.ts'
-import { type NodeName, nodeNames, type Topology } from '../../src/topology.ts'
+import type { NodeFacts } from '../../src/probe/registry.ts'
+import type { NodeName, Topology } from '../../src/topology.ts'
 import { topology } from '../probe/recorded.ts'
-import { given } from './facts.ts'
 
 /** A lab of the course with its checks, and what they say of a cluster; `isOwn` leaves only causes of its own. */
 export const labOf = async (
@@ -37,23 +35,8 @@ export const labOf = async (
   const unpassed = (facts: ClusterFacts) => judge(facts).filter(({ outcome }) => outcome !== 'pass')
   /** Those that fail. */
   const failed = (facts: ClusterFacts) => judge(facts).filter(({ outcome }) => outcome === 'fail')
-  return { lab, judge, unpassed, failed, codes: causes.map(({ code }) => code) }
+  return { judge, unpassed, failed }
 }
-
-/** Facts by their whole names. */
-export type Changes = Readonly<Record<string, FactValue>>
-
-/** Facts that a cause changes on a solved lab. */
-export interface Case {
-  readonly on: readonly NodeName[]
-  readonly facts: Changes
-  /** Changes of facts on the other controllers. */
-  readonly others?: Changes
-}
-
-/** The facts of one probe by their whole names. */
-export const factsOfProbe = (probe: ProbeId, facts: Changes): Changes =>
-  Object.fromEntries(Object.entries(facts).map(([name, value]) => [`${probe}.${name}`, value]))
 
 /** The facts of all three controllers. */
 export const everywhere = (seen: (node: NodeName) => NodeFacts): ClusterFacts => ({
@@ -61,7 +44,3 @@ export const everywhere = (seen: (node: NodeName) => NodeFacts): ClusterFacts =>
   controller2: seen('controller2'),
   controller3: seen('controller3')
 })
-
-/** A solved lab in which a cause is so. */
-export const changedBy = ({ on, facts, others = {} }: Case, solved: ClusterFacts): ClusterFacts =>
-  nodeNames.reduce((cluster, node) => given(cluster, node, on.includes(node) ? facts : others), solved)

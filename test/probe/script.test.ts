@@ -1,4 +1,4 @@
-import { execFile, execFileSync, spawnSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFor } from '../../src/probe/ask/program.ts'
 import { quote } from '../../src/probe/ask/shell.ts'
 import { readOutput, splitOutput } from '../../src/probe/read.ts'
-import { probeIds, probes, sectionsOf } from '../../src/probe/registry.ts'
+import { nameOfSection, probeIds, probes, sectionsOf } from '../../src/probe/registry.ts'
 import { buildScript } from '../../src/probe/script.ts'
 import { onLinux } from './asking.ts'
 import { scriptFor, topology } from './recorded.ts'
@@ -43,8 +43,15 @@ describe('the script for a controller', { timeout: 30_000 }, () => {
     expect(spawnSync('perl', ['-Mstrict', '-c'], { input: perl, encoding: 'utf8' }).stderr).toBe('- syntax OK\n')
   })
 
-  it('is valid for a POSIX shell', () => {
-    execFileSync('sh', ['-n'], { input: scriptFor('controller3').text })
+  // The whole script would not do: there the sections are a quoted argument of Perl.
+  it('has sections that are valid for a POSIX shell', () => {
+    const context = { node: 'controller3', topology } as const
+    const errors = sectionsOf(probeIds).flatMap((one) => {
+      const input = `section() {\n${one.section.script(context)}\n}\n`
+      const { status, stderr } = spawnSync('sh', ['-n'], { input, encoding: 'utf8' })
+      return status === 0 ? [] : [`${nameOfSection(one)}: ${stderr}`]
+    })
+    expect(errors).toEqual([])
   })
 
   it.runIf(onLinux)('runs to its end on a machine without the lab, and reports nothing healthy', async () => {

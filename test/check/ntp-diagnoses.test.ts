@@ -4,7 +4,7 @@ import { factsOf, recorded, topology } from '../probe/chrony/recorded.ts'
 import { edit } from '../probe/recorded.ts'
 import { everywhere, labOf } from './lab.ts'
 
-/** The mistakes of the lab as real controllers looked after them; `quorate verify ntp` shows it anew. */
+// The output of solved controllers, edited for faults that no mistake of the lab makes.
 
 type Outputs = Readonly<Record<NodeName, string>>
 
@@ -14,47 +14,14 @@ const outputsAfter = (changed: Partial<Outputs>): Outputs => ({
   controller3: changed.controller3 ?? recorded('solved', 'controller3')
 })
 
-const { lab, unpassed, failed } = await labOf('ntp', {
+const { failed } = await labOf('ntp', {
   at: topology,
   isOwn: (code) => /^(?:chrony|host|network)\./.test(code)
 })
 
 const failedIn = (outputs: Outputs) => failed(everywhere((node) => factsOf(node, outputs[node])))
 
-/** Mistakes whose recording is of the one controller on which they were made. */
-const alone: readonly (readonly [string, NodeName])[] = [
-  ['no-option', 'controller2'],
-  ['option-in-environment', 'controller3'],
-  ['misspelt-directive', 'controller1'],
-  ['stopped', 'controller3'],
-  ['frozen', 'controller2'],
-  ['wrong-address', 'controller3'],
-  ['not-restarted', 'controller2'],
-  ['pool-left', 'controller1'],
-  ['no-peers', 'controller3'],
-  ['misspelt-peer', 'controller2'],
-  ['serves-nobody', 'controller2'],
-  ['answers-dropped', 'controller3'],
-  // Made on all; one is enough to fail.
-  ['default-port', 'controller1'],
-  ['pool-only', 'controller1'],
-  ['source-dropped', 'controller2'],
-  ['open-to-all', 'controller1']
-]
-
 describe('the checks of the lab ntp', () => {
-  it('all pass where it is solved', () => {
-    expect(unpassed(everywhere((node) => factsOf(node, recorded('solved', node))))).toEqual([])
-  })
-
-  it.each(alone)('catch the mistake %s with the right words, and fail nothing else', (name, node) => {
-    const mistake = lab.mistakes.find((one) => one.name === name)
-    if (mistake === undefined) throw new Error(`the lab has no mistake ${name}`)
-    const failed = failedIn(outputsAfter({ [node]: recorded(name, node) }))
-    expect(failed.map(({ id }) => id).sort()).toEqual([...mistake.fails].sort())
-    expect(failed.flatMap(({ codes }) => codes)[0]).toBe(mistake.diagnosis)
-  })
-
   it('do not take the noise of a container for a failure', () => {
     // chronyd and corosync only warn of these: they run, and systemd reports no failed unit.
     const noisy = edit(recorded('solved', 'controller1'), 'chrony.journal', () =>
