@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { causeOf } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, digestOf } from '../../src/drill/judge/recording.ts'
+import { countedRecordings } from '../../src/grade/drills.ts'
 import { documentOf } from '../../src/grade/report/document.ts'
 import { htmlOf } from '../../src/grade/report/html.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { JournalEvent } from '../../src/lab/store/journal.ts'
+import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { course, drillNamed, drills, recorded } from '../drill/recorded.ts'
 import { honest, journalOf, regraded } from './handed-in.ts'
 
@@ -44,6 +45,12 @@ const itemOf = async (submission: Submission) => {
 }
 
 describe('a drill in a submission', () => {
+  it('is the run that counts, and neither the one for practice nor a later one', async () => {
+    const { lines: journal } = parseJournal((await withDrill()).journal)
+    const recordings = ['practice', recording.run, 'later'].map((run) => ({ ...recording, run }))
+    expect(countedRecordings({ course, journal, recordings })).toEqual([recording])
+  })
+
   it('is scored from its recording, whatever the journal says', async () => {
     expect(await itemOf(await withDrill())).toMatchObject({
       findings: [],

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { MachineState } from '../../../src/engine/engine.ts'
-import { checkSnapshotName } from '../../../src/lab/snapshots/snapshot-names.ts'
+import { checkAct, checkSnapshotName } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { recoverSnapshots, restoreSnapshot, saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
-import { readPending } from '../../../src/lab/store/pending.ts'
+import { readPending, writePending } from '../../../src/lab/store/pending.ts'
 import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { nodeNames } from '../../../src/topology.ts'
 import { Machines } from '../refusing.ts'
@@ -100,7 +100,54 @@ describe('restoring a snapshot', () => {
   })
 })
 
+describe('the command after one that was killed', () => {
+  const keys = () => [...machines.saved.values()].map((saved) => [...saved])
+  const recoverFrom = async (action: 'save' | 'restore' | 'delete', name: string, key: string): Promise<void> => {
+    await writePending(home, { action, name, key })
+    await recoverSnapshots(open(), { action, name, key }, job())
+    expect(await readPending(home)).toBeUndefined()
+  }
+  let key: string
+  beforeEach(async () => {
+    record = await saveSnapshot(open(), 'one', job())
+    key = record.snapshots[0]?.key ?? ''
+  })
+
+  it('keeps a snapshot that was complete', async () => {
+    await recoverFrom('save', 'one', key)
+    expect(await listed()).toEqual(['one'])
+    expect(keys()).toEqual([[key], [key], [key]])
+  })
+
+  it('removes a half-made snapshot and no other, and thaws the controllers', async () => {
+    machines.saved.get('controller1')?.add('s-half')
+    machines.states.set('controller2', 'frozen')
+    await recoverFrom('save', 'two', 's-half')
+    expect(await listed()).toEqual(['one'])
+    expect(keys()).toEqual([[key], [key], [key]])
+    expect(states()).toEqual(['running', 'running', 'running'])
+  })
+
+  it('finishes a deletion, and leaves the other snapshots alone', async () => {
+    record = await saveSnapshot(open(), 'two', job())
+    await recoverFrom('delete', 'two', record.snapshots[1]?.key ?? '')
+    expect(await listed()).toEqual(['one'])
+    expect(keys()).toEqual([[key], [key], [key]])
+  })
+
+  it('restores nothing for a snapshot that is gone', async () => {
+    await recoverFrom('restore', 'gone', 's-gone')
+    expect(machines.calls.filter((call) => call.startsWith('restore'))).toEqual([])
+  })
+})
+
 describe('the name of a snapshot', () => {
+  it('`untouched` can be neither deleted nor saved over', async () => {
+    record = await saveSnapshot(open(), 'untouched', job())
+    expect(() => checkAct(record, { kind: 'delete', name: 'untouched' })).toThrow('snapshot-kept')
+    expect(() => checkAct(record, { kind: 'save', name: 'untouched' })).toThrow('snapshot-exists')
+  })
+
   it('may be of any script, and is never a path', () => {
     for (const name of ['one', '备份-1', 'Überblick', 'a.b_c-d', 'x'.repeat(63)])
       expect(checkSnapshotName(name)).toBe(name)

@@ -1,0 +1,85 @@
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { closeSeat, fetchWork, recoverSeat } from '../../src/class/acts.ts'
+import { deskHome } from '../../src/class/names.ts'
+import { hasUngradedWork } from '../../src/class/remove.ts'
+import type { SeatOnSite } from '../../src/class/seats/seat.ts'
+import { type ClassRecord, fetchedHome, type Learner, OpenClass } from '../../src/class/store.ts'
+import type { ClassWork } from '../../src/class/work.ts'
+import { readRecordings, writeRecording } from '../../src/drill/run/recordings.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
+import { newRecord, readRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { folderWith } from '../dev/folder.ts'
+import { course, recorded } from '../drill/recorded.ts'
+
+const recording = recorded('no-primary.newest-first')
+const newLab = newRecord('lxd', '10.77')
+
+/** A learner with work on a desk. The desk is a folder, in which the real scripts run; its controllers are gone. */
+const classOfOne = async () => {
+  const desk = homeOf({ QUORATE_HOME: folderWith({}) })
+  await writeRecord(desk, newRecord('lxd', '10.77'))
+  await appendJournal(
+    desk,
+    { event: 'answered', lab: 'lab-tour', question: 'one', answer: 'a', right: true },
+    { event: 'passed', lab: 'lab-tour' }
+  )
+  await writeRecording(desk, recording)
+  const calls: string[] = []
+  // In place of the program: `goto` writes its solutions into the journal.
+  const program = `quorate() { case $1 in
+  up) printf %s '${JSON.stringify(newLab)}' >${deskHome.record} ;;
+  goto) echo "solved up to $2" >>${deskHome.journal} ;;
+esac; }
+sync() { :; }`
+  const here = (text: string): string => text.replaceAll(deskHome.folder, desk.folder)
+  const seat = {
+    run: async (script: string, { stdin = '' } = {}) =>
+      execFileSync('sh', ['-c', here(`${program}\n${script}`)], { input: here(stdin), encoding: 'utf8' }),
+    deskState: async () => 'running',
+    controllers: async () => [],
+    build: async () => 'host key',
+    removeDesk: async () => rmSync(desk.folder, { recursive: true }),
+    removeControllers: async () => undefined,
+    stop: async () => void calls.push('stop')
+  } as unknown as SeatOnSite
+  const learner = { id: 'ada', seed: 'her seed', seat: { isReady: true } } as Learner
+  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { learners: [learner] } as ClassRecord)
+  return { desk, seat, learner, calls, work: { open } as ClassWork, copy: fetchedHome(open.home, learner) }
+}
+
+describe.runIf(process.platform === 'linux')('the work of a learner', () => {
+  it('is fetched when the seat is closed, and is ungraded until a later grade', async () => {
+    const { desk, seat, learner, work, copy, calls } = await classOfOne()
+    await closeSeat(work, seat, learner)
+    expect(await readJournal(copy)).toEqual(await readJournal(desk))
+    expect(await readRecordings(copy)).toEqual([recording])
+    expect(calls).toEqual(['stop'])
+    expect(await hasUngradedWork(work.open, { ...learner, gradedAt: '2020-01-01T00:00:00.000Z' })).toBe(true)
+    expect(await hasUngradedWork(work.open, { ...learner, gradedAt: new Date().toISOString() })).toBe(false)
+  })
+
+  it('stays in the copy, and the power goes off, where the desk has lost its journal', async () => {
+    const { desk, seat, learner, work, copy, calls } = await classOfOne()
+    await fetchWork(work, seat, learner)
+    rmSync(desk.folder, { recursive: true })
+    await expect(closeSeat(work, seat, learner)).rejects.toThrow('class-journal-lost')
+    expect(await readJournal(copy)).toHaveLength(2)
+    expect(existsSync(copy.record)).toBe(true)
+    expect(calls).toEqual(['stop'])
+  })
+
+  it('comes back on a new seat with seed and drills, and the solutions that lead to the next lab cost no credit', async () => {
+    const { desk, seat, learner, work } = await classOfOne()
+    await fetchWork(work, seat, learner)
+    expect(await recoverSeat(work, seat, learner, { hash: '', course })).toBe('ntp')
+    const { lines, brokenAt } = parseJournal(readFileSync(desk.journal, 'utf8'))
+    expect(lines.map(({ event }) => event)).toEqual(['answered', 'passed', 'lab-created', 'opened'])
+    expect(brokenAt).toBeUndefined()
+    expect(await readRecord(desk)).toEqual(newLab)
+    expect(await readRecordings(desk)).toEqual([recording])
+    expect(JSON.parse(readFileSync(desk.learner, 'utf8'))).toMatchObject({ seed: 'her seed' })
+  })
+})
