@@ -4,6 +4,9 @@ import { defineConfig } from 'vitest/config'
 
 const endToEnd = 'test/e2e/**/*.test.ts'
 
+/** The one test on real controllers that `npm test` runs. */
+const smoke = 'test/smoke/*.test.ts'
+
 /** These take long, and have configurations of their own. */
 const onRequest = ['test/vagrant/**', 'test/class/cluster/**']
 
@@ -13,16 +16,34 @@ const alone = 'test/tui/soak.test.ts'
 /** The longest that one step on real controllers takes on a slow machine: an image from nothing. */
 const endToEndLimit = 15 * 60_000
 
+const onControllers = {
+  globalSetup: ['test/dev/engine.setup.ts'],
+  runner: 'test/dev/engine.runner.ts',
+  testTimeout: endToEndLimit,
+  hookTimeout: endToEndLimit,
+  // There is one lab on the machine: one file at a time, after the unit tests, which would slow it down.
+  fileParallelism: false,
+  maxWorkers: 1
+}
+
 export default defineConfig({
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),
+    // With `--coverage`.
+    coverage: {
+      include: ['src/**/*.{js,ts,tsx}'],
+      exclude: ['src/i18n/**'],
+      reporter: ['text', 'html'],
+      reportsDirectory: '.cache/coverage',
+      reportOnFailure: true
+    },
     projects: [
       {
         extends: true,
         test: {
           name: 'unit',
           include: ['test/**/*.test.{js,ts,tsx}'],
-          exclude: [endToEnd, ...onRequest, alone],
+          exclude: [endToEnd, smoke, ...onRequest, alone],
           // A machine that is busy with something else is no reason to fail.
           testTimeout: 30_000,
           // By default one core is left free, which is half of a small machine.
@@ -31,22 +52,9 @@ export default defineConfig({
           sequence: { groupOrder: 1 }
         }
       },
-      { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 2 } } },
-      {
-        extends: true,
-        test: {
-          name: 'e2e',
-          include: [endToEnd],
-          globalSetup: ['test/dev/engine.setup.ts'],
-          runner: 'test/dev/engine.runner.ts',
-          testTimeout: endToEndLimit,
-          hookTimeout: endToEndLimit,
-          // There is one lab on the machine: one file at a time, after the unit tests, which would slow it down.
-          fileParallelism: false,
-          maxWorkers: 1,
-          sequence: { groupOrder: 3 }
-        }
-      }
+      { extends: true, test: { name: 'smoke', include: [smoke], ...onControllers, sequence: { groupOrder: 2 } } },
+      { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 3 } } },
+      { extends: true, test: { name: 'e2e', include: [endToEnd], ...onControllers, sequence: { groupOrder: 4 } } }
     ]
   }
 })

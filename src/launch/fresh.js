@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * @typedef {object} Product a result of the set-up, or of a proof
+ * @typedef {object} Product a result of the set-up
  * @property {string} stampFile
  * @property {readonly string[]} madeFrom files and folders
  * @property {string} madeFor anything else that decides the result

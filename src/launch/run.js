@@ -13,7 +13,8 @@ import { hasPackages, runNpm } from './npm.js'
 import { replaceFolder } from './replace-folder.js'
 import { restoreTerminal } from './restore-terminal.js'
 import { SetupFailed, withExplanations } from './setup-errors.js'
-import { summaryOf } from './test-summary.js'
+import { readTestArguments } from './test-arguments.js'
+import { slowestFiles, summaryOf } from './test-summary.js'
 
 const root = resolve(fileURLToPath(new URL('../..', import.meta.url)))
 const messages = messagesFor(process.env)
@@ -95,9 +96,16 @@ const takeReport = (file) => {
 }
 
 /**
+ * @typedef {object} Call
+ * @property {readonly string[]} extra arguments after those of the task
+ * @property {NodeJS.ProcessEnv} env
+ */
+
+/**
  * @typedef {object} Task
  * @property {readonly Step[]} needs
  * @property {readonly string[]} [argv] arguments for Node; without them, the needs are all there is to do
+ * @property {(extra: readonly string[]) => Promise<Call>} [prepare] runs first, and makes the call from the user's arguments
  * @property {(exitCode: number) => number} [conclude] runs at the end, and may change the exit code
  */
 
@@ -106,18 +114,37 @@ const typescript = ['--disable-warning=ExperimentalWarning', '--experimental-str
 const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts']
 const biome = 'node_modules/@biomejs/biome/bin/biome'
 
+/**
+ * Runs tests. Those on real controllers may need an engine and an image, which are installed only with permission.
+ * @param {readonly string[]} projects of Vitest, unless the user names others
+ * @returns {Task}
+ */
+const testTask = (projects) => ({
+  needs: [packagesStep, buildStep],
+  argv: [...vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${testReport}`],
+  prepare: async (typed) => {
+    const { extra, mayInstall, needsEngine } = readTestArguments(typed, projects, process.env)
+    // Asked here, because Vitest draws over a question.
+    const isAsked = !mayInstall && needsEngine && process.stdin.isTTY
+    const answer = isAsked
+      ? await run(node, [...typescript, 'test/dev/engine.ask.ts'], { cwd: root, env: environment })
+      : 1
+    if (answer >= 128) throw new SetupFailed(answer)
+    return { extra, env: { ...environment, QUORATE_TEST_MAY_INSTALL: String(mayInstall || answer === 0) } }
+  },
+  conclude: (exitCode) => {
+    const report = takeReport(join(root, testReport))
+    const summary = summaryOf(report, exitCode)
+    for (const line of [...slowestFiles(report, root), summary.line]) console.log(line)
+    return summary.exitCode
+  }
+})
+
 /** @type {Readonly<Record<string, Task>>} */
 const tasks = {
   start: { needs: [packagesStep, buildStep], argv: ['dist/bin.js', 'start'], conclude: restoreTerminal },
-  test: {
-    needs: [packagesStep, buildStep],
-    argv: [...vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${testReport}`],
-    conclude: (exitCode) => {
-      const summary = summaryOf(takeReport(join(root, testReport)), exitCode)
-      console.log(summary.line)
-      return summary.exitCode
-    }
-  },
+  test: testTask(['unit', 'smoke']),
+  'test:full': testTask(['unit', 'smoke', 'alone', 'e2e']),
   'test:class': {
     needs: [packagesStep, buildStep],
     argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/class.config.ts']
@@ -144,10 +171,11 @@ const runTask = async (name, extra) => {
   const task = tasks[name]
   if (task === undefined) throw new SetupFailed(2, `run.js: ${Object.keys(tasks).join(' | ')}`)
   if (!existsSync(join(root, 'package-lock.json'))) throw new SetupFailed(3, messages.noLockFile({ folder: root }))
-  const { needs, argv, conclude } = task
+  const { needs, argv, prepare, conclude } = task
   for (const step of argv ? [nodeStep, ...needs] : needs) if (!step.isDone()) await step.make()
   if (argv === undefined) return 0
-  const exitCode = await run(node, [...argv, ...extra], { cwd: root, env: environment })
+  const call = prepare ? await prepare(extra) : { extra, env: environment }
+  const exitCode = await run(node, [...argv, ...call.extra], { cwd: root, env: call.env })
   return conclude ? conclude(exitCode) : exitCode
 }
 

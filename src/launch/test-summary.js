@@ -1,3 +1,5 @@
+import { relative } from 'node:path'
+
 /**
  * The last line of `npm test`, for people and for tools that read only that line.
  * A run that broke without a failed test (a file that does not load, a set-up that throws, no report at all) counts as
@@ -17,4 +19,18 @@ export const summaryOf = (report, exitCode) => {
     line: `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
     exitCode: exitCode === 0 && failed > 0 ? 1 : exitCode
   }
+}
+
+/**
+ * The files that took longest, as lines to print. None for a run of a single file.
+ * @param {{ testResults?: readonly { name: string, startTime: number, endTime: number }[] } | undefined} report
+ * @param {string} root
+ * @returns {string[]}
+ */
+export const slowestFiles = (report, root) => {
+  const files = (report?.testResults ?? [])
+    .map(({ name, startTime, endTime }) => ({ name: relative(root, name), seconds: (endTime - startTime) / 1000 }))
+    .sort((one, other) => other.seconds - one.seconds)
+  const lines = files.slice(0, 10).map(({ name, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${name}`)
+  return lines.length > 1 ? ['The slowest files:', ...lines, ''] : []
 }

@@ -7,8 +7,7 @@ const values = { dbPassword: 'kT9xQ2mWvB7cRzPa', bmcPassword: 'bM5bM5bM5bM5bM5b'
 const redacted = (text: string): string =>
   redact(text, { ...variables, vipName: { kind: 'choice', of: ['a', 'b'] } }, values)
 
-const redactedCommand = (text: string): string =>
-  redactCommand(text, { dbPassword: variables.dbPassword }, values)
+const redactedCommand = (text: string): string => redactCommand(text, { dbPassword: variables.dbPassword }, values)
 
 describe('a configuration file that is handed in', () => {
   it.each([

@@ -1,36 +1,32 @@
-import { z } from 'zod'
-
-/** Whether the tests that need an engine run, are skipped or fail. */
-export type EngineVerdict =
-  | { readonly kind: 'run' }
-  | { readonly kind: 'skip'; readonly reason: string }
-  | { readonly kind: 'fail'; readonly reason: string }
-
-/** The output of `quorate doctor --json`: its findings, or why it could not look. */
-const doctorSchema = z.union([
-  z.object({ findings: z.array(z.object({ level: z.string(), message: z.string(), fix: z.string().optional() })) }),
-  z.object({ error: z.object({ message: z.string(), fix: z.string() }) })
-])
-
-const reasonsIn = (stdout: string): string[] => {
-  try {
-    const said = doctorSchema.parse(JSON.parse(stdout))
-    const problems = 'error' in said ? [said.error] : said.findings.filter(({ level }) => level === 'error')
-    return problems.map(({ message, fix }) => [message, fix].filter(Boolean).join(' '))
-  } catch {
-    return []
-  }
+/** What a machine lacks for the tests on real controllers, in words. */
+export interface EngineNeeds {
+  /** Problems that Quorate cannot fix for this user. */
+  readonly obstacles: readonly string[]
+  /** What Quorate would install, start or download. */
+  readonly installs: readonly string[]
 }
 
-/**
- * Whether the tests on real controllers run, after `quorate doctor --fix` did what it could. A machine that cannot run
- * an engine skips them; one whose verdict counts (CI) must not be green for not having looked.
- */
+/** Whether the tests that need an engine run, run after an installation, are skipped or fail. */
+export type EngineVerdict =
+  | { readonly kind: 'run' | 'install' }
+  | { readonly kind: 'skip' | 'fail'; readonly reason: string }
+
+/** A machine without an engine skips the tests. CI must not be green for not having looked, so there they fail. */
 export const engineVerdict = (
-  doctor: { readonly exitCode: number; readonly stdout: string; readonly stderr: string },
-  environment: NodeJS.ProcessEnv
+  { obstacles, installs }: EngineNeeds,
+  { mayInstall, isCi }: { readonly mayInstall: boolean; readonly isCi: boolean }
 ): EngineVerdict => {
-  if (doctor.exitCode === 0) return { kind: 'run' }
-  const reason = reasonsIn(doctor.stdout).join('\n') || doctor.stderr.trim() || `doctor ended with ${doctor.exitCode}`
-  return { kind: environment['CI'] === 'true' ? 'fail' : 'skip', reason }
+  const without = (...lines: readonly string[]): EngineVerdict => ({
+    kind: isCi ? 'fail' : 'skip',
+    reason: lines.join('\n')
+  })
+  if (obstacles.length > 0)
+    return without('No engine can run controllers here:', ...obstacles.map((one) => `  - ${one}`))
+  if (installs.length === 0) return { kind: 'run' }
+  if (mayInstall) return { kind: 'install' }
+  return without(
+    'They need these changes to your machine, which were not allowed:',
+    ...installs.map((one) => `  - ${one}`),
+    'To allow them: npm test -- --yes'
+  )
 }

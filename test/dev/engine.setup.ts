@@ -1,7 +1,7 @@
-import { execFile } from 'node:child_process'
 import type { TestProject } from 'vitest/node'
-import { environment, program, quorate } from './program.ts'
+import { findEngineNeeds } from './engine-needs.ts'
 import { type EngineVerdict, engineVerdict } from './engine-verdict.ts'
+import { quorate } from './program.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -9,31 +9,33 @@ declare module 'vitest' {
   }
 }
 
-/** Installs and starts what the tests on real controllers need, as a person would. */
-const runDoctor = (): Promise<{ exitCode: number; stdout: string; stderr: string }> =>
-  new Promise((resolve) => {
-    const argv = [program, 'doctor', '--fix', '--yes', '--json']
-    execFile(process.execPath, argv, { env: environment }, (error, stdout, stderr) => {
-      const exitCode = error === null ? 0 : typeof error.code === 'number' ? error.code : 1
-      resolve({ exitCode, stdout, stderr })
-    })
-  })
-
-const loud = (verdict: string, reason: string): string => {
-  const rule = '!'.repeat(100)
-  return `\n${rule}\nThe end-to-end tests ${verdict}: no engine can run controllers here.\n${reason}\n${rule}\n\n`
+/** Decides whether the tests run, after it has installed the engine if that is needed and allowed. */
+const decide = async (): Promise<EngineVerdict> => {
+  const isCi = process.env['CI'] === 'true'
+  // src/launch/run.js sets it, from `--yes` or the answer to its question.
+  const mayInstall = isCi || process.env['QUORATE_TEST_MAY_INSTALL'] === 'true'
+  const needs = await findEngineNeeds()
+  const verdict = engineVerdict(needs, { mayInstall, isCi })
+  if (verdict.kind !== 'install') return verdict
+  process.stdout.write(`${['Setting up the tests on real controllers:', ...needs.installs].join('\n  - ')}\n`)
+  const { code, stdout, stderr } = await quorate(['doctor', '--fix', '--yes'])
+  const obstacles = code === 0 ? [] : [`${stdout}${stderr}`.trim()]
+  return engineVerdict({ obstacles, installs: [] }, { mayInstall, isCi })
 }
 
-/** Leaves the machine without the lab that the tests made; image and template stay for the next one. */
-const removeLab = async (): Promise<void> => {
-  await quorate(['destroy', '--yes'])
+const leftOut: Readonly<Record<string, string>> = {
+  smoke: 'The smoke test on real controllers (set-up, checks, snapshots, grading, the UI)',
+  e2e: 'The end-to-end tests on real controllers'
 }
 
-/** Decides once for all end-to-end tests whether they run; says loudly, and last, when they did not. */
-export default async (project: TestProject): Promise<() => void | Promise<void>> => {
-  const verdict = engineVerdict(await runDoctor(), process.env)
+/** Decides once for all tests of a project whether they run; says loudly, and last, when they did not. */
+export default async (project: TestProject): Promise<() => unknown> => {
+  const verdict = await decide()
   project.provide('engineVerdict', verdict)
-  if (verdict.kind === 'run') return removeLab
-  const became = { skip: 'were SKIPPED', fail: 'FAILED' }[verdict.kind]
-  return () => void process.stdout.write(loud(became, verdict.reason))
+  // Image and template stay for the next run.
+  if (!('reason' in verdict)) return () => quorate(['destroy', '--yes'])
+  const rule = '!'.repeat(80)
+  const became = { skip: 'SKIPPED', fail: 'FAILED' }[verdict.kind]
+  return () =>
+    void process.stdout.write(`${rule}\n${became}: ${leftOut[project.name]}.\n${verdict.reason}\n${rule}\n\n`)
 }

@@ -118,3 +118,9 @@ export const withControllers = async (use: (controllers: Controllers) => Promise
     controllers.close()
   }
 }
+
+/** Runs a script on a controller, or on `all`; it must succeed. */
+export const on = async (node: string, script: string): Promise<void> => {
+  const { code, stderr } = await quorate(['exec', node, '--', 'sh', '-c', script])
+  if (code !== 0) throw new Error(`exit code ${code} of «${script}» on ${node}: ${stderr}`)
+}

@@ -7,13 +7,13 @@ import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { commandsSchema } from '../../src/course/schema.ts'
 import { causeOf } from '../../src/drill/judge/draw.ts'
-import { json, quorate, upUntouched, withControllers } from '../dev/program.ts'
+import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
 
 const course = await loadCourse('labs')
 
 /**
  * The course on one lab, lab after lab: what a class does, and what shows whether the labs get along. Labs that fetch
- * packages would add half an hour; `npm run prove` runs them.
+ * packages would add half an hour; their recordings prove them.
  */
 const labs = course.labs.filter(({ packages }) => packages.length === 0)
 const all = labs.filter(({ checks }) => checks.length > 0).map(({ id }) => id)
@@ -23,22 +23,11 @@ const commands = Object.entries(commandsSchema.parse(parse(readFileSync('labs/co
   ([name, ofPackage]) => (course.labs.some(({ packages }) => packages.includes(name)) ? [] : ofPackage)
 )
 
-/**
- * Labs whose experiments run here. They use every key of a step, and those of haproxy go through Galera and Pacemaker. The
- * others wait for minutes; `npm run prove` runs them whenever they or their runner change.
- */
-const withExperiments = ['ntp', 'memcached', 'haproxy']
-
 const solvedState = 'course-solved'
 
 const check = async (args: readonly string[], expected: number): Promise<readonly CheckResult[]> => {
   const report = (await json(['check', ...args], expected)) as unknown as CheckReport
   return report.labs.flatMap(({ checks }) => checks)
-}
-
-const on = async (node: string, script: string): Promise<void> => {
-  const ran = await quorate(['exec', node, '--', 'sh', '-c', script])
-  expect(ran, ran.stderr).toMatchObject({ code: 0 })
 }
 
 const notPassed = (checks: readonly CheckResult[]) =>
@@ -58,8 +47,7 @@ describe('the labs in the order of the course', () => {
     expect(before.filter(({ outcome }) => outcome === 'pass' || outcome === 'error')).toEqual([])
     const solved = await quorate(['solve', id])
     expect(solved, solved.stderr).toMatchObject({ code: 0 })
-    const options = withExperiments.includes(id) ? ['--behaviour'] : []
-    expect(notPassed(await check([id, ...options], 0))).toEqual([])
+    expect(notPassed(await check([id, '--behaviour'], 0))).toEqual([])
   })
 
   it('leave one another alone: at the end, all checks of the course pass', async () => {

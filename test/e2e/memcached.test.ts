@@ -3,16 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
-import { begin, json, quorate, testPrefix } from '../dev/program.ts'
+import { begin, json, on, quorate, testPrefix } from '../dev/program.ts'
 
 const check = async (expected: number): Promise<Map<string, CheckResult>> => {
   const report = (await json(['check', 'memcached'], expected)) as unknown as CheckReport
   return new Map(report.labs.flatMap(({ checks }) => checks).map((result) => [result.id, result]))
-}
-
-const on = async (node: string, script: string): Promise<void> => {
-  const ran = await quorate(['exec', node, '--', 'sh', '-c', script])
-  expect(ran, ran.stderr).toMatchObject({ code: 0 })
 }
 
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { summaryOf } from '../../src/launch/test-summary.js'
+import { slowestFiles, summaryOf } from '../../src/launch/test-summary.js'
 
 const report = ({ passed = 0, failed = 0, skipped = 0, todo = 0 }) => ({
   numPassedTests: passed,
@@ -33,5 +33,25 @@ describe('the last line of npm test', () => {
     ['keeps the exit code of a run that was interrupted', undefined, 130, '0 passed, 1 failed', 130]
   ])('%s', (_, given, exitCode, line, becomes) => {
     expect(summaryOf(given, exitCode)).toEqual({ line, exitCode: becomes })
+  })
+})
+
+describe('the slowest files', () => {
+  /** @param {number} seconds */
+  const took = (seconds) => ({
+    name: `/clone/test/${seconds}.test.ts`,
+    startTime: 5000,
+    endTime: 5000 + seconds * 1000
+  })
+
+  it('are the ten longest, the longest first, by their paths in the clone', () => {
+    const lines = slowestFiles({ testResults: [3, 12, 1, 2, 4, 5, 6, 7, 8, 9, 10, 11].map(took) }, '/clone')
+    expect(lines.slice(0, 2)).toEqual(['The slowest files:', '    12.0 s  test/12.test.ts'])
+    expect(lines.at(-2)).toBe('     3.0 s  test/3.test.ts')
+  })
+
+  it('are not listed for one file, or without a report', () => {
+    expect(slowestFiles({ testResults: [took(1)] }, '/clone')).toEqual([])
+    expect(slowestFiles(undefined, '/clone')).toEqual([])
   })
 })

@@ -1,0 +1,22 @@
+/** The projects of Vitest whose tests use real controllers. */
+const onControllers = ['smoke', 'e2e']
+
+/**
+ * Reads the arguments of `npm test` and `npm run test:full`.
+ * @param {readonly string[]} typed
+ * @param {readonly string[]} projects those that run unless `--project` names others
+ * @param {NodeJS.ProcessEnv} environment
+ * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean }} `extra` are the arguments for Vitest
+ */
+export const readTestArguments = (typed, projects, environment) => {
+  const own = typed.filter((word) => word !== '--yes' && word !== '-y')
+  const named = own.flatMap((word, index) =>
+    own[index - 1] === '--project' ? word : (/^--project=(.*)/.exec(word)?.[1] ?? [])
+  )
+  return {
+    extra: named.length > 0 ? own : [...projects.map((project) => `--project=${project}`), ...own],
+    // npm takes the option of `npm test --yes` for its own, and passes it on in the environment.
+    mayInstall: own.length < typed.length || environment.npm_config_yes === 'true' || environment.CI === 'true',
+    needsEngine: (named.length > 0 ? named : projects).some((project) => onControllers.includes(project))
+  }
+}

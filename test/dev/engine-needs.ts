@@ -1,0 +1,36 @@
+import { join } from 'node:path'
+import { openEngine } from '../../src/engine/open.ts'
+import { explained } from '../../src/errors.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { survey } from '../../src/lab/machines/setup.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { rootFolder } from '../../src/root.ts'
+import { planText } from '../../src/tui/setup/setup-rows.ts'
+import type { EngineNeeds } from './engine-verdict.ts'
+import { environment, program } from './program.ts'
+
+/** Finds what this machine lacks for the tests on real controllers. It changes nothing. */
+export const findEngineNeeds = async (): Promise<EngineNeeds> => {
+  const home = homeOf(environment)
+  try {
+    const { engine, findings, plan } = await survey({
+      home,
+      connect: (kind) => openEngine(kind, home),
+      program,
+      courseFolder: join(rootFolder, 'labs'),
+      command: 'npm test',
+      engine: undefined
+    })
+    return {
+      obstacles: findings
+        .filter(({ level, fixable }) => level === 'error' && !fixable)
+        .map(({ id, detail = '' }) => Object.values(en.doctor.findings[id].error({ detail })).join(' ')),
+      // The tests remove their controllers again.
+      installs: plan
+        .filter(({ kind }) => kind !== 'controllers' && kind !== 'start')
+        .map((item) => planText(item, engine, { locale: 'en', messages: en }))
+    }
+  } catch (error) {
+    return { obstacles: [Object.values(explained(error, home.folder).render(en)).join(' ')], installs: [] }
+  }
+}
