@@ -65,13 +65,18 @@ mkdirSync(join(rootFolder, '.cache'), { recursive: true })
 for (const home of homes) rmSync(logOf(home), { force: true })
 
 let isProved = true
+let fixed: Promise<unknown> = Promise.resolve()
 
 /** Makes waiting calls with one home until none is left. */
 const work = async (home: string, waiting: Call[]): Promise<void> => {
   const environment = environmentOf(home) as Record<string, string>
   const onLine = (line: string): void => appendFileSync(logOf(home), `${timed(line)}\n`)
+  const quorate = (call: Call) => runProgram(process.execPath, [programFile, ...call, '--yes'], { environment, onLine })
   for (let call = waiting.shift(); call !== undefined; call = waiting.shift()) {
-    const ended = await runProgram(process.execPath, [programFile, ...call, '--yes'], { environment, onLine })
+    // One at a time: the first may install the engine, and each further lab may need higher limits of the kernel.
+    fixed = fixed.then(() => quorate(['doctor', '--fix']))
+    await fixed
+    const ended = await quorate(call)
     // Without a result, the end of standard error has the reason.
     console.log(timed(ended.kind === 'ended' ? ended.stdout.trimEnd() || ended.stderr.slice(-2000) : ended.kind))
     if (ended.kind !== 'ended' || ended.exitCode !== 0) isProved = false

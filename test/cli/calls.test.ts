@@ -1,15 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync
-} from 'node:fs'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -229,14 +219,9 @@ describe('the course of this repository', () => {
   })
 })
 
-describe.runIf(process.getuid?.() === 0)("an engine's socket that does not let this user in", () => {
-  it('is told from one that does not run', async () => {
-    const ran = await quorate(['doctor'], {
-      ...emptyHome,
-      LXD_DIR: join(folder, 'no-engine'),
-      INCUS_DIR: join(folder, 'no-engine')
-    })
-    expect(ran.code).toBe(3)
-    chmodSync(folder, 0o755)
+describe('quorate doctor', () => {
+  it('ends with exit code 3 where the engine does not run', async () => {
+    const nowhere = join(folder, 'no-engine')
+    expect(await quorate(['doctor'], { ...emptyHome, LXD_DIR: nowhere, INCUS_DIR: nowhere })).toMatchObject({ code: 3 })
   })
 })

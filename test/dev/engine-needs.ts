@@ -22,6 +22,7 @@ export const findEngineNeeds = async (): Promise<EngineNeeds> => {
       engine: undefined
     })
     return {
+      isUsable: findings.every(({ level }) => level !== 'error') && plan.every(({ kind }) => kind !== 'image'),
       obstacles: findings
         .filter(({ level, fixable }) => level === 'error' && !fixable)
         .map(({ id, detail = '' }) => Object.values(en.doctor.findings[id].error({ detail })).join(' ')),

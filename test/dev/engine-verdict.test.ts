@@ -7,6 +7,7 @@ const blocked = { obstacles: ['You are not root.'], installs: ['Install lxd.'] }
 describe('the tests on real controllers', () => {
   it('run without permission where nothing has to be installed', () => {
     expect(engineVerdict({ obstacles: [], installs: [] }, { mayInstall: false, isCi: false })).toEqual({ kind: 'run' })
+    expect(engineVerdict({ ...fresh, isUsable: true }, { mayInstall: false, isCi: false })).toEqual({ kind: 'run' })
   })
 
   it('install an engine only with permission, and otherwise say what is missing and how to get it', () => {

@@ -4,6 +4,8 @@ export interface EngineNeeds {
   readonly obstacles: readonly string[]
   /** What Quorate would install, start or download. */
   readonly installs: readonly string[]
+  /** The engine runs and has the image: `installs` would only remove warnings. */
+  readonly isUsable?: boolean
 }
 
 /** Whether the tests that need an engine run, run after an installation, are skipped or fail. */
@@ -13,7 +15,7 @@ export type EngineVerdict =
 
 /** A machine without an engine skips the tests. CI must not be green for not having looked, so there they fail. */
 export const engineVerdict = (
-  { obstacles, installs }: EngineNeeds,
+  { obstacles, installs, isUsable }: EngineNeeds,
   { mayInstall, isCi }: { readonly mayInstall: boolean; readonly isCi: boolean }
 ): EngineVerdict => {
   const without = (...lines: readonly string[]): EngineVerdict => ({
@@ -24,6 +26,7 @@ export const engineVerdict = (
     return without('No engine can run controllers here:', ...obstacles.map((one) => `  - ${one}`))
   if (installs.length === 0) return { kind: 'run' }
   if (mayInstall) return { kind: 'install' }
+  if (isUsable) return { kind: 'run' }
   return without(
     'They need these changes to your machine, which were not allowed:',
     ...installs.map((one) => `  - ${one}`),

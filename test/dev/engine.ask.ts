@@ -3,8 +3,8 @@
 import { createInterface } from 'node:readline/promises'
 import { findEngineNeeds } from './engine-needs.ts'
 
-const { obstacles, installs } = await findEngineNeeds()
-if (obstacles.length > 0 || installs.length === 0) process.exit(1)
+const { obstacles, installs, isUsable } = await findEngineNeeds()
+if (obstacles.length > 0 || isUsable) process.exit(1)
 
 const plan = ['The tests on real controllers need these changes to your machine:', ...installs]
 process.stdout.write(`${plan.join('\n  - ')}\n`)

@@ -1,6 +1,7 @@
 // Beginning and ending drills, with a small drill of the tests' own: a web server at the VIP that is stopped.
 
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { randomUUID } from 'node:crypto'
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -11,7 +12,7 @@ import { readJournal } from '../../src/lab/store/journal.ts'
 import { holderOf } from '../../src/lab/store/lock.ts'
 import { begin, environment, json, on, program, quorate, upUntouched } from '../dev/program.ts'
 
-const course = mkdtempSync(join(tmpdir(), 'quorate-drills-'))
+const course = join(tmpdir(), `quorate-drills-${randomUUID()}`)
 const home = homeOf(environment)
 
 const drillFile = (id: string, fault: string) => ({

@@ -23,8 +23,8 @@ const common = {
   /** Seed and prefix give the values of the lab that was made for the recording. */
   seed: z.string(),
   prefix: z.string(),
-  /** What made the state, by a name such as `image` or `solution galera`. */
-  madeBy: z.record(z.string(), sent),
+  /** What made the state, by a name such as `image` or `solution galera`. The names are shown to people. */
+  madeBy: z.record(z.string().regex(/^[a-z0-9 -]+$/), sent),
   sections: z.record(z.string(), z.strictObject({ sent, nodes: z.partialRecord(node, output) }))
 }
 
