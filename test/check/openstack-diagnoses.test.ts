@@ -29,6 +29,16 @@ describe('the lab keystone', () => {
     expect(keystone.unpassed(factsWith(['keystone.configuration', `@${at.vip}`, '@api:3306']))).toEqual([])
   })
 
+  it('asks Placement again where Keystone has failed on its login, and not where it has refused it', () => {
+    const changedAgo = (answer: string) => {
+      const facts = factsWith(['placement.log', /^/, `Bad response code while validating token: ${answer}\n`])
+      const found = facts.controller1.placement?.facts
+      return found?.kind === 'known' ? found.changedSecondsAgo : undefined
+    }
+    expect(changedAgo('502 Bad Gateway (HTTP 502)')).toBe(0)
+    expect(changedAgo('The request you have made requires authentication. (HTTP 401)')).toBeGreaterThan(0)
+  })
+
   it.each<readonly [string, ...Change]>([
     ['keystone.no-tables', 'keystone.tables', /.+/s, 'tables\t0'],
     ['keystone.no-database-server', 'keystone.tables', /.+/s, "ERROR 2002 (HY000): Can't connect"],

@@ -52,12 +52,12 @@ export const placement = defineProbe({
     if (!common || !served) return notUnderstood
     const option = (name: string): string | undefined => common.option('keystone_authtoken', name)
     const endpoints = [...new Set(rowsOf(sections.catalogue, 'endpoint'))]
+    // A process logs in to Keystone at its first token, however long after its start. That login may be slow, or collide in
+    // the database with those of the other two, which are asked at the same instant. Both are tried again.
+    const isFirstLogin = sections.stranger.output.includes('timed out') || /\(HTTP 50[02]\)/.test(sections.log.output)
     return {
       kind: 'known',
-      // A process logs in to Keystone at its first token, however long after its start: a slow answer is tried again.
-      changedSecondsAgo: sections.stranger.output.includes('timed out')
-        ? 0
-        : Math.min(common.changedSecondsAgo, served.changedSecondsAgo),
+      changedSecondsAgo: isFirstLogin ? 0 : Math.min(common.changedSecondsAgo, served.changedSecondsAgo),
       facts: {
         ...common.facts,
         ...served.facts,
