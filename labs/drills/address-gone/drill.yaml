@@ -30,6 +30,12 @@ causes:
       - { on: { kept: holder }, bmc: 'on' }
       - { on: { kept: holder }, power: 'on' }
       - { on: { kept: holder }, script: synced, within: 2m }
+      # The fence device has failed while its BMC was off. Pacemaker would try it again only minutes later.
+      - on: { kept: survivor }
+        run: |
+          for id in $(cibadmin -Q --no-children --xpath '//primitive[@class="stonith"]' | grep -oP ' id="\K[^"]+'); do
+            crm_resource --cleanup --resource "$id"
+          done
     right:
       - name: confirm
         steps:
