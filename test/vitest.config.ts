@@ -46,8 +46,8 @@ export default defineConfig({
           exclude: [endToEnd, smoke, ...onRequest, alone],
           // A machine that is busy with something else is no reason to fail.
           testTimeout: 30_000,
-          // By default one core is left free, which is half of a small machine.
-          maxWorkers: availableParallelism(),
+          // By default one core is left free, which is half of a small machine. Many tests wait for a timer or a program.
+          maxWorkers: availableParallelism() + 1,
           // Not 0: with a single worker, Vitest would run that group last.
           sequence: { groupOrder: 1 }
         }
