@@ -9,7 +9,7 @@ import { lintPlaceholders } from './lint-texts.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
 import { type ReportProblem, unknownOf } from './report-problem.ts'
 import { mistakeScript, scriptFolders, taskOfScript } from './scripts.ts'
-import { namesIn } from './sources.ts'
+import { namesIn, recordingsFolder } from './sources.ts'
 import { builtInVariables, placeholdersOf } from './variables.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */
@@ -17,7 +17,8 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
   const listed = parsed.file?.content.labs ?? []
   for (const name of await namesIn(parsed.folder)) {
     const lab = /^\d\d-(?<id>.+)$/.exec(name)?.groups?.['id']
-    const belongs = ['course.yaml', 'commands.yaml', 'diagnoses', 'drills'].includes(name) || isIgnored(name)
+    const belongs =
+      ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, 'drills'].includes(name) || isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }
   for (const name of await namesIn(join(parsed.folder, 'diagnoses'))) {

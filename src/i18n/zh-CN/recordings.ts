@@ -2,7 +2,7 @@ import type { RecordingFault } from '../../prove/recording/fault.ts'
 
 export const recordings = {
   question: (count: number) => `需要录制 ${count} 个状态。为此会新建三个控制节点，你自己的实验环境不受影响。继续吗？`,
-  title: (lab: string, release: number) => `${lab}（Debian ${release}）`,
+  title: (lab: string, release: number) => `Debian ${release} 上的 ${lab}`,
   fault: (fault: RecordingFault) =>
     fault.kind === 'stale'
       ? `录制文件已过期。有变化的部分：${fault.changed.join('、')}`
