@@ -2,6 +2,14 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
+const all = 'test/**/*.test.{js,ts,tsx}'
+
+/**
+ * Unit tests that change no module and no global state. Their files share the loaded modules, which takes a minute less than
+ * loading them for each. `npm test -- --project unit` includes them.
+ */
+const pure = 'test/{check,compare,course,drill,grade,probe}/**/*.test.ts'
+
 const endToEnd = 'test/e2e/**/*.test.ts'
 
 /** The one test on real controllers that `npm test` runs. */
@@ -15,6 +23,15 @@ const alone = 'test/tui/soak.test.ts'
 
 /** The longest that one step on real controllers takes on a slow machine: an image from nothing. */
 const endToEndLimit = 15 * 60_000
+
+const withoutControllers = {
+  // A machine that is busy with something else is no reason to fail.
+  testTimeout: 30_000,
+  // By default one core is left free, which is half of a small machine. Many tests wait for a timer or a program.
+  maxWorkers: availableParallelism() + 1,
+  // Not 0: with a single worker, Vitest would run that group last.
+  sequence: { groupOrder: 1 }
+}
 
 const onControllers = {
   globalSetup: ['test/dev/engine.setup.ts'],
@@ -42,16 +59,12 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['test/**/*.test.{js,ts,tsx}'],
-          exclude: [endToEnd, smoke, ...onRequest, alone],
-          // A machine that is busy with something else is no reason to fail.
-          testTimeout: 30_000,
-          // By default one core is left free, which is half of a small machine. Many tests wait for a timer or a program.
-          maxWorkers: availableParallelism() + 1,
-          // Not 0: with a single worker, Vitest would run that group last.
-          sequence: { groupOrder: 1 }
+          include: [all],
+          exclude: [endToEnd, smoke, ...onRequest, alone, pure],
+          ...withoutControllers
         }
       },
+      { extends: true, test: { name: 'pure', include: [pure], isolate: false, ...withoutControllers } },
       { extends: true, test: { name: 'smoke', include: [smoke], ...onControllers, sequence: { groupOrder: 2 } } },
       { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 3 } } },
       { extends: true, test: { name: 'e2e', include: [endToEnd], ...onControllers, sequence: { groupOrder: 4 } } }

@@ -13,10 +13,13 @@ export const readTestArguments = (typed, projects, environment) => {
   const named = own.flatMap((word, index) =>
     own[index - 1] === '--project' ? word : (/^--project=(.*)/.exec(word)?.[1] ?? [])
   )
+  const chosen = named.length > 0 ? named : projects
+  // The unit tests are two projects of Vitest.
+  const added = [...(named.length > 0 ? [] : projects), ...(chosen.includes('unit') ? ['pure'] : [])]
   return {
-    extra: named.length > 0 ? own : [...projects.map((project) => `--project=${project}`), ...own],
+    extra: [...added.map((project) => `--project=${project}`), ...own],
     // npm takes the option of `npm test --yes` for its own, and passes it on in the environment.
     mayInstall: own.length < typed.length || environment.npm_config_yes === 'true' || environment.CI === 'true',
-    needsEngine: (named.length > 0 ? named : projects).some((project) => onControllers.includes(project))
+    needsEngine: chosen.some((project) => onControllers.includes(project))
   }
 }

@@ -7,7 +7,7 @@ const read = (typed, environment = {}) => readTestArguments(typed, ['unit', 'smo
 describe('the arguments of npm test', () => {
   it('allow no installation by default', () => {
     expect(read([], { CI: 'false' })).toEqual({
-      extra: ['--project=unit', '--project=smoke'],
+      extra: ['--project=unit', '--project=smoke', '--project=pure'],
       mayInstall: false,
       needsEngine: true
     })
@@ -18,7 +18,10 @@ describe('the arguments of npm test', () => {
     [[], { npm_config_yes: 'true' }],
     [[], { CI: 'true' }]
   ])('allow it with %j and %j, and Vitest gets no option that it does not know', (typed, environment) => {
-    expect(read(typed, environment)).toMatchObject({ mayInstall: true, extra: ['--project=unit', '--project=smoke'] })
+    expect(read(typed, environment)).toMatchObject({
+      mayInstall: true,
+      extra: ['--project=unit', '--project=smoke', '--project=pure']
+    })
   })
 
   it.each([
@@ -26,6 +29,6 @@ describe('the arguments of npm test', () => {
     [['a.test.ts', '--project=unit'], false],
     [['--project', 'unit', '--project=e2e'], true]
   ])('%j replace the projects; an engine is needed: %s', (typed, needsEngine) => {
-    expect(read(typed)).toMatchObject({ extra: typed, needsEngine })
+    expect(read(typed)).toMatchObject({ extra: ['--project=pure', ...typed], needsEngine })
   })
 })
