@@ -25,10 +25,14 @@ export const packageSection = (name: string): ProbeSection => ({
   ...askPackages([name], '${line%% *} ${line##* }')
 })
 
+/** One of the states that dpkg(1) lists, and the version. */
+const statusLine =
+  /^(?<state>(?:not-|half-)?installed|config-files|unpacked|half-configured|triggers-(?:awaited|pending)) (?<version>\S{1,100})?\s*$/
+
 /** Undefined if dpkg failed. */
 export const readPackage = ({ output, exitCode }: SectionOutput) => {
   if (exitCode === 1) return { installed: false, version: undefined }
-  const { state, version } = /^(?<state>[a-z-]+) (?<version>\S{1,100})?\s*$/.exec(output)?.groups ?? {}
+  const { state, version } = statusLine.exec(output)?.groups ?? {}
   if (exitCode !== 0 || state === undefined) return undefined
   const installed = state !== 'not-installed' && state !== 'config-files'
   return { installed, version: installed ? version : undefined }

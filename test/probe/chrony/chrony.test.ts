@@ -334,7 +334,8 @@ describe('no healthy fact', { timeout: 60_000 }, () => {
         fc.property(garbage, fc.nat(255), (text, code) => {
           expect(looksHealthy(withSection(healthy, `chrony.${name}`, text, code))).toBe(false)
         }),
-        { numRuns: 60 }
+        // Two words, as dpkg prints them, but none of its states.
+        { numRuns: 60, seed: 32, examples: [['a !', 0]] }
       )
     }
   )
