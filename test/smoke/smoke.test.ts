@@ -1,9 +1,11 @@
 // The way of one learner through one lab on real controllers. Each test goes on where the one before has ended.
 
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { CheckReport } from '../../src/check/outcome.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { environment, json, on, program, quorate, testPrefix } from '../dev/program.ts'
 
@@ -13,6 +15,12 @@ const checks = async (exitCode: number) =>
 describe('a learner on real controllers', () => {
   // An interrupted run may have left a lab.
   beforeAll(() => quorate(['destroy', '--yes']))
+  // The end-to-end tests use the same home, and begin as a new learner.
+  afterAll(async () => {
+    await quorate(['destroy', '--yes'])
+    const { journal, places } = homeOf(environment)
+    for (const file of [journal, places]) rmSync(file, { force: true })
+  })
 
   it('gets three of them', async () => {
     const running = { state: 'running' }
