@@ -307,11 +307,11 @@ checks:
             }
           }
           RULES
-          systemctl restart chrony
+          # systemd refuses a sixth start within ten seconds, unless its count is reset.
+          systemctl reset-failed chrony; systemctl restart chrony
         undo: |
-          if nft list table inet quorate_time >/dev/null 2>&1; then
-            nft delete table inet quorate_time && systemctl restart chrony || exit 1
-          fi
+          nft delete table inet quorate_time 2>/dev/null
+          systemctl reset-failed chrony; systemctl restart chrony || exit 1
           timeout 60 bash -c "until chronyc -n -c sources | grep -qE '^\^,[*+-],{{labHost}},'; do sleep 0.5; done"
       - says:
           en: One controller leads, and both others follow it

@@ -20,7 +20,7 @@ export const run: CommandHandler<[string, string[]]> = async (context, target, g
   const command = given[0] === '--' ? given.slice(1) : given
   if (command.length === 0) throw callError('command-missing', {})
   const nodes = target === 'all' ? nodeNames : [nodeNamed(target, true)]
-  return withLab(context.lab, 'to-look', context.job, async ({ controllers }) => {
+  return withLab(context.lab, 'to-enter', context.job, async ({ controllers }) => {
     await noteInDrill(context, nodes, command)
     const results = await Promise.all(
       nodes.map((node) => execOn(context, controllers, node, command, nodes.length > 1))

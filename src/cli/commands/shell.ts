@@ -12,7 +12,7 @@ const noteAfter = 8000
 export const run: CommandHandler<[string]> = async (context, name) => {
   const node = nodeNamed(name, false)
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw callError('needs-terminal', { node })
-  return withLab(context.lab, 'to-look', context.job, async ({ controllers }) => {
+  return withLab(context.lab, 'to-enter', context.job, async ({ controllers }) => {
     let noting: NodeJS.Timeout | undefined
     const note = (): void => {
       noting = undefined

@@ -141,6 +141,6 @@ export const labErrors = {
   }),
   'experiment-not-undone': (p: { check: string; nodes: string }) => ({
     message: `The behaviour check ${p.check} was interrupted, and its changes on ${p.nodes} cannot be undone.`,
-    fix: 'Look at that controller and try again, or roll back: quorate reset'
+    fix: 'Look at that controller (quorate shell NODE) and try again, or roll back: quorate reset'
   })
 } as const

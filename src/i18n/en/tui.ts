@@ -237,7 +237,7 @@ export const tui = {
     'snapshot-exists': 'Choose another name.',
     'script-failed': 'Look at the controller in its shell, or roll back: press s, then Enter on a snapshot.',
     'experiment-not-undone':
-      'Look at that controller in its shell and try again, or roll back: press s, then Enter on a snapshot.'
+      'Look at that controller in another terminal (quorate shell NODE) and try again, or roll back: press s, then Enter on a snapshot.'
   },
   panes: { lesson: 'Lesson', tasks: 'Tasks', cluster: 'Cluster', shell: 'Shell' },
   /** Other pages in the pane of the lesson. */

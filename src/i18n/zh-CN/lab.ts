@@ -138,6 +138,6 @@ export const labErrors = {
   }),
   'experiment-not-undone': (p: { check: string; nodes: string }) => ({
     message: `演练 ${p.check} 曾被中断，它在 ${p.nodes} 上改动过的地方无法恢复原状。`,
-    fix: '请到该控制节点上查看后再试，或者回滚：quorate reset'
+    fix: '请到该控制节点上查看（quorate shell NODE）后再试，或者回滚：quorate reset'
   })
 } as const

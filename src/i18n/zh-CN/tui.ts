@@ -223,7 +223,7 @@ export const tui = {
     'services-not-back': '请在 shell 里查看其中一个：systemctl status SERVICE',
     'snapshot-exists': '请换一个名称。',
     'script-failed': '请在那个控制节点的 shell 里查看，或者回到以前：按 s，在一个快照上按 Enter。',
-    'experiment-not-undone': '请在那个控制节点的 shell 里查看并重试，或者回到以前：按 s，在一个快照上按 Enter。'
+    'experiment-not-undone': '请在另一个终端里查看那个控制节点（quorate shell NODE）并重试，或者回到以前：按 s，在一个快照上按 Enter。'
   },
   panes: { lesson: '讲义', tasks: '任务', cluster: '集群', shell: 'shell' },
   /** Other pages in the pane of the lesson. */

@@ -126,13 +126,18 @@ export const runUntilHeld = async (
 
 const isWrong = ({ exitCode }: StepResult): boolean => exitCode !== 0
 
-/** Undoes steps, the last one first. @returns the script that failed, if any */
+/**
+ * Undoes steps, the last one first.
+ * @param within for how many milliseconds a script that fails is tried again
+ * @returns the script that failed, if any
+ */
 export const undo = async (
   context: Pick<ExperimentContext, 'controllers' | 'signal' | 'slowness'>,
-  undoing: readonly UndoStep[]
+  undoing: readonly UndoStep[],
+  within = undoLimit
 ): Promise<{ readonly script: string; readonly results: readonly StepResult[] } | undefined> => {
   for (const { nodes, script, kept } of undoing.toReversed()) {
-    const results = (await runUntilHeld(context, nodes, script, kept, undoLimit)).filter(isWrong)
+    const results = (await runUntilHeld(context, nodes, script, kept, within)).filter(isWrong)
     if (results.length > 0) return { script, results }
   }
   return undefined

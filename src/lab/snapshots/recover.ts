@@ -5,12 +5,15 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
-/** Whether a command continues with the present state of the machines, or is about to replace it. */
-export type StateIntent = 'keep' | 'replace'
+/**
+ * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it, or
+ * it is about to replace it.
+ */
+export type StateIntent = 'keep' | 'repair' | 'replace'
 
 /**
  * Finishes or undoes what an interrupted command has begun.
- * @throws environment error `experiment-not-undone`, but not with the intent `replace`
+ * @throws environment error `experiment-not-undone`, only with the intent `keep`
  */
 export const recover = async (
   lab: OpenLab,
@@ -22,8 +25,11 @@ export const recover = async (
   job.report({ step: 'recover' })
   const left = await undo(
     { controllers: lab.controllers, slowness: lab.record.slowness, signal: job.signal },
-    pending.undoing
+    pending.undoing,
+    // A shell and a roll-back are the ways out where the undoing fails: they must not wait for it.
+    intent === 'keep' ? undefined : 0
   )
+  if (left !== undefined && intent === 'repair') return
   if (left !== undefined && intent === 'keep') {
     const nodes = left.results.map(({ node }) => node).join(', ')
     throw environmentError('experiment-not-undone', { check: pending.check, nodes })

@@ -21,7 +21,7 @@ export const rollBack = async (lab: OpenLab, intent: StateIntent, job: Job): Pro
   if (snapshot === undefined) return
   // This ends the client of a drill.
   await removeFile(lab.home.drill)
-  const restored = intent === 'keep' ? await restoreSnapshot(lab, snapshot, job) : { lab, missingServices: [] }
+  const restored = intent === 'replace' ? { lab, missingServices: [] } : await restoreSnapshot(lab, snapshot, job)
   // Deleted before the error about missing services, which would come again after another restore.
   await deleteSnapshot(restored.lab, snapshot, job)
   requireAllServices(restored)

@@ -225,6 +225,14 @@ describe('what an experiment disturbs', () => {
     expect(await readPending(home)).toBeUndefined()
   })
 
+  it('is tried only once more before a shell or a roll-back, and a shell leaves it written down', async () => {
+    await perform([{ on: ['controller1'], run: 'true', undo: 'echo x >>tries; exit 1' }], { slowness: 0.001 })
+    const before = await textOn('controller1', 'tries')
+    await recover({ home, record, controllers }, await pendingOf(), 'repair', job)
+    await recover({ home, record, controllers }, await pendingOf(), 'replace', job)
+    expect(await textOn('controller1', 'tries')).toBe(`${before}x\nx\n`)
+  })
+
   it('is tried again until it succeeds: a controller may be booting', async () => {
     const end = await perform([{ on: ['controller1'], run: 'true', undo: 'echo x >>tries; [ $(wc -l <tries) -ge 2 ]' }])
     expect(end).toEqual({ kind: 'held' })
