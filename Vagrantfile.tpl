@@ -54,6 +54,15 @@ Vagrant.configure("2") do |config|
 
       node.vm.provider "virtualbox" do |virtualbox|
         virtualbox.name = "#{lab["prefix"]}#{machine["name"]}"
+        # On macOS, Vagrant leaves out the address of a host-only card.
+        virtualbox.customize ["modifyvm", :id, "--macaddress2", machine["management"]["mac"].delete(":")]
+      end
+      # By default, each machine gets port 2222 unless a running one has it, and these are made one after the other.
+      %w[virtualbox vmware_desktop].each do |name|
+        node.vm.provider name do |_provider, override|
+          override.vm.network "forwarded_port",
+            id: "ssh", guest: 22, host: machine["sshPort"], host_ip: "127.0.0.1", auto_correct: true
+        end
       end
     end
   end
@@ -72,16 +81,21 @@ Vagrant.configure("2") do |config|
       libvirt.cpu_model = "qemu64"
     end
   end
+  # The clocks are the learner's task: the guest tools of a box must not set them.
   config.vm.provider "virtualbox" do |virtualbox|
+    virtualbox.customize ["setextradata", :id, "VBoxInternal/Devices/VMMDev/0/Config/GetHostTimeDisabled", "1"]
+    virtualbox.check_guest_additions = false
     virtualbox.memory = lab["memory"]
     virtualbox.cpus = lab["cpus"]
     virtualbox.linked_clone = true
   end
   config.vm.provider "vmware_desktop" do |vmware|
+    vmware.vmx["tools.syncTime"] = "FALSE"
     vmware.vmx["memsize"] = lab["memory"].to_s
     vmware.vmx["numvcpus"] = lab["cpus"].to_s
   end
   config.vm.provider "parallels" do |parallels|
+    parallels.customize ["set", :id, "--time-sync", "off"]
     parallels.memory = lab["memory"]
     parallels.cpus = lab["cpus"]
   end

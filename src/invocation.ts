@@ -20,11 +20,14 @@ const isExecutable = (path: string): boolean => {
 
 /**
  * The command that runs Quorate here:
+ * - in the virtual machine of Windows and macOS, what its launcher names
  * - `quorate` if the shell finds it, which in a clone takes `npm link`
  * - `npm start --` in the clone
  * - `node …/dist/bin.js` elsewhere: npm would change to the clone, where relative paths mean other files
  */
 export const invocationFor = ({ environment, folder, platform }: Caller, root = rootFolder): string => {
+  const outside = environment['QUORATE_LAUNCHER']
+  if (outside) return outside
   const name = platform === 'win32' ? 'quorate.cmd' : 'quorate'
   const folders = (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter)
   if (folders.some((one) => one !== '' && isExecutable(join(one, name)))) return 'quorate'

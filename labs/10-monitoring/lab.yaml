@@ -190,8 +190,9 @@ checks:
     experiment:
       - &settled
         says:
-          en: No page is open
-          zh-CN: 没有未恢复的告警
+          en: >-
+            No page is open (`quorate pager --clear` removes one whose alert ended while it was silenced or inhibited)
+          zh-CN: 没有未恢复的告警（在静默或抑制期间结束的告警，可以用 `quorate pager --clear` 清除）
         on: [controller1]
         run: |
           pages=$(curl -sSf -m 5 http://{{labHost}}:{{pagerPort}}/pages) || exit 3

@@ -10,6 +10,7 @@ import { progressOf } from '../lab/study/progress.ts'
 import { deskHome } from './names.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
+import type { LowLevel } from './servers/restore-trial.ts'
 import { fetchedHome, type Learner } from './store.ts'
 import type { ClassWork } from './work.ts'
 
@@ -49,8 +50,13 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Lear
   }
 }
 
-const buildDesk = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner, hash: string): Promise<void> => {
-  const hostKey = await seat.build(learner, hash)
+const buildDesk = async (
+  { open }: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  { hash, lowLevel }: Building
+): Promise<void> => {
+  const hostKey = await seat.build(learner, hash, lowLevel)
   const known = { version: 1, seed: learner.seed } as const
   await writeLearner(fetchedHome(open.home, learner), known)
   await putFiles(seat, [[deskHome.learner, Buffer.from(JSON.stringify(known))]])
@@ -63,6 +69,7 @@ const markReady = ({ open }: ClassWork, learner: Learner): Promise<void> =>
 export interface Building {
   /** Of the recipe of the template. */
   readonly hash: string
+  readonly lowLevel: LowLevel
   readonly course: Course
   /** Leaves the controllers to the learner, who makes them with the first start. */
   readonly isDeskOnly?: boolean | undefined
@@ -81,7 +88,7 @@ export const buildSeat = async (
     await recoverSeat(work, seat, learner, building)
     return
   }
-  await buildDesk(work, seat, learner, building.hash)
+  await buildDesk(work, seat, learner, building)
   if (learner.seat.isReady) {
     if (state !== 'running') await seat.stopDesk()
     return
@@ -109,15 +116,15 @@ export const recoverSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
   learner: Learner,
-  { hash, course }: Building
+  building: Building
 ): Promise<string | undefined> => {
   const copy = fetchedHome(work.open.home, learner)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
-  await buildDesk(work, seat, learner, hash)
+  await buildDesk(work, seat, learner, building)
   const record = await readRecord(copy).catch(() => undefined)
   const isKept = (await seat.controllers()).filter(({ lab }) => lab === record?.id).length === 3
-  const lab = isKept ? undefined : labToResume(course, await readJournal(copy))
+  const lab = isKept ? undefined : labToResume(building.course, await readJournal(copy))
   if (!isKept) {
     await seat.removeControllers()
     // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.

@@ -41,7 +41,7 @@ done`
   }
 }
 
-/** More than a busy server needs. The record comes from the desk, and every time limit is multiplied by it. */
+/** More than a busy server needs. A learner can change the record and slow the controllers, and every time limit grows with that. */
 const mostSlowness = 4
 
 /** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
@@ -60,7 +60,13 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     const record = await readRecord(home)
     if (record === undefined) throw environmentError('class-no-lab', {})
     await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, mostSlowness) })
-    return await use({ ...context, home, engine: undefined, connect: async () => new ClassEngine(seat.target) })
+    return await use({
+      ...context,
+      home,
+      engine: undefined,
+      mostSlowness,
+      connect: async () => new ClassEngine(seat.target)
+    })
   } finally {
     await leave?.()
     await rm(folder, { recursive: true, force: true })

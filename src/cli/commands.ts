@@ -1,3 +1,4 @@
+import { boxProviders } from '../engine/vagrant/public-box.ts'
 import { releaseNames } from '../release.ts'
 import { machineSizeNames } from '../topology.ts'
 import { classCommand } from './commands/class/definitions.ts'
@@ -56,7 +57,10 @@ export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'doctor',
     help: 'doctor',
-    options: [{ flags: '--fix', help: 'fix' }],
+    options: [
+      { flags: '--fix', help: 'fix' },
+      { flags: '--user <name>', help: 'user' }
+    ],
     load: async () => (await import('./commands/doctor.ts')).run
   },
   {
@@ -66,7 +70,8 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--prefix <prefix>', help: 'prefix' },
       { flags: '--size <size>', help: 'size', choices: machineSizeNames },
       { flags: '--release <release>', help: 'release', choices: releaseNames },
-      { flags: '--seed <seed>', help: 'seed' }
+      { flags: '--seed <seed>', help: 'seed' },
+      { flags: '--box <file>', help: 'boxSource' }
     ],
     load: async () => (await import('./commands/up.ts')).run
   },
@@ -246,13 +251,26 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/ask.ts')).run
   },
   {
+    syntax: 'vm',
+    help: 'vm',
+    subcommands: [
+      { syntax: 'shell', help: 'vmShell', load: async () => (await import('./commands/vm.ts')).shell },
+      { syntax: 'stop', help: 'vmStop', load: async () => (await import('./commands/vm.ts')).stop },
+      { syntax: 'remove', help: 'vmRemove', load: async () => (await import('./commands/vm.ts')).remove }
+    ]
+  },
+  {
     syntax: 'box',
     help: 'box',
     subcommands: [
       {
         syntax: 'build',
         help: 'boxBuild',
-        options: [{ flags: '--release <release>', help: 'release', choices: releaseNames }],
+        options: [
+          { flags: '--release <release>', help: 'release', choices: releaseNames },
+          { flags: '--provider <provider>', help: 'boxProvider', choices: boxProviders },
+          { flags: '--out <file>', help: 'out' }
+        ],
         load: async () => (await import('./commands/box.ts')).build
       }
     ]

@@ -12,7 +12,9 @@ import { backgroundFrom } from '../terminal/background.ts'
 import { showsLinks } from '../terminal/link.ts'
 import { paintFor, supportsUnicode } from '../terminal/paint.ts'
 import { stripControl } from '../text.ts'
+import { managerFor } from '../vm/route.ts'
 import { windowSizeOf } from '../window-size.ts'
+import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { type GlobalOptions, languageIn, splitArguments } from './global-options.ts'
 import { type Output, outputFor } from './output.ts'
@@ -45,10 +47,11 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     print: (text) => output.print(text.replace(/\n$/, '')),
     execute: async (handler, parameters, options) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
-      exitCode = await handler(
-        contextFor({ options, caller, messages, locale, unicode, output, signal }),
-        ...parameters
-      )
+      const context = contextFor({ options, caller, messages, locale, unicode, output, signal })
+      const manager = managerFor(platform, env)
+      const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
+      const inVm = manager && (await (await import('./in-vm.ts')).runInVm(context, manager, { command, globals, rest }))
+      exitCode = inVm ?? (await handler(context, ...parameters))
     }
   })
   try {

@@ -25,6 +25,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     imports: [
       'tui',
       'class',
+      'vm',
       'grade',
       'prove',
       'drill',
@@ -83,8 +84,19 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   class: {
     job: 'gives the learners of a class their seats on servers',
-    imports: ['grade', 'drill/judge', 'lab', 'host-services/certificate.ts', 'course', 'engine', 'process', 'terminal']
+    imports: [
+      'grade',
+      'drill/judge',
+      'lab',
+      'host-services/certificate.ts',
+      'course',
+      'engine',
+      'process',
+      'terminal',
+      'launch'
+    ]
   },
+  vm: { job: 'runs Quorate in a Linux virtual machine on Windows and macOS', imports: ['lab/store', 'process'] },
   grade: {
     job: 'makes and grades submissions',
     imports: ['drill', 'lab', 'check', 'compare', 'course', 'probe', 'engine']
@@ -109,7 +121,16 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/machines': {
     job: 'creates, starts and removes the machines of a lab',
-    imports: ['lab/host-services', 'lab/snapshots', 'lab/store', 'host-services', 'course', 'engine']
+    imports: [
+      'lab/host-services',
+      'lab/snapshots',
+      'lab/look',
+      'lab/store',
+      'host-services',
+      'course',
+      'engine',
+      'process'
+    ]
   },
   'lab/study': {
     job: 'follows what a learner does',

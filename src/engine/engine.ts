@@ -205,8 +205,10 @@ export interface DoctorFinding {
   readonly level: 'ok' | 'warn' | 'error'
   /** A part of the words, such as a version or a path. */
   readonly detail?: string
-  /** Whether `doctor --fix` can put it right for this user. */
+  /** Whether `doctor --fix` can put it right. */
   readonly fixable: boolean
+  /** Putting it right needs root, for which this user is asked. */
+  readonly needsRoot?: true
 }
 
 /** Software that runs the controllers of labs, such as LXD. */
@@ -215,10 +217,14 @@ export interface Engine {
   examine(release: Release): Promise<readonly DoctorFinding[]>
   /** Installs and starts what is missing, as far as `DoctorFinding.fixable` says. Idempotent. */
   fix(release: Release, job: Job): Promise<void>
+  /** Lets a user who is not root use the engine, without a new login. Needs root. */
+  admit(user: string, job: Job): Promise<void>
   /** Whether everything is there that new controllers of a release are made from. */
   isPrepared(release: Release): Promise<boolean>
   /** Makes or fetches what new controllers are made from, where it is missing for the present recipe. Idempotent. */
   prepare(release: Release, job: Job): Promise<void>
+  /** Makes new controllers from a box in a file or at a URL. Only engines of virtual machines have it. */
+  takeBox?(source: string, release: Release, job: Job): Promise<void>
   controllers(identity: LabIdentity): Promise<Controllers>
   /** Everything of Quorate's on this engine, of all labs, that `removeAll` would remove. */
   belongings(): Promise<readonly Belonging[]>

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs'
 import { access, readFile, stat, statfs } from 'node:fs/promises'
 import { freemem, totalmem } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import type { RunProgram } from '../process/run.ts'
 
 /** This machine, as the engines see it. Tests pass another one. */
@@ -28,8 +28,11 @@ export interface Host {
 /** Folders with programs for root, and with those of snap and Incus. */
 const extraFolders = ['/usr/sbin', '/sbin', '/snap/bin', '/usr/libexec/incus', '/usr/lib/incus', '/opt/incus/bin']
 
+/** macOS counts only unused pages as free, and keeps few of them. There, all memory counts but a quarter for the system. */
+export const availableMemory = (): number => (process.platform === 'darwin' ? totalmem() * 0.75 : freemem())
+
 export const thisHost = (runProgram: RunProgram): Host => {
-  const folders = [...new Set([...(process.env['PATH'] ?? '').split(':').filter(Boolean), ...extraFolders])]
+  const folders = [...new Set([...(process.env['PATH'] ?? '').split(delimiter).filter(Boolean), ...extraFolders])]
   return {
     platform: process.platform,
     architecture: process.arch,
@@ -39,7 +42,7 @@ export const thisHost = (runProgram: RunProgram): Host => {
     findProgram: async (name) => {
       const found = await Promise.all(
         folders.map(async (folder) => {
-          const path = join(folder, name)
+          const path = join(folder, process.platform === 'win32' ? `${name}.exe` : name)
           return access(path, constants.X_OK).then(
             () => path,
             () => undefined
@@ -63,7 +66,7 @@ export const thisHost = (runProgram: RunProgram): Host => {
       const { bavail, bsize } = await statfs(path)
       return bavail * bsize
     },
-    freeMemoryBytes: freemem,
+    freeMemoryBytes: availableMemory,
     memoryBytes: totalmem
   }
 }

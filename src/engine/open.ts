@@ -10,6 +10,6 @@ import { preferredKind } from './lxd/daemon.ts'
 export const openEngine = (kind: EngineKind, folders: EngineFolders): Promise<Engine> =>
   engines[kind].open(thisHost(runProgram), folders)
 
-/** The engine that `--engine` names; else LXD or Incus, whichever this machine has or can install. */
+/** The engine that `--engine` names; else LXD or Incus, whichever this machine has or can install. Both need Linux. */
 export const chooseEngine = async (asked: EngineKind | undefined): Promise<EngineKind> =>
-  asked ?? (isInDesk() ? 'lxd' : preferredKind(thisHost(runProgram)))
+  asked ?? (isInDesk() ? 'lxd' : process.platform === 'linux' ? preferredKind(thisHost(runProgram)) : 'vagrant')

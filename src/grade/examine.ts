@@ -13,7 +13,7 @@ import { runExperiment } from '../lab/look/experiment.ts'
 import { FactsReader, type RecordedLook } from '../lab/look/facts-reader.ts'
 import { withRollback } from '../lab/snapshots/rollback.ts'
 import { readJournal } from '../lab/store/journal.ts'
-import type { OpenLab } from '../lab/store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { forEachNode } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
@@ -82,8 +82,8 @@ export const examine = async (open: OpenLab, options: ExamineOptions): Promise<E
 }
 
 const examineNow = async (lab: OpenLab, { study, labs, locale, job, onStep }: ExamineOptions): Promise<Examined> => {
-  const { home, controllers, record } = lab
-  const { slowness } = record
+  const { home, controllers } = lab
+  const slowness = slownessOf(lab)
   const experiments: Submission['experiments'] = []
   let looks: readonly RecordedLook[] = []
   const keepLook = (seen: RecordedLook): void => {

@@ -77,6 +77,7 @@ const retryInterval = 500
 const temporaryErrors: readonly QuorateError['code'][] = [
   'engine-not-running',
   'engine-lost',
+  'engine-busy',
   'controller-state-unknown'
 ]
 

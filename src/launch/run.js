@@ -140,19 +140,26 @@ const testTask = (projects) => ({
   }
 })
 
+/**
+ * Runs tests that take long, and have a configuration of their own.
+ * @param {string} configuration
+ * @param {readonly string[]} options
+ * @returns {Task}
+ */
+const onRequest = (configuration, ...options) => ({
+  needs: [packagesStep, buildStep],
+  argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', configuration, ...options]
+})
+
 /** @type {Readonly<Record<string, Task>>} */
 const tasks = {
   start: { needs: [packagesStep, buildStep], argv: ['dist/bin.js', 'start'], conclude: restoreTerminal },
   test: testTask(['unit', 'smoke']),
   'test:full': testTask(['unit', 'smoke', 'alone', 'e2e']),
-  'test:class': {
-    needs: [packagesStep, buildStep],
-    argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/class.config.ts']
-  },
-  'test:vagrant': {
-    needs: [packagesStep, buildStep],
-    argv: ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vagrant.config.ts']
-  },
+  'test:class': onRequest('test/class.config.ts'),
+  'test:vagrant': onRequest('test/vagrant.config.ts'),
+  'test:hosts': onRequest('test/hosts.config.ts', '--exclude=test/engines/**', '--bail=1'),
+  'test:engines': onRequest('test/hosts.config.ts', '--exclude=test/hosts/**'),
   prepare: { needs: [anyPackagesStep, buildStep] },
   build: { needs: [packagesStep], argv: ['src/launch/build.js'] },
   lint: { needs: [packagesStep], argv: [...typescript, 'src/dev/lint.ts'] },

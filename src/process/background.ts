@@ -17,7 +17,13 @@ export const startInBackground = ({ file, args, environment, log }: BackgroundPr
   const output = openSync(log, 'a', 0o600)
   try {
     // In another folder it could keep a disk from being unmounted.
-    const child = spawn(file, args, { detached: true, cwd: '/', env: environment, stdio: ['ignore', output, output] })
+    const child = spawn(file, args, {
+      detached: true,
+      windowsHide: true,
+      cwd: '/',
+      env: environment,
+      stdio: ['ignore', output, output]
+    })
     child.on('error', () => undefined)
     child.unref()
   } finally {

@@ -54,6 +54,8 @@ export const attachShell = async (open: (size: TerminalSize) => Promise<Attachab
  * ignores the signal.
  */
 export const stopAsJob = async (): Promise<void> => {
+  // Windows has no jobs.
+  if (process.platform === 'win32') return
   process.kill(0, 'SIGTSTP')
   // The signal may take a moment. A suspended process does not count this time.
   await setTimeout(100)

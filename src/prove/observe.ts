@@ -9,7 +9,7 @@ import type { Job } from '../engine/engine.ts'
 import type { Locale } from '../i18n/messages.ts'
 import { runExperiment } from '../lab/look/experiment.ts'
 import { type AskSections, FactsReader, takeLook } from '../lab/look/facts-reader.ts'
-import type { OpenLab } from '../lab/store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { forEachNode } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
@@ -73,9 +73,9 @@ const observeOnce = async (
   states: readonly State[],
   waiting: Waiting
 ): Promise<Observed> => {
-  const { home, controllers, record } = open
+  const { home, controllers } = open
   const { topology } = controllers.identity
-  const { slowness } = record
+  const slowness = slownessOf(open)
   const { signal } = job
   const setting = { course: study.course, values: study.values, topology, locale }
   const reader = new FactsReader(controllers, slowness)

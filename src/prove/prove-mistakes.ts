@@ -4,6 +4,7 @@ import { type CourseLab, isBehaviour } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema.ts'
 import { mistakeScript } from '../course/scripts.ts'
 import { QuorateError } from '../errors.ts'
+import { slownessOf } from '../lab/store/open-lab.ts'
 import { runScript, runText } from '../lab/study/solve.ts'
 import { pause } from '../pause.ts'
 import { groupMistakes } from './mistake-groups.ts'
@@ -29,7 +30,7 @@ const makeMistakes = async (
   const { open, study, job } = context
   await recordState(open.controllers, job.signal)
   for (const { name, on } of mistakes) {
-    await runScript(open.controllers, mistakeScript(lab, name), on, study.values, job.signal)
+    await runScript(open, mistakeScript(lab, name), on, study.values, job.signal)
   }
   const expected = mistakes.flatMap(({ fails }) => fails)
   const experiments = lab.checks.filter(isBehaviour).map(({ id }) => id)
@@ -64,7 +65,7 @@ const undoMistakes = async (
   if (!(await undoChanges(open.controllers, job.signal))) return false
   try {
     for (const { name, on, undo } of mistakes) {
-      if (undo) await runText(open.controllers, name, undo, on, study.values, job.signal)
+      if (undo) await runText(open, name, undo, on, study.values, job.signal)
     }
   } catch (error) {
     if (isScriptFailed(error)) return false
@@ -72,7 +73,7 @@ const undoMistakes = async (
   }
   const failed = lab.checks.filter(({ id }) => mistakes.some(({ fails }) => fails.includes(id)))
   const limit = Math.max(mendLimit, ...failed.map((check) => (isBehaviour(check) ? 0 : (check.within ?? 0))))
-  const until = performance.now() + limit * open.record.slowness
+  const until = performance.now() + limit * slownessOf(open)
   const isOver = (): boolean => performance.now() > until
   for (;;) {
     // A service may seem to have failed long ago although it was restarted just now.

@@ -6,6 +6,7 @@ import { isInDesk } from '../desk.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
 import { openStudy } from '../lab/study/study.ts'
+import { minutesOf, watchSleep } from '../sleep.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
@@ -81,6 +82,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       () => undefined
     )
   }, [home, courseFolder])
+  useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
   const { isHandedOver, handOver } = useHandOver(services.signal, sayProblem)
 
   const switchLanguage = (): void => {

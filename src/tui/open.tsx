@@ -88,6 +88,10 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     setup: options.setup,
     drills: options.drills,
     stop: (suspend) => handOver(suspend, terminal.stop),
+    setUpAsRoot: (suspend, survey, locale) =>
+      handOver(suspend, () =>
+        options.setup.asRoot(survey, locale, (call) => stdout.write(`${paint('quiet', `$ ${call}`)}\n`))
+      ),
     visitShell: async (suspend, node, intro) => {
       const reached = await machines.get()
       await handOver(suspend, async () => {

@@ -33,6 +33,9 @@ describe('the package', () => {
       manifest.bin.quorate,
       ...filesBelow('labs').filter((path) => !path.startsWith('labs/recordings/')),
       ...filesBelow('src/engine/vagrant/box'),
+      'src/engine/packages/fetch-on-controller.sh',
+      'src/lab/look/slow-machine.bash',
+      'src/vm/lab-host.sh',
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)
     ]
     const packed = packedFiles()

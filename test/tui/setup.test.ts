@@ -49,13 +49,45 @@ const held = () => {
   return {
     begun,
     end: () => end.resolve(),
-    setUp: async (_survey: unknown, job: Job): Promise<void> => {
+    setUp: async (_survey: unknown, job: Job): Promise<undefined> => {
       begun.push(job)
       job.signal.addEventListener('abort', () => end.reject(new Interrupted()))
       await end.promise
     }
   }
 }
+
+describe('the first run of a user who is not root', () => {
+  const asUser = surveyOf(
+    bare.findings.map((one) => (one.fixable ? { ...one, needsRoot: true } : one)),
+    'absent'
+  )
+
+  it('has one plan, and asks for the password once, also where the set-up has to be tried again', async () => {
+    const window = await open(asUser)
+    const done: string[] = []
+    window.asRoot = async () => void done.push('root')
+    window.setUp = async () => {
+      if (done.push('set-up') === 2) throw environmentError('engine-busy', {})
+      return []
+    }
+    await window.shows('Ask once for your password', 'Install packages', 'Enter does all this.')
+    window.press(key.enter)
+    await window.shows('has not answered in time')
+    window.press(key.enter)
+    await window.shows('The three controllers are running.')
+    expect(done).toEqual(['root', 'set-up', 'set-up'])
+  })
+})
+
+describe('a start after a power cut', () => {
+  it('names the services that are not back, and the last snapshot', async () => {
+    const window = await open(undefined)
+    window.setUp = async () => [{ kind: 'restarted', failed: ['controller2: mariadb'], snapshot: 'galera/done' }]
+    window.answer(stopped)
+    await window.shows('restarted or lost power', 'controller2: mariadb', 'galera/done', 'Enter continues.')
+  })
+})
 
 describe('the first run', () => {
   it('says what will be done and how large it is before it does anything', async () => {

@@ -218,7 +218,8 @@ const exited = openUi(
     actOnSnapshot: async () => undefined,
     setup: {
       survey: async () => ({ engine: 'lxd', findings: [], plan: [] }),
-      perform: async () => undefined
+      asRoot: async () => undefined,
+      perform: async () => []
     },
     signal: end.signal,
     pause: 10 * second

@@ -11,6 +11,7 @@ import type { Job, Report } from '../../src/engine/engine.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { LabConnection } from '../../src/lab/connection/connection.ts'
+import type { LabNotice } from '../../src/lab/machines/notices.ts'
 import type { Survey } from '../../src/lab/machines/setup-plan.ts'
 import type { SnapshotAct } from '../../src/lab/snapshots/snapshot-names.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
@@ -190,7 +191,8 @@ export class Window {
   readonly answer = this.#survey.resolve
   readonly fail = this.#survey.reject
   /** Runs while the machine is set up. */
-  setUp: (survey: Survey, job: Job) => Promise<void> = async () => undefined
+  asRoot: (show: (call: string) => void) => Promise<void> = async () => undefined
+  setUp: (survey: Survey, job: Job) => Promise<readonly LabNotice[] | undefined> = async () => undefined
 
   /** Runs when a drill is begun or ended. */
   drills: DrillAccess = { begin: async () => undefined, end: () => Promise.reject(new Error('no drill runs')) }
@@ -270,7 +272,8 @@ export class Window {
               await Promise.resolve()
               return window.survey()
             },
-            perform: async (survey, job) => window.setUp(survey, job)
+            asRoot: (_survey, _locale, show) => window.asRoot(show),
+            perform: async (survey, job) => (await window.setUp(survey, job)) ?? []
           },
           signal: interruption.signal,
           pause,

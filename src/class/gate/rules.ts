@@ -92,8 +92,8 @@ const rules: readonly Rule[] = [
   { method: 'GET', path: `/1\\.0/storage-pools/${poolName}/resources`, cost: cost.question },
   { method: 'GET', path: '/1\\.0/instances\\?recursion=1', cost: cost.question },
   { method: 'GET', path: `${instance}(?:\\?recursion=1|/snapshots(?:/${snapshotName})?)?`, cost: cost.question },
+  // Only for the operations of this desk (operations.ts). Events would show those of the instructor, too.
   { method: 'GET', path: `${operation}/(?:wait\\?timeout=-1|websocket\\?secret=[0-9a-f]{1,128})`, cost: 0.2 },
-  { method: 'GET', path: '/1\\.0/events\\?type=operation', cost: cost.question },
   { method: 'POST', path: `${instance}/exec`, cost: cost.command, body: () => command },
   { method: 'POST', path: '/1\\.0/instances', cost: cost.change, body: newController },
   { method: 'PUT', path: `${instance}/state`, cost: cost.change, body: () => stateChange },

@@ -12,6 +12,7 @@ import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { endpointOf, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
 import { newBudget } from './budget.ts'
+import { mostOperations, OwnOperations } from './operations.ts'
 import { type Call, decide } from './rules.ts'
 
 export const gateSchema = z.object({
@@ -36,11 +37,14 @@ const reasons = {
   notAllowed: 'the gate of this desk passes only the calls of its own lab',
   revoked: 'the server no longer trusts the gate of this desk; your instructor can mend that with `class add`',
   snapshots: `a controller of a class has at most ${mostSnapshots} snapshots; delete some`,
+  operations: `a desk runs at most ${mostOperations} commands at once; end some`,
   unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
 } as const
 
 /** The engine's answer to a call whose work goes on. */
 const startedSchema = z.object({ metadata: z.object({ id: z.string() }) })
+
+const operationIn = ({ path }: Call): string | undefined => /^\/1\.0\/operations\/([^/]+)/.exec(path)?.[1]
 
 const reply = (response: http.ServerResponse, status: number, document: object): void => {
   if (response.headersSent) response.destroy()
@@ -51,12 +55,12 @@ const refuse = (response: http.ServerResponse, status: number, error: string): v
   reply(response, status, { type: 'error', error, error_code: status, metadata: null })
 
 /** Undefined for a body that is missing or no JSON. One that is too large ends the connection. */
-const bodyOf = async (request: http.IncomingMessage): Promise<unknown> => {
+const bodyOf = async (request: http.IncomingMessage, largest = largestBody): Promise<unknown> => {
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of request) {
     size += chunk.length
-    if (size > largestBody) throw new RangeError('the body is too large')
+    if (size > largest) throw new RangeError('the body is too large')
     chunks.push(chunk)
   }
   try {
@@ -74,6 +78,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )
   const delayOf = newBudget()
+  const operations = new OwnOperations((id) => engine.get(`/1.0/operations/${id}/wait?timeout=-1`))
 
   const send = ({ method, path, body }: Call, headers: http.OutgoingHttpHeaders = {}): http.ClientRequest =>
     https
@@ -88,11 +93,11 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
 
   /**
    * Passes a call on, and its answer back.
-   * @param keepsBody waits for the answer also if the desk hangs up, and returns its body
+   * @param begun gets the operation that the call has begun, also if the desk hangs up
    */
-  const pass = async (call: Call, response: http.ServerResponse, keepsBody = false): Promise<unknown> => {
+  const pass = async (call: Call, response: http.ServerResponse, begun?: (id: string) => void): Promise<void> => {
     const sent = send(call)
-    if (!keepsBody) response.on('close', () => response.writableFinished || sent.destroy())
+    if (begun === undefined) response.on('close', () => response.writableFinished || sent.destroy())
     const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
     sent.on('error', () => response.destroy())
     const status = answer.statusCode ?? 502
@@ -100,11 +105,18 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       answer.resume()
       return refuse(response, 403, reasons.revoked)
     }
-    if (!keepsBody) return pipeline(answer, response.writeHead(status, { 'Content-Type': 'application/json' }))
-    const body = await bodyOf(answer)
+    if (begun === undefined) return pipeline(answer, response.writeHead(status, { 'Content-Type': 'application/json' }))
+    const body = await bodyOf(answer, 4 * largestBody)
+    const started = startedSchema.safeParse(body).data
+    if (started !== undefined) begun(started.metadata.id)
     reply(response, status, Object(body))
-    return body
   }
+
+  /** Passes on a call that changes something. @returns when the engine has finished it */
+  const change = async (call: Call, response: http.ServerResponse): Promise<void> =>
+    operations.isFull && call.path.endsWith('/exec')
+      ? refuse(response, 429, reasons.operations)
+      : operations.during((begun) => pass(call, response, begun))
 
   /** The last call for a snapshot of each controller. */
   const saving = new Map<string, Promise<unknown>>()
@@ -115,10 +127,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       if (response.destroyed) return
       const snapshots = z.array(z.string()).parse(await engine.get(`${instance}/snapshots`))
       if (snapshots.length >= mostSnapshots) return refuse(response, 403, reasons.snapshots)
-      const operation = startedSchema.safeParse(await pass(call, response, true)).data?.metadata.id
-      // The desk learns the result by itself. The engine forgets an operation soon after its end.
-      if (operation !== undefined)
-        await engine.get(`/1.0/operations/${operation}/wait?timeout=-1`).catch(() => undefined)
+      await change(call, response)
     }
     const turn = (saving.get(instance) ?? Promise.resolve()).then(save, save)
     saving.set(instance, turn)
@@ -134,8 +143,15 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     if (decision.kind === 'refuse') return refuse(response, 403, reasons.notAllowed)
     if (decision.kind === 'answer') return reply(response, 200, { type: 'sync', metadata: decision.metadata })
     await pause(delayOf(decision.cost))
-    if (decision.snapshotOf !== undefined) await saveInTurn(decision.snapshotOf, decision.call, response)
-    else if (!request.socket.destroyed) await pass(decision.call, response)
+    const { call, snapshotOf } = decision
+    const operation = operationIn(call)
+    if (operation !== undefined) {
+      const result = operations.resultOf(operation)
+      if (result === undefined) return refuse(response, 403, reasons.notAllowed)
+      return reply(response, 200, { type: 'sync', metadata: await result })
+    }
+    if (snapshotOf !== undefined) await saveInTurn(snapshotOf, call, response)
+    else if (!request.socket.destroyed) await (call.method === 'GET' ? pass(call, response) : change(call, response))
   }
 
   /** Bytes pass only once the engine has switched to the stream. Before that, they would be calls. */
@@ -145,6 +161,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     const decision = decide(settings, { method: request.method ?? '', path: request.url ?? '' })
     const key = request.headers['sec-websocket-key']
     if (decision.kind !== 'pass' || request.method !== 'GET' || key === undefined) return deny(403)
+    if (operations.resultOf(operationIn(decision.call) ?? '') === undefined) return deny(403)
     await pause(delayOf(decision.cost))
     send(decision.call, {
       Connection: 'Upgrade',

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { z } from 'zod'
 import { deskPrefix } from '../../desk.ts'
 import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
-import { keys, networkNames, poolName, templateKeys } from '../../engine/lxd/names.ts'
+import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'
 import { fingerprintOf } from '../../engine/lxd/remote.ts'
 import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { environmentError } from '../../errors.ts'
@@ -13,9 +13,11 @@ import { classFilter, classProject, inside, programVolume, seatKeys, seatNames, 
 import { type Campus, targetOf } from '../servers/campus.ts'
 import {
   type Container,
+  copyTemplate,
   drop,
   ensure,
   ensureContainer,
+  ensureProject,
   instancesOf,
   type RunOptions,
   rootDisk,
@@ -25,8 +27,9 @@ import {
   volumeDevice,
   volumesPath
 } from '../servers/containers.ts'
-import { ensureOnAll, ensureProject } from '../servers/prepare-site.ts'
-import type { Site } from '../servers/reach.ts'
+import { ensureOnAll } from '../servers/prepare-site.ts'
+import { numericAddress, type Site } from '../servers/reach.ts'
+import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 
@@ -91,12 +94,12 @@ export class SeatOnSite {
    * @param hash of the recipe of the machine's template
    * @returns the fingerprint of the desk's ssh key
    */
-  async build(learner: Learner, hash: string): Promise<string> {
+  async build(learner: Learner, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
-    const template = await this.#buildProject(learner, hash)
+    const template = await this.#buildProject(learner, hash, lowLevel)
     await this.#trustGate()
     await ensure(this.#class, volumesPath, { name: this.#names.volume }, signal)
-    for (const container of [this.#gate, this.#desk]) {
+    for (const container of [await this.#gate(), this.#desk]) {
       await ensureContainer(this.#class, { site: this.site, hash }, container, signal)
       await switchTo(this.#class, container.name, 'Running')
     }
@@ -109,7 +112,7 @@ export class SeatOnSite {
   }
 
   /** @returns the hash of the project's template. A project keeps the one that it has got first. */
-  async #buildProject({ student }: Learner, hash: string): Promise<string> {
+  async #buildProject({ student }: Learner, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
     const { member, networks } = this.#seat
     const bridges = Object.values(networkNames({ id: networks }))
@@ -120,12 +123,10 @@ export class SeatOnSite {
       this.#server,
       this.#names.project,
       {
-        // These hold even if the gate should let something through.
-        restricted: 'true',
-        'restricted.snapshots': 'allow',
+        ...restrictions(lowLevel, member),
         'restricted.networks.access': bridges.join(),
         'limits.instances': String(nodeNames.length + 1),
-        ...(member !== undefined && { 'restricted.cluster.target': 'allow', [seatKeys.member]: member }),
+        ...(member !== undefined && { [seatKeys.member]: member }),
         [seatKeys.student]: student,
         [seatKeys.memory]: String(this.#record.memory),
         [seatKeys.disk]: String(this.#record.disk)
@@ -134,12 +135,7 @@ export class SeatOnSite {
     )
     const known = (await instancesOf(this.#own)).find(({ name }) => isTemplateName(name))
     if (known !== undefined) return known.name.slice(templateNames('').instance.length)
-    const { instance, archive } = templateNames(hash)
-    const project = templateProject(member)
-    const volume = { name: archive, source: { type: 'copy', pool: poolName, name: archive, project } }
-    await ensure(this.#own, volumesPath, volume, signal)
-    const source = { type: 'copy', source: instance, project }
-    await ensure(this.#own, '/1.0/instances', { name: instance, profiles: [], source }, signal)
+    await copyTemplate(this.#own, templateProject(member), hash, signal)
     return hash
   }
 
@@ -158,7 +154,7 @@ export class SeatOnSite {
     })
   }
 
-  get #gate(): Container {
+  async #gate(): Promise<Container> {
     return {
       name: this.#names.gate,
       config: {
@@ -174,7 +170,7 @@ export class SeatOnSite {
           type: 'proxy',
           bind: 'instance',
           listen: `tcp:${inside.engine}`,
-          connect: `tcp:${this.site.ownAddress}`
+          connect: `tcp:${await numericAddress(this.site.ownAddress)}`
         }
       }
     }

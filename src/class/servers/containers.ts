@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { ExecOptions } from '../../engine/engine.ts'
 import { execOver } from '../../engine/exec.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
+import { inheritedFrom } from '../../engine/lxd/copy.ts'
 import { instanceSchema } from '../../engine/lxd/instance.ts'
 import { madeBy, poolName } from '../../engine/lxd/names.ts'
 import { templateNames } from '../../engine/lxd/template.ts'
@@ -23,6 +24,24 @@ export const ensure = async (
 ): Promise<void> => {
   if ((await client.find(`${collection}/${wanted.name}`)) !== undefined) return
   await client.change('POST', collection, { description: madeBy, ...wanted }, signal)
+}
+
+const features = { 'features.images': 'true', 'features.profiles': 'true', 'features.storage.volumes': 'true' }
+
+const projectSchema = z.object({ description: z.string(), config: z.record(z.string(), z.string()) })
+
+/** Creates a project, or gives an existing one these settings. */
+export const ensureProject = async (
+  client: LxdClient,
+  name: string,
+  config: Readonly<Record<string, string>>,
+  signal: AbortSignal
+): Promise<void> => {
+  const path = `/1.0/projects/${name}`
+  const found = projectSchema.optional().parse(await client.find(path))
+  if (found === undefined) return ensure(client, '/1.0/projects', { name, config: { ...features, ...config } }, signal)
+  if (Object.entries(config).every(([key, value]) => found.config[key] === value)) return
+  await client.change('PUT', path, { ...found, config: { ...found.config, ...config } }, signal)
 }
 
 /** Removes something, if it exists. */
@@ -47,13 +66,15 @@ export interface Container {
 export const rootDisk = { type: 'disk', pool: poolName, path: '/', size: '2GiB' } as const
 
 /** A stopped copy of the controllers' template, without their package archive. */
-export const ensureContainer = (
+export const ensureContainer = async (
   client: LxdClient,
   { site, hash }: { readonly site: Site; readonly hash: string },
   { name, config, devices }: Container,
   signal: AbortSignal
 ): Promise<void> => {
   const { instance, snapshot } = templateNames(hash)
+  const source = { type: 'copy', source: `${instance}/${snapshot}`, project: templateProject(site.member) }
+  const inherited = await client.inProject(source.project, (templates) => inheritedFrom(templates, source.source))
   return ensure(
     client,
     '/1.0/instances',
@@ -61,13 +82,13 @@ export const ensureContainer = (
       name,
       profiles: [],
       // One map of user ids for all, so that they can share volumes.
-      config: { 'security.idmap.isolated': 'false', ...config },
+      config: { ...inherited.config, 'security.idmap.isolated': 'false', ...config },
       devices: {
         root: rootDisk,
         archive: { type: 'none' },
         ...devices
       },
-      source: { type: 'copy', source: `${instance}/${snapshot}`, project: templateProject(site.member) }
+      source
     },
     signal
   )
@@ -138,3 +159,22 @@ export const runIn = async (
 /** Shell text that waits until systemd has started everything. It does not answer at all in the first moment. */
 export const untilBooted =
   'until systemctl is-system-running 2>/dev/null | grep -qE "running|degraded"; do sleep 0.3; done'
+
+/** Copies the template and its package archive from their project into that of the client. */
+export const copyTemplate = async (
+  client: LxdClient,
+  project: string,
+  hash: string,
+  signal: AbortSignal
+): Promise<void> => {
+  const { instance, archive } = templateNames(hash)
+  await ensure(
+    client,
+    volumesPath,
+    { name: archive, source: { type: 'copy', pool: poolName, name: archive, project } },
+    signal
+  )
+  const inherited = await client.inProject(project, (templates) => inheritedFrom(templates, instance))
+  const source = { type: 'copy', source: instance, project }
+  await ensure(client, '/1.0/instances', { name: instance, profiles: [], ...inherited, source }, signal)
+}

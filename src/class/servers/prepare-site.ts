@@ -21,11 +21,12 @@ import { classFilter, classProject, templateProject } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
 import type { Campus } from './campus.ts'
 import { capacityOf, isCreated } from './capacity.ts'
-import { ensure } from './containers.ts'
+import { ensure, ensureProject } from './containers.ts'
 import { checkKernel } from './kernel.ts'
 import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
 import type { Site } from './reach.ts'
+import { findLowLevel, type LowLevel } from './restore-trial.ts'
 
 const mark = { 'user.quorate': 'true' }
 
@@ -79,25 +80,20 @@ const ensurePool = (campus: Campus, site: Site, record: ClassRecord): Promise<vo
     }
   )
 
-const features = { 'features.images': 'true', 'features.profiles': 'true', 'features.storage.volumes': 'true' }
-
-export const ensureProject = (client: LxdClient, name: string, config: object, signal: AbortSignal): Promise<void> =>
-  ensure(client, '/1.0/projects', { name, config: { ...features, ...config } }, signal)
-
 /**
  * A server takes packets for its own addresses from every bridge, and routes others. Its filter therefore passes only those for
  * the lab's own addresses and for VRRP, which it sees where bridged packets are filtered, too.
  */
 const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPrefix}.0.0/16,224.0.0.18/32` }]
 
-/** Can be repeated, and then only brings the program and the course up to date. */
+/** Can be repeated, and then only brings the program and the course up to date. @returns what its seats have to allow */
 export const prepareSite = async (
   campus: Campus,
   site: Site,
   record: ClassRecord,
   shipment: Shipment,
   job: Job
-): Promise<void> => {
+): Promise<LowLevel> => {
   const { target, hash, cache } = shipment
   if (site.architecture !== target.architecture.engine)
     throw environmentError('class-architecture', {
@@ -127,4 +123,6 @@ export const prepareSite = async (
   )
   await checkKernel(client, { site, hash, seats: here.length }, job.signal)
   await shipProgram(client, site, shipment, job)
+  const project = `${classProject(record.id)}-trial`
+  return findLowLevel(campus.client(site), { project, member: site.member, templates, hash }, job.signal)
 }

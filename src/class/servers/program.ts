@@ -13,6 +13,9 @@ import type { LxdClient } from '../../engine/lxd/client.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { environmentError } from '../../errors.ts'
+import { slowMachineFile } from '../../lab/look/slow-machine.ts'
+import { fetchedNode, fetchNode, hasFetchedNode } from '../../launch/fetch-node.js'
+import { messagesFor } from '../../launch/messages.js'
 import { runProgram } from '../../process/run.ts'
 import { rootFolder } from '../../root.ts'
 import { inside, programVolume } from '../names.ts'
@@ -29,13 +32,14 @@ export interface Shipment {
   readonly cache: string
 }
 
-const programFiles = ['package.json', 'dist']
+const programFiles = ['package.json', 'dist', slowMachineFile]
 
 /** Changes with the program and the course. */
 const digestOf = async ({ courseFolder, hash }: Shipment): Promise<string> => {
   const digest = createHash('sha256').update(`${process.version} ${hash}`)
   for (const cwd of [join(rootFolder, 'dist'), courseFolder]) {
-    for (const name of globSync('**', { cwd, exclude: ['*.map', recordingsFolder] }).sort()) {
+    const isShipped = (name: string): boolean => !name.endsWith('.map') && !name.startsWith(recordingsFolder)
+    for (const name of globSync('**', { cwd }).filter(isShipped).sort()) {
       if (!(await stat(join(cwd, name))).isFile()) continue
       digest.update(name)
       for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
@@ -66,6 +70,19 @@ const send = async (
   }
 }
 
+/** A Node that is one file. That of a distribution needs libraries which a desk does not have. */
+const nodeForDesks = async (cache: string): Promise<string> => {
+  const usesLibraries = Object.entries(process.config.variables).some(
+    ([name, value]) => name.startsWith('node_shared') && String(value) === 'true'
+  )
+  if (!usesLibraries) return process.execPath
+  if (!hasFetchedNode(cache))
+    await fetchNode(cache, messagesFor(process.env)).catch((error: unknown) => {
+      throw environmentError('class-no-node', {}, error)
+    })
+  return fetchedNode(cache)
+}
+
 const marked = 'user.quorate.program'
 const volumeSchema = z.object({ config: z.record(z.string(), z.string()) })
 
@@ -93,7 +110,7 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   await send(run, shipment, [courseFolder, '.'], `${folder}/labs`)
   await run(
     `cat >${folder}/node.new; chmod 755 ${folder}/node.new; mv ${folder}/node.new ${folder}/node`,
-    process.execPath
+    await nodeForDesks(cache)
   )
   // Desks have no network. A new controller has the least installed, so these packages are enough for any other.
   const installed = await run('cat /var/lib/dpkg/status')

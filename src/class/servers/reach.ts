@@ -1,5 +1,6 @@
 // Connections to the servers of a class.
 
+import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import tls from 'node:tls'
 import { z } from 'zod'
@@ -63,6 +64,7 @@ export const onServer = async <T>(server: string, call: () => Promise<T>): Promi
 
 const aboutSchema = z.object({
   auth: z.string(),
+  api_extensions: z.array(z.string()).catch([]),
   // Missing for a client that is not trusted.
   environment: z
     .object({
@@ -134,19 +136,38 @@ export const sitesOf = async ({ certificate, key }: Credentials, server: Server)
   })
 }
 
+/** @throws environment error `class-token-refused`, or the engine's own refusal where the token is not at fault */
+const redeemToken = async (client: LxdClient, server: string, token: string): Promise<void> => {
+  const { auth, api_extensions } = aboutSchema.parse(await client.get('/1.0'))
+  if (auth === 'trusted') return
+  // LXD 5.0 takes the token as a password. Later versions refuse any password, and Incus ignores it.
+  const asPassword = api_extensions.includes('explicit_trust_token') ? {} : { password: token }
+  try {
+    await client.change('POST', '/1.0/certificates', { type: 'client', trust_token: token, ...asPassword })
+  } catch (error) {
+    const isOfToken = error instanceof EngineRefusal && (error.status === 403 || /token|matching/i.test(error.message))
+    throw isOfToken ? environmentError('class-token-refused', { server }, error) : error
+  }
+}
+
 /** Makes a server trust the instructor's certificate, unless it does. @throws environment error `class-token-refused` */
 export const joinServer = async (credentials: Credentials, token: Token): Promise<Server> => {
   const { address, pinned } = await findAddress(token)
   const { certificate, key } = credentials
-  await withClient({ address, pinned, certificate, key }, async (client) => {
-    if (aboutSchema.parse(await client.get('/1.0')).auth === 'trusted') return
-    // LXD 5.0 takes the token as a password; Incus and later versions have a field for it.
-    const request = { type: 'client', password: token.text, trust_token: token.text }
-    await client.change('POST', '/1.0/certificates', request).catch((error: unknown) => {
-      throw error instanceof EngineRefusal ? environmentError('class-token-refused', { server: address }, error) : error
-    })
-  })
+  await withClient({ address, pinned, certificate, key }, (client) => redeemToken(client, address, token.text))
   const server = { fingerprint: token.fingerprint, pinned, addresses: [address] }
   const members = (await sitesOf(credentials, server)).flatMap(({ member, ownAddress }) => (member ? ownAddress : []))
   return { ...server, addresses: [...new Set([address, ...members])] }
+}
+
+/**
+ * An address with a number in place of its name: the proxy device of a gate takes no names.
+ * @throws environment error `class-server-silent`
+ */
+export const numericAddress = async (address: string): Promise<string> => {
+  const { host, port } = endpointOf(address)
+  const found = await lookup(host, { order: 'ipv4first' }).catch((error: unknown) => {
+    throw environmentError('class-server-silent', { server: address, detail: systemCode(error) }, error)
+  })
+  return `${found.family === 6 ? `[${found.address}]` : found.address}:${port}`
 }

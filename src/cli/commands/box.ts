@@ -1,15 +1,31 @@
 import { thisHost } from '../../engine/host.ts'
 import { VagrantEngine } from '../../engine/vagrant/engine.ts'
+import type { BoxProvider } from '../../engine/vagrant/public-box.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { runProgram } from '../../process/run.ts'
 import { type Release, releaseOf } from '../../release.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate box build`: makes a box for libvirt from the distribution's packages, unless it exists. */
-export const build: CommandHandler<[{ release?: `${Release}` }]> = async (context, options) => {
+interface BuildOptions {
+  readonly release?: `${Release}`
+  readonly provider?: BoxProvider
+  readonly out?: string
+}
+
+/** `quorate box build`: makes a box from the distribution's packages, for libvirt on this machine or as a file for others. */
+export const build: CommandHandler<[BuildOptions]> = async (context, { provider = 'libvirt', ...options }) => {
   const release = options.release === undefined ? await releaseOfLab(context) : releaseOf(options.release)
-  const name = await new VagrantEngine(thisHost(runProgram), context.home).buildBox(release, context.job)
-  if (context.json) context.printJson({ box: name })
-  else context.print(context.messages.cli.box.built({ name }))
+  const engine = new VagrantEngine(thisHost(runProgram), context.home)
+  const texts = context.messages.cli.box
+  if (provider === 'libvirt' && options.out === undefined) {
+    const name = await engine.buildBox(release, context.job)
+    if (context.json) context.printJson({ box: name })
+    else context.print(texts.built({ name }))
+    return 0
+  }
+  const file = options.out ?? `quorate-debian-${release}-${provider}.box`
+  await engine.exportBox(release, provider, file, context.job)
+  if (context.json) context.printJson({ box: file })
+  else context.print(texts.written({ file, release }))
   return 0
 }

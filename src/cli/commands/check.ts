@@ -6,6 +6,7 @@ import type { LocalizedText } from '../../i18n/messages.ts'
 import { runExperimentAlone } from '../../lab/look/experiment.ts'
 import { type LabHandle, withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
+import { slownessOf } from '../../lab/store/open-lab.ts'
 import { type Checker, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
@@ -14,6 +15,7 @@ import { labOf, noteOpened, openStudy, type Study } from '../../lab/study/study.
 import { pause } from '../../pause.ts'
 import { checkText } from '../check-text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { remarkOnInterruption } from '../interruptions.ts'
 import { writeOut } from '../out.ts'
 import { standingText, withQuestions } from '../questions.ts'
 
@@ -48,6 +50,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     return conclude()
   }
   await refuseDuringDrill(context.home)
+  await remarkOnInterruption(context)
   return withLab(context.lab, 'to-look', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const checker = openChecker(open, study, context.locale)
@@ -90,10 +93,7 @@ const experimentRunner =
   ({ context, open, study }: CheckSession): ExperimentOptions['run'] =>
   (_lab, check) => {
     const { home, messages, locale, job } = context
-    const {
-      controllers,
-      record: { slowness }
-    } = open
+    const [{ controllers }, slowness] = [open, slownessOf(open)]
     const onStep = (says: LocalizedText): void =>
       context.remark(messages.check.experiment.running({ check: check.id, says: says[locale] }))
     const laboratory = { home, controllers, values: study.values, slowness, signal: job.signal, onStep }

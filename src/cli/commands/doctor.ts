@@ -1,6 +1,9 @@
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
+import { callError } from '../../errors.ts'
+import { fixAsRoot } from '../../lab/machines/as-root.ts'
+import { examineNetwork } from '../../lab/machines/network.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { needsFix } from '../../lab/machines/setup-plan.ts'
 import { readRecord } from '../../lab/store/record.ts'
@@ -8,17 +11,25 @@ import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /** `quorate doctor [--fix]`: what this machine has and lacks for the engine; `--fix` installs and starts it. */
-export const run: CommandHandler<[{ fix?: boolean }]> = async (context, { fix }) => {
+export const run: CommandHandler<[{ fix?: boolean; user?: string }]> = async (context, { fix, user }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
   const release = await releaseOfLab(context)
+  if (user !== undefined && !fix) throw callError('user-without-fix', {})
   let findings = await engine.examine(release)
   if (fix && findings.some(needsFix)) {
     for (const line of findings.filter(needsFix).map((finding) => findingText(context, finding))) context.remark(line)
     if (!(await confirm(context, context.messages.cli.doctor.question))) return 1
+    if (findings.some(({ needsRoot }) => needsRoot)) await askForRoot(context, kind, findings)
     await engine.fix(release, context.job)
     findings = await engine.examine(release)
   }
+  if (user !== undefined) {
+    await engine.admit(user, context.job)
+    // What is left to do is that user's: root's own image and boxes are of no use there.
+    if (!context.json) return 0
+  }
+  findings = [...findings, ...(await examineNetwork(context.lab))]
   if (context.json) {
     const texts = context.messages.doctor.findings
     context.printJson({
@@ -31,6 +42,19 @@ export const run: CommandHandler<[{ fix?: boolean }]> = async (context, { fix })
     context.print(findings.map((finding) => findingText(context, finding)).join('\n'))
   }
   return findings.some(({ level }) => level === 'error') ? 3 : 0
+}
+
+/** Where sudo refuses, the command goes on if only warnings need root. */
+const askForRoot = async (
+  context: CliContext,
+  engine: EngineKind,
+  findings: readonly DoctorFinding[]
+): Promise<void> => {
+  const request = { program: context.lab.program, engine, locale: context.locale, canAsk: context.interactive }
+  await fixAsRoot(request, (call) => context.remark(context.paint('quiet', `$ ${call}`))).catch((error: unknown) => {
+    if (context.job.signal.aborted || findings.some(({ needsRoot, level }) => needsRoot && level === 'error'))
+      throw error
+  })
 }
 
 /** The engine of the existing lab, if any. Commands that need the lab report a broken record. */

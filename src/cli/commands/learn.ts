@@ -1,3 +1,4 @@
+import { wasRestarted } from '../../lab/host-services/interruptions.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { acquire } from '../../lab/store/lock.ts'
 import { readPlaces } from '../../lab/store/places.ts'
@@ -55,6 +56,11 @@ export const showUi = async (
         (await import('../../lab/machines/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
       setup: {
         survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
+        asRoot: async ({ engine }, shown, show) =>
+          (await import('../../lab/machines/as-root.ts')).fixAsRoot(
+            { ...context.lab, engine, locale: shown, canAsk: true },
+            show
+          ),
         perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).setUp(context.lab, survey, job)
       },
       drills: {
@@ -89,7 +95,7 @@ interface LearnOptions {
  */
 export const run: CommandHandler<[string?, LearnOptions?]> = async (context, lab, { screenReader, mouse } = {}) => {
   if (canShowUi(context)) {
-    const beginsWithSetup = (await readRecord(context.home)) === undefined
+    const beginsWithSetup = (await readRecord(context.home)) === undefined || (await wasRestarted(context.home))
     const isInDrill = lab === undefined && (await readLiveDrill(context.home)) !== undefined
     return showUi(context, { lab, beginsWithSetup, drills: isInDrill ? {} : undefined, screenReader, mouse })
   }

@@ -3,8 +3,7 @@ import { isInExam } from '../../course/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
-import { appendJournal } from '../../lab/store/journal.ts'
-import { applySolution } from '../../lab/study/solve.ts'
+import { solveForLearner } from '../../lab/study/solve.ts'
 import { labOf, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 
@@ -18,12 +17,10 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const localization = new Localization({ ...context, values: study.values })
   const tasks = await withLab(context.lab, 'exclusively', context.job, async (open) => {
     await noteOpened(context.home, study, lab)
-    const done = await applySolution(open, lab, study.values, context.job, {
+    return solveForLearner(open, lab, study.values, context.job, {
       task,
       onTask: (id) => context.remark(texts.doing(localization.text(taskOf(lab, id).title)))
     })
-    await appendJournal(context.home, ...done.map((id) => ({ event: 'solved', lab: lab.id, task: id }) as const))
-    return done
   })
   if (context.json) context.printJson({ lab: lab.id, solved: tasks })
   else context.print(texts.done(lab.id))

@@ -2,10 +2,12 @@ import type { HostServices } from '../../lab/host-services/host-services.ts'
 import { type LabStatus, readLabStatus, type StatusDocument } from '../../lab/machines/status.ts'
 import { stripControl } from '../../text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { remarkOnInterruption } from '../interruptions.ts'
 import { table } from '../table.ts'
 
 /** `quorate status`: shows engine, controllers, addresses, snapshots and services of the lab host. */
 export const run: CommandHandler<[]> = async (context) => {
+  await remarkOnInterruption(context)
   const status = await readLabStatus(context.lab)
   if (context.json) context.printJson(status.document)
   else context.print(statusText(context, status))

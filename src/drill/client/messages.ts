@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events'
 import { type ConfirmChannel, connect } from 'amqplib'
 import type { ClientSettings } from '../../course/drills/schema.ts'
 import type { Log, Operation } from './operation.ts'
@@ -11,11 +12,13 @@ export const messageOperation = (
   nextKey: () => number,
   log: Log
 ): Operation => {
+  /** `stop` also aborts, with the reason, when the connection is of no use any more. */
   let current: { readonly stop: AbortController; readonly channel: Promise<ConfirmChannel> } | undefined
   let connections = 0
   let awaited: { readonly key: number; readonly resolve: () => void } | undefined
 
-  const open = async (signal: AbortSignal): Promise<ConfirmChannel> => {
+  const open = async (stop: AbortController): Promise<ConfirmChannel> => {
+    const { signal } = stop
     const hostname = brokers[connections % brokers.length] ?? ''
     connections += 1
     // These go on to the socket, which the signal closes also where the broker is silent.
@@ -24,10 +27,14 @@ export const messageOperation = (
     // The next request reports errors of an idle connection.
     connection.on('error', () => undefined)
     const channel = await connection.createConfirmChannel()
-    channel.on('error', () => undefined)
+    channel.on('error', (error) => stop.abort(error))
+    channel.on('close', () => stop.abort(new Error('Channel closed')))
+    // A broker confirms a message that it cannot route, after it has returned it.
+    channel.on('return', () => stop.abort(new Error(`NO_ROUTE to queue ${queue}`)))
     await channel.assertQueue(queue, { durable: true, arguments: { 'x-queue-type': 'quorum' } })
     await channel.consume(queue, (message) => {
-      if (message === null || signal.aborted) return
+      if (message === null) return stop.abort(new Error(`Consumer of queue ${queue} cancelled`))
+      if (signal.aborted) return
       const key = Number(message.content.toString())
       if (Number.isFinite(key)) log({ entry: 'received', at: Date.now(), key })
       channel.ack(message)
@@ -45,18 +52,24 @@ export const messageOperation = (
     perform: async () => {
       if (current === undefined) {
         const stop = new AbortController()
-        current = { stop, channel: open(stop.signal) }
+        current = { stop, channel: open(stop) }
       }
       const own = current
       try {
         const channel = await own.channel
+        const { signal } = own.stop
+        signal.throwIfAborted()
         const key = nextKey()
         const { promise: received, resolve } = Promise.withResolvers<void>()
         awaited = { key, resolve }
-        channel.sendToQueue(queue, Buffer.from(String(key)), { persistent: true })
+        channel.sendToQueue(queue, Buffer.from(String(key)), { persistent: true, mandatory: true })
         await channel.waitForConfirms()
+        signal.throwIfAborted()
         log({ entry: 'acknowledged', at: Date.now(), of: 'message', key })
+        const ending = addAbortListener(signal, () => resolve())
         await received
+        ending[Symbol.dispose]()
+        signal.throwIfAborted()
       } catch (error) {
         if (own === current) drop()
         throw error

@@ -1,6 +1,6 @@
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { servicePaths } from '../../lab/host-services/host-services.ts'
+import { servicePaths } from '../../lab/host-services/paths.ts'
 import type { Change, LiveEvent } from '../../lab/live/change.ts'
 import { eventText } from '../../lab/live/event-words.ts'
 import { LiveCluster } from '../../lab/live/live.ts'

@@ -8,7 +8,7 @@ import { environmentError } from '../../errors.ts'
 import { runUntilHeld } from '../../lab/look/experiment.ts'
 import type { RecordedLook } from '../../lab/look/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text.ts'
 
@@ -29,7 +29,7 @@ export const scriptOfStep = async (
   fill('run' in step ? step.run : await readFile(drillFiles(course).script(step.script), 'utf8'), values)
 
 const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
-  const { home, controllers, record } = lab
+  const { home, controllers } = lab
   const nodes = nodesOf(step.on, kept)
   if (nodes === undefined) throw environmentError('drill-no-target', {})
   if ('bmc' in step) {
@@ -41,7 +41,7 @@ const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept):
     await (step.power === 'off' ? controllers.stop(nodes, 'at-once') : controllers.start(nodes))
     return kept
   }
-  const context = { controllers, signal: job.signal, slowness: record.slowness }
+  const context = { controllers, signal: job.signal, slowness: slownessOf(lab) }
   const results = await runUntilHeld(context, nodes, await scriptOfStep(study, step), kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {

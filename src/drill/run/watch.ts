@@ -9,6 +9,7 @@ import { saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { type CurrentDrill, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { holderOf } from '../../lab/store/lock.ts'
+import { slownessOf } from '../../lab/store/open-lab.ts'
 import { pause } from '../../pause.ts'
 import { startInBackground } from '../../process/background.ts'
 import { storedRows } from '../client/database.ts'
@@ -62,7 +63,7 @@ export const startRecorder = async (
     readonly kept: Kept
   }
 ): Promise<Watched> => {
-  const { home, record } = stage.lab
+  const { home } = stage.lab
   stage.job.report({ step: 'start-client' })
   const current: CurrentDrill = {
     ...about,
@@ -81,7 +82,7 @@ export const startRecorder = async (
   })
   const read = followLog(home, current)
   for (let waited = 0; (await holderOf(home.drillLock)) === undefined; waited += lookEvery) {
-    if (waited > startLimit * record.slowness) throw environmentError('drill-client-ended', { log })
+    if (waited > startLimit * slownessOf(stage.lab)) throw environmentError('drill-client-ended', { log })
     await pause(lookEvery, stage.job.signal)
   }
   return { ...stage, current, read }
@@ -102,7 +103,7 @@ export const waitFor = async (
   const { lab, job, read } = watched
   for (let waited = 0; ; waited += lookEvery) {
     if (holds((await read()).timeline)) return true
-    if (waited >= limit * lab.record.slowness) return false
+    if (waited >= limit * Math.max(slownessOf(lab), lab.record.slowness)) return false
     if ((await holderOf(lab.home.drillLock)) === undefined)
       throw environmentError('drill-client-ended', { log: clientLog(watched) })
     await pause(lookEvery, job.signal)

@@ -5,7 +5,7 @@ import type { Target } from './recipe.ts'
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
 
 /** Used where this machine has no mirror of Debian. */
-const publicHost = 'deb.debian.org'
+export const publicHost = 'deb.debian.org'
 
 const fields = ['$(ORIGIN)', '$(CODENAME)', '$(REPO_URI)', '$(RELEASE)', '$(COMPONENT)', '$(ARCHITECTURE)'].join('\t')
 

@@ -19,8 +19,8 @@ export const allBelongings = async (client: LxdClient): Promise<readonly Belongi
   const instances = await list('/1.0/instances?recursion=1', instanceSchema)
   const networks = await list('/1.0/networks?recursion=1', networkSchema)
   const images = await list('/1.0/images?recursion=1', imageSchema)
-  const volumes = await list(`/1.0/storage-pools/${poolName}/volumes/custom?recursion=1`, volumeSchema)
   const hasPool = (await client.find(`/1.0/storage-pools/${poolName}`)) !== undefined
+  const volumes = hasPool ? await list(`/1.0/storage-pools/${poolName}/volumes/custom?recursion=1`, volumeSchema) : []
   return [
     ...instances
       .filter(({ config }) => config[keys.lab] !== undefined)

@@ -62,6 +62,7 @@ export class ClassEngine implements Engine {
   }
 
   fix = (): Promise<void> => Promise.resolve()
+  admit = (): Promise<void> => Promise.resolve()
   isPrepared = (): Promise<boolean> => Promise.resolve(true)
   prepare = (): Promise<void> => Promise.resolve()
 

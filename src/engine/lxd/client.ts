@@ -3,6 +3,7 @@ import https from 'node:https'
 import WebSocket from 'ws'
 import { z } from 'zod'
 import { Interrupted } from '../../errors.ts'
+import { hostSlowness } from '../host-slowness.ts'
 import { EngineRefusal, EngineUnreachable, retryWhileRefused, systemCode } from './errors.ts'
 import {
   connectSession,
@@ -76,8 +77,8 @@ const idOf = (operation: string): string => /([^/?]+)(?:\?.*)?$/.exec(operation)
 /** How a request fails on a connection that the daemon has closed already. */
 const closedCodes = new Set(['ECONNRESET', 'EPIPE'])
 
-/** Milliseconds that the daemon may take to answer. Waiting for an operation has no limit. */
-const responseLimit = 60_000
+/** Milliseconds that the daemon may take to answer, which it does only when it has started. Operations have no limit. */
+const responseLimit = (): number => Math.round(60_000 * hostSlowness())
 
 /**
  * Refusals that soon pass: something else is still being done to an instance, perhaps for a program that was killed; or,
@@ -89,8 +90,8 @@ const busyMessage = /instance is busy running|bridge children interfaces: .*devi
 const busyRetry = { limit: 60_000, interval: 100 }
 
 /**
- * The REST API of LXD and Incus, over the daemon's unix socket or HTTPS. Only what both understand is used (tested with LXD 5.0.2 and
- * Incus 6.0.4).
+ * The REST API of LXD and Incus, over the daemon's unix socket or HTTPS. Only what both understand is used: `test/engines`
+ * has the contract.
  */
 export class LxdClient<Target extends EngineTarget = EngineTarget> {
   readonly target: Target
@@ -131,7 +132,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
           path: inProject(path, target),
           method,
           agent,
-          ...(path.includes('/wait?') ? {} : { timeout: responseLimit }),
+          ...(path.includes('/wait?') ? {} : { timeout: responseLimit() }),
           ...(signal === undefined ? {} : { signal }),
           headers: {
             Host: 'engine',
@@ -207,6 +208,12 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return (await this.#request('GET', path)).metadata
   }
 
+  /** Calls `use` with a client for another project of the same daemon. */
+  async inProject<T>(project: string, use: (client: LxdClient) => Promise<T>): Promise<T> {
+    const client = new LxdClient({ ...this.target, project })
+    return use(client).finally(() => client.close())
+  }
+
   /** Reads something, or undefined where it does not exist. */
   async find(path: string): Promise<unknown> {
     try {
@@ -254,7 +261,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       // Node drop the connection together with the output that waits in it. LXD and Incus do not wait for pongs: their pings
       // only keep proxies from closing an idle stream.
       autoPong: false,
-      handshakeTimeout: responseLimit
+      handshakeTimeout: responseLimit()
     })
   }
 

@@ -16,7 +16,9 @@ import type {
   Shell
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
+import { hostSlowness } from '../host-slowness.ts'
 import type { LxdClient } from './client.ts'
+import { inheritedFrom } from './copy.ts'
 import { createController, createNetworks } from './create.ts'
 import { EngineRefusal } from './errors.ts'
 import { retryWhileFull, translateErrors, waitForFreedSpace } from './failure.ts'
@@ -31,8 +33,8 @@ const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.
 /** SIGTERM of POSIX. */
 const terminate = 15
 
-/** Seconds for the services of a controller to stop before its power is cut. */
-const gracefulSeconds = 30
+/** Seconds for the services of a controller to stop before its power is cut. The gate of a class allows 300. */
+const gracefulSeconds = (): number => Math.min(300, Math.round(30 * hostSlowness()))
 
 /** How long a change of state is tried again, in milliseconds. */
 const stateLimit = 20_000
@@ -141,7 +143,9 @@ export class LxdControllers implements Controllers {
       .sort((a, b) => generationOf(b.name) - generationOf(a.name))[0]
     if (earlier === undefined) return
     const name = instanceName(this.identity, node)
-    await this.#client.change('POST', '/1.0/instances', { name, source: { type: 'copy', source: earlier.name } })
+    const inherited = await inheritedFrom(this.#client, earlier.name)
+    const source = { type: 'copy', source: earlier.name }
+    await this.#client.change('POST', '/1.0/instances', { name, profiles: [], ...inherited, source })
     await this.#client.change('PATCH', this.#path(node), { config: { 'volatile.apply_template': '' } })
   }
 
@@ -151,7 +155,7 @@ export class LxdControllers implements Controllers {
    * @throws environment error `controller-state-unknown` where the engine cannot tell the state
    */
   async #changeState(node: NodeName, action: string, wanted: MachineState, options: object): Promise<void> {
-    const until = Date.now() + stateLimit
+    const until = Date.now() + stateLimit * hostSlowness()
     for (;;) {
       if ((await this.#state(node)) === wanted) return
       try {
@@ -177,7 +181,7 @@ export class LxdControllers implements Controllers {
       Promise.all(
         nodes.map(async (node) => {
           if (how === 'gracefully' && (await this.#state(node)) === 'running') {
-            const shutDown = { action: 'stop', timeout: gracefulSeconds, force: false }
+            const shutDown = { action: 'stop', timeout: gracefulSeconds(), force: false }
             try {
               await this.#client.change('PUT', `${this.#path(node)}/state`, shutDown)
             } catch (error) {
@@ -302,6 +306,10 @@ export class LxdControllers implements Controllers {
           () => this.space(),
           () => retryWhileFull(restore)
         )
+        // The snapshot may have the hardware addresses of an earlier generation, and newer daemons start no card with the
+        // address of another.
+        const config = { 'volatile.eth0.hwaddr': '', 'volatile.eth1.hwaddr': '' }
+        if (this.identity.generations[node] > 1) await this.#client.change('PATCH', this.#path(node), { config })
       }),
 
     delete: (node: NodeName, key: string): Promise<void> =>

@@ -72,7 +72,7 @@ export const createController = async (
       name,
       description: `${madeBy}, lab ${id}`,
       profiles: [],
-      config: { ...configuration.config, [keys.configuration]: hash },
+      config: { ...recipe.inherited, ...configuration.config, [keys.configuration]: hash },
       devices: configuration.devices,
       source: { type: 'copy', source: recipe.source }
     },

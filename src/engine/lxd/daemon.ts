@@ -4,8 +4,10 @@ import { environmentError } from '../../errors.ts'
 import { pause } from '../../pause.ts'
 import type { Job } from '../engine.ts'
 import type { Host } from '../host.ts'
+import { hostSlowness } from '../host-slowness.ts'
 import { LxdClient } from './client.ts'
 import { EngineUnreachable } from './errors.ts'
+import { explained } from './failure.ts'
 import { projectName } from './names.ts'
 
 /** Incus speaks the API of LXD. */
@@ -90,6 +92,12 @@ export const groupName = (groups: string, id: number): string =>
     .map((line) => line.split(':'))
     .find((fields) => fields[2] === String(id))?.[0] ?? String(id)
 
+/** The group whose members may use a daemon. Never root's own, which a socket has where the usual group does not exist. */
+export const groupOfSocket = async (host: Host, kind: DaemonKind, socketPath: string): Promise<string> => {
+  const id = await host.groupOf(socketPath)
+  return id ? groupName((await host.readText('/etc/group')) ?? '', id) : daemons[kind].group
+}
+
 const serverSchema = z.object({
   auth: z.string(),
   // Missing where the daemon does not trust this user.
@@ -101,11 +109,11 @@ const serverSchema = z.object({
 
 const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Promise<Daemon | undefined> => {
   const client = new LxdClient({ socketPath, project: projectName })
-  const forbidden = async (): Promise<Daemon> => {
-    const id = await host.groupOf(socketPath)
-    const groups = (await host.readText('/etc/group')) ?? ''
-    return { state: 'forbidden', socketPath, group: id === undefined ? daemons[kind].group : groupName(groups, id) }
-  }
+  const forbidden = async (): Promise<Daemon> => ({
+    state: 'forbidden',
+    socketPath,
+    group: await groupOfSocket(host, kind, socketPath)
+  })
   try {
     const { auth, environment } = serverSchema.parse(await client.get('/1.0'))
     if (auth !== 'trusted') return await forbidden()
@@ -117,8 +125,9 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
       processId: environment.server_pid
     }
   } catch (error) {
-    if (error instanceof EngineUnreachable) return error.code === 'EACCES' ? await forbidden() : undefined
-    throw error
+    // One that has taken the connection and does not answer is still starting.
+    if (!(error instanceof EngineUnreachable) || error.code === 'ETIMEDOUT') throw explained(error)
+    return error.code === 'EACCES' ? await forbidden() : undefined
   } finally {
     client.close()
   }
@@ -134,13 +143,17 @@ export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> 
   return { state: (await isInstalled(host, kind)) ? 'not-running' : 'not-installed' }
 }
 
-/** LXD or Incus: the one that runs, else the one that is installed, else the one that apt can install. */
+/** LXD or Incus: the one that runs, else the one that is installed, else Incus if the system has it. Debian's LXD stays at 5.0. */
 export const preferredKind = async (host: Host): Promise<DaemonKind> => {
   const [lxd, incus] = await Promise.all([findDaemon(host, 'lxd'), findDaemon(host, 'incus')])
   const order: readonly Daemon['state'][] = ['ready', 'forbidden', 'not-running', 'not-installed']
   if (lxd.state !== incus.state) return order.indexOf(lxd.state) < order.indexOf(incus.state) ? 'lxd' : 'incus'
   if (lxd.state !== 'not-installed') return 'lxd'
-  return !(await isPackage(host, 'lxd')) && (await isPackage(host, 'incus')) ? 'incus' : 'lxd'
+  const release = (await host.readText('/etc/os-release')) ?? ''
+  // A new system may have no package lists yet.
+  const debian = /^ID=debian$/m.test(release) ? Number(/^VERSION_ID="?(\d+)/m.exec(release)?.[1] ?? Infinity) : 0
+  if (debian > 0) return debian >= 13 ? 'incus' : 'lxd'
+  return (await isPackage(host, 'incus')) ? 'incus' : 'lxd'
 }
 
 /** Whether apt has a package. Of a virtual package, `apt-cache show` prints nothing. */
@@ -149,9 +162,9 @@ const isPackage = async (host: Host, name: string): Promise<boolean> => {
   return shown.kind === 'ended' && shown.exitCode === 0 && shown.stdout.trim() !== ''
 }
 
-/** The package of a daemon. For Incus, `incus-base` is half as large, without the parts for virtual machines. */
+/** The package of a daemon. For Incus, `incus-base` is half as large, without the parts for virtual machines. Ubuntu 24.04 lacks it. */
 export const daemonPackage = async (host: Host, kind: DaemonKind): Promise<string> =>
-  kind === 'incus' && (await isPackage(host, 'incus-base')) ? 'incus-base' : kind
+  kind === 'incus' && ((await isPackage(host, 'incus-base')) || !(await isPackage(host, 'incus'))) ? 'incus-base' : kind
 
 /** lxcfs shows each container its own memory and processors instead of the host's. */
 const lxcfsFolder = '/var/lib/lxcfs'
@@ -177,7 +190,7 @@ const startByHand = async (host: Host, log: string, command: readonly string[]):
 const readyLimit = 60_000
 
 const waitUntil = async <T>(look: () => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> => {
-  const end = Date.now() + readyLimit
+  const end = Date.now() + readyLimit * hostSlowness()
   for (;;) {
     const found = await look()
     if (found !== undefined || Date.now() > end) return found
@@ -185,12 +198,20 @@ const waitUntil = async <T>(look: () => Promise<T | undefined>, signal: AbortSig
   }
 }
 
+/** The unit of lxcfs does not start in a container, and systemd takes WSL for one. */
+const startLxcfs = `if systemd-detect-virt --container --quiet; then
+  mkdir -p /etc/systemd/system/lxcfs.service.d
+  printf '[Unit]\\nConditionVirtualization=\\n' >/etc/systemd/system/lxcfs.service.d/quorate.conf
+  systemctl daemon-reload
+fi
+systemctl start lxcfs.service`
+
 /** Mounts lxcfs, unless it is mounted. Running containers see it after their next start. */
 export const mountLxcfs = async (host: Host, kind: DaemonKind, daemon: Daemon, job: Job): Promise<void> => {
   const isMounted = () => hasLxcfs(host, kind, daemon)
   if (await isMounted()) return
   job.report({ step: 'start-daemon' })
-  if (await hasSystemd(host)) await host.runProgram('systemctl', ['start', 'lxcfs.service'])
+  if (await hasSystemd(host)) await host.runProgram('sh', ['-c', startLxcfs])
   else {
     await host.runProgram('umount', ['--lazy', lxcfsFolder])
     await startByHand(host, '/var/log/lxcfs.log', ['lxcfs', lxcfsFolder])

@@ -4,16 +4,19 @@ import type { Release } from '../../release.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
 import type { DoctorFinding, DoctorFindingId, Job } from '../engine.ts'
 import type { Host } from '../host.ts'
+import { buildPrograms } from '../image/build.ts'
 import { findBuildObstacle } from '../image/contained.ts'
 import { findMirror } from '../image/mirror.ts'
 import { architectureOf } from '../image/recipe.ts'
-import { installPackages } from '../install.ts'
+import { installPackages, missingPackages } from '../install.ts'
+import { admitUser, markNeedsRoot } from '../user-rights.ts'
 import { LxdClient } from './client.ts'
 import {
   type Daemon,
   type DaemonKind,
   disksFolder,
   findDaemon,
+  groupOfSocket,
   hasLxcfs,
   mountLxcfs,
   restartDaemon,
@@ -25,6 +28,7 @@ import { keys, poolName, projectName } from './names.ts'
 import { missingBuildPackages, missingEnginePackages } from './packages.ts'
 import { ensureProjectAndPool } from './prepare.ts'
 import { isTemplateReady } from './template.ts'
+import { wslFindings } from './wsl.ts'
 
 /** An engine on a host, with the release of its controllers and the hash of the recipe that their template should have. */
 export interface Installation {
@@ -68,9 +72,10 @@ const countControllers = async (client: LxdClient): Promise<number> =>
 
 const askPool = async (client: LxdClient): Promise<Belongings['pool']> => {
   const path = `/1.0/storage-pools/${poolName}`
-  const [pool, resources] = await Promise.all([client.find(path), client.find(`${path}/resources`)])
+  const pool = await client.find(path)
+  // Daemons answer 500, not 404, for the resources of a pool that does not exist.
   if (pool === undefined) return undefined
-  const { space } = resourcesSchema.parse(resources)
+  const { space } = resourcesSchema.parse(await client.get(`${path}/resources`))
   return { driver: poolSchema.parse(pool).driver, free: space.total - space.used }
 }
 
@@ -167,7 +172,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
       ? finding('lxd.daemon', 'error', kind, daemon.state === 'not-running' || hasApt)
       : finding('lxd.daemon', 'ok', daemon.state === 'ready' ? `${kind} ${daemon.version}` : kind)
   ]
-  if (daemon.state === 'forbidden') findings.push(finding('lxd.permission', 'error', daemon.group))
+  if (daemon.state === 'forbidden') findings.push(finding('lxd.permission', 'error', daemon.group, true))
   if (daemon.state === 'ready') {
     findings.push(
       finding('lxd.permission', 'ok'),
@@ -187,10 +192,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     finding('lxd.disk', levelOf(disk, limits.disk), amount(disk)),
     finding('lxd.memory', levelOf(memory, limits.memory), amount(memory))
   )
-  return findings.map((one) => ({
-    ...one,
-    fixable: one.fixable && (host.user === 'root' || fixableByMembers.includes(one.id))
-  }))
+  return markNeedsRoot(host, [...findings, ...(await wslFindings(host))], fixableByMembers)
 }
 
 /** Packages that a running daemon does not notice: without the first it creates no networks, without the second slow pools. */
@@ -208,7 +210,7 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
     ...(hasTemplate ? [] : await missingBuildPackages(host))
   ]
   if ((missing.length > 0 || found.state !== 'ready') && host.user !== 'root')
-    throw environmentError('root-needed', { packages: missing.join(' ') })
+    throw environmentError('root-needed', { command: `quorate doctor --engine ${kind} --fix` })
   if (missing.length > 0) await installPackages(host, missing, job)
   if (host.user === 'root') {
     await mountLxcfs(host, kind, found, job)
@@ -228,4 +230,14 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
   } finally {
     client.close()
   }
+}
+
+/** Lets a user use the daemon, which runs. */
+export const admit = async (host: Host, kind: DaemonKind, user: string, job: Job): Promise<void> => {
+  const daemon = await findDaemon(host, kind)
+  if (daemon.state !== 'ready') throw environmentError('engine-not-running', {})
+  // Root builds the image without it.
+  const missing = await missingPackages(host, { newuidmap: buildPrograms.newuidmap })
+  if (missing.length > 0 && (await host.findProgram('apt-get')) !== undefined) await installPackages(host, missing, job)
+  await admitUser(host, user, await groupOfSocket(host, kind, daemon.socketPath), daemon.socketPath)
 }

@@ -8,11 +8,11 @@ import { allBelongings, removeAllBelongings } from './belongings.ts'
 import { LxdClient, type LxdTarget } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { type DaemonKind, disksFolder, findDaemon } from './daemon.ts'
-import { examine, fix, type Installation } from './doctor.ts'
+import { admit, examine, fix, type Installation } from './doctor.ts'
 import { translateErrors } from './failure.ts'
 import { projectName } from './names.ts'
 import { prepare } from './prepare.ts'
-import { controllerRecipe, isTemplateReady } from './template.ts'
+import { isTemplateReady, recipeOn } from './template.ts'
 
 /** LXD or Incus on this machine. */
 export class LxdEngine implements Engine {
@@ -68,6 +68,10 @@ export class LxdEngine implements Engine {
     await fix(await this.#installation(release), job)
   }
 
+  admit(user: string, job: Job): Promise<void> {
+    return admit(this.#host, this.#kind, user, job)
+  }
+
   async isPrepared(release: Release): Promise<boolean> {
     const hash = await this.#hash(release)
     return this.#with((client) => isTemplateReady(client, hash))
@@ -97,7 +101,7 @@ export class LxdEngine implements Engine {
 
   async controllers(identity: LabIdentity): Promise<Controllers> {
     const client = await this.#connect()
-    return new LxdControllers(client, identity, async () => controllerRecipe(await this.#hash(identity.release)))
+    return new LxdControllers(client, identity, async () => recipeOn(client, await this.#hash(identity.release)))
   }
 
   async belongings(): Promise<readonly Belonging[]> {

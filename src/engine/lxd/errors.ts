@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { hostSlowness } from '../host-slowness.ts'
 
 /** The daemon understood the request and refused it, or an operation that it had begun failed. */
 export class EngineRefusal extends Error {
@@ -35,7 +36,7 @@ export const retryWhileRefused = async <T>(
   { limit, interval }: { readonly limit: number; readonly interval: number },
   request: () => Promise<T>
 ): Promise<T> => {
-  const until = Date.now() + limit
+  const until = Date.now() + limit * hostSlowness()
   for (;;) {
     try {
       return await request()

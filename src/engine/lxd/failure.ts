@@ -42,12 +42,13 @@ export const waitForFreedSpace = async (
 }
 
 /** An error of the client as an error for the user. Other errors stay as they are. */
-const explained = (error: unknown): unknown => {
+export const explained = (error: unknown): unknown => {
   if (error instanceof QuorateError || error instanceof Interrupted) return error
   if (error instanceof EngineUnreachable) {
     if (error.code === 'EACCES') return environmentError('engine-permission', {}, error)
     if (error.code === 'ENOENT' || error.code === 'ECONNREFUSED')
       return environmentError('engine-not-running', {}, error)
+    if (error.code === 'ETIMEDOUT') return environmentError('engine-busy', {}, error)
     return environmentError('engine-lost', { detail: error.code }, error)
   }
   if (error instanceof EngineRefusal) {

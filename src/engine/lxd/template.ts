@@ -4,8 +4,10 @@ import { z } from 'zod'
 import { environmentError, Interrupted } from '../../errors.ts'
 import { pause } from '../../pause.ts'
 import type { Job } from '../engine.ts'
+import { hostSlowness } from '../host-slowness.ts'
 import { recipeProperty } from '../image/recipe.ts'
 import type { LxdClient } from './client.ts'
+import { inheritedFrom } from './copy.ts'
 import { madeBy, poolName } from './names.ts'
 
 /** The names on the engine of everything that is made from one recipe. */
@@ -50,6 +52,8 @@ export interface ControllerRecipe {
   /** The instance and snapshot to copy, as `instance/snapshot`. */
   readonly source: string
   readonly config: Readonly<Record<string, string>>
+  /** Settings of the source that a copy has to keep. */
+  readonly inherited?: Readonly<Record<string, string>>
   /** The root disk and the package archive. Network cards are added when a controller is created. */
   readonly devices: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
@@ -72,17 +76,21 @@ export const controllerRecipe = (hash: string): ControllerRecipe => {
   }
 }
 
+/** The same, for a client that may read the template. */
+export const recipeOn = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
+  const recipe = controllerRecipe(hash)
+  return { ...recipe, inherited: (await inheritedFrom(client, recipe.source)).config }
+}
+
 const instancePath = (name: string): string => `/1.0/instances/${name}`
 const volumePath = (name: string): string => `/1.0/storage-pools/${poolName}/volumes/custom/${name}`
 
 /** Whether controllers can be created from a recipe. */
 export const isTemplateReady = async (client: LxdClient, hash: string): Promise<boolean> => {
   const names = templateNames(hash)
-  const parts = await Promise.all([
-    client.find(`${instancePath(names.instance)}/snapshots/${names.snapshot}`),
-    client.find(volumePath(names.archive))
-  ])
-  return parts.every((part) => part !== undefined)
+  // One after the other: daemons answer 500, not 404, for some parts of a pool that does not exist.
+  if ((await client.find(`${instancePath(names.instance)}/snapshots/${names.snapshot}`)) === undefined) return false
+  return (await client.find(volumePath(names.archive))) !== undefined
 }
 
 const statusSchema = z.object({ status: z.string() })
@@ -119,7 +127,7 @@ const runIn = async (
 const bootLimit = 120_000
 
 const waitForBoot = async (client: LxdClient, instance: string, signal: AbortSignal): Promise<void> => {
-  const until = Date.now() + bootLimit
+  const until = Date.now() + bootLimit * hostSlowness()
   for (;;) {
     const { output } = await runIn(client, instance, 'systemctl is-system-running 2>/dev/null')
     if (output === 'running' || output === 'degraded') return

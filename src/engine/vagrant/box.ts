@@ -1,17 +1,22 @@
 import { createHash } from 'node:crypto'
-import { readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Release } from '../../release.ts'
 import { rootFolder } from '../../root.ts'
 import type { Job } from '../engine.ts'
 import { type BuildContext, bootstrap, buildOnce, pathsIn, runOrExplain } from '../image/build.ts'
 import { type CommandLine, contained } from '../image/contained.ts'
 import { type Additions, bootstrapArguments, recipeHash } from '../image/recipe.ts'
+import type { BoxProvider } from './public-box.ts'
 
 /** The name in Vagrant of a box that was built here. */
 export const boxName = (hash: string): string => `quorate/controller-${hash}`
 
-/** Whether a box was built here, by its name in Vagrant. */
-export const isBoxName = (name: string): boolean => /^quorate\/controller-[0-9a-f]{12}$/.test(name)
+/** The name in Vagrant of the box that was named with `--box`. */
+export const givenBoxName = (release: Release): string => `quorate/given-${release}`
+
+/** Whether Quorate has added a box, by its name in Vagrant. */
+export const isBoxName = (name: string): boolean => /^quorate\/(?:controller-[0-9a-f]{12}|given-\d+)$/.test(name)
 
 /** The folder of the scripts that run while boxes and machines are created. */
 export const boxFolder = join(rootFolder, 'src', 'engine', 'vagrant', 'box')
@@ -22,11 +27,14 @@ const scripts = {
   disk: join(boxFolder, 'disk.sh')
 } as const
 
+/** The kernel for clouds is a third of the size, but has no drivers for the disk and the cards of VirtualBox. */
+const kernels = { libvirt: 'linux-image-cloud-amd64', virtualbox: 'linux-image-amd64' } as const
+
 /** Packages and scripts that a virtual machine needs beyond those of a container, to boot and to let Vagrant in. */
-const additions: Additions = {
-  packages: ['linux-image-cloud-amd64', 'initramfs-tools', 'sudo', 'kmod', 'e2fsprogs'],
+const additionsFor = (provider: BoxProvider): Additions => ({
+  packages: [kernels[provider], 'initramfs-tools', 'sudo', 'kmod', 'e2fsprogs'],
   hooks: ['sh "$QUORATE_MACHINE" "$1"', 'sh "$QUORATE_OWN" "$1"']
-}
+})
 
 /** The programs that building a box needs, with their packages in Debian. */
 export const boxPrograms = {
@@ -42,26 +50,53 @@ export const boxPrograms = {
 } as const satisfies Record<string, string>
 
 /** The digest of all that decides the content of a box: twelve hexadecimal digits. */
-export const boxHash = async ({ recipeFolder, target }: Pick<BuildContext, 'recipeFolder' | 'target'>) => {
+export const boxHash = async (
+  { recipeFolder, target }: Pick<BuildContext, 'recipeFolder' | 'target'>,
+  provider: BoxProvider = 'libvirt'
+): Promise<string> => {
   const placeholders = { recipe: 'recipe', archive: 'archive', root: 'root' }
   const hash = createHash('sha256')
     .update(await recipeHash(recipeFolder, target))
-    .update(JSON.stringify(bootstrapArguments(placeholders, target.release, [], additions)))
+    .update(JSON.stringify(bootstrapArguments(placeholders, target.release, [], additionsFor(provider))))
   for (const script of Object.values(scripts)) hash.update(await readFile(script))
   return hash.digest('hex').slice(0, 12)
 }
 
-/** The content of the box's `metadata.json`. */
-const metadata = { provider: 'libvirt', format: 'qcow2', virtual_size: 8 }
+const metadata = {
+  libvirt: { provider: 'libvirt', format: 'qcow2', virtual_size: 8 },
+  virtualbox: { provider: 'virtualbox' }
+} as const
 
-const make = async (context: BuildContext, work: string, insecureKey: string, job: Job): Promise<void> => {
+/** Turns `box.img` into what a provider imports. @returns the names of these files */
+const filesFor = async (
+  context: BuildContext,
+  provider: BoxProvider,
+  work: string,
+  { signal }: Job
+): Promise<readonly string[]> => {
+  if (provider === 'libvirt') return ['box.img']
+  const [from, to] = [join(work, 'box.img'), join(work, 'box.vmdk')]
+  const convert: CommandLine = ['qemu-img', 'convert', '-O', 'vmdk', '-o', 'subformat=streamOptimized', from, to]
+  await runOrExplain(context, convert, { signal }, 'qemu-img')
+  await rm(from)
+  await copyFile(join(boxFolder, 'box.ovf'), join(work, 'box.ovf'))
+  return ['box.ovf', 'box.vmdk']
+}
+
+const make = async (
+  context: BuildContext,
+  provider: BoxProvider,
+  work: string,
+  insecureKey: string,
+  job: Job
+): Promise<void> => {
   const { signal } = job
   const file = (name: string): string => join(work, name)
   const publicKey = file('vagrant.pub')
   const derive: CommandLine = ['sh', '-c', 'ssh-keygen -y -f "$1" >"$2"', 'sh', insecureKey, publicKey]
   await runOrExplain(context, derive, { signal }, 'ssh-keygen')
   await bootstrap(context, work, job, {
-    ...additions,
+    ...additionsFor(provider),
     environment: { QUORATE_MACHINE: scripts.machine, QUORATE_OWN: scripts.own, QUORATE_PUBLIC_KEY: publicKey }
   })
   const { root, archive } = pathsIn(context, work)
@@ -70,14 +105,18 @@ const make = async (context: BuildContext, work: string, insecureKey: string, jo
   const inWork = 'mount -t proc none /proc && cd "$1" && exec sh "$2" "$3" "$4"'
   const disk: CommandLine = ['sh', '-c', inWork, 'sh', work, scripts.disk, root, file('box.img')]
   await runOrExplain(context, contained(disk, context.user), { signal }, 'disk.sh')
-  await writeFile(file('metadata.json'), JSON.stringify(metadata))
+  await writeFile(file('metadata.json'), JSON.stringify(metadata[provider]))
   await rm(root)
   await rm(archive, { recursive: true })
   await rm(publicKey)
-  const pack: CommandLine = ['tar', '--sparse', '-cf', file('controller.box'), '-C', work, 'metadata.json', 'box.img']
-  await runOrExplain(context, pack, { signal }, 'tar')
-  await rm(file('box.img'))
-  await rm(file('metadata.json'))
+  const names = ['metadata.json', ...(await filesFor(context, provider, work, job))]
+  await runOrExplain(
+    context,
+    ['tar', '--sparse', '-cf', file('controller.box'), '-C', work, ...names],
+    { signal },
+    'tar'
+  )
+  for (const name of names) await rm(file(name))
 }
 
 /**
@@ -85,5 +124,15 @@ const make = async (context: BuildContext, work: string, insecureKey: string, jo
  * @param insecureKey the private key that Vagrant tries first
  * @returns the path of the box, for `vagrant box add`
  */
-export const builtBox = async (context: BuildContext, hash: string, insecureKey: string, job: Job): Promise<string> =>
-  join(await buildOnce(context, `box-${hash}`, (work) => make(context, work, insecureKey, job)), 'controller.box')
+export const builtBox = async (
+  context: BuildContext,
+  provider: BoxProvider,
+  insecureKey: string,
+  job: Job
+): Promise<string> => {
+  const name = `box-${await boxHash(context, provider)}`
+  return join(
+    await buildOnce(context, name, (work) => make(context, provider, work, insecureKey, job)),
+    'controller.box'
+  )
+}

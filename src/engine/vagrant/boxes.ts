@@ -1,18 +1,19 @@
-import { mkdir, readdir, rm } from 'node:fs/promises'
+import { copyFile, mkdir, readdir, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { environmentError } from '../../errors.ts'
+import { environmentError, messageOf, QuorateError } from '../../errors.ts'
 import type { Release } from '../../release.ts'
 import type { Belonging, Job } from '../engine.ts'
 import type { Host } from '../host.ts'
 import type { BuildContext } from '../image/build.ts'
 import { architectureOf, recipeFolder, recipeHash } from '../image/recipe.ts'
 import { installPackages, missingPackages } from '../install.ts'
-import { boxHash, boxName, boxPrograms, builtBox, isBoxName } from './box.ts'
+import { boxHash, boxName, boxPrograms, builtBox, givenBoxName, isBoxName } from './box.ts'
 import { libvirtUri, removeBoxCopies } from './libvirt.ts'
 import { type Box, boxesIn, valuesOf } from './machine-readable.ts'
 import { fetchedPart } from './progress.ts'
+import type { BoxProvider } from './public-box.ts'
 import { providers, publicBox } from './public-box.ts'
 import { Vagrant } from './vagrant.ts'
 
@@ -78,17 +79,19 @@ export class Boxes {
     return join(this.#cache, 'archives')
   }
 
-  /** Chooses the box. @param asked the provider; without it, Vagrant chooses */
+  /** Chooses the box: that of `--box`, else one that was built here, else a public one. @param asked the provider; without it, Vagrant chooses */
   async choose(release: Release, asked?: string): Promise<BoxChoice> {
     const provider = asked ?? (await this.#defaultProvider())
     const architecture = architectureOf(this.#host.architecture)
-    const box = publicBox(provider, architecture, release)
-    if (box === undefined || architecture === undefined)
+    const usual = publicBox(provider, architecture, release)
+    if (usual === undefined || architecture === undefined)
       throw environmentError('vagrant-provider', { provider, known: providers.join(', ') })
     const boxes = (await this.#known()).filter((one) => one.provider === provider)
     const context = this.#buildContext(release)
     const own = context === undefined ? undefined : boxName(await boxHash(context))
-    if (own !== undefined && boxes.some(({ name }) => name === own)) return { provider, box: own, isThere: true }
+    const has = (wanted: string | undefined): boolean => boxes.some(({ name }) => name === wanted)
+    const box = has(givenBoxName(release)) ? givenBoxName(release) : usual
+    if (box === usual && own !== undefined && has(own)) return { provider, box: own, isThere: true }
     const there = boxes.findLast(({ name }) => name === box)
     const hash = await recipeHash(recipeFolder, { architecture, release })
     const words = [box.replaceAll('/', '-'), there?.version ?? '0', hash]
@@ -101,12 +104,9 @@ export class Boxes {
     return provider
   }
 
-  /** Downloads the box for new labs, unless Vagrant has it. */
-  async prepare(release: Release, { report, signal }: Job): Promise<void> {
-    const { box, provider, isThere } = await this.choose(release)
-    if (isThere) return
+  async #add(args: readonly string[], { report, signal }: Job): Promise<void> {
     report({ step: 'add-box' })
-    await (await this.#vagrant()).call(['box', 'add', '--provider', provider, box], {
+    await (await this.#vagrant()).call(['box', 'add', ...args], {
       signal,
       onMessage: (message) => {
         const done = fetchedPart(message)
@@ -115,24 +115,66 @@ export class Boxes {
     })
   }
 
+  /** Downloads the box for new labs, unless Vagrant has it. */
+  async prepare(release: Release, job: Job): Promise<void> {
+    const { box, provider, isThere } = await this.choose(release)
+    if (!isThere) await this.#add(['--provider', provider, box], job)
+  }
+
+  /** Makes a box in a file or at a URL the one for new labs. @throws environment error `box-not-added` */
+  async take(source: string, release: Release, job: Job): Promise<void> {
+    const isUrl = /^[a-z]+:\/\//i.test(source)
+    // Vagrant would look for it in the registry.
+    if (!isUrl && !(await this.#host.exists(source)))
+      throw environmentError('box-not-added', { source, detail: 'ENOENT' })
+    const [name, provider] = [givenBoxName(release), await this.#defaultProvider()]
+    await this.#add(['--force', '--name', name, '--provider', provider, isUrl ? source : resolve(source)], job).catch(
+      (error: unknown) => {
+        if (!(error instanceof QuorateError && ['vagrant-box', 'vagrant-failed'].includes(error.code))) throw error
+        throw environmentError('box-not-added', { source, detail: messageOf(error.cause) }, error)
+      }
+    )
+    // Those of an earlier box with this name.
+    await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
+    const { archive } = await this.choose(release, provider)
+    if (archive !== undefined) await rm(archive, { force: true })
+  }
+
+  #requireBuildContext(release: Release): BuildContext {
+    const context = this.#buildContext(release)
+    const { platform, architecture } = this.#host
+    if (context === undefined) throw environmentError('box-unsupported', { platform: `${platform} ${architecture}` })
+    return context
+  }
+
+  /** Builds a box, and removes it when `use` has made its copy. */
+  async #withBuilt(
+    context: BuildContext,
+    provider: BoxProvider,
+    job: Job,
+    use: (file: string) => Promise<void>
+  ): Promise<void> {
+    await this.#installTools(job)
+    // The build needs a key that Vagrant writes when it is called for the first time.
+    await this.#known()
+    await use(await builtBox(context, provider, join(vagrantHome(this.#host.environment), 'insecure_private_key'), job))
+    await rm(context.imagesFolder, { recursive: true, force: true })
+  }
+
   /** Builds the box of the present recipe for libvirt from the distribution's packages. @returns its name in Vagrant */
   async build(release: Release, job: Job): Promise<string> {
-    const context = this.#buildContext(release)
-    const { platform, architecture, environment } = this.#host
-    if (context === undefined) throw environmentError('box-unsupported', { platform: `${platform} ${architecture}` })
-    const hash = await boxHash(context)
-    const name = boxName(hash)
-    // This comes first, because the build needs a key that Vagrant writes when it is called for the first time.
+    const context = this.#requireBuildContext(release)
+    const name = boxName(await boxHash(context))
     if ((await this.#known()).some((box) => box.name === name)) return name
-    await this.#installTools(job)
-    const insecureKey = join(vagrantHome(environment), 'insecure_private_key')
-    const file = await builtBox(context, hash, insecureKey, job)
-    job.report({ step: 'add-box' })
-    const { signal } = job
-    await (await this.#vagrant()).call(['box', 'add', '--name', name, '--provider', 'libvirt', file], { signal })
-    // Vagrant has its own copy.
-    await rm(context.imagesFolder, { recursive: true, force: true })
+    await this.#withBuilt(context, 'libvirt', job, (file) =>
+      this.#add(['--name', name, '--provider', 'libvirt', file], job)
+    )
     return name
+  }
+
+  /** Builds a box into a file, which others name with `--box`. */
+  async export(release: Release, provider: BoxProvider, out: string, job: Job): Promise<void> {
+    await this.#withBuilt(this.#requireBuildContext(release), provider, job, (file) => copyFile(file, out))
   }
 
   /** Installs the missing tools as root. @throws environment error `box-tools-missing` for other users */

@@ -17,6 +17,7 @@ import type {
   Shell
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
+import { hostSlowness } from '../host-slowness.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { bootProgress } from './progress.ts'
 import type { SshConnections } from './ssh.ts'
@@ -99,7 +100,7 @@ export class VagrantControllers implements Controllers {
   async #runBriefly(node: NodeName, script: string, input: () => string = () => ''): Promise<string | undefined> {
     try {
       const program = await this.#tools.connections.run(node, script, [], { withoutVagrant: true })
-      const timer = setTimeout(program.close, shortLimit)
+      const timer = setTimeout(program.close, shortLimit * hostSlowness())
       const chunks: Buffer[] = []
       program.onData((stream, chunk) => {
         if (stream === 'stdout') chunks.push(chunk)
@@ -162,7 +163,7 @@ export class VagrantControllers implements Controllers {
 
   async #waitUntilOff(node: NodeName): Promise<void> {
     const { hypervisor } = this.#tools
-    const until = Date.now() + gracefulLimit
+    const until = Date.now() + gracefulLimit * hostSlowness()
     while ((await hypervisor.state(node)) === 'running' && Date.now() < until) await pause(250)
     if ((await hypervisor.state(node)) !== 'stopped') await hypervisor.powerOff(node)
   }
@@ -205,9 +206,12 @@ export class VagrantControllers implements Controllers {
   async thaw(nodes: readonly NodeName[]): Promise<void> {
     const frozen = await this.#inState(nodes, 'frozen')
     await Promise.all(frozen.map((node) => this.#tools.hypervisor.resume(node)))
-    // Their clocks stood still meanwhile.
-    const now = (): string => `${Date.now() / 1000}\n`
-    await Promise.all(frozen.map((node) => this.#runBriefly(node, 'echo ready; read -r now; date -u -s "@$now"', now)))
+    await Promise.all(frozen.map((node) => this.#setClock(node)))
+  }
+
+  /** The clock of a machine stands still while it is frozen or saved. */
+  async #setClock(node: NodeName): Promise<void> {
+    await this.#runBriefly(node, 'echo ready; read -r now; date -u -s "@$now"', () => `${Date.now() / 1000}\n`)
   }
 
   #links(): NonNullable<Hypervisor['links']> {
@@ -293,6 +297,8 @@ export class VagrantControllers implements Controllers {
         throw environmentError('vagrant-failed', { detail: `${node}: ${key}` })
       await connections.drop(node)
       await hypervisor.snapshots.restore(node, key)
+      // VMware starts a restored machine although it is told not to.
+      if ((await hypervisor.state(node)) === 'running') await this.#setClock(node)
     },
 
     delete: async (node: NodeName, key: string): Promise<void> => {

@@ -3,6 +3,7 @@ import { amount, gibibyte, levelOf } from '../amounts.ts'
 import type { DoctorFinding, DoctorFindingId, Job } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { installPackages, missingPackages } from '../install.ts'
+import { markNeedsRoot } from '../user-rights.ts'
 import { boxPrograms } from './box.ts'
 import type { BoxChoice } from './boxes.ts'
 import { shownDetail } from './failure.ts'
@@ -45,6 +46,8 @@ const askLibvirt = async (
 
 /** Lists the plug-ins of Vagrant. With a broken plug-in, every call of Vagrant fails. */
 const askVagrant = async (host: Host): Promise<{ readonly works: boolean; readonly text: string }> => {
+  // Windows reports a missing program as one that has failed.
+  if (host.platform === 'win32' && (await host.findProgram('vagrant')) === undefined) return { works: false, text: '' }
   const result = await host.runProgram('vagrant', ['plugin', 'list'], { limit: 60_000 })
   if (result.kind !== 'ended') return { works: false, text: '' }
   return { works: result.exitCode === 0, text: result.exitCode === 0 ? result.stdout : shownDetail(result.stderr) }
@@ -70,8 +73,7 @@ export const examine = async (host: Host, choose: () => Promise<BoxChoice>): Pro
   ): DoctorFinding => ({
     id,
     level,
-    // Everything that can be fixed is installed or started, which needs root.
-    fixable: fixable && host.user === 'root',
+    fixable,
     ...(detail === undefined ? {} : { detail })
   })
   const hasApt = (await host.findProgram('apt-get')) !== undefined
@@ -114,7 +116,7 @@ export const examine = async (host: Host, choose: () => Promise<BoxChoice>): Pro
   if (choice !== undefined) findings.push(finding('vagrant.box', choice.isThere ? 'ok' : 'warn', choice.box))
   const disk = await host.freeDiskBytes(onLibvirt ? '/var/lib' : '.')
   return [
-    ...findings,
+    ...markNeedsRoot(host, findings),
     finding('vagrant.disk', levelOf(disk, limits.disk), amount(disk)),
     finding('vagrant.memory', levelOf(memory, limits.memory), amount(memory))
   ]
@@ -130,7 +132,7 @@ export const fix = async (host: Host, choose: () => Promise<BoxChoice>, job: Job
   const wanted = program?.level === 'error' ? ['vagrant', 'vagrant-libvirt', ...missing] : missing
   const isDown = findings.some(({ id, level }) => id === 'vagrant.libvirt' && level === 'error')
   if (host.user !== 'root' && (wanted.length > 0 || isDown))
-    throw environmentError('root-needed', { packages: wanted.join(' ') })
+    throw environmentError('root-needed', { command: 'quorate doctor --engine vagrant --fix' })
   if (wanted.length > 0) await installPackages(host, [...new Set(wanted)], job)
   if ((await askLibvirt(host)).answers) return
   job.report({ step: 'start-daemon' })

@@ -12,6 +12,7 @@ import type { Belonging, DoctorFinding, Engine, Job, LabIdentity } from '../engi
 import type { Host } from '../host.ts'
 import { runOrExplain } from '../image/build.ts'
 import { recipeFolder } from '../image/recipe.ts'
+import { admitUser } from '../user-rights.ts'
 import { keepArchive } from './archive.ts'
 import { boxFolder } from './box.ts'
 import { Boxes } from './boxes.ts'
@@ -21,9 +22,11 @@ import { equipScript } from './equip.ts'
 import { genericMachines } from './generic-provider.ts'
 import { kvmWorks } from './hardware.ts'
 import { libvirtMachines, libvirtUri } from './libvirt.ts'
+import type { BoxProvider } from './public-box.ts'
 import { SshConnections } from './ssh.ts'
 import { Vagrant } from './vagrant.ts'
-import { renderVagrantfile } from './vagrantfile.ts'
+import { cards, macOf, renderVagrantfile } from './vagrantfile.ts'
+import { virtualboxMachines } from './virtualbox.ts'
 
 const template = join(rootFolder, 'Vagrantfile.tpl')
 const provisionScript = join(boxFolder, 'provision.sh')
@@ -104,10 +107,13 @@ export class VagrantEngine implements Engine {
     const hypervisor =
       provider === 'libvirt'
         ? libvirtMachines(identity, runProgram, libvirtUri(environment))
-        : genericMachines(identity, vagrant)
+        : provider === 'virtualbox'
+          ? virtualboxMachines(identity, this.#host, folder)
+          : genericMachines(identity, vagrant)
     const connections = new SshConnections(folder, {
       sshConfig: (node) => vagrant.sshConfig(node),
-      isRunning: async (node) => (await hypervisor.state(node)) === 'running'
+      isRunning: async (node) => (await hypervisor.state(node)) === 'running',
+      addressesOf: (node) => cards.map((card) => macOf(identity, node, card))
     })
     return new VagrantControllers(identity, {
       folder,
@@ -135,12 +141,26 @@ export class VagrantEngine implements Engine {
     return this.#boxes.build(release, job)
   }
 
+  /** Builds a box for others, and writes it to a file. */
+  exportBox(release: Release, provider: BoxProvider, file: string, job: Job): Promise<void> {
+    return this.#boxes.export(release, provider, file, job)
+  }
+
+  takeBox(source: string, release: Release, job: Job): Promise<void> {
+    return this.#boxes.take(source, release, job)
+  }
+
   examine(release: Release): Promise<readonly DoctorFinding[]> {
     return examine(this.#host, () => this.#boxes.choose(release))
   }
 
   fix(release: Release, job: Job): Promise<void> {
     return fix(this.#host, () => this.#boxes.choose(release), job)
+  }
+
+  /** libvirt asks polkit, which reads the groups of a user anew each time. */
+  admit(user: string): Promise<void> {
+    return admitUser(this.#host, user, 'libvirt')
   }
 
   async #labs(): Promise<readonly VagrantControllers[]> {

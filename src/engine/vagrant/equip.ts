@@ -34,6 +34,7 @@ export const equipScript = async (recipeFolder: string, release: Release): Promi
     'set -eu',
     'recipe=$(mktemp -d)',
     unpacking(named).trimEnd(),
+    `release=${release}`,
     `base='${basePackages.join(' ')}'`,
     `packages='${labPackages(release).join(' ')}'`,
     await readFile(join(boxFolder, 'equip.sh'), 'utf8')

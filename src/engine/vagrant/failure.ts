@@ -47,7 +47,7 @@ export const shownDetail = (text: string): string => {
 export const failureOf = (error: VagrantError): QuorateError => {
   const sign = signs.find(([, of, pattern]) => pattern.test(error[of]))
   const detail = shownDetail(error.text === '' ? error.type : error.text)
-  return environmentError(sign?.[0] ?? 'vagrant-failed', { detail })
+  return environmentError(sign?.[0] ?? 'vagrant-failed', { detail }, new Error(detail))
 }
 
 /** Vagrant reports only that a script in a machine has failed. The reason is in the script's output. */

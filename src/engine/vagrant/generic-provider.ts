@@ -29,7 +29,10 @@ const states: Readonly<Record<string, MachineState>> = {
   not_created: 'absent'
 }
 
-const isKey = /^[a-z0-9-]+$/
+/** VMware lists a snapshot by its path, after those that it comes from: `parent/child`. */
+const isSnapshot = /^[a-z0-9-]+(?:\/[a-z0-9-]+)*$/
+
+const keyOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** With an unknown word, the machine may well run. */
 export const stateOf = (word: string): MachineState => states[word] ?? 'unknown'
@@ -44,6 +47,13 @@ export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hyperv
   }
   const state = async (node: NodeName): Promise<MachineState> =>
     stateOf(valuesOf(await vagrant.call(['status', node]), 'state').get(node) ?? 'not_created')
+  const paths = async (node: NodeName): Promise<readonly string[]> =>
+    // Without snapshots, Vagrant prints advice in lines of the same type.
+    (await vagrant.call(['snapshot', 'list', node])).flatMap(({ type, data: [kind, text = ''] }) =>
+      type === 'ui' && kind === 'detail' && isSnapshot.test(text) ? [text] : []
+    )
+  const pathOf = async (node: NodeName, key: string): Promise<string> =>
+    (await paths(node)).find((path) => keyOf(path) === key) ?? key
   return {
     state,
     start: (node) => act('up', node, '--no-provision'),
@@ -52,17 +62,12 @@ export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hyperv
     pause: (node) => act('suspend', node),
     resume: (node) => act('resume', node, '--no-provision'),
     snapshots: {
-      keys: async (node) => {
-        const messages = await vagrant.call(['snapshot', 'list', node])
-        // Without snapshots, Vagrant prints advice in lines of the same type.
-        return messages.flatMap(({ type, data: [kind, text = ''] }) =>
-          type === 'ui' && kind === 'detail' && isKey.test(text) ? [text] : []
-        )
-      },
+      keys: async (node) => (await paths(node)).map(keyOf),
       // Without the machine's name, some versions take the snapshot's name for it.
       save: (node, key) => act('snapshot', 'save', node, key),
-      restore: (node, key) => act('snapshot', 'restore', node, key, '--no-provision', '--no-start'),
-      delete: (node, key) => act('snapshot', 'delete', node, key)
+      restore: async (node, key) =>
+        act('snapshot', 'restore', node, await pathOf(node, key), '--no-provision', '--no-start'),
+      delete: async (node, key) => act('snapshot', 'delete', node, await pathOf(node, key))
     },
     belongings: async () => {
       const found = await Promise.all(nodeNames.map(async (node) => ({ node, state: await state(node) })))

@@ -3,10 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunProgram } from '../../process/run.ts'
 
-/** A boot sector that ends QEMU by writing 1 to a port: `mov al,1; out 0xf4,al; hlt`, and the signature. */
+/**
+ * A boot sector that ends QEMU by writing 1 to a port: `fninit; fld1; fsqrt; mov al,1; out 0xf4,al; hlt`, and the signature. A KVM
+ * that only emulates instructions knows no square root, and could not boot Linux either.
+ */
 const bootSector = (): Buffer => {
   const sector = Buffer.alloc(512)
-  sector.set([0xb0, 0x01, 0xe6, 0xf4, 0xf4])
+  sector.set([0xdb, 0xe3, 0xd9, 0xe8, 0xd9, 0xfa, 0xb0, 0x01, 0xe6, 0xf4, 0xf4])
   sector.set([0x55, 0xaa], 510)
   return sector
 }

@@ -13,6 +13,10 @@ const boxes = {
 /** The providers that can give a machine the three network cards that a lab needs, in order of preference. */
 export const providers: readonly string[] = ['libvirt', 'virtualbox', 'vmware_desktop', 'parallels']
 
+/** The providers for which Quorate can build a box. */
+export const boxProviders = ['libvirt', 'virtualbox'] as const
+export type BoxProvider = (typeof boxProviders)[number]
+
 /** The providers for which Debian makes a box. */
 const ofDebian: Readonly<Record<Release, readonly string[]>> = { 12: ['libvirt', 'virtualbox'], 13: ['libvirt'] }
 

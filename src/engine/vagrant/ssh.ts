@@ -1,4 +1,6 @@
+import { hash } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { environmentError } from '../../errors.ts'
@@ -29,6 +31,8 @@ const freshFor = 30_000
 type Started =
   | { readonly kind: 'greeted'; readonly program: RemoteProgram }
   | { readonly kind: 'failed'; readonly detail: string }
+  /** Another machine has answered, and has run nothing. */
+  | { readonly kind: 'other' }
 
 /** Waits for the first line of output. */
 const greeted = (program: PipedProgram): Promise<Started> =>
@@ -60,11 +64,23 @@ const greeted = (program: PipedProgram): Promise<Started> =>
     void program.ended.then((code) => resolve({ kind: 'failed', detail: shownDetail(complaint) || `ssh: ${code}` }))
   })
 
+/** On macOS the home is often too long for a socket. Its folder for temporary files is short enough, and the user's own. */
+const shorter = (path: string): string =>
+  process.platform === 'darwin' ? join(tmpdir(), `q-${hash('sha256', path).slice(0, 12)}`) : path
+
+const otherMachine = 'quorate: another machine answers at this address'
+
+/** Goes before each script. All machines of a lab have the same key, and ports may lead to another one after a boot. */
+const onlyOn = (addresses: readonly string[]): string =>
+  `grep -qsx ${addresses.map((one) => `-e ${one}`).join(' ')} /sys/class/net/*/address || { echo '${otherMachine}'; exit 1; }`
+
 /** Answers questions about machines that ssh does not reach. */
 export interface ReachableMachines {
   /** The output of `vagrant ssh-config`. */
   sshConfig(node: NodeName): Promise<string>
   isRunning(node: NodeName): Promise<boolean>
+  /** The hardware addresses of a machine's cards in the lab. Unlike its host name, a learner does not change them. */
+  addressesOf(node: NodeName): readonly string[]
 }
 
 /** Runs programs as root on the machines of a lab, over ssh. */
@@ -88,7 +104,8 @@ export class SshConnections {
     await this.drop(node)
     if (target === undefined) await rm(this.#file(node), { force: true })
     else {
-      const socket = socketPath(join(this.#folder, `s-${node}`), process.platform)
+      const own = join(this.#folder, `s-${node}`)
+      const socket = socketPath(own, process.platform) ?? socketPath(shorter(own), process.platform)
       await writeFileAtomic(this.#file(node), renderSshConfig(node, target, socket), { mode: 0o600 })
     }
   }
@@ -98,10 +115,19 @@ export class SshConnections {
     return Date.now() - mtimeMs > freshFor
   }
 
-  #start(node: NodeName, script: string, args: readonly string[], { terminal }: SessionOptions): Promise<Started> {
+  async #start(
+    node: NodeName,
+    script: string,
+    args: readonly string[],
+    { terminal }: SessionOptions
+  ): Promise<Started> {
     const how = terminal === undefined ? ['-T'] : ['-tt', '-e', 'none']
     const environment = terminal === undefined ? {} : { TERM: terminal }
-    return greeted(startPiped('ssh', ['-F', this.#file(node), ...how, node, asRoot(script, args)], environment))
+    const command = asRoot(`${onlyOn(this.#machines.addressesOf(node))}\n${script}`, args)
+    const started = await greeted(startPiped('ssh', ['-F', this.#file(node), ...how, node, command], environment))
+    if (started.kind !== 'greeted' || started.program.greeting !== otherMachine) return started
+    started.program.close()
+    return { kind: 'other' }
   }
 
   /**
@@ -117,15 +143,16 @@ export class SshConnections {
     let started = await this.#start(node, script, args, options)
     // A machine that was created again has another address.
     if (
-      started.kind === 'failed' &&
+      started.kind !== 'greeted' &&
       !options.withoutVagrant &&
-      (await this.#isOld(node)) &&
+      (started.kind === 'other' || (await this.#isOld(node))) &&
       (await this.#machines.isRunning(node))
     ) {
       await this.renew(node)
       started = await this.#start(node, script, args, options)
     }
     if (started.kind === 'greeted') return started.program
+    if (started.kind === 'other') throw environmentError('vagrant-other-machine', { node })
     throw environmentError('engine-refused', { detail: `${node}: ${started.detail}` })
   }
 

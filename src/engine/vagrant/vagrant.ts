@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { environmentError } from '../../errors.ts'
+import { environmentError, QuorateError } from '../../errors.ts'
 import type { ProgramResult, RunProgram } from '../../process/run.ts'
 import { failureIn, failureOf } from './failure.ts'
 import { parseMessage, parseMessages, type VagrantMessage } from './machine-readable.ts'
@@ -13,6 +13,9 @@ export interface CallOptions {
 /** Milliseconds for a machine to get an address. */
 const sshConfigLimit = 60_000
 
+/** Each takes the seconds in which Vagrant starts, so no pause is needed. */
+const lockedTries = 10
+
 /** Calls `vagrant` in one folder. */
 export class Vagrant {
   readonly folder: string
@@ -23,8 +26,24 @@ export class Vagrant {
     this.#runProgram = runProgram
   }
 
-  /** @throws environment errors with the reason of a failure */
-  async call(args: readonly string[], { signal, onMessage }: CallOptions = {}): Promise<readonly VagrantMessage[]> {
+  /**
+   * Tried again while another Vagrant holds the machine: even a question for its state does.
+   * @throws environment errors with the reason of a failure
+   */
+  async call(
+    args: readonly string[],
+    options: CallOptions = {},
+    triesLeft = lockedTries
+  ): Promise<readonly VagrantMessage[]> {
+    try {
+      return await this.#callOnce(args, options)
+    } catch (error) {
+      if (triesLeft === 0 || !(error instanceof QuorateError && error.code === 'vagrant-locked')) throw error
+      return this.call(args, options, triesLeft - 1)
+    }
+  }
+
+  async #callOnce(args: readonly string[], { signal, onMessage }: CallOptions): Promise<readonly VagrantMessage[]> {
     const result = await this.#run(['--machine-readable', ...args], {
       ...(signal === undefined ? {} : { signal }),
       ...(onMessage === undefined

@@ -40,6 +40,10 @@ const bootTimeout = { hardware: 300, emulated: 1200 } as const
 
 const addressOf = ({ nodes }: Topology, node: NodeName, card: Card): string => nodes[node][card]
 
+/** The port of this host that leads to a machine's ssh, where a provider forwards one. Labs differ by their prefix. */
+const sshPortOf = ({ topology }: LabIdentity, node: NodeName): number =>
+  20_000 + 10 * Number(topology.prefix.split('.')[1]) + nodeNames.indexOf(node) + 1
+
 /** The part of the `Vagrantfile` that differs between labs. */
 const labDocument = (identity: LabIdentity, { box, archive, hardware, publicKey }: MachineSettings): object => ({
   box,
@@ -53,6 +57,7 @@ const labDocument = (identity: LabIdentity, { box, archive, hardware, publicKey 
   labHost: identity.topology.labHost,
   machines: nodeNames.map((name) => ({
     name,
+    sshPort: sshPortOf(identity, name),
     ...Object.fromEntries(
       cards.map((card) => [
         card,

@@ -5,6 +5,8 @@ const newToken = 'Run on the server: lxc config trust add --name quorate (Incus:
 export const classes = {
   steps: { 'copy-program': 'Copying program and course to the server' },
   joined: (server: string) => `The server ${server} trusts this machine.`,
+  lowLevel: (server: string) =>
+    `The engine of ${server} restores snapshots only in projects that allow low-level settings, so its seats allow them. The gate of each desk still refuses such settings: docs/classes.md.`,
   preparing: (server: string) => `Preparing ${server}`,
   repeated: (p: { names: string; column: string }) =>
     `Listed more than once in the column «${p.column}», and taken for one learner each: ${p.names}. If they are different people, choose a column that tells them apart with --student-column.`,
@@ -179,9 +181,15 @@ export const classErrors = {
     message: `Parts of the class are still on: ${p.servers}.`,
     fix: 'Repeat the command when they answer. If they are gone for good: quorate class remove --forget'
   }),
+  'class-no-node': (_: object) => ({
+    message: 'Desks need a Node of their own, and npm could not fetch it.',
+    fix: 'Check that npm reaches its registry, then repeat the command.'
+  }),
   'class-restore-refused': (p: { node: string; detail: string }) => ({
     message: `The engine refused to restore ${p.node}: ${p.detail}`,
-    fix: 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB.'
+    fix: p.detail.includes('is forbidden')
+      ? 'The engine has been updated. Your instructor mends that with `class add`; then repeat the command. Nothing is lost.'
+      : 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB.'
   }),
   'desk-absent': (_: object) => ({
     message: 'This is not the desk of a class, so no instructor would see your hand.',

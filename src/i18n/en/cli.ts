@@ -35,7 +35,11 @@ export const cli = {
     reset: 'roll the controllers back to where the lab started',
     snapshot: 'save, list, restore and delete snapshots of all three controllers',
     box: 'boxes for virtual machines',
-    boxBuild: 'make a box for libvirt from the packages of the distribution, without downloading one',
+    vm: 'on Windows and macOS: the Linux virtual machine in which Quorate runs',
+    vmShell: 'open a shell in it',
+    vmStop: 'stop the controllers and the machine; the next command starts the machine again',
+    vmRemove: 'remove it with its controllers; your progress is kept',
+    boxBuild: 'make a box for libvirt or VirtualBox from the packages of the distribution, without downloading one',
     snapshotSave: 'save all three controllers at one instant',
     snapshotList: 'list the snapshots',
     snapshotRestore: 'put all three controllers back',
@@ -96,6 +100,9 @@ It completes the command quorate; in a clone, npm link creates that command.`
     screenReader: 'for a screen reader: text line by line, nothing drawn (or INK_SCREEN_READER=true)',
     verbose: 'show the causes of errors',
     fix: 'install and start what is missing',
+    user: 'as root, with --fix: let this user use the engine',
+    boxSource: 'file or URL of the box for virtual machines, in place of a public one',
+    boxProvider: 'the provider of Vagrant; a box for virtualbox is written to a file that you can hand out',
     newLab: 'write a small, complete lab to start from; if the folder does not exist, also a course',
     prefix: "first two numbers of the lab's addresses; 10.77 by default, or the next free ones",
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
@@ -185,6 +192,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
       })[action]
   },
   box: {
+    written: (p: { file: string; release: number }) =>
+      `The box is in ${p.file}. Whoever has that file runs: quorate up --box ${p.file} --release ${p.release}`,
     built: ({ name }: { name: string }) =>
       `The box is ready: ${name}. quorate up --engine vagrant makes the controllers of it.`
   },

@@ -1,15 +1,16 @@
 import { buildObstacle } from './engines/build-obstacles.ts'
+import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
 
 export const doctor = {
-  findings: { ...lxd.findings, ...vagrant.findings }
+  findings: { ...lxd.findings, ...vagrant.findings, ...hostFindings }
 } as const
 
 export const doctorErrors = {
   'image-tool-missing': (p: { program: string }) => ({
     message: `The program ${p.program}, with which the controller image is built, is not installed.`,
-    fix: 'Run as root: quorate doctor --fix'
+    fix: 'Run: quorate doctor --fix'
   }),
   'image-build-failed': (p: { program: string; detail: string }) => ({
     message: `The controller image could not be built: ${p.program} failed (${p.detail}).`,
@@ -33,7 +34,7 @@ export const doctorErrors = {
     fix: 'Nothing was changed. Rename or remove it on the engine, then repeat the command.'
   }),
   'template-not-booting': (p: { state: string }) => ({
-    message: `The template of the controllers was started but is not up after two minutes (systemd says: ${p.state}).`,
+    message: `The template of the controllers was started but did not come up in time (systemd says: ${p.state}).`,
     fix: 'If the machine is very busy, wait and repeat the command: the template is made anew. Otherwise run: quorate doctor'
   }),
   'template-not-settled': (p: { detail: string }) => ({
@@ -46,11 +47,19 @@ export const doctorErrors = {
   }),
   'engine-group': (p: { group: string }) => ({
     message: `The engine runs, but you are not a member of the group ${p.group}, whose members may use it.`,
-    fix: `Run: sudo usermod -aG ${p.group} "$USER", then log out and in again, and repeat the command.`
+    fix: 'Run: quorate doctor --fix, which adds you. Then repeat the command.'
   }),
-  'root-needed': (p: { packages: string }) => ({
-    message: `Installing and starting the engine needs root${p.packages === '' ? '' : ` (missing packages: ${p.packages})`}.`,
-    fix: 'Run once as root: quorate doctor --fix. Afterwards the members of the group of the engine need no root.'
+  'root-needed': (p: { command: string }) => ({
+    message: 'The part of the set-up that needs root was not done.',
+    fix: `Try again, or let an administrator run this once as root: ${p.command}`
+  }),
+  'user-not-admitted': (p: { user: string; group: string; detail: string }) => ({
+    message: `The user ${p.user} could not be added to the group ${p.group}: ${p.detail}`,
+    fix: `Check the name of the user. If a directory service keeps your users, its administrator has to add this one to ${p.group}.`
+  }),
+  'user-without-fix': (_: object) => ({
+    message: '--user changes this machine, so it needs --fix.',
+    fix: 'Run as root: quorate doctor --fix --user NAME'
   }),
   'no-package-manager': (p: { packages: string }) => ({
     message: `This machine has no apt-get, so that Quorate cannot install the missing packages: ${p.packages}.`,
@@ -61,7 +70,7 @@ export const doctorErrors = {
     fix: `Run as root: apt-get install ${p.packages}, fix the errors that it reports, then repeat the command.`
   }),
   'daemon-not-starting': (p: { name: string; folder: string }) => ({
-    message: `The engine ${p.name} was started but does not answer within a minute.`,
+    message: `The engine ${p.name} was started but does not answer in time.`,
     fix: `See its logs in ${p.folder} for the reason. Then run: quorate doctor --fix`
   })
 } as const

@@ -55,18 +55,22 @@ export const engineErrors = {
   }),
   'engine-permission': (_: object) => ({
     message: 'This user may not use the engine: only root and the members of its group may.',
-    fix: 'Add yourself to the group that `quorate doctor` names, log in again, and repeat the command.'
+    fix: 'Run: quorate doctor --fix, which adds you. Then repeat the command.'
   }),
   'engine-lost': (p: { detail: string }) => ({
     message: `The connection to the engine broke off in the middle (${p.detail}): the engine was stopped or restarted.`,
     fix: 'Run: quorate doctor --fix. The next command finishes or undoes what was interrupted.'
+  }),
+  'engine-busy': (_: object) => ({
+    message: 'The engine runs, but has not answered in time. It may still be starting, or this machine is very busy.',
+    fix: 'Wait a little, and try again. Nothing is lost.'
   }),
   'engine-full': (_: object) => ({
     message: 'The storage pool of the engine is full.',
     fix: 'Delete snapshots that you no longer need (quorate snapshot list, quorate snapshot delete NAME), then repeat the command.'
   }),
   'engine-refused': (p: { detail: string }) => ({
-    message: `The engine refused: ${p.detail}`,
+    message: `The engine refused: ${p.detail.replace(/\.?\s*$/, '.')}`,
     fix: 'Repeat the command; if the engine refuses again, run: quorate doctor'
   }),
   'controller-state-unknown': (p: { node: string }) => ({

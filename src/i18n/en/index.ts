@@ -10,6 +10,7 @@ import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { tui } from './tui.ts'
+import { vm, vmErrors } from './vm.ts'
 
 /** The English catalogue; its type is the shape of every other one. */
 export const en = {
@@ -25,6 +26,7 @@ export const en = {
   live,
   recordings,
   tui,
+  vm,
   errors: {
     ...checkErrors,
     ...classErrors,
@@ -35,6 +37,7 @@ export const en = {
     ...engineErrors,
     ...gradeErrors,
     ...labErrors,
-    ...recordingsErrors
+    ...recordingsErrors,
+    ...vmErrors
   }
 } as const

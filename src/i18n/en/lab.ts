@@ -3,6 +3,15 @@ const meant = (name: string | undefined): string => (name === undefined ? '' : `
 export const lab = {
   /** Steps that are the lab's and not the engine's. */
   steps: { 'wait-for-image': 'Waiting: another Quorate prepares the image' },
+  restarted: (p: { failed: string; snapshot: string }) =>
+    `This machine was restarted or lost power while the controllers ran. ${
+      p.failed === ''
+        ? 'They have booted again, and none of their services has failed. If a cluster does not form again, go back to the last snapshot'
+        : `They have booted again, but these services are not back: ${p.failed}. Repair that as after a real power cut, or go back to the last snapshot`
+    }: quorate snapshot restore ${p.snapshot}`,
+  notStartedAgain: 'This machine was restarted or lost power while the controllers ran. To bring them back: quorate up',
+  slept: (minutes: number) =>
+    `This machine slept for ${minutes} min. Clusters may need a minute to form again. If one does not, restore a snapshot.`,
   progressUnreadable: (reason: string) => `Your progress cannot be read, so the course is shown without it. ${reason}`
 } as const
 
@@ -66,6 +75,14 @@ export const labErrors = {
     message: `Controllers that are containers share the memory and the processors of this machine: none of them has a size, so --size ${p.size} would change nothing.`,
     fix: 'Leave out --size, or make virtual machines: quorate --engine vagrant up --size full'
   }),
+  'box-of-containers': (_: object) => ({
+    message: 'A box is for virtual machines, and these controllers are containers.',
+    fix: 'Leave out --box, or make virtual machines: quorate --engine vagrant up --box FILE'
+  }),
+  'box-too-late': (_: object) => ({
+    message: 'The controllers exist already, so another box would not change them.',
+    fix: 'Leave out --box, or remove the lab first: quorate destroy'
+  }),
   'prefix-invalid': (p: { prefix: string }) => ({
     message: `${p.prefix} is not a prefix for the lab's networks.`,
     fix: 'Give the first two numbers of a private network, from 10.0 to 10.255, such as 10.78.'
@@ -81,6 +98,10 @@ export const labErrors = {
   'controllers-not-running': (p: { nodes: string }) => ({
     message: `Not running: ${p.nodes}.`,
     fix: 'Run: quorate up'
+  }),
+  'controllers-not-up-yet': (p: { nodes: string }) => ({
+    message: `These new controllers have not finished booting yet (state of the system in each): ${p.nodes}.`,
+    fix: 'On a slow or busy machine they go on booting. Try again: the set-up continues where it stopped.'
   }),
   'controllers-not-up': (p: { nodes: string }) => ({
     message: `These controllers did not come up in time (state of the system in each): ${p.nodes}.`,
@@ -121,11 +142,11 @@ export const labErrors = {
   }),
   'lab-packages-need-apt': (p: { program: string }) => ({
     message: `This lab needs further packages, and ${p.program}, with which they are fetched, is not on this machine.`,
-    fix: 'On Debian or Ubuntu, run as root: apt-get install apt-utils debian-archive-keyring. Other systems cannot fetch them.'
+    fix: 'On Debian or Ubuntu, run as root: apt-get install apt-utils debian-archive-keyring. Elsewhere, use virtual machines, which fetch them by themselves: quorate --engine vagrant'
   }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `The packages of this lab could not be fetched (${p.detail}).`,
-    fix: 'This needs the network once. Check that `apt-get update` works on this machine, then try again. Finished downloads are kept.'
+    fix: 'This needs the network once. Check that this machine reaches its mirror of Debian (`apt-get update`), or deb.debian.org if it has no apt. Then try again.'
   }),
   'lab-packages-not-copied': (p: { node: string; detail: string }) => ({
     message: `The packages of this lab could not be copied to ${p.node} (${p.detail}).`,
@@ -134,6 +155,10 @@ export const labErrors = {
   'lab-no-room': (p: { lab: string; kind: 'memory' | 'disk'; node: string; needed: number; free: number }) => ({
     message: `The services of ${p.lab} need ${p.needed} MB of ${p.kind === 'disk' ? 'disk space' : 'memory'} on ${p.node || 'the lab host'}, which has ${p.free} MB free.`,
     fix: `Nothing was installed. ${p.kind === 'disk' ? 'Delete files or snapshots' : 'End programs there'} that you do not need, then try again.`
+  }),
+  'script-too-slow': (p: { script: string; node: string }) => ({
+    message: `${p.script} took too long on ${p.node}: it waited for a service, and gave up.`,
+    fix: 'If this machine is busy, close other programs and repeat the command. Otherwise see what is wrong: quorate check'
   }),
   'script-failed': (p: { script: string; node: string; exitCode: number; detail: string }) => ({
     message: `${p.script} failed on ${p.node} with exit code ${p.exitCode}: ${p.detail}`,

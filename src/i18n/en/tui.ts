@@ -175,6 +175,7 @@ export const tui = {
     doing: 'What Quorate will do',
     byQuorate: 'Quorate does this, see above.',
     plan: {
+      root: 'Ask once for your password (sudo), for the steps that need root. You become a member of the group of the engine, whose members can do what root can.',
       packages: (p: { names: string; download: string; disk: string }) =>
         `Install packages: ${p.names}. Up to ${p.download} to fetch, ${p.disk} on disk.`,
       controllers: (p: { disk: string }) =>

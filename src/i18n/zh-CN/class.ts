@@ -5,6 +5,8 @@ const newToken = '请在服务器上运行：lxc config trust add --name quorate
 export const classes: Messages['class'] = {
   steps: { 'copy-program': '正在把程序和课程复制到服务器' },
   joined: (server) => `服务器 ${server} 已信任本机。`,
+  lowLevel: (server: string) =>
+    `${server} 的引擎只在允许底层设置的项目中恢复快照，所以它上面的座位允许这类设置。每张课桌的网关仍然会拒绝它们：docs/classes.zh-CN.md。`,
   preparing: (server) => `正在准备 ${server}`,
   repeated: (p) =>
     `以下各项在“${p.column}”列里出现了不止一次，每项按一名学生处理：${p.names}。如果是不同的人，请用 --student-column 指定能区分他们的列。`,
@@ -165,9 +167,15 @@ export const classErrors = {
     message: `班级还有一部分留在：${p.servers}。`,
     fix: '等它们有应答后再运行一次。如果它们不会再恢复：quorate class remove --forget'
   }),
+  'class-no-node': (_: object) => ({
+    message: '课桌需要单独的 Node，而 npm 没能下载它。',
+    fix: '请确认 npm 能连上它的仓库，然后再运行一次。'
+  }),
   'class-restore-refused': (p) => ({
     message: `引擎拒绝恢复 ${p.node}：${p.detail}`,
-    fix: '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验。'
+    fix: p.detail.includes('is forbidden')
+      ? '引擎更新过了。请教师运行 `class add` 修复，然后再运行一次。不会丢失任何内容。'
+      : '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验。'
   }),
   'desk-absent': (_) => ({
     message: '这里不是班级的课桌，没有教师会看到你举手。',

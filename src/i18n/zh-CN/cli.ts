@@ -34,7 +34,11 @@ export const cli = {
     reset: '把控制节点回滚到实验的起点',
     snapshot: '保存、列出、恢复和删除三个控制节点的快照',
     box: '虚拟机的 box',
-    boxBuild: '用发行版的软件包制作 libvirt 的 box，不必下载现成的',
+    vm: '在 Windows 和 macOS 上：运行 Quorate 的 Linux 虚拟机',
+    vmShell: '在其中打开 shell',
+    vmStop: '停止控制节点和虚拟机；下一条命令会重新启动虚拟机',
+    vmRemove: '删除虚拟机及其中的控制节点；你的进度会保留',
+    boxBuild: '用发行版的软件包制作 libvirt 或 VirtualBox 的 box，不必下载现成的',
     snapshotSave: '在同一时刻保存三个控制节点',
     snapshotList: '列出快照',
     snapshotRestore: '恢复三个控制节点',
@@ -94,6 +98,9 @@ export const cli = {
     screenReader: '供屏幕阅读器使用：逐行的文字，没有任何图形（或设置 INK_SCREEN_READER=true）',
     verbose: '显示错误的底层原因',
     fix: '安装并启动缺少的部分',
+    user: '以 root 身份与 --fix 一起使用：允许这个用户使用引擎',
+    boxSource: '虚拟机所用 box 的文件或网址，代替公共 box',
+    boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
     newLab: '写出一个完整的小实验作为起点；如果文件夹不存在，就新建一门课程',
     prefix: '实验地址的前两段数字（默认 10.77，被占用时顺延）',
     keepSolved: '保留已解答实验的快照，下次验证从那里开始',
@@ -180,6 +187,8 @@ export const cli = {
       })[action]
   },
   box: {
+    written: (p: { file: string; release: number }) =>
+      `box 已写入 ${p.file}。拿到这个文件后运行：quorate up --box ${p.file} --release ${p.release}`,
     built: ({ name }: { name: string }) => `box 已就绪：${name}。quorate up --engine vagrant 会用它创建控制节点。`
   },
   destroy: {

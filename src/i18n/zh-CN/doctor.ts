@@ -1,15 +1,16 @@
 import { buildObstacle } from './engines/build-obstacles.ts'
+import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
 
 export const doctor = {
-  findings: { ...lxd.findings, ...vagrant.findings }
+  findings: { ...lxd.findings, ...vagrant.findings, ...hostFindings }
 } as const
 
 export const doctorErrors = {
   'image-tool-missing': (p: { program: string }) => ({
     message: `没有安装构建控制节点镜像所需的程序 ${p.program}。`,
-    fix: '请以 root 身份运行：quorate doctor --fix'
+    fix: '请运行：quorate doctor --fix'
   }),
   'image-build-failed': (p: { program: string; detail: string }) => ({
     message: `控制节点镜像构建失败：${p.program} 出错（${p.detail}）。`,
@@ -33,7 +34,7 @@ export const doctorErrors = {
     fix: '没有做任何改动。请在引擎中将它改名或删除，然后重新运行同一条命令。'
   }),
   'template-not-booting': (p: { state: string }) => ({
-    message: `控制节点模板已启动，但两分钟后仍未就绪（systemd 的状态：${p.state}）。`,
+    message: `控制节点模板已启动，但没有及时就绪（systemd 的状态：${p.state}）。`,
     fix: '如果本机负载很高，请稍后重新运行同一条命令，模板会重新制作；否则请运行：quorate doctor'
   }),
   'template-not-settled': (p: { detail: string }) => ({
@@ -46,11 +47,19 @@ export const doctorErrors = {
   }),
   'engine-group': (p: { group: string }) => ({
     message: `引擎正在运行，但只有 ${p.group} 组的成员可以使用它，当前用户不在该组中。`,
-    fix: `请运行：sudo usermod -aG ${p.group} "$USER"，注销并重新登录，然后重新运行同一条命令。`
+    fix: '请运行 quorate doctor --fix，它会把你加入该组。然后再运行一次。'
   }),
-  'root-needed': (p: { packages: string }) => ({
-    message: `安装和启动引擎需要 root 权限${p.packages === '' ? '' : `（缺少软件包：${p.packages}）`}。`,
-    fix: '请以 root 身份运行一次：quorate doctor --fix。之后，引擎所属组的成员不再需要 root。'
+  'root-needed': (p: { command: string }) => ({
+    message: '准备工作中需要 root 权限的部分没有完成。',
+    fix: `请重试，或者请管理员以 root 身份运行一次：${p.command}`
+  }),
+  'user-not-admitted': (p: { user: string; group: string; detail: string }) => ({
+    message: `无法把用户 ${p.user} 加入 ${p.group} 组：${p.detail}`,
+    fix: `请检查用户名。如果用户由目录服务管理，需要由它的管理员把该用户加入 ${p.group} 组。`
+  }),
+  'user-without-fix': (_: object) => ({
+    message: '--user 会改动本机，所以要和 --fix 一起使用。',
+    fix: '请以 root 身份运行：quorate doctor --fix --user 用户名'
   }),
   'no-package-manager': (p: { packages: string }) => ({
     message: `本机没有 apt-get，Quorate 不知道如何在这里安装缺少的软件：${p.packages}。`,
@@ -61,7 +70,7 @@ export const doctorErrors = {
     fix: `请以 root 身份运行：apt-get install ${p.packages}，解决它提示的问题，然后重新运行同一条命令。`
   }),
   'daemon-not-starting': (p: { name: string; folder: string }) => ({
-    message: `引擎 ${p.name} 已启动，但一分钟内没有应答。`,
+    message: `引擎 ${p.name} 已启动，但没有及时应答。`,
     fix: `原因见 ${p.folder} 中的日志。解决后请运行：quorate doctor --fix`
   })
 } as const

@@ -54,18 +54,22 @@ export const engineErrors = {
   }),
   'engine-permission': (_: object) => ({
     message: '引擎拒绝了当前用户：它的套接字只对 root 和所属用户组的成员开放。',
-    fix: '请把自己加入 `quorate doctor` 指出的用户组，重新登录后再执行一次。'
+    fix: '请运行 quorate doctor --fix，它会把你加入该组。然后再运行一次。'
   }),
   'engine-lost': (p: { detail: string }) => ({
     message: `与引擎的连接中途断开（${p.detail}）：引擎被停止或重启了。`,
     fix: '请运行：quorate doctor --fix。下一条命令会完成或撤销刚才进行到一半的操作。'
+  }),
+  'engine-busy': (_: object) => ({
+    message: '引擎在运行，但没有及时应答。它可能还在启动，或者本机非常忙。',
+    fix: '请稍等片刻再试。不会丢失任何内容。'
   }),
   'engine-full': (_: object) => ({
     message: '引擎的存储池已满。',
     fix: '请删除不再需要的快照（quorate snapshot list，quorate snapshot delete 名称），然后重试。'
   }),
   'engine-refused': (p: { detail: string }) => ({
-    message: `引擎拒绝了请求：${p.detail}`,
+    message: `引擎拒绝了请求：${p.detail.replace(/\.?\s*$/, '。')}`,
     fix: '请重试一次；如果仍被拒绝，请运行：quorate doctor'
   }),
   'controller-state-unknown': (p: { node: string }) => ({

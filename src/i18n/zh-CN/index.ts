@@ -11,6 +11,7 @@ import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { tui } from './tui.ts'
+import { vm, vmErrors } from './vm.ts'
 
 /** The Simplified Chinese catalogue. */
 export const zhCN = {
@@ -26,6 +27,7 @@ export const zhCN = {
   live,
   recordings,
   tui,
+  vm,
   errors: {
     ...checkErrors,
     ...classErrors,
@@ -36,6 +38,7 @@ export const zhCN = {
     ...engineErrors,
     ...gradeErrors,
     ...labErrors,
-    ...recordingsErrors
+    ...recordingsErrors,
+    ...vmErrors
   }
 } as const satisfies Messages

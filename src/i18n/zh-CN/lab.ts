@@ -2,6 +2,15 @@ const meant = (name: string | undefined): string => (name === undefined ? '' : `
 
 export const lab = {
   steps: { 'wait-for-image': '等待另一个 Quorate 准备镜像' },
+  restarted: (p: { failed: string; snapshot: string }) =>
+    `控制节点运行期间，本机重启过或断过电。${
+      p.failed === ''
+        ? '它们已经重新启动，没有服务失败。如果某个集群没有重新组成，可以回到最近的快照'
+        : `它们已经重新启动，但这些服务没有恢复：${p.failed}。请像对待真正的断电那样修复，或者回到最近的快照`
+    }：quorate snapshot restore ${p.snapshot}`,
+  notStartedAgain: '控制节点运行期间，本机重启过或断过电。要让它们恢复运行：quorate up',
+  slept: (minutes: number) =>
+    `本机休眠了 ${minutes} 分钟。集群可能需要一分钟才能重新组成；如果没有恢复，请恢复一个快照。`,
   progressUnreadable: (reason: string) => `无法读取你的学习进度，因此课程不显示进度。${reason}`
 } as const
 
@@ -61,6 +70,14 @@ export const labErrors = {
     message: `容器形式的控制节点共用本机的内存和处理器，各自没有固定的配置，因此 --size ${p.size} 不起任何作用。`,
     fix: '请去掉 --size，或者改用虚拟机：quorate --engine vagrant up --size full'
   }),
+  'box-of-containers': (_: object) => ({
+    message: 'box 用于虚拟机，而这些控制节点是容器。',
+    fix: '请去掉 --box，或者改用虚拟机：quorate --engine vagrant up --box 文件'
+  }),
+  'box-too-late': (_: object) => ({
+    message: '控制节点已经存在，换一个 box 不会改变它们。',
+    fix: '请去掉 --box，或者先删除实验环境：quorate destroy'
+  }),
   'prefix-invalid': (p: { prefix: string }) => ({
     message: `${p.prefix} 不能用作实验网络的前缀。`,
     fix: '请给出私有网络的前两段数字，从 10.0 到 10.255，例如 10.78。'
@@ -76,6 +93,10 @@ export const labErrors = {
   'controllers-not-running': (p: { nodes: string }) => ({
     message: `以下控制节点没有运行：${p.nodes}。`,
     fix: '请运行：quorate up'
+  }),
+  'controllers-not-up-yet': (p: { nodes: string }) => ({
+    message: `以下新建的控制节点还没有启动完（冒号后为各自的系统状态）：${p.nodes}。`,
+    fix: '机器较慢或较忙时，它们仍会继续启动。请重试：会从中断处继续。'
   }),
   'controllers-not-up': (p: { nodes: string }) => ({
     message: `以下控制节点没有在限定时间内就绪（冒号后为各自的系统状态）：${p.nodes}。`,
@@ -118,7 +139,7 @@ export const labErrors = {
   }),
   'lab-packages-need-apt': (p: { program: string }) => ({
     message: `本实验需要额外的软件包，但本机没有下载它们所需的 ${p.program}。`,
-    fix: '在 Debian 或 Ubuntu 上，请以 root 身份运行：apt-get install apt-utils debian-archive-keyring。其他系统无法下载这些软件包。'
+    fix: '在 Debian 或 Ubuntu 上，请以 root 身份运行：apt-get install apt-utils debian-archive-keyring。在其他系统上请使用虚拟机，它们会自己下载：quorate --engine vagrant'
   }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `无法下载本实验的软件包（${p.detail}）。`,
@@ -131,6 +152,10 @@ export const labErrors = {
   'lab-no-room': (p: { lab: string; kind: 'memory' | 'disk'; node: string; needed: number; free: number }) => ({
     message: `${p.lab} 的服务在${p.node ? ` ${p.node} ` : '实验主机'}上需要 ${p.needed} MB ${p.kind === 'disk' ? '磁盘空间' : '内存'}，那里只剩 ${p.free} MB。`,
     fix: `没有安装任何东西。请${p.kind === 'disk' ? '删除不再需要的文件或快照' : '结束那里不需要的程序'}，然后再试。`
+  }),
+  'script-too-slow': (p: { script: string; node: string }) => ({
+    message: `${p.script} 在 ${p.node} 上用时过长：它一直在等某个服务，最后放弃了。`,
+    fix: '如果本机很忙，请关闭其他程序后再试。否则请查看哪里有问题：quorate check'
   }),
   'script-failed': (p: { script: string; node: string; exitCode: number; detail: string }) => ({
     message: `${p.script} 在 ${p.node} 上失败，退出码 ${p.exitCode}：${p.detail}`,

@@ -166,6 +166,7 @@ export const tui = {
     doing: 'Quorate 将要做的事',
     byQuorate: '由 Quorate 处理，见上文。',
     plan: {
+      root: '为需要 root 权限的步骤询问一次你的密码（sudo）。你会被加入引擎的用户组，该组成员的权限实际上等同于 root。',
       packages: (p: { names: string; download: string; disk: string }) =>
         `安装软件包：${p.names}。最多下载 ${p.download}，占用磁盘 ${p.disk}。`,
       controllers: (p: { disk: string }) =>
@@ -223,7 +224,8 @@ export const tui = {
     'services-not-back': '请在 shell 里查看其中一个：systemctl status SERVICE',
     'snapshot-exists': '请换一个名称。',
     'script-failed': '请在那个控制节点的 shell 里查看，或者回到以前：按 s，在一个快照上按 Enter。',
-    'experiment-not-undone': '请在另一个终端里查看那个控制节点（quorate shell NODE）并重试，或者回到以前：按 s，在一个快照上按 Enter。'
+    'experiment-not-undone':
+      '请在另一个终端里查看那个控制节点（quorate shell NODE）并重试，或者回到以前：按 s，在一个快照上按 Enter。'
   },
   panes: { lesson: '讲义', tasks: '任务', cluster: '集群', shell: 'shell' },
   /** Other pages in the pane of the lesson. */

@@ -6,12 +6,14 @@ import type { Job, Report } from '../../engine/engine.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
 import type { NodeName } from '../../topology.ts'
-import { servicePaths } from '../host-services/host-services.ts'
+import { servicePaths } from '../host-services/paths.ts'
 import { LiveCluster } from '../live/live.ts'
 import { runExperimentAlone } from '../look/experiment.ts'
+import { presentSlowness } from '../look/speed.ts'
 import { type LabContext, openLab, withLab } from '../machines/session.ts'
 import { startOf } from '../snapshots/snapshot-names.ts'
 import { refuseDuringDrill } from '../store/drill.ts'
+import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { openCourseLab } from '../study/catch-up.ts'
 import { type Checker, openChecker } from '../study/checker.ts'
@@ -59,7 +61,8 @@ export interface LabConnection {
 export const connectLab = async (context: LabContext, courseFolder: string, job: Job): Promise<LabConnection> => {
   const { home } = context
   const silent: Job = { ...job, report: () => undefined }
-  const open = await openLab(context, 'to-look', job)
+  const opened = await openLab(context, 'to-look', job)
+  const open = { ...opened, slowness: slownessOf(opened) }
   const { controllers, record } = open
   const study = await openStudy(home, courseFolder)
   const differences = openDifferenceFinder(open, study)
@@ -73,7 +76,11 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   /** Checks run one after another, because they share the channels to the controllers. */
   let lastCheck: Promise<unknown> = Promise.resolve()
   const inTurn = <Result>(check: () => Promise<Result>): Promise<Result> => {
-    const next = lastCheck.then(check)
+    const next = lastCheck.then(async () => {
+      // The speed of a laptop changes while the UI is open: with its battery, and with other programs.
+      open.slowness = await presentSlowness(open)
+      return check()
+    })
     lastCheck = next.catch(() => undefined)
     return next
   }
@@ -118,7 +125,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     experiment: async (lab, asked, locale, signal, onStep, passed = []) => {
       await refuseDuringDrill(home)
       const { values } = study
-      const laboratory = { home, controllers, values, slowness: record.slowness, signal }
+      const laboratory = { home, controllers, values, slowness: open.slowness, signal }
       const experiments: ExperimentOptions = {
         only: [asked.id],
         passed,

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import { rm, stat, utimes } from 'node:fs/promises'
-import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { environmentError } from '../../errors.ts'
@@ -10,27 +9,8 @@ import { version } from '../../version.ts'
 import { readJson, removeFile, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { acquire, type Holder, holderOf, type Lock } from '../store/lock.ts'
-
-/**
- * The files of the lab host's services. Time source, virtual BMC and pager run in one process, which outlives the command that
- * started it. A file tells whether they should run, so that any command can start them again after a reboot or a crash, and so
- * that a process which starts too late ends at once.
- */
-export const servicePaths = ({ hostServices }: Home) => {
-  const file = (name: string): string => join(hostServices, name)
-  return {
-    /** Exists while the services should run, and names their lab. Touched whenever a process is started. */
-    wanted: file('wanted.json'),
-    /** Held by the process of the services. */
-    lock: file('process.lock'),
-    /** The last state that this process has reported. */
-    state: file('state.json'),
-    log: file('log'),
-    key: file('bmc-key.pem'),
-    certificate: file('bmc-certificate.pem'),
-    fencing: file('fencing.jsonl')
-  }
-}
+import { presentBoot } from './interruptions.ts'
+import { servicePaths } from './paths.ts'
 
 const wantedSchema = z.object({ lab: z.string() })
 
@@ -107,8 +87,8 @@ export const ensureHostServices = async (home: Home, lab: string, program: strin
 }
 
 /** Stores that the services of this lab should run. `ensureHostServices` starts them. */
-export const requestHostServices = (home: Home, lab: string): Promise<void> =>
-  writeJson(servicePaths(home).wanted, { lab })
+export const requestHostServices = async (home: Home, lab: string): Promise<void> =>
+  writeJson(servicePaths(home).wanted, { lab, boot: await presentBoot() })
 
 /** Milliseconds for the process to end by itself, after it has completed its power actions. */
 const endLimit = 10_000

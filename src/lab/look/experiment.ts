@@ -11,6 +11,7 @@ import type { NodeName } from '../../topology.ts'
 import type { Home } from '../store/home.ts'
 import { acquire } from '../store/lock.ts'
 import { clearPending, writePending } from '../store/pending.ts'
+import { withLongerLimits } from './slow-machine.ts'
 
 export interface ExperimentContext {
   readonly home: Home
@@ -108,10 +109,11 @@ export const runUntilHeld = async (
   const began = performance.now()
   const until = began + within * slowness
   const limit = scriptLimit * slowness
+  const sent = withLongerLimits(script, slowness)
   let seen: readonly StepResult[] | undefined
   for (;;) {
     const left = within === 0 ? limit : Math.min(limit, Math.max(1000, until - performance.now()))
-    const results = await Promise.all(nodes.map((node) => runOn(controllers, node, script, kept, left, signal)))
+    const results = await Promise.all(nodes.map((node) => runOn(controllers, node, sent, kept, left, signal)))
     if (signal.aborted) throw new Interrupted()
     const verdict = verdictOf(results)
     if (verdict === 'failed') seen = results

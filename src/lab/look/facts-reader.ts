@@ -98,13 +98,14 @@ export const takeLook = async (
 /** Reads facts from the controllers, in one round trip each, over channels that stay open. */
 export class FactsReader {
   readonly #controllers: Askable
-  readonly #slowness: number
+  /** The factor for time limits. A reader that stays open for hours is given the present one from time to time. */
+  slowness: number
   readonly #channels = new Map<NodeName, Channel>()
   #isClosed = false
 
   constructor(controllers: Askable, slowness: number) {
     this.#controllers = controllers
-    this.#slowness = slowness
+    this.slowness = slowness
   }
 
   look(wanted: WantedFacts): ReturnType<typeof takeLook> {
@@ -119,7 +120,7 @@ export class FactsReader {
   }
 
   async ask(node: NodeName, sections: readonly NamedSection[]): Promise<RecordedReply> {
-    const seconds = secondsFor(new Set(sections.map(({ probe }) => probe)).size) * this.#slowness
+    const seconds = secondsFor(new Set(sections.map(({ probe }) => probe)).size) * this.slowness
     const context = { node, topology: this.#controllers.identity.topology }
     // A channel that was open may have closed since (a reboot, a restore): then a new one is tried, once.
     for (const isNew of [false, true]) {
@@ -129,8 +130,8 @@ export class FactsReader {
         if (isNew) return { reason: await this.#whyNot(node) }
         continue
       }
-      const script = buildScript(sections, context, randomBytes(16).toString('hex'), seconds, this.#slowness)
-      const milliseconds = seconds * 1000 + transportTime
+      const script = buildScript(sections, context, randomBytes(16).toString('hex'), seconds, this.slowness)
+      const milliseconds = seconds * 1000 + transportTime * this.slowness
       const answer = await channel.ask(script.text, { milliseconds, bytes: script.bytes })
       if (answer.kind === 'output') return { nonce: script.nonce, output: answer.text }
       this.#channels.delete(node)

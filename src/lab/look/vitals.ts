@@ -41,7 +41,7 @@ export const parseVitals = (text: string): Vitals | undefined => {
   }
 }
 
-/** In ms. */
+/** In ms, to be multiplied by the machine's slowness. */
 const answerLimit = 10_000
 
 /**
@@ -58,9 +58,11 @@ export interface WhenToRead {
 /** Reads vitals over channels that stay open, because opening one takes much longer than a question. */
 export class VitalsReader {
   readonly #controllers: Controllers
+  readonly #slowness: number
   readonly #channels = new Map<NodeName, Channel>()
 
-  constructor(controllers: Controllers) {
+  constructor(controllers: Controllers, slowness: number) {
+    this.#slowness = slowness
     this.#controllers = controllers
   }
 
@@ -68,7 +70,7 @@ export class VitalsReader {
   async read(node: NodeName, { whenBooted = false }: WhenToRead = {}): Promise<Vitals | undefined> {
     const channel = this.#channels.get(node) ?? (await this.#open(node))
     const answer = await channel?.ask(whenBooted ? untilBooted + script : script, {
-      milliseconds: answerLimit,
+      milliseconds: answerLimit * this.#slowness,
       bytes: 64_000
     })
     if (answer?.kind === 'output') return parseVitals(answer.text)

@@ -7,10 +7,12 @@ import { listenForPages, type PagerStore } from '../../host-services/pager-serve
 import { createPower, type LabOperation } from '../../host-services/power.ts'
 import { keepListening, type ServiceState } from '../../host-services/service.ts'
 import { listenForTime } from '../../host-services/time-server.ts'
+import { watchSleep } from '../../sleep.ts'
 import { hostPorts, nodeNames, type Topology, topologyOf } from '../../topology.ts'
 import { recordFencing } from '../host-services/fencing.ts'
-import { acquireServiceLock, reportState, servicePaths, wantedLab } from '../host-services/host-services.ts'
+import { acquireServiceLock, reportState, wantedLab } from '../host-services/host-services.ts'
 import { readPager } from '../host-services/pager.ts'
+import { servicePaths } from '../host-services/paths.ts'
 import { readDeadBmcs } from '../store/drill.ts'
 import { writeJson } from '../store/files.ts'
 import { readLearner } from '../store/learner.ts'
@@ -141,6 +143,7 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
     keepListening(() => listenForRedfish(bmc, labHost, hostPorts.bmc), onState('bmc'), signal),
     keepListening(() => listenForPages(pager, labHost, hostPorts.pager), onState('pager'), signal)
   ]
+  const stopWatching = watchSleep((sleep) => void writeJson(home.sleep, sleep).catch(() => undefined))
   try {
     while (!signal.aborted) {
       const wanted = (await wantedLab(home)) === record.id && (await readRecord(home))?.id === record.id
@@ -148,6 +151,7 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
       await pause(lookInterval, undefined, { signal }).catch(() => undefined)
     }
   } finally {
+    stopWatching()
     stop.abort()
     await Promise.all(services)
   }

@@ -2,6 +2,7 @@ import type { Engine, Job } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { callError, environmentError } from '../../errors.ts'
 import { ensureHostServices } from '../host-services/host-services.ts'
+import { guessSlowness, presentSlowness } from '../look/speed.ts'
 import { recover, type StateIntent } from '../snapshots/recover.ts'
 import { isRollbackDue, rollBack } from '../snapshots/rollback.ts'
 import { noteActivity } from '../store/activity.ts'
@@ -25,6 +26,8 @@ export interface LabContext {
   readonly command: string
   /** The value of `--engine`, if given. */
   readonly engine: EngineKind | undefined
+  /** Limits the measured slowness, where somebody else is root on the controllers and could make it up. */
+  readonly mostSlowness?: number
 }
 
 /** An open lab. */
@@ -70,6 +73,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       isRollbackDue(record) && (await readLiveDrill(home)) === undefined
     const engine = await connect(record.engine)
     let controllers = await engine.controllers(identityOf(record))
+    const unmeasured = (): OpenLab => ({ home, record, controllers, slowness: guessSlowness({ record }) })
     // They may have ended with a reboot, or belong to an older version.
     await ensureHostServices(home, record.id, program)
     if ((await readPending(home)) !== undefined || (await mustRollBack())) {
@@ -78,21 +82,24 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       const pending = await readPending(home)
       record = await requireRecord(context)
       if (pending?.action === 'destroy') throw environmentError('lab-broken-off', { name: record.id })
-      if (pending !== undefined) await recover({ home, record, controllers }, pending, intent, job)
+      if (pending !== undefined) await recover(unmeasured(), pending, intent, job)
       record = await requireRecord(context)
       // A restore may have created another generation of a machine.
       controllers = controllers.withIdentity(identityOf(record))
       if (await mustRollBack()) {
-        await rollBack({ home, record, controllers }, intent, job)
+        await rollBack(unmeasured(), intent, job)
         record = await requireRecord(context)
         controllers = controllers.withIdentity(identityOf(record))
       }
       if (!keepsLock) await release()
     }
+    // A shell has no time limit.
+    const slowness = how === 'to-enter' ? record.slowness : await presentSlowness(unmeasured())
     return {
       home,
       record,
       controllers,
+      slowness: Math.min(slowness, context.mostSlowness ?? slowness),
       close: async () => {
         controllers.close()
         await release()

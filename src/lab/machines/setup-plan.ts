@@ -5,6 +5,8 @@ import type { StatusDocument } from './status.ts'
 
 /** A step of the set-up; steps are done in the order of the plan. */
 export type PlanItem =
+  /** Ask for root, once: for the packages, the engine, and the user's right to use it. */
+  | { readonly kind: 'root' }
   | { readonly kind: 'packages'; readonly names: string; readonly cost: Cost }
   /** Start the engine, and create what labs need there. */
   | { readonly kind: 'engine' }
@@ -23,11 +25,15 @@ export interface Survey {
 /** Whether `doctor --fix` is to put it right. */
 export const needsFix = ({ level, fixable }: DoctorFinding): boolean => level !== 'ok' && fixable
 
-/** The steps of the set-up. An engine that does not answer yet cannot say whether it has an image: then it has none. */
+/**
+ * The steps of the set-up. An engine that does not answer yet cannot say whether it has an image: then it has none.
+ * @param wasRestarted this machine was restarted while the controllers ran
+ */
 export const planOf = (
   engine: EngineKind,
   findings: readonly DoctorFinding[],
-  lab: StatusDocument['lab']
+  lab: StatusDocument['lab'],
+  wasRestarted = false
 ): readonly PlanItem[] => {
   const { costs, findings: ids } = engines[engine]
   const toFix = findings.filter(needsFix)
@@ -38,14 +44,17 @@ export const planOf = (
   const hasImage = findings.some(({ id, level }) => id === ids.image && level === 'ok')
   const from = findings.find(({ id }) => id === ids.mirror)?.detail
   const isAbsent = lab === 'absent'
+  // A lab that exists is started without a password, unless the engine itself needs root.
+  const needsRoot = toFix.some((one) => one.needsRoot && (isAbsent || one.level === 'error'))
   return [
+    ...(needsRoot ? [{ kind: 'root' } as const] : []),
     ...(names.length > 0 ? [{ kind: 'packages', names: names.join(' '), cost: costs.packages } as const] : []),
     ...(toFix.some(({ id }) => ids.engine.includes(id)) ? [{ kind: 'engine' } as const] : []),
     ...(isAbsent && !hasImage
       ? [{ kind: 'image', cost: costs.image, ...(from === undefined ? {} : { from }) } as const]
       : []),
     ...(isAbsent ? [{ kind: 'controllers', cost: costs.controllers } as const] : []),
-    ...(lab === 'stopped' || lab === 'partial' ? [{ kind: 'start' } as const] : [])
+    ...(lab === 'stopped' || lab === 'partial' || wasRestarted ? [{ kind: 'start' } as const] : [])
   ]
 }
 
@@ -58,7 +67,7 @@ export type NextStep = 'ready' | 'blocked' | 'start' | 'install'
 /** The next step that the set-up offers. Where the controllers run, no problem of the machine blocks anything. */
 export const nextStep = ({ findings, plan }: Survey): NextStep => {
   const has = (...kinds: readonly PlanItem['kind'][]): boolean => plan.some(({ kind }) => kinds.includes(kind))
-  const isInstalling = has('packages', 'image', 'controllers')
+  const isInstalling = has('root', 'packages', 'image', 'controllers')
   if (!isInstalling && !has('start')) return 'ready'
   if (findings.some(({ level, fixable }) => level === 'error' && !fixable)) return 'blocked'
   return isInstalling ? 'install' : 'start'

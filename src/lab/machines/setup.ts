@@ -1,6 +1,8 @@
 import type { Engine, Job } from '../../engine/engine.ts'
 import { chooseEngine } from '../../engine/open.ts'
+import { wasRestarted } from '../host-services/interruptions.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
+import type { LabNotice } from './notices.ts'
 import { releaseOfLab } from './release.ts'
 import type { LabContext } from './session.ts'
 import { needsFix, planOf, type Survey } from './setup-plan.ts'
@@ -29,11 +31,15 @@ export const survey = async (context: LabContext): Promise<Survey> => {
   const kind = record?.engine ?? (await chooseEngine(asked))
   const engine = await connect(kind)
   const [findings, lab] = await Promise.all([engine.examine(await releaseOfLab(context)), stateOf(engine, record)])
-  return { engine: kind, findings, plan: planOf(kind, findings, lab) }
+  return { engine: kind, findings, plan: planOf(kind, findings, lab, await wasRestarted(home)) }
 }
 
-/** As `doctor --fix` and `up` do it. */
-export const setUp = async (context: LabContext, { engine: kind, findings }: Survey, job: Job): Promise<void> => {
+/** As `doctor --fix` and `up` do it. The step `root` of the plan is done before, because it needs the terminal. */
+export const setUp = async (
+  context: LabContext,
+  { engine: kind, findings }: Survey,
+  job: Job
+): Promise<readonly LabNotice[]> => {
   if (findings.some(needsFix)) await (await context.connect(kind)).fix(await releaseOfLab(context), job)
-  await up(context, async () => kind, {}, job)
+  return up(context, async () => kind, {}, job)
 }

@@ -1,11 +1,12 @@
-import { performance } from 'node:perf_hooks'
 import { deskPrefix, isInDesk } from '../../desk.ts'
 import type { ControllerStatus, Engine, Job } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
-import { callError, environmentError } from '../../errors.ts'
+import { callError, environmentError, QuorateError } from '../../errors.ts'
 import type { Release } from '../../release.ts'
 import { defaultPrefix, isPrefix, type MachineSize, nodeNames } from '../../topology.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
+import { wasRestarted } from '../host-services/interruptions.ts'
+import { guessSlowness, measureSpeed } from '../look/speed.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { recover } from '../snapshots/recover.ts'
 import { untouched } from '../snapshots/snapshot-names.ts'
@@ -18,6 +19,7 @@ import { readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../store/record.ts'
 import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefix } from './addresses.ts'
 import { finishDestroy } from './destroy.ts'
+import { afterRestart, firewallNotices, type LabNotice } from './notices.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
 import { releaseOfNewLab } from './release.ts'
 import { type LabContext, requireRecord } from './session.ts'
@@ -29,13 +31,9 @@ export interface UpOptions {
   readonly size?: MachineSize
   readonly seed?: string
   readonly release?: Release
+  /** The file or URL of a box for Vagrant. */
+  readonly box?: string
 }
-
-/**
- * Milliseconds that three controllers take to start on the reference machine, which has two cores and runs containers. On a
- * machine that takes twice as long, all time limits are doubled.
- */
-const referenceBoot = 4000
 
 /** Claims the networks of the requested prefix, or of the first free one. */
 const choosePrefix = async (asked: string | undefined): Promise<ClaimedPrefix> => {
@@ -125,32 +123,44 @@ const createMissing = async (
   await controllers.create(job)
 }
 
+/** Measures the controllers, and stores the speed of their processor. */
+const withSpeed = async (lab: OpenLab): Promise<OpenLab> => {
+  const speed = await measureSpeed(lab)
+  if (speed === undefined) return lab
+  const record = { ...lab.record, slowness: speed.ofProcessor }
+  if (record.slowness !== lab.record.slowness) await writeRecord(lab.home, record)
+  return { ...lab, record, slowness: speed.slowness }
+}
+
 /** Starts the controllers, and completes a new lab with ssh keys and its first snapshot. */
 const startLab = async (
   { program }: LabContext,
   lab: OpenLab,
   machines: readonly ControllerStatus[],
   job: Job
-): Promise<LabRecord> => {
+): Promise<readonly LabNotice[]> => {
   const { home, record, controllers } = lab
+  const isNew = !record.snapshots.some(({ name }) => name === untouched)
+  const isAfterRestart = !isNew && (await wasRestarted(home))
   await controllers.thaw(nodeNames)
   await requestHostServices(home, record.id)
-  const isNew = !record.snapshots.some(({ name }) => name === untouched)
   // Controllers ask for the time when they boot, and again only after a minute: the time source has to run before. New
   // controllers do not ask yet, and need not wait for it.
   if (!isNew) await ensureHostServices(home, record.id, program)
-  const began = performance.now()
   if (machines.some(({ state }) => state !== 'running')) {
     job.report({ step: 'start-controllers' })
     await controllers.start(nodeNames)
   }
-  await waitUntilUp(lab, job)
-  if (!isNew) return record
+  await waitUntilUp(lab, job).catch((error: unknown) => {
+    // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.
+    if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
+  })
+  const measured = await withSpeed(lab)
+  if (!isNew) return isAfterRestart ? [await afterRestart(measured)] : []
   await trustEachOther(controllers)
-  const slowness = Math.max(1, (performance.now() - began) / referenceBoot)
-  const saved = await saveSnapshot({ ...lab, record: { ...record, slowness } }, untouched, job)
+  await saveSnapshot(measured, untouched, job)
   await ensureHostServices(home, record.id, program)
-  return saved
+  return firewallNotices(measured, job)
 }
 
 /** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */
@@ -159,7 +169,7 @@ export const up = async (
   choose: () => Promise<EngineKind>,
   options: UpOptions,
   job: Job
-): Promise<LabRecord> => {
+): Promise<readonly LabNotice[]> => {
   const { home } = context
   const fixed = isInDesk() && (['prefix', 'release', 'seed'] as const).find((option) => options[option] !== undefined)
   if (fixed) throw callError('desk-option', { option: `--${fixed}` })
@@ -175,10 +185,15 @@ export const up = async (
     if (options.size !== undefined && !engines[kind].hasSizes)
       throw callError('size-of-containers', { size: options.size })
     const engine = await context.connect(kind)
+    if (options.box !== undefined) {
+      if (engine.takeBox === undefined) throw callError('box-of-containers', {})
+      if (known?.snapshots.length) throw callError('box-too-late', {})
+      await engine.takeBox(options.box, known?.release ?? options.release ?? (await releaseOfNewLab(context)), job)
+    }
     const { record, claim } = await plan(context, kind, engine, known, options)
     const controllers = await engine.controllers(identityOf(record))
     try {
-      let lab: OpenLab = { home, record, controllers }
+      let lab: OpenLab = { home, record, controllers, slowness: guessSlowness({ record }) }
       const pending = await readPending(home)
       if (pending !== undefined && pending.action !== 'destroy') {
         await recover(lab, pending, 'keep', job)

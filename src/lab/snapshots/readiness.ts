@@ -1,10 +1,11 @@
 import type { Job } from '../../engine/engine.ts'
+import { hostSlowness } from '../../engine/host-slowness.ts'
 import { environmentError } from '../../errors.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { FactsReader } from '../look/facts-reader.ts'
 import { notHealthy, notRunning, readHealth } from '../look/health.ts'
 import { isUp, type Vitals, VitalsReader } from '../look/vitals.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SnapshotRecord } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
 
@@ -32,10 +33,11 @@ export interface MissingServices {
 
 /** Opens channels to the controllers for as long as `ask` takes. */
 export const withReaders = async <T>(
-  { controllers, record }: OpenLab,
+  lab: OpenLab,
   ask: (readers: { readonly vitals: VitalsReader; readonly facts: FactsReader }) => Promise<T>
 ): Promise<T> => {
-  const readers = { vitals: new VitalsReader(controllers), facts: new FactsReader(controllers, record.slowness) }
+  const [{ controllers }, slowness] = [lab, slownessOf(lab)]
+  const readers = { vitals: new VitalsReader(controllers, slowness), facts: new FactsReader(controllers, slowness) }
   try {
     return await ask(readers)
   } finally {
@@ -49,11 +51,13 @@ export const withReaders = async <T>(
  * its start may not start after a restore: the nodes of RabbitMQ, for example, would then disagree about the last member.
  */
 export const readWhenStarted = async (
-  { record }: OpenLab,
+  lab: OpenLab,
   reader: VitalsReader,
   job: Job
 ): Promise<ReadonlyMap<NodeName, Vitals>> => {
   let vitals = await reader.readAll()
+  // One late answer on a busy machine is no reason to give up.
+  if (vitals.size < nodeNames.length) vitals = await reader.readAll()
   const starts = (): boolean => [...vitals.values()].some(({ systemState }) => systemState === 'starting')
   if (!starts()) return vitals
   job.report({ step: 'wait-for-start' })
@@ -61,7 +65,7 @@ export const readWhenStarted = async (
     vitals = await reader.readAll({ whenBooted: true })
     return starts() ? undefined : true
   }
-  await waitFor(look, { limit: startLimit * record.slowness, interval: 300, signal: job.signal })
+  await waitFor(look, { limit: startLimit * slownessOf(lab), interval: 300, signal: job.signal })
   return vitals
 }
 
@@ -69,11 +73,7 @@ export const readWhenStarted = async (
 export const waitUntilUp = (lab: OpenLab, job: Job): Promise<ReadonlyMap<NodeName, Vitals>> =>
   withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job))
 
-const untilUp = async (
-  { controllers, record }: OpenLab,
-  reader: VitalsReader,
-  job: Job
-): Promise<ReadonlyMap<NodeName, Vitals>> => {
+const untilUp = async (lab: OpenLab, reader: VitalsReader, job: Job): Promise<ReadonlyMap<NodeName, Vitals>> => {
   const seen = new Map<NodeName, Vitals>()
   const up = new Set<NodeName>()
   job.report({ step: 'wait-for-controllers', done: 0 })
@@ -86,18 +86,19 @@ const untilUp = async (
             const vitals = await reader.read(node, { whenBooted: true })
             if (vitals === undefined) return
             seen.set(node, vitals)
-            if (isUp(controllers, node, vitals)) up.add(node)
+            if (isUp(lab.controllers, node, vitals)) up.add(node)
           })
       )
       job.report({ step: 'wait-for-controllers', done: up.size / nodeNames.length })
       return up.size === nodeNames.length ? up : undefined
     },
-    { limit: bootLimit * record.slowness, interval: 150, signal: job.signal }
+    { limit: bootLimit * Math.max(slownessOf(lab), hostSlowness()), interval: 150, signal: job.signal }
   )
   if (all === undefined) {
     const late = nodeNames.filter((node) => !up.has(node))
     const states = late.map((node) => `${node}: ${seen.get(node)?.systemState ?? '-'}`)
-    throw environmentError('controllers-not-up', { nodes: states.join(', ') })
+    const isNew = lab.record.snapshots.length === 0
+    throw environmentError(isNew ? 'controllers-not-up-yet' : 'controllers-not-up', { nodes: states.join(', ') })
   }
   return seen
 }
@@ -140,7 +141,7 @@ export const waitForServices = async (
         job.report({ step: 'wait-for-services', done: wanted === 0 ? 1 : 1 - absent / wanted })
         return missing.length === 0 ? true : undefined
       },
-      { limit: servicesLimit(snapshot) * lab.record.slowness, interval: 300, signal: job.signal }
+      { limit: servicesLimit(snapshot) * slownessOf(lab), interval: 300, signal: job.signal }
     )
   )
   return missing

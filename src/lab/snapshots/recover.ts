@@ -1,7 +1,7 @@
 import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
 import { undo } from '../look/experiment.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
@@ -24,7 +24,7 @@ export const recover = async (
   if (pending.action !== 'experiment') return recoverSnapshots(lab, pending, job)
   job.report({ step: 'recover' })
   const left = await undo(
-    { controllers: lab.controllers, slowness: lab.record.slowness, signal: job.signal },
+    { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal },
     pending.undoing,
     // A shell and a roll-back are the ways out where the undoing fails: they must not wait for it.
     intent === 'keep' ? undefined : 0

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { link, mkdir, readFile, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import writeFileAtomic from 'write-file-atomic'
 import type { z } from 'zod'
 import { environmentError, isSystemError } from '../../errors.ts'
@@ -38,11 +39,26 @@ export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T
   }
 }
 
+/** Windows refuses to replace a file while another process reads it. That takes milliseconds. */
+const replaceFile = async (
+  path: string,
+  text: string,
+  triesLeft = process.platform === 'win32' ? 40 : 0
+): Promise<void> => {
+  try {
+    await writeFileAtomic(path, text, { mode: 0o600 })
+  } catch (error) {
+    if (triesLeft === 0 || !(isSystemError(error) && ['EPERM', 'EBUSY', 'EACCES'].includes(error.code))) throw error
+    await pause(50)
+    await replaceFile(path, text, triesLeft - 1)
+  }
+}
+
 /** Replaces a file atomically and syncs it to disk. */
 export const writeJson = (path: string, value: unknown): Promise<void> =>
   writingState(path, async () => {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-    await writeFileAtomic(path, `${JSON.stringify(value, undefined, 2)}\n`, { mode: 0o600 })
+    await replaceFile(path, `${JSON.stringify(value, undefined, 2)}\n`)
   })
 
 /**

@@ -20,6 +20,12 @@ export interface Home {
   readonly pending: string
   /** Written when a command has worked on the controllers. */
   readonly activity: string
+  /** The last measurement of the controllers' speed. */
+  readonly speed: string
+  /** When this machine last woke from sleep while the lab ran. */
+  readonly sleep: string
+  /** On Windows and macOS: the virtual machine in which Quorate runs. */
+  readonly vm: string
   /** Held by a command that changes the lab. */
   readonly lock: string
   /** Held while a line is appended to the journal. */
@@ -61,6 +67,9 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     earlier: file('earlier.json'),
     pending: file('pending.json'),
     activity: file('activity'),
+    speed: file('speed.json'),
+    sleep: file('host-services/sleep.json'),
+    vm: file('vm.json'),
     lock: file('lab.lock'),
     journalLock: file('journal.lock'),
     uiLock: file('ui.lock'),

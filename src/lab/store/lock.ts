@@ -4,10 +4,11 @@ import { dirname } from 'node:path'
 import { z } from 'zod'
 import { environmentError, isSystemError } from '../../errors.ts'
 import { isMissing, writingState } from './files.ts'
+import { isAlive, ownMark } from './liveness.ts'
 
 const holderSchema = z.object({
   pid: z.int().positive(),
-  /** The start time of the process. Tells it from a later process with the same number. */
+  /** Tells the process from a later one with the same number: see `ownMark`. */
   born: z.string(),
   command: z.string().max(200),
   since: z.string()
@@ -19,27 +20,6 @@ export type Holder = z.infer<typeof holderSchema>
 export interface Lock {
   /** Can be called twice. */
   release(): Promise<void>
-}
-
-/** The start time of a process in clock ticks: field 22 of /proc/PID/stat, see proc(5). Empty where there is no /proc. */
-const startTimeOf = async (pid: number): Promise<string> => {
-  try {
-    const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-    // The second field is the program's name in parentheses, which may itself contain spaces and parentheses.
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? ''
-  } catch {
-    return ''
-  }
-}
-
-const isAlive = async (holder: Holder): Promise<boolean> => {
-  try {
-    process.kill(holder.pid, 0)
-  } catch (error) {
-    // EPERM: the process exists and belongs to another user.
-    if (!(isSystemError(error) && error.code === 'EPERM')) return false
-  }
-  return holder.born === '' || holder.born === (await startTimeOf(holder.pid))
 }
 
 const read = async (path: string): Promise<{ text: string; holder: Holder | undefined } | undefined> => {
@@ -69,7 +49,7 @@ const takeLock = async (path: string, command: string): Promise<Lock | Holder> =
   const unique = `${path}.${process.pid}.${randomBytes(6).toString('hex')}`
   const holder: Holder = {
     pid: process.pid,
-    born: await startTimeOf(process.pid),
+    born: await ownMark(),
     command,
     since: new Date().toISOString()
   }

@@ -7,4 +7,9 @@ export interface OpenLab {
   readonly home: Home
   readonly record: LabRecord
   readonly controllers: Controllers
+  /** How slow the controllers are now, if that was measured. */
+  readonly slowness?: number
 }
+
+/** The factor for time limits. */
+export const slownessOf = (lab: Pick<OpenLab, 'record' | 'slowness'>): number => lab.slowness ?? lab.record.slowness

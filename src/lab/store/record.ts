@@ -46,7 +46,7 @@ const recordSchema = z.object({
   release: z.literal(releases).default(12),
   createdAt: z.string(),
   generations: perNode(z.int().positive()),
-  /** How much slower this machine is than the reference machine, at least 1. Time limits are multiplied by it. */
+  /** How much slower the processor of a controller was than the reference at the last `up`. The budgets of drills grow with it. */
   slowness: z.number().min(1),
   snapshots: z.array(snapshotSchema)
 })

@@ -8,7 +8,7 @@ import { appendJournal, type JournalLine, readJournal } from '../store/journal.t
 import type { OpenLab } from '../store/open-lab.ts'
 import type { LabRecord } from '../store/record.ts'
 import { providePackages } from './packages.ts'
-import { applySolution } from './solve.ts'
+import { solveForLearner } from './solve.ts'
 import { noteOpened, type Study } from './study.ts'
 
 const has = ({ record }: OpenLab, name: string): boolean => record.snapshots.some((snapshot) => snapshot.name === name)
@@ -99,10 +99,9 @@ const solveUpTo = async (open: OpenLab, study: Study, lab: CourseLab, job: Job, 
   if (asked !== undefined) throw callError('exam-no-help', { lab: asked.id })
   const back = await restoreByName(open, snapshot, job)
   for (const candidate of between) {
-    const tasks = await applySolution(back, candidate, study.values, job, {
+    await solveForLearner(back, candidate, study.values, job, {
       onTask: (task) => onSolve(candidate, task)
     })
-    await appendJournal(back.home, ...tasks.map((task) => ({ event: 'solved', lab: candidate.id, task }) as const))
   }
   await providePackages(back, lab, job)
   return { ...back, record: await saveSnapshot(back, startOf(lab), job, { lab: lab.id }) }

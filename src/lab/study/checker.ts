@@ -8,7 +8,7 @@ import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { pause } from '../../pause.ts'
 import { FactsReader, type RecordedLook } from '../look/facts-reader.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Study } from './study.ts'
 
 /** Runs checks on the real controllers over channels that stay open between runs. */
@@ -42,10 +42,11 @@ export const clock: Clock = {
 
 /** Opens a checker on a lab. Its reports are in the given language. */
 export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
-  const { slowness } = lab.record
-  const reader = new FactsReader(lab.controllers, slowness)
+  const reader = new FactsReader(lab.controllers, slownessOf(lab))
   return {
     check: async (labs, { settle, signal, report, onWait, experiments, onLook }) => {
+      const slowness = slownessOf(lab)
+      reader.slowness = slowness
       let hasLooked = false
       return runChecks({
         course: study.course,

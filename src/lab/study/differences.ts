@@ -14,7 +14,7 @@ import { redact } from '../../course/redact.ts'
 import type { ProbeId } from '../../probe/registry.ts'
 import type { NodeName } from '../../topology.ts'
 import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { forEachNode } from '../store/record.ts'
 import type { Study } from './study.ts'
 
@@ -41,13 +41,13 @@ const differencesIn =
 
 /** Asks a controller for its set-up. One that cannot be entered has none to compare: its checks say so. */
 export const describeNode = async (
-  { record, controllers }: OpenLab,
+  lab: OpenLab,
   node: NodeName,
   probes: readonly ProbeId[]
 ): Promise<RawDescription> => {
-  const channel = await controllers.openChannel(node).catch(() => undefined)
+  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
   try {
-    const limits = { milliseconds: limit * record.slowness, bytes: maxDescriptionBytes }
+    const limits = { milliseconds: limit * slownessOf(lab), bytes: maxDescriptionBytes }
     const answer = await channel?.ask(descriptionScript(probes), limits).catch(() => undefined)
     return answer?.kind === 'output' ? decodeDescription(answer.text) : []
   } finally {

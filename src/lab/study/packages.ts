@@ -1,15 +1,16 @@
 import { hash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { freemem } from 'node:os'
 import { join } from 'node:path'
 import type { CourseLab } from '../../course/course.ts'
 import { isInDesk } from '../../desk.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions, Job } from '../../engine/engine.ts'
+import { availableMemory } from '../../engine/host.ts'
 import { architectureOf } from '../../engine/image/recipe.ts'
 import { fetchPackages } from '../../engine/packages/fetch.ts'
-import { defect, environmentError, Interrupted } from '../../errors.ts'
+import { fetchOnController } from '../../engine/packages/fetch-on-controller.ts'
+import { defect, environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import { rootFolder } from '../../root.ts'
 import { stripControl } from '../../text.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
@@ -68,7 +69,7 @@ const requireRoom = async (
     if (free < needed) throw environmentError('lab-no-room', { lab: id, kind, node: node ?? '', needed, free })
   }
   // A desk sees only its own memory. That of its controllers is reserved.
-  if (!isInDesk()) require('memory', freemem())
+  if (!isInDesk()) require('memory', availableMemory())
   require('disk', (await controllers.space()).free)
   for (const node of nodes) {
     const [memory, disk] = (await demand(controllers, node, printRoom, { signal })).split('\n')
@@ -102,7 +103,13 @@ export const providePackages = async ({ home, record, controllers }: OpenLab, la
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
   for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-    const archive = await fetchPackages({ target, packages: lab.packages, installed, folder }, job)
+    const order = { target, packages: lab.packages, installed, folder }
+    const archive = await fetchPackages(order, job).catch((error: unknown) => {
+      const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
+      // Containers have no way to the internet.
+      if (!lacksApt || record.engine !== 'vagrant') throw error
+      return fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
+    })
     await copy(archive, alike)
     await rm(archive)
   }

@@ -3,48 +3,54 @@ import { basename } from 'node:path'
 import type { CourseLab } from '../../course/course.ts'
 import { solutionScripts, type TaskScript } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
-import type { Controllers, Job } from '../../engine/engine.ts'
+import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
 import { stripControl } from '../../text.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { withLongerLimits } from '../look/slow-machine.ts'
+import { appendJournal } from '../store/journal.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { providePackages } from './packages.ts'
 import { taskOf } from './study.ts'
 
-/** Called before each task, to show progress. */
-export type OnTask = (task: string) => void
+/** Called before each task, which waits for it. */
+export type OnTask = (task: string) => unknown
+
+/** The exit code of timeout(1) for a command that it has ended. */
+const timedOut = 124
 
 /** Lines shown of a failed script's output: its end, which tells the reason. */
 const shownLines = 5
 
 /** Runs a script file of the course as root on several controllers at once, with the learner's values filled in. */
 export const runScript = async (
-  controllers: Controllers,
+  open: OpenLab,
   file: string,
   nodes: readonly NodeName[],
   values: Values,
   signal: AbortSignal
-): Promise<void> => runText(controllers, basename(file), await readFile(file, 'utf8'), nodes, values, signal)
+): Promise<void> => runText(open, basename(file), await readFile(file, 'utf8'), nodes, values, signal)
 
 /** The same for a script without a file of its own. */
 export const runText = async (
-  controllers: Controllers,
+  open: OpenLab,
   name: string,
   text: string,
   nodes: readonly NodeName[],
   values: Values,
   signal: AbortSignal
 ): Promise<void> => {
-  const script = fill(text, values)
+  const script = withLongerLimits(fill(text, values), slownessOf(open))
   const environment = { DEBIAN_FRONTEND: 'noninteractive' }
   const results = await Promise.all(
     nodes.map(async (node) => ({
       node,
-      ...(await controllers.exec(node, ['bash', '-c', script, name], { environment, signal }))
+      ...(await open.controllers.exec(node, ['bash', '-c', script, name], { environment, signal }))
     }))
   )
   for (const { node, exitCode, stdout, stderr } of results) {
     if (exitCode === 0) continue
+    if (exitCode === timedOut) throw environmentError('script-too-slow', { script: name, node })
     const detail = stripControl(stderr.trim() || stdout.trim())
       .split('\n')
       .slice(-shownLines)
@@ -72,8 +78,24 @@ export const applySolution = async (
   const scripts = await scriptsFor(lab, options.task, options.route)
   await providePackages(open, lab, job)
   for (const { task, file } of scripts) {
-    options.onTask?.(task)
-    await runScript(open.controllers, file, nodeNames, values, job.signal)
+    await options.onTask?.(task)
+    await runScript(open, file, nodeNames, values, job.signal)
   }
   return scripts.map(({ task }) => task)
 }
+
+/** Solves for a learner. Each task is journalled before its script begins, so that one that stops half way earns nothing. */
+export const solveForLearner = (
+  open: OpenLab,
+  lab: CourseLab,
+  values: Values,
+  job: Job,
+  { task, onTask }: { readonly task?: string | undefined; readonly onTask: OnTask }
+): Promise<readonly string[]> =>
+  applySolution(open, lab, values, job, {
+    task,
+    onTask: async (id) => {
+      await appendJournal(open.home, { event: 'solved', lab: lab.id, task: id })
+      await onTask(id)
+    }
+  })

@@ -1,5 +1,6 @@
 import type { LabResult } from '../../check/outcome.ts'
 import { type Course, type CourseLab, factChecksOf, isBehaviour } from '../../course/course.ts'
+import { slownessOf } from '../../lab/store/open-lab.ts'
 import type { Release } from '../../release.ts'
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
@@ -48,7 +49,7 @@ const recordingOf = (
   { states, result, outputs, experiments, described }: Observed,
   madeBy: Digests
 ): LabRecording => {
-  const { release, prefix, slowness } = open.record
+  const { release, prefix } = open.record
   const { topology } = open.controllers.identity
   const { values, seed } = study
   const run = lab.checks.filter(isBehaviour).flatMap((check) => {
@@ -67,7 +68,7 @@ const recordingOf = (
     sections: outputs.forRecording(topology),
     ...(described && { description: { sent: digestOfDescription(lab), nodes: described } }),
     experiments: Object.fromEntries(run),
-    waited: waitedFor(lab, result, slowness)
+    waited: waitedFor(lab, result, slownessOf(open))
   }
 }
 

@@ -4,7 +4,8 @@ import type { DrillRecording } from '../../drill/judge/recording.ts'
 import type { BeginOptions } from '../../drill/run/begin.ts'
 import type { EndOptions } from '../../drill/run/end.ts'
 import type { Job } from '../../engine/engine.ts'
-import type { Language } from '../../i18n/messages.ts'
+import type { Language, Locale } from '../../i18n/messages.ts'
+import type { LabNotice } from '../../lab/machines/notices.ts'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
 import type { SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -27,7 +28,9 @@ export type Suspend = (use: () => Promise<void>) => Promise<void>
 /** Examines this machine and sets it up, as `doctor`, `doctor --fix` and `up` do. */
 export interface SetupAccess {
   survey(): Promise<Survey>
-  perform(survey: Survey, job: Job): Promise<void>
+  /** The step that asks for a password. It needs the terminal; `show` gets the call. */
+  asRoot(survey: Survey, locale: Locale, show: (call: string) => void): Promise<void>
+  perform(survey: Survey, job: Job): Promise<readonly LabNotice[]>
 }
 
 /** Begins and ends drills, as the commands do. */
@@ -56,6 +59,8 @@ export interface UiServices {
   readonly recheck: Trigger
   /** Opens a login shell in this terminal and returns when it has ended. */
   readonly visitShell: (suspend: Suspend, node: NodeName, intro: string) => Promise<void>
+  /** Gives the terminal to `SetupAccess.asRoot`, and returns when that has ended. */
+  readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
   /** Stops the program until the shell that it was started from continues it. */
   readonly stop: (suspend: Suspend) => Promise<void>
   /** Saves, restores or deletes a snapshot, as the commands do. */

@@ -1,5 +1,8 @@
+import { useApp } from 'ink'
 import { type ReactElement, useRef, useState } from 'react'
 import type { Job } from '../../engine/engine.ts'
+import { noticeText } from '../../lab/machines/notice-text.ts'
+import type { LabNotice } from '../../lab/machines/notices.ts'
 import { nextStep, type Survey } from '../../lab/machines/setup-plan.ts'
 import { fit } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -24,22 +27,30 @@ export interface SetupScreenProps {
 
 /** Examines this machine, says what has to be done until three controllers run, and does it. */
 export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): ReactElement | undefined => {
-  const { paint, language, size, machines, setup } = useUi()
+  const { paint, language, size, machines, setup, setUpAsRoot } = useUi()
+  const { suspendTerminal } = useApp()
   const { messages } = language
   const words = messages.tui.setup
   const [scroll, setScroll] = useState(0)
   const isChanged = useRef(false)
+  const hasBeenRoot = useRef(false)
+  const [notices, setNotices] = useState<readonly LabNotice[]>([])
   const { work, begin, stop } = useWork()
   const close = (isReady: boolean): void => onClose({ isChanged: isChanged.current, isReady })
 
   const perform = (survey: Survey): void => {
+    let found: readonly LabNotice[] = []
     const task = async (job: Job): Promise<void> => {
       isChanged.current = true
       // The set-up may replace the machines that the UI is connected to.
       await machines.drop().catch(() => undefined)
-      await setup.perform(survey, job)
+      if (survey.plan.some(({ kind }) => kind === 'root') && !hasBeenRoot.current) {
+        await setUpAsRoot(suspendTerminal, survey, language.locale)
+        hasBeenRoot.current = true
+      }
+      found = await setup.perform(survey, job)
     }
-    begin(task, () => close(true))
+    begin(task, () => (found.length === 0 ? close(true) : setNotices(found)))
   }
   const [state, examineAgain] = useSurvey((survey) => {
     if (mode === 'view') return
@@ -52,7 +63,8 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
   const next = state.kind === 'examined' ? nextStep(state.survey) : undefined
   const goOn = (): void => {
     if (state.kind === 'examining') return
-    if (state.kind === 'failed' || next === 'blocked') examineAgain()
+    if (notices.length > 0) close(true)
+    else if (state.kind === 'failed' || next === 'blocked') examineAgain()
     else if (next === 'ready') close(true)
     else perform(state.survey)
   }
@@ -90,6 +102,10 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
       <Rows size={room} rows={shown} />
     </Frame>
   )
+  if (notices.length > 0) {
+    const said = notices.flatMap((notice) => ['', ...wrapText(noticeText(notice, messages), room.columns)])
+    return page(said, words.keys.ready)
+  }
   if (state.kind === 'examining') {
     const seconds = Math.floor(Math.max(0, now - state.since) / 1000)
     return page([paint('quiet', fit(words.looking(seconds), room.columns))], words.keys.looking)

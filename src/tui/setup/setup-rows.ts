@@ -22,6 +22,8 @@ export const planText = (item: PlanItem, engine: EngineKind, { locale, messages 
   const words = messages.tui.setup.plan
   const size = (bytes: number): string => sizeText(bytes, locale)
   switch (item.kind) {
+    case 'root':
+      return words.root
     case 'packages':
       return words.packages({ names: item.names, download: size(item.cost.download), disk: size(item.cost.disk) })
     case 'image':

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import http from 'node:http'
@@ -6,19 +7,22 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { newCredentials } from '../../../src/class/enrol.ts'
+import { mostOperations } from '../../../src/class/gate/operations.ts'
 import { runGate } from '../../../src/class/gate/server.ts'
 import { makeCertificate } from '../../../src/host-services/certificate.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 /** A gate before an engine that lists a snapshot only when its operation has ended. */
-const gateWith = async (existing: number) => {
+const gateWith = async (existing: number, commandsGoOn = false) => {
   const snapshots = Array.from({ length: existing }, (_, index) => `old-${index}`)
-  const engine = { snapshots, begun: 0 }
+  const engine = { snapshots, begun: 0, id: '', waiting: [] as http.ServerResponse[] }
   const { key, certificate } = await makeCertificate('127.0.0.1')
   const server = https.createServer({ key, cert: certificate }, ({ method, url = '' }, response) => {
-    if (method === 'POST') engine.begun += 1
+    if (method === 'POST') Object.assign(engine, { begun: engine.begun + 1, id: randomUUID() })
+    if (url.includes('/wait?') && commandsGoOn) return void engine.waiting.push(response)
     if (url.includes('/wait?')) snapshots.push('new')
-    const answer = method === 'POST' ? { type: 'async', metadata: { id: 'a' } } : { type: 'sync', metadata: snapshots }
+    const answer =
+      method === 'POST' ? { type: 'async', metadata: { id: engine.id } } : { type: 'sync', metadata: snapshots }
     response.end(JSON.stringify(answer))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -33,16 +37,41 @@ const gateWith = async (existing: number) => {
     server.close().closeAllConnections()
   })
   await vi.waitUntil(() => existsSync(socketPath), 10_000)
-  const save = async (name: string): Promise<number> => {
-    const path = '/1.0/instances/q-0123abcd-g1-controller1/snapshots'
-    const sent = http.request({ socketPath, method: 'POST', path }).end(JSON.stringify({ name, stateful: false }))
+  const call = async (path: string, body?: object, headers = {}): Promise<number> => {
+    const sent = http.request({ socketPath, method: body ? 'POST' : 'GET', path, headers }).end(JSON.stringify(body))
     const [answer] = await once(sent, 'response')
     return answer.resume().statusCode
   }
-  return { engine, save }
+  const controller = '/1.0/instances/q-0123abcd-g1-controller1'
+  const command = { command: ['sleep', 'inf'], 'wait-for-websocket': true, interactive: false, environment: {} }
+  return {
+    engine,
+    call,
+    save: (name: string) => call(`${controller}/snapshots`, { name, stateful: false }),
+    exec: () => call(`${controller}/exec`, command)
+  }
 }
 
 describe('the gate of a desk', () => {
+  it("gives the result of the desk's own operations, and neither results, streams nor events of others", async () => {
+    const { engine, call, exec } = await gateWith(0)
+    await exec()
+    expect(await call(`/1.0/operations/${engine.id}/wait?timeout=-1`)).toBe(200)
+    const other = `/1.0/operations/${randomUUID()}`
+    expect(await call(`${other}/wait?timeout=-1`)).toBe(403)
+    const upgrade = { Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Key': 'a' }
+    for (const path of [`${other}/websocket?secret=ab`, '/1.0/events?type=operation'])
+      expect(await call(path, undefined, upgrade)).toBe(403)
+  })
+
+  it('counts commands that outlive their connections, until they end', async () => {
+    const { engine, exec } = await gateWith(0, true)
+    const statuses = await Promise.all(Array.from({ length: mostOperations + 2 }, exec))
+    expect(statuses.filter((status) => status === 429)).toHaveLength(2)
+    engine.waiting.shift()?.end('{"type":"sync","metadata":{}}')
+    await expect.poll(exec, { timeout: 20_000 }).toBe(200)
+  })
+
   it('keeps the limit of 40 snapshots, also against calls that come at once', async () => {
     const { engine, save } = await gateWith(37)
     const statuses = await Promise.all(Array.from({ length: 20 }, (_, index) => save(`s-${index}`)))

@@ -1,9 +1,10 @@
 import { once } from 'node:events'
 import https from 'node:https'
 import type { AddressInfo } from 'node:net'
+import { json } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { newCredentials } from '../../../src/class/enrol.ts'
-import { joinServer } from '../../../src/class/servers/reach.ts'
+import { joinServer, numericAddress } from '../../../src/class/servers/reach.ts'
 import { readToken } from '../../../src/class/servers/token.ts'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { fingerprintOf } from '../../../src/engine/lxd/remote.ts'
@@ -79,5 +80,41 @@ describe('a server with another certificate than the pinned one', () => {
     await expect(ask(other)).rejects.toThrow()
     expect(await ask(certificate)).toBe('hello')
     expect(calls).toEqual(['/1.0?project=p&target=m1'])
+  })
+})
+
+describe('a server that is given a token', () => {
+  /** @returns the fields of the request, and the code of the error. The server refuses with this answer. */
+  const joinWith = async (extensions: readonly string[], status: number, error: string) => {
+    const { key, certificate } = await makeCertificate('127.0.0.1')
+    let fields: string[] = []
+    const server = https.createServer({ key, cert: certificate }, async (request, response) => {
+      if (request.method === 'POST') fields = Object.keys((await json(request)) as object)
+      const about = { type: 'sync', metadata: { auth: 'untrusted', api_extensions: extensions } }
+      response.end(JSON.stringify(request.method === 'POST' ? { type: 'error', error_code: status, error } : about))
+    })
+    onTestFinished(() => void server.close().closeAllConnections())
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const addresses = [`127.0.0.1:${(server.address() as AddressInfo).port}`]
+    const token = readToken(tokenOf({ ...content, fingerprint: fingerprintOf(certificate), addresses }))
+    const code = await joinServer(await newCredentials(), token).catch((refusal) => refusal.code)
+    return { fields, code }
+  }
+
+  it('gets it as a password only if it is an LXD without a field for it', async () => {
+    expect((await joinWith([], 403, '')).fields).toContain('password')
+    expect((await joinWith(['explicit_trust_token'], 403, '')).fields).toEqual(['type', 'trust_token'])
+  })
+
+  it('is quoted where the token is not the reason of its refusal', async () => {
+    expect((await joinWith([], 403, 'not authorized')).code).toBe('class-token-refused')
+    expect((await joinWith([], 500, 'database is locked')).code).toBe('class-server-refused')
+  })
+})
+
+describe('a member of a cluster', () => {
+  it('is reached by its gates at a number, also if it has a name', async () => {
+    expect(await numericAddress('localhost:8443')).toBe('127.0.0.1:8443')
+    expect(await numericAddress('[2001:db8::1]:8443')).toBe('[2001:db8::1]:8443')
   })
 })

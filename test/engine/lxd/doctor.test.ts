@@ -231,7 +231,7 @@ describe('examine', () => {
 
   it('names the group whose members may use the daemon', async () => {
     engine.server.auth = 'untrusted'
-    expect(await found('lxd.permission')).toMatchObject({ level: 'error', detail: 'lxd', fixable: false })
+    expect(await found('lxd.permission')).toMatchObject({ level: 'error', detail: 'lxd', fixable: true })
     expect(await found('lxd.project')).toBeUndefined()
   })
 
@@ -344,7 +344,10 @@ describe('fix', () => {
       return ended(0)
     }
     await fix(patient, job())
-    expect(machine.calls).toEqual(['systemctl start lxcfs.service', 'systemctl start lxd.socket lxd.service'])
+    expect(machine.calls).toEqual([
+      expect.stringMatching(/systemctl start lxcfs.service$/),
+      'systemctl start lxd.socket lxd.service'
+    ])
   })
 
   it('raises a low limit of inotify instances, as root only', async () => {
@@ -372,7 +375,7 @@ describe('fix', () => {
     machine.programs.delete('mmdebstrap')
     const error = await failureOf(fix(patient, job()))
     expect(error.code).toBe('root-needed')
-    expect(error.render(en)).toMatchObject({ message: expect.stringContaining('mmdebstrap') })
+    expect(error.render(en)).toMatchObject({ fix: expect.stringContaining('--fix') })
     expect(machine.calls).toEqual([])
   })
 
@@ -426,8 +429,19 @@ describe('preferredKind', () => {
     // Of a package that others only provide apt shows nothing, and fails not.
     machine.answer = (call) => ended(0, call.endsWith(' incus') ? 'Package: incus' : '')
     expect(await preferredKind(machine)).toBe('incus')
-    machine.answer = () => ended(0, 'Package: x')
+    machine.answer = (call) => ended(0, call.endsWith(' lxd') ? 'Package: lxd' : '')
     expect(await preferredKind(machine)).toBe('lxd')
+  })
+
+  it.each([
+    ['VERSION_ID="12"', 'lxd'],
+    ['VERSION_ID="13"', 'incus'],
+    ['VERSION_CODENAME=forky', 'incus']
+  ])('on a Debian with %s and no package lists is %s', async (version, kind) => {
+    machine.environment = { LXD_DIR: '/nowhere', INCUS_DIR: '/nowhere' }
+    machine.programs.delete('lxd')
+    machine.files.set('/etc/os-release', `${version}\nID=debian\n`)
+    expect(await preferredKind(machine)).toBe(kind)
   })
 })
 
@@ -450,10 +464,8 @@ describe('groupName', () => {
 describe('the words of findings', () => {
   it('promise a missing image or box only to a new lab, because controllers that exist do not need it', () => {
     for (const id of ['lxd.image', 'vagrant.box'] as const) {
-      expect(en.doctor.findings[id].warn({ detail: '' }).fix).toMatch(
-        /controllers that exist .*for a new lab, `quorate up`/i
-      )
-      expect(zhCN.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/已有的控制节点.*新建实验环境时，`quorate up`/)
+      expect(en.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/controllers that exist .*for a new lab,/i)
+      expect(zhCN.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/已有的控制节点.*新建实验环境时，/)
     }
   })
 

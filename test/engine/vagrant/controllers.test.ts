@@ -26,6 +26,8 @@ exec bash -c "$last"
 `,
   sudo: '#!/bin/sh\nshift 2\nexec "$@"\n',
   systemctl: '#!/bin/sh\n[ "$1" != poweroff ] || : >"$QUORATE_TEST_FOLDER/off"\n',
+  // Stands for the cards of a machine: they are those that are asked for, until a test says otherwise.
+  grep: '#!/bin/sh\n[ ! -e "$QUORATE_TEST_FOLDER/another" ]\n',
   date: '#!/bin/sh\n',
   sync: '#!/bin/sh\n'
 } as const
@@ -109,7 +111,8 @@ const controllers = (broken: NodeName[] = []) => {
     hypervisor: hypervisor(),
     connections: new SshConnections(folder, {
       sshConfig: (node) => vagrant.sshConfig(node),
-      isRunning: async (node) => states[node] === 'running'
+      isRunning: async (node) => states[node] === 'running',
+      addressesOf: (node) => [node]
     }),
     writeLabFolder: async () => undefined,
     onCreated: async (node) => void acts.push(`made ${node}`)
@@ -118,6 +121,20 @@ const controllers = (broken: NodeName[] = []) => {
 
 /** Without the calls that only ask. */
 const done = (): string[] => acts.filter((act) => !/^(?:ssh-config|made|clear)/.test(act))
+
+describe('a machine that answers in place of another', () => {
+  it('runs nothing, and Vagrant is asked for the address again', async () => {
+    const lab = controllers()
+    await lab.exec('controller2', ['true'])
+    await writeFile(join(folder, 'another'), '')
+    acts = []
+    await expect(lab.exec('controller2', ['touch', join(folder, 'ran')])).rejects.toMatchObject({
+      code: 'vagrant-other-machine'
+    })
+    expect(existsSync(join(folder, 'ran'))).toBe(false)
+    expect(acts).toEqual(['ssh-config controller2'])
+  })
+})
 
 describe('exec', () => {
   it('returns the exit code and separate streams, and passes environment and input on', async () => {

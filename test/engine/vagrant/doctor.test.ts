@@ -66,7 +66,7 @@ describe('the doctor for Vagrant', () => {
       (await examine(host(answers, { user }), nothing)).find(({ id }) => id === 'vagrant.packages')
     const missing = { level: 'error', detail: 'vagrant-libvirt' }
     expect(await found('root')).toMatchObject({ ...missing, fixable: true })
-    expect(await found('other')).toMatchObject({ ...missing, fixable: false })
+    expect(await found('other')).toMatchObject({ ...missing, fixable: true, needsRoot: true })
   })
 
   it('tells to install the plug-in with Vagrant if Vagrant comes from HashiCorp', async () => {

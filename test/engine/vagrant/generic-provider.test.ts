@@ -43,8 +43,29 @@ describe('machines on any provider', () => {
     await of.snapshots.restore('controller1', 's-1')
     expect(calls).toEqual([
       'snapshot save controller1 s-1',
+      'snapshot list controller1',
       'snapshot restore controller1 s-1 --no-provision --no-start'
     ])
+  })
+
+  it('have snapshots that VMware lists by their path, and are given that path', async () => {
+    const calls: string[] = []
+    const vagrant = new Vagrant('/lab', async (_file, args) => {
+      calls.push(args.slice(1).join(' '))
+      const stdout = ['s-1', 's-1/s-2'].map((path) => `1,controller1,ui,detail,${path}\n`).join('')
+      return { kind: 'ended', exitCode: 0, stdout, stderr: '' }
+    })
+    const { snapshots } = genericMachines(identity, vagrant)
+    expect(await snapshots.keys('controller1')).toEqual(['s-1', 's-2'])
+    await snapshots.delete('controller1', 's-2')
+    expect(calls.at(-1)).toBe('snapshot delete controller1 s-1/s-2')
+  })
+
+  it('are asked again while another Vagrant holds them', async () => {
+    const locked = { exitCode: 1, stdout: '1,,error-exit,Vagrant::Errors::MachineLocked,locked\n', stderr: '' }
+    const answers = [locked, locked, recorded('status')]
+    const vagrant = new Vagrant('/lab', async () => ({ ...(answers.shift() ?? locked), kind: 'ended' }))
+    expect(await genericMachines(identity, vagrant).state('controller2')).toBe('running')
   })
 
   it('belong to the lab if they exist', async () => {

@@ -12,9 +12,9 @@ import {
   readHostServices,
   removeHostServices,
   requestHostServices,
-  servicePaths,
   stopHostServices
 } from '../../../src/lab/host-services/host-services.ts'
+import { servicePaths } from '../../../src/lab/host-services/paths.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { holderOf } from '../../../src/lab/store/lock.ts'
 import { newRecord, removeRecord, writeRecord } from '../../../src/lab/store/record.ts'

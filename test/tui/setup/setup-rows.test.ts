@@ -79,7 +79,7 @@ describe('what is said before anything is set up', () => {
       paint
     ).join('\n')
     expect(blocked).toContain(en.tui.setup.blocked)
-    expect(blocked).toContain('sudo usermod -aG lxd')
+    expect(blocked).toContain('quorate doctor --fix, which adds you')
     expect(blocked).not.toContain('Build the image')
   })
 

@@ -4,6 +4,7 @@ import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { Campus } from '../../../class/servers/campus.ts'
 import { prepareSite, shipmentOf } from '../../../class/servers/prepare-site.ts'
 import type { Shipment } from '../../../class/servers/program.ts'
+import type { LowLevel } from '../../../class/servers/restore-trial.ts'
 import { type Learner, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import { isInDesk } from '../../../desk.ts'
@@ -72,22 +73,24 @@ export const conclude = (context: CliContext, results: readonly Done<string>[], 
 export const sitePreparer = async (
   context: CliContext,
   { open, campus, job }: ClassWork
-): Promise<(seat: SeatOnSite) => Promise<Shipment>> => {
+): Promise<(seat: SeatOnSite) => Promise<Shipment & { readonly lowLevel: LowLevel }>> => {
   const shipment = await shipmentOf(context.home, open.record, context.courseFolder)
-  const prepared = new Map<string, Promise<void>>()
+  const prepared = new Map<string, Promise<LowLevel>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   let last: Promise<unknown> = Promise.resolve()
   return async ({ site }) => {
     const key = `${site.server.fingerprint} ${site.member}`
-    if (!prepared.has(key)) {
-      const preparing = last.then(() => {
+    let preparing = prepared.get(key)
+    if (preparing === undefined) {
+      preparing = last.then(async () => {
         context.remark(context.messages.class.preparing(site.name))
-        return prepareSite(campus, site, open.record, shipment, job)
+        const lowLevel = await prepareSite(campus, site, open.record, shipment, job)
+        if (lowLevel === 'allow') context.remark(context.messages.class.lowLevel(site.name))
+        return lowLevel
       })
       prepared.set(key, preparing)
       last = preparing.catch(() => undefined)
     }
-    await prepared.get(key)
-    return shipment
+    return { ...shipment, lowLevel: await preparing }
   }
 }

@@ -4,6 +4,13 @@ export DEBIAN_FRONTEND=noninteractive
 archive=/srv/packages
 brought=/tmp/quorate-packages.tar
 
+grep -qx "VERSION_ID=\"$release\"" /etc/os-release || { echo "This box is not Debian $release." >&2; exit 1; }
+# A box from `quorate box build`, which has everything.
+if [ -e /etc/systemd/network/05-vagrant.network ]; then
+  rm -rf "$recipe" "$brought"
+  exit 0
+fi
+
 cp "$recipe/rootfs/etc/dpkg/dpkg.cfg.d/quorate" /etc/dpkg/dpkg.cfg.d/
 options=/etc/apt/apt.conf.d/50quorate
 printf '%s\n' 'APT::Install-Recommends "false";' 'Acquire::Languages "none";' >"$options"

@@ -13,7 +13,7 @@ export const lxd = {
       ({ detail }) => ({ message: `This machine can run containers (${detail}).` }),
       ({ detail }) => ({
         message: `Containers need Linux on a 64-bit Intel, AMD or ARM processor; this machine is ${detail}.`,
-        fix: 'Use a Linux machine, or a Linux virtual machine on this one.'
+        fix: 'On Windows and macOS, leave out --engine: Quorate then makes a Linux virtual machine. Or use: quorate --engine vagrant'
       })
     ),
     'desk.gate': finding(
@@ -27,21 +27,21 @@ export const lxd = {
       () => ({ message: 'The programs that the engine needs are installed.' }),
       ({ detail }) => ({
         message: `Programs that the engine needs are missing. Their packages: ${detail}`,
-        fix: 'Run as root: quorate doctor --fix'
+        fix: 'Run: quorate doctor --fix'
       })
     ),
     'lxd.daemon': finding(
       ({ detail }) => ({ message: `The engine runs: ${detail}.` }),
       ({ detail }) => ({
         message: `The engine ${detail} does not run.`,
-        fix: 'Run as root: quorate doctor --fix'
+        fix: 'Run: quorate doctor --fix'
       })
     ),
     'lxd.permission': finding(
       () => ({ message: 'You may use the engine.' }),
       ({ detail }) => ({
         message: `The engine runs, but you are not a member of the group ${detail}, whose members may use it.`,
-        fix: `Run: sudo usermod -aG ${detail} "$USER", then log out and in again. Members of that group can do on this machine what root can.`
+        fix: 'Run: quorate doctor --fix, which adds you. Members of that group can do on this machine what root can.'
       })
     ),
     'lxd.project': finding(
@@ -62,28 +62,28 @@ export const lxd = {
       () => ({ message: 'Controllers see their own memory and processors.' }),
       () => ({
         message: "lxcfs does not run: controllers see this machine's memory and processors instead of their own.",
-        fix: 'Run as root: quorate doctor --fix. Running controllers see them after a restart.'
+        fix: 'Run: quorate doctor --fix. Running controllers see them after a restart.'
       })
     ),
     'lxd.watchers': finding(
       ({ detail }) => ({ message: `Enough inotify instances are allowed for the controllers (${detail}).` }),
       ({ detail }) => ({
         message: `Only ${detail} inotify instances are allowed, which all controllers of all labs share: with another lab, controllers would come up without addresses.`,
-        fix: 'Run as root: quorate doctor --fix, which raises fs.inotify.max_user_instances for now and for later starts.'
+        fix: 'Run: quorate doctor --fix, which raises fs.inotify.max_user_instances for now and for later starts.'
       })
     ),
     'lxd.keys': finding(
       ({ detail }) => ({ message: `The kernel's quota of keys is enough for the controllers (${detail}).` }),
       ({ detail }) => ({
         message: `The kernel's quota of keys (${detail}), which all controllers of all labs share, is too low: mounts such as /tmp may fail when a controller boots.`,
-        fix: 'Run as root: quorate doctor --fix, which raises kernel.keys.maxkeys or maxbytes for now and for later starts.'
+        fix: 'Run: quorate doctor --fix, which raises kernel.keys.maxkeys or maxbytes for now and for later starts.'
       })
     ),
     'lxd.image-tools': finding(
       () => ({ message: 'The programs that build the controller image are installed.' }),
       ({ detail }) => ({
         message: `Programs that build the controller image are missing. Their packages: ${detail}`,
-        fix: 'Run as root: quorate doctor --fix'
+        fix: 'Run: quorate doctor --fix'
       })
     ),
     'lxd.builder': finding(

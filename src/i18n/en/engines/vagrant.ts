@@ -1,5 +1,8 @@
 import { disk, finding } from './finding.ts'
 
+const boxWays =
+  'Public boxes come from a registry that closes on 31 December 2026. Name a box in a file or at a URL, such as one from your instructor: quorate up --box FILE. On Linux you can make one: quorate box build. On Windows and macOS, Quorate needs no box if you leave out --engine.'
+
 export const vagrant = {
   setup: {
     machines: 'virtual machines',
@@ -12,21 +15,21 @@ export const vagrant = {
       ({ detail }) => ({ message: `Vagrant is installed: ${detail}.` }),
       ({ detail }) => ({
         message: detail === '' ? 'Vagrant is not installed.' : `Vagrant does not work: ${detail}`,
-        fix: 'Install it from your distribution or from HashiCorp, or run as root: quorate doctor --engine vagrant --fix. A broken plug-in: vagrant plugin repair'
+        fix: 'Install it from your distribution or from HashiCorp, or run: quorate doctor --engine vagrant --fix. A broken plug-in: vagrant plugin repair'
       })
     ),
     'vagrant.packages': finding(
       () => ({ message: 'The programs that virtual machines need are installed.' }),
       ({ detail }) => ({
         message: `Programs that virtual machines need are missing. Their packages: ${detail}`,
-        fix: 'Run as root: quorate doctor --engine vagrant --fix'
+        fix: 'Run: quorate doctor --engine vagrant --fix'
       })
     ),
     'vagrant.provider': finding(
       ({ detail }) => ({ message: `Vagrant runs the machines on ${detail}.` }),
       () => ({
         message: 'Vagrant has no provider here that can run three machines with the networks of a lab.',
-        fix: 'Install libvirt (as root: quorate doctor --engine vagrant --fix) or VirtualBox. If you have set VAGRANT_DEFAULT_PROVIDER, check its value.'
+        fix: 'Install libvirt (quorate doctor --engine vagrant --fix) or VirtualBox. If you have set VAGRANT_DEFAULT_PROVIDER, check its value.'
       })
     ),
     'vagrant.plugin': finding(
@@ -48,7 +51,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `libvirt answers: ${detail}.` }),
       ({ detail }) => ({
         message: `libvirt does not answer: ${detail}`,
-        fix: 'Run as root: quorate doctor --engine vagrant --fix. If libvirt runs but refuses you: sudo usermod -aG libvirt "$USER", then log out and in again.'
+        fix: 'Run: quorate doctor --engine vagrant --fix, which starts libvirt and adds you to its group.'
       })
     ),
     'vagrant.hardware': finding(
@@ -70,7 +73,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `The box for the controllers is installed: ${detail}.` }),
       ({ detail }) => ({
         message: `The box for new controllers, ${detail}, is not in Vagrant yet.`,
-        fix: 'Nothing to do: controllers that exist go on without it. For a new lab, `quorate up` downloads it, and the packages of the labs for its first machine. On Linux with libvirt, quorate box build makes one from the packages of the distribution, in three minutes.'
+        fix: `Controllers that exist go on without it. For a new lab, Quorate tries to download it. ${boxWays}`
       })
     ),
     'vagrant.disk': disk('16 GiB'),
@@ -93,7 +96,7 @@ export const vagrant = {
     }),
     'vagrant-no-provider': (p: { detail: string }) => ({
       message: `Vagrant has no provider for virtual machines here: ${p.detail}`,
-      fix: 'Install libvirt (as root: quorate doctor --engine vagrant --fix) or VirtualBox, and check the value of VAGRANT_DEFAULT_PROVIDER if you have set it.'
+      fix: 'Install libvirt (quorate doctor --engine vagrant --fix) or VirtualBox, and check the value of VAGRANT_DEFAULT_PROVIDER if you have set it.'
     }),
     'vagrant-virtualisation': (p: { detail: string }) => ({
       message: `The processor does not run virtual machines: ${p.detail}`,
@@ -105,7 +108,15 @@ export const vagrant = {
     }),
     'vagrant-box': (p: { detail: string }) => ({
       message: `The box for the controllers cannot be downloaded: ${p.detail}`,
-      fix: 'Check the network. The registry of public boxes is being closed, which HashiCorp announced for the end of 2026. On Linux with libvirt you can build a box without downloading one: quorate box build'
+      fix: boxWays
+    }),
+    'vagrant-other-machine': (p: { node: string }) => ({
+      message: `Another machine answers where Vagrant expects ${p.node}. Nothing was run on it.`,
+      fix: `Start the machines again: quorate down, then quorate up. If you have changed the hardware addresses of ${p.node}, restore a snapshot.`
+    }),
+    'box-not-added': (p: { source: string; detail: string }) => ({
+      message: `Vagrant could not take the box ${p.source}: ${p.detail}`,
+      fix: 'Check the file or URL, and that the box is made for your provider and processor. An instructor makes one with: quorate box build --provider virtualbox'
     }),
     'vagrant-locked': (p: { detail: string }) => ({
       message: `Another Vagrant process is working on this machine of the lab: ${p.detail}`,
@@ -125,7 +136,7 @@ export const vagrant = {
     }),
     'vagrant-libvirt-down': (p: { detail: string }) => ({
       message: `libvirt does not answer: ${p.detail}`,
-      fix: 'Run as root: quorate doctor --engine vagrant --fix'
+      fix: 'Run: quorate doctor --engine vagrant --fix'
     }),
     'vagrant-failed': (p: { detail: string }) => ({
       message: `Vagrant failed: ${p.detail}`,
@@ -141,15 +152,15 @@ export const vagrant = {
     }),
     'vagrant-setup': (p: { detail: string }) => ({
       message: `A new machine could not be set up as a controller: ${p.detail}`,
-      fix: 'The first machine from a public box downloads the packages of the labs, for which it needs a network. Check it, then repeat the command. On Linux with libvirt, quorate box build makes a box that needs no network.'
+      fix: 'The box has to be the Debian release of the lab, and its first machine needs a network to download the packages of the labs. Check both, then repeat the command. A box from quorate box build needs no network.'
     }),
     'vagrant-links': (_: object) => ({
       message: 'This provider of Vagrant cannot disconnect the networks of a running machine.',
-      fix: 'On Linux, use libvirt, which can: VAGRANT_DEFAULT_PROVIDER=libvirt'
+      fix: 'Use libvirt or VirtualBox, which can.'
     }),
     'box-unsupported': (p: { platform: string }) => ({
       message: `Building a box needs Linux on a 64-bit Intel or AMD processor; this machine is ${p.platform}.`,
-      fix: 'You do not need to build one: quorate --engine vagrant up uses a public box.'
+      fix: 'Build it on such a machine, and use the file here: quorate up --box FILE'
     }),
     'box-tools-missing': (p: { packages: string }) => ({
       message: `Programs that build a box are missing; install these packages: ${p.packages}.`,

@@ -13,7 +13,7 @@ export const lxd = {
       ({ detail }) => ({ message: `本机可以运行容器（${detail}）。` }),
       ({ detail }) => ({
         message: `容器需要 64 位 Intel、AMD 或 ARM 处理器上的 Linux；本机是 ${detail}。`,
-        fix: '请使用一台 Linux 机器，或在本机上使用 Linux 虚拟机。'
+        fix: '在 Windows 和 macOS 上请去掉 --engine，Quorate 会创建一台 Linux 虚拟机。也可以使用：quorate --engine vagrant'
       })
     ),
     'desk.gate': finding(
@@ -27,21 +27,21 @@ export const lxd = {
       () => ({ message: '引擎需要的程序都已安装。' }),
       ({ detail }) => ({
         message: `缺少引擎需要的程序，它们在这些软件包中：${detail}`,
-        fix: '请以 root 身份运行：quorate doctor --fix'
+        fix: '请运行：quorate doctor --fix'
       })
     ),
     'lxd.daemon': finding(
       ({ detail }) => ({ message: `引擎正在运行：${detail}。` }),
       ({ detail }) => ({
         message: `引擎 ${detail} 没有运行。`,
-        fix: '请以 root 身份运行：quorate doctor --fix'
+        fix: '请运行：quorate doctor --fix'
       })
     ),
     'lxd.permission': finding(
       () => ({ message: '当前用户可以使用引擎。' }),
       ({ detail }) => ({
         message: `引擎正在运行，但只有 ${detail} 组的成员可以使用它，当前用户不在该组中。`,
-        fix: `请运行：sudo usermod -aG ${detail} "$USER"，然后注销并重新登录。请注意：该组成员在本机上的权限实际上等同于 root。`
+        fix: '请运行 quorate doctor --fix，它会把你加入该组。请注意：该组成员在本机上的权限实际上等同于 root。'
       })
     ),
     'lxd.project': finding(
@@ -62,28 +62,28 @@ export const lxd = {
       () => ({ message: '控制节点看到的是自己的内存和处理器。' }),
       () => ({
         message: 'lxcfs 没有运行：控制节点看到的是本机的内存和处理器，而不是分配给自己的。',
-        fix: '请以 root 身份运行：quorate doctor --fix。已经在运行的控制节点重新启动后生效。'
+        fix: '请运行：quorate doctor --fix。已经在运行的控制节点重新启动后生效。'
       })
     ),
     'lxd.watchers': finding(
       ({ detail }) => ({ message: `允许的 inotify 实例数（${detail}）足够控制节点使用。` }),
       ({ detail }) => ({
         message: `系统只允许 ${detail} 个 inotify 实例，而所有实验环境的控制节点共用这一限额：再创建一个实验环境，控制节点启动后会没有地址。`,
-        fix: '请以 root 身份运行：quorate doctor --fix。它会调高 fs.inotify.max_user_instances，立即生效，重启后依然有效。'
+        fix: '请运行：quorate doctor --fix。它会调高 fs.inotify.max_user_instances，立即生效，重启后依然有效。'
       })
     ),
     'lxd.keys': finding(
       ({ detail }) => ({ message: `内核的密钥配额（${detail}）足够控制节点使用。` }),
       ({ detail }) => ({
         message: `内核的密钥配额（${detail}）太低，而所有实验环境的控制节点共用这一配额：控制节点启动时，/tmp 等挂载可能失败。`,
-        fix: '请以 root 身份运行：quorate doctor --fix。它会调高 kernel.keys.maxkeys 或 maxbytes，立即生效，重启后依然有效。'
+        fix: '请运行：quorate doctor --fix。它会调高 kernel.keys.maxkeys 或 maxbytes，立即生效，重启后依然有效。'
       })
     ),
     'lxd.image-tools': finding(
       () => ({ message: '构建控制节点镜像的程序都已安装。' }),
       ({ detail }) => ({
         message: `缺少构建控制节点镜像的程序，它们在这些软件包中：${detail}`,
-        fix: '请以 root 身份运行：quorate doctor --fix'
+        fix: '请运行：quorate doctor --fix'
       })
     ),
     'lxd.builder': finding(

@@ -1,5 +1,8 @@
 import { disk, finding } from './finding.ts'
 
+const boxWays =
+  '公共 box 来自一个在 2026 年 12 月 31 日关闭的仓库。请用文件或网址指定一个 box，例如教师提供的：quorate up --box 文件。在 Linux 上可以自己制作：quorate box build。在 Windows 和 macOS 上，去掉 --engine 就不需要 box。'
+
 export const vagrant = {
   setup: {
     machines: '虚拟机',
@@ -12,21 +15,21 @@ export const vagrant = {
       ({ detail }) => ({ message: `Vagrant 可用：${detail}。` }),
       ({ detail }) => ({
         message: detail === '' ? '没有安装 Vagrant。' : `Vagrant 无法工作：${detail}`,
-        fix: '请从发行版或 Vagrant 官方安装，或以 root 身份运行：quorate doctor --engine vagrant --fix。如果是插件损坏：vagrant plugin repair'
+        fix: '请从发行版或 Vagrant 官方安装，或运行：quorate doctor --engine vagrant --fix。如果是插件损坏：vagrant plugin repair'
       })
     ),
     'vagrant.packages': finding(
       () => ({ message: '虚拟机需要的程序都已安装。' }),
       ({ detail }) => ({
         message: `缺少虚拟机需要的程序，它们在这些软件包中：${detail}`,
-        fix: '请以 root 身份运行：quorate doctor --engine vagrant --fix'
+        fix: '请运行：quorate doctor --engine vagrant --fix'
       })
     ),
     'vagrant.provider': finding(
       ({ detail }) => ({ message: `Vagrant 用 ${detail} 运行虚拟机。` }),
       () => ({
         message: 'Vagrant 在本机没有可用的虚拟化软件，无法运行三台带有实验网络的虚拟机。',
-        fix: '请安装 libvirt（以 root 身份运行：quorate doctor --engine vagrant --fix）或 VirtualBox。如果设置过 VAGRANT_DEFAULT_PROVIDER，请检查它的值。'
+        fix: '请安装 libvirt（运行：quorate doctor --engine vagrant --fix）或 VirtualBox。如果设置过 VAGRANT_DEFAULT_PROVIDER，请检查它的值。'
       })
     ),
     'vagrant.plugin': finding(
@@ -47,7 +50,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `libvirt 正常应答：${detail}。` }),
       ({ detail }) => ({
         message: `libvirt 没有应答：${detail}`,
-        fix: '请以 root 身份运行：quorate doctor --engine vagrant --fix。如果它在运行却拒绝当前用户：sudo usermod -aG libvirt "$USER"，然后注销并重新登录。'
+        fix: '请运行：quorate doctor --engine vagrant --fix，它会启动 libvirt，并把你加入 libvirt 组。'
       })
     ),
     'vagrant.hardware': finding(
@@ -68,7 +71,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `控制节点的 box 已就绪：${detail}。` }),
       ({ detail }) => ({
         message: `Vagrant 中还没有用于新控制节点的 box（${detail}）。`,
-        fix: '不必处理：已有的控制节点用不到它；新建实验环境时，`quorate up` 会下载它，并为第一台虚拟机下载实验所需的软件包。在装有 libvirt 的 Linux 上，也可以用 quorate box build 从发行版的软件包制作，约需三分钟。'
+        fix: `已有的控制节点用不到它；新建实验环境时，Quorate 会尝试下载它。${boxWays}`
       })
     ),
     'vagrant.disk': disk('16 GiB'),
@@ -91,7 +94,7 @@ export const vagrant = {
     }),
     'vagrant-no-provider': (p: { detail: string }) => ({
       message: `Vagrant 在本机找不到可用的虚拟机提供者（provider）：${p.detail}`,
-      fix: '请安装 libvirt（以 root 身份运行：quorate doctor --engine vagrant --fix）或 VirtualBox；如果设置过 VAGRANT_DEFAULT_PROVIDER，请检查它的值。'
+      fix: '请安装 libvirt（运行：quorate doctor --engine vagrant --fix）或 VirtualBox；如果设置过 VAGRANT_DEFAULT_PROVIDER，请检查它的值。'
     }),
     'vagrant-virtualisation': (p: { detail: string }) => ({
       message: `处理器不能运行虚拟机：${p.detail}`,
@@ -103,7 +106,15 @@ export const vagrant = {
     }),
     'vagrant-box': (p: { detail: string }) => ({
       message: `无法取得控制节点的 box：${p.detail}`,
-      fix: '请检查网络。HashiCorp 已宣布在 2026 年底关闭公共 box 的仓库。在装有 libvirt 的 Linux 上，可以不下载而自己制作：quorate box build'
+      fix: boxWays
+    }),
+    'vagrant-other-machine': (p: { node: string }) => ({
+      message: `在 Vagrant 认为是 ${p.node} 的地址上，应答的是另一台机器。没有在它上面运行任何命令。`,
+      fix: `请重新启动虚拟机：先 quorate down，再 quorate up。如果你改过 ${p.node} 的硬件地址，请恢复一个快照。`
+    }),
+    'box-not-added': (p: { source: string; detail: string }) => ({
+      message: `Vagrant 无法使用 box ${p.source}：${p.detail}`,
+      fix: '请检查文件或网址，并确认这个 box 适用于你的提供者和处理器。教师可以这样制作：quorate box build --provider virtualbox'
     }),
     'vagrant-locked': (p: { detail: string }) => ({
       message: `另一个 Vagrant 正在操作实验环境中的这台机器：${p.detail}`,
@@ -123,7 +134,7 @@ export const vagrant = {
     }),
     'vagrant-libvirt-down': (p: { detail: string }) => ({
       message: `libvirt 没有应答：${p.detail}`,
-      fix: '请以 root 身份运行：quorate doctor --engine vagrant --fix'
+      fix: '请运行：quorate doctor --engine vagrant --fix'
     }),
     'vagrant-failed': (p: { detail: string }) => ({
       message: `Vagrant 执行失败：${p.detail}`,
@@ -139,15 +150,15 @@ export const vagrant = {
     }),
     'vagrant-setup': (p: { detail: string }) => ({
       message: `新建的虚拟机没能配置成控制节点：${p.detail}`,
-      fix: '用公共 box 创建的第一台虚拟机要下载实验所需的软件包，因此需要网络。联网后请重试。在装有 libvirt 的 Linux 上，可以用 quorate box build 制作不需要网络的 box。'
+      fix: 'box 的 Debian 版本必须与实验环境相同，而且第一台虚拟机要联网下载实验所需的软件包。请检查这两点，然后重试。用 quorate box build 制作的 box 不需要网络。'
     }),
     'vagrant-links': (_: object) => ({
       message: '在 Vagrant 的这个提供者上，无法从外部切断运行中虚拟机的网络。',
-      fix: '在 Linux 上可以改用 libvirt：VAGRANT_DEFAULT_PROVIDER=libvirt'
+      fix: '请改用 libvirt 或 VirtualBox。'
     }),
     'box-unsupported': (p: { platform: string }) => ({
       message: `box 只能在 64 位 Intel 或 AMD 处理器的 Linux 上制作；本机是 ${p.platform}。`,
-      fix: '不必自己制作：quorate --engine vagrant up 会使用公共 box。'
+      fix: '请在这样的机器上制作，再在本机使用得到的文件：quorate up --box 文件'
     }),
     'box-tools-missing': (p: { packages: string }) => ({
       message: `缺少制作 box 所需的程序，它们来自这些软件包：${p.packages}。`,

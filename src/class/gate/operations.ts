@@ -1,0 +1,46 @@
+// The operations that a desk has begun. The instructor works in the same project, and a desk must see nothing of that.
+
+/** So many may be unfinished. Each command keeps a process of the engine alive, outside the limits of the seat. */
+export const mostOperations = 128
+
+/** For how many milliseconds the result of an operation is kept. The engine keeps it for five seconds. */
+const keptFor = 120_000
+
+export class OwnOperations {
+  readonly #results = new Map<string, Promise<unknown>>()
+  readonly #wait: (id: string) => Promise<unknown>
+  #unfinished = 0
+
+  /** @param wait asks the engine for the result of an operation */
+  constructor(wait: (id: string) => Promise<unknown>) {
+    this.#wait = wait
+  }
+
+  get isFull(): boolean {
+    return this.#unfinished >= mostOperations
+  }
+
+  /**
+   * Makes a call that may begin an operation, and counts it until that has ended, whatever the desk does meanwhile.
+   * @param call gives the identifier of the operation, if there is one, to `begun` before it answers the desk
+   */
+  async during(call: (begun: (id: string) => void) => Promise<void>): Promise<void> {
+    let ended: Promise<unknown> | undefined
+    this.#unfinished += 1
+    try {
+      await call((id) => {
+        const result = this.#wait(id)
+        this.#results.set(id, result)
+        ended = result.catch(() => undefined).then(() => setTimeout(() => this.#results.delete(id), keptFor).unref())
+      })
+    } finally {
+      await ended
+      this.#unfinished -= 1
+    }
+  }
+
+  /** Undefined for an operation of somebody else. */
+  resultOf(id: string): Promise<unknown> | undefined {
+    return this.#results.get(id)
+  }
+}

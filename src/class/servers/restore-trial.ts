@@ -1,0 +1,75 @@
+// Whether an engine restores snapshots in a restricted project. Versions do not tell, because distributions patch them.
+
+import { z } from 'zod'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { inheritedFrom } from '../../engine/lxd/copy.ts'
+import { EngineRefusal } from '../../engine/lxd/errors.ts'
+import { madeBy } from '../../engine/lxd/names.ts'
+import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { drop, ensureProject, rootDisk, switchTo } from './containers.ts'
+
+/** The value of `restricted.containers.lowlevel` for the projects of seats. */
+export const lowLevelSchema = z.enum(['block', 'allow'])
+export type LowLevel = z.infer<typeof lowLevelSchema>
+
+/** These hold even if a gate should let something through. */
+export const restrictions = (lowLevel: LowLevel, member: string | undefined): Record<string, string> => ({
+  restricted: 'true',
+  'restricted.snapshots': 'allow',
+  'restricted.containers.lowlevel': lowLevel,
+  ...(member !== undefined && { 'restricted.cluster.target': 'allow' })
+})
+
+export interface Trial {
+  /** A project that exists only during the trial. */
+  readonly project: string
+  readonly member: string | undefined
+  /** The project with the template, and the hash of its recipe. */
+  readonly templates: string
+  readonly hash: string
+}
+
+const name = 'trial'
+
+/**
+ * Engines with the security fixes of June 2026 compare the volatile settings of a snapshot with the present ones, and refuse the
+ * restore because a stopped container has lost the name of its network card. Only allowing low-level settings turns that off.
+ * @param server a client with the rights of the instructor
+ */
+export const findLowLevel = async (server: LxdClient, trial: Trial, signal: AbortSignal): Promise<LowLevel> => {
+  const { project, member, templates, hash } = trial
+  const { instance, snapshot } = templateNames(hash)
+  const source = { type: 'copy', source: `${instance}/${snapshot}`, project: templates }
+  const { config } = await server.inProject(templates, (client) => inheritedFrom(client, source.source))
+  // A card without a bridge has the same volatile setting as that of a controller.
+  const devices = { root: rootDisk, archive: { type: 'none' }, eth0: { type: 'nic', nictype: 'p2p', name: 'eth0' } }
+  await ensureProject(server, project, { ...restrictions('block', member), 'restricted.devices.nic': 'allow' }, signal)
+  return server.inProject(project, async (client) => {
+    const path = `/1.0/instances/${name}`
+    try {
+      await removeInstance(client, name, signal)
+      await client.change('POST', '/1.0/instances', {
+        name,
+        description: madeBy,
+        profiles: [],
+        config,
+        devices,
+        source
+      })
+      await switchTo(client, name, 'Running')
+      await client.change('POST', `${path}/snapshots`, { name, stateful: false }, signal)
+      await switchTo(client, name, 'Stopped')
+      return await client.change('PUT', path, { restore: name }, signal).then(
+        () => 'block',
+        (error: unknown) => {
+          if (error instanceof EngineRefusal && /"volatile\..* is forbidden/.test(error.message)) return 'allow'
+          throw error
+        }
+      )
+    } finally {
+      const always = new AbortController().signal
+      await removeInstance(client, name, always)
+      await drop(server, `/1.0/projects/${project}`, always)
+    }
+  })
+}

@@ -1,0 +1,50 @@
+import { callError, environmentError } from '../../errors.ts'
+import type { Launcher } from '../../vm/launcher.ts'
+import { managerFor } from '../../vm/route.ts'
+import type { VmState } from '../../vm/vm.ts'
+import { confirm } from '../confirm.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
+import { launcherOf, quorateInside } from '../in-vm.ts'
+import { writeOut } from '../out.ts'
+
+/** @throws call error `vm-on-linux`, or environment error `vm-absent` */
+const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {
+  const manager = managerFor(process.platform, process.env)
+  if (manager === undefined) throw callError('vm-on-linux', {})
+  const launcher = launcherOf(context, manager)
+  const state = await launcher.state()
+  if (state === 'absent') throw environmentError('vm-absent', {})
+  return { launcher, state }
+}
+
+const conclude = (context: CliContext, state: 'stopped' | 'absent'): number => {
+  if (context.json) context.printJson({ vm: state })
+  else context.print(context.messages.vm.done[state])
+  return 0
+}
+
+/** `quorate vm shell`: a shell on the lab host. */
+export const shell: CommandHandler<[]> = async (context) => {
+  const { launcher, state } = await requireVm(context)
+  await launcher.ensure(state)
+  return launcher.runInside(['sh', '-c', 'cd; exec bash --login'])
+}
+
+/** `quorate vm stop`: stops the controllers, then the machine, which gives its memory back. */
+export const stop: CommandHandler<[]> = async (context) => {
+  const { launcher, state } = await requireVm(context)
+  if (state === 'running') {
+    // It fails where there is no lab. A shutdown would stop the controllers one by one, which Galera does not come back from.
+    await launcher.run(launcher.manager.inside('user', quorateInside(context, ['down'])), { isAside: true })
+    await launcher.demand(launcher.manager.stop)
+  }
+  return conclude(context, 'stopped')
+}
+
+/** `quorate vm remove`: removes the machine with its controllers, and keeps the learner's progress. */
+export const remove: CommandHandler<[]> = async (context) => {
+  const { launcher, state } = await requireVm(context)
+  if (!(await confirm(context, context.messages.vm.removeQuestion))) return 1
+  await launcher.remove(state, (file, content) => writeOut(file, content, 0o600))
+  return conclude(context, 'absent')
+}

@@ -1,0 +1,88 @@
+// On Windows and macOS: passes a call on to the Quorate in the virtual machine.
+
+import { existsSync } from 'node:fs'
+import { exitCodeOf, QuorateError } from '../errors.ts'
+import { ownInvocation } from '../invocation.ts'
+import { Launcher } from '../vm/launcher.ts'
+import { changeOptions, placeOf, redirectOutputs } from '../vm/route.ts'
+import type { VmManager } from '../vm/vm.ts'
+import { confirm } from './confirm.ts'
+import type { CliContext } from './context.ts'
+import { writeOut } from './out.ts'
+
+export const launcherOf = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
+  new Launcher(manager, home, (call) => remark(paint('quiet', `$ ${call}`)))
+
+/** A call, with the options of every command apart. */
+export interface TypedCall {
+  readonly command: string
+  readonly globals: readonly string[]
+  readonly rest: readonly string[]
+}
+
+/** Variables of this terminal that Quorate reads. */
+const passedOn = ['NO_COLOR', 'COLORTERM', 'COLORFGBG', 'INK_SCREEN_READER']
+
+/** The call of Quorate in the machine. Its advice names what has to be typed out here. */
+export const quorateInside = ({ locale }: CliContext, args: readonly string[]): readonly string[] => [
+  'env',
+  'LC_ALL=C.UTF-8',
+  `QUORATE_LAUNCHER=${ownInvocation()}`,
+  ...passedOn.flatMap((name) => (process.env[name] ? `${name}=${process.env[name]}` : [])),
+  ...['quorate', '--lang', locale, ...args]
+]
+
+/** `quorate doctor` before there is a machine. */
+const examine = async (context: CliContext, launcher: Launcher): Promise<number> => {
+  const { kind } = launcher.manager
+  const finding = await launcher.requireManager().then(
+    (version) => ({ level: 'warn', ...context.messages.vm.absent({ kind, version }) }),
+    (error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error
+      return { level: 'error', ...error.render(context.messages) }
+    }
+  )
+  if (context.json) context.printJson({ findings: [{ id: 'vm.machine', engine: 'incus', ...finding }] })
+  else context.print(context.messages.cli.sentences([finding.message, finding.fix]))
+  return finding.level === 'error' ? exitCodeOf.environment : 0
+}
+
+const agree = async (context: CliContext, launcher: Launcher, command: string): Promise<boolean> => {
+  const texts = context.messages.vm
+  await launcher.requireManager()
+  context.remark(texts.plan(launcher.manager.kind))
+  // As on Linux, `npm start` and `up` do not ask where there is no terminal.
+  if ((!context.interactive && command !== 'doctor') || (await confirm(context, texts.question))) return true
+  context.remark(texts.declined)
+  return false
+}
+
+/** @returns the exit code, or undefined where the command is to run on this computer */
+export const runInVm = async (
+  context: CliContext,
+  manager: VmManager,
+  { command, globals, rest }: TypedCall
+): Promise<number | undefined> => {
+  const place = placeOf(command, rest)
+  // A lab on this computer is one of Vagrant.
+  if (place === 'here' || context.engine === 'vagrant' || existsSync(context.home.record)) return undefined
+  const launcher = launcherOf(context, manager)
+  const state = await launcher.state()
+  if (state === 'absent') {
+    const onlyPrints = command === 'learn' && !context.interactive
+    if (place === 'prefers-vm' || onlyPrints) return command === 'doctor' ? examine(context, launcher) : undefined
+    if (!(await agree(context, launcher, command))) return 1
+  }
+  await launcher.ensure(state)
+  const hasCourse = globals.some((arg) => arg.split('=')[0] === '--course')
+  const course = hasCourse ? await launcher.provideCourse(context.courseFolder) : ''
+  const { args, outputs } = redirectOutputs(rest)
+  const options = [...(state === 'absent' ? ['--yes'] : []), ...changeOptions(globals, ['--course'], () => course)]
+  const exitCode = await launcher.runInside(quorateInside(context, [...options, ...args]))
+  for (const { inside, outside } of outputs) {
+    // Removed, so that a later command that fails does not seem to have written it.
+    const content = await launcher.fetch('[ -f "./$1" ]; cat "./$1"; rm "./$1"', inside)
+    if (content !== undefined) await writeOut(outside, content)
+  }
+  return exitCode
+}

@@ -1,0 +1,10 @@
+import { readRecentSleep, wasRestarted } from '../lab/host-services/interruptions.ts'
+import { minutesOf } from '../sleep.ts'
+import type { CliContext } from './context.ts'
+
+/** Says so where a restart or a sleep of this machine may explain what the command is about to show. */
+export const remarkOnInterruption = async ({ home, messages, remark }: CliContext): Promise<void> => {
+  const sleep = await readRecentSleep(home)
+  if (await wasRestarted(home)) remark(messages.lab.notStartedAgain)
+  else if (sleep !== undefined) remark(messages.lab.slept(minutesOf(sleep)))
+}

@@ -1,0 +1,20 @@
+import { z } from 'zod'
+import type { LxdClient } from './client.ts'
+
+const texts = z.record(z.string(), z.string())
+const sourceSchema = z.object({ config: texts, devices: z.record(z.string(), texts) })
+
+/** The image, and the owners that the files have on the disk. Other volatile keys belong to one instance. */
+const keptVolatile = ['volatile.base_image', 'volatile.last_state.idmap']
+
+/**
+ * The settings and devices that a copy gets from its source. From LXD 6.8 on, the daemon leaves that to the client.
+ * @param source an instance, or `instance/snapshot`
+ */
+export const inheritedFrom = async (client: LxdClient, source: string): Promise<z.infer<typeof sourceSchema>> => {
+  const { config, devices } = sourceSchema.parse(
+    await client.get(`/1.0/instances/${source.replace('/', '/snapshots/')}`)
+  )
+  const kept = Object.entries(config).filter(([key]) => !key.startsWith('volatile.') || keptVolatile.includes(key))
+  return { config: Object.fromEntries(kept), devices }
+}

@@ -1,0 +1,22 @@
+import { amount, gibibyte } from '../amounts.ts'
+import type { DoctorFinding } from '../engine.ts'
+import type { Host } from '../host.ts'
+
+/** For the whole course. WSL gets half of the computer's memory unless it is told otherwise. */
+const wantedMemory = 5.5 * gibibyte
+
+/** The known problems of Windows Subsystem for Linux. None on other systems. */
+export const wslFindings = async (host: Host): Promise<readonly DoctorFinding[]> => {
+  const kernel = (await host.readText('/proc/sys/kernel/osrelease')) ?? ''
+  // WSL 1 is no real Linux, and writes the name with a capital letter.
+  if (kernel.includes('-Microsoft')) return [{ id: 'wsl.version', level: 'error', fixable: false }]
+  if (!kernel.includes('-microsoft')) return []
+  const warnUnless = (isRight: boolean) => ({ level: isRight ? 'ok' : 'warn', fixable: false }) as const
+  const memory = host.memoryBytes()
+  return [
+    { id: 'wsl.systemd', ...warnUnless(await host.exists('/run/systemd/system')) },
+    { id: 'wsl.memory', ...warnUnless(memory >= wantedMemory), detail: amount(memory) },
+    // The launcher on Windows sets this variable, and keeps WSL running.
+    { id: 'wsl.stops', ...warnUnless(host.environment['QUORATE_LAUNCHER'] !== undefined) }
+  ]
+}

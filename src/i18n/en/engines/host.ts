@@ -1,0 +1,48 @@
+import { finding } from './finding.ts'
+
+/** Findings about the lab host that concern no single engine. */
+export const hostFindings = {
+  'wsl.version': finding(
+    () => ({ message: 'This is WSL 2.' }),
+    () => ({
+      message: 'This is WSL 1, which has no Linux kernel and cannot run containers.',
+      fix: 'In PowerShell: wsl --update, then wsl --set-version NAME 2. The command wsl --list shows the name.'
+    })
+  ),
+  'wsl.systemd': finding(
+    () => ({ message: 'systemd runs in this distribution of WSL.' }),
+    () => ({
+      message: 'systemd does not run in this distribution of WSL, so the engine does not start with it.',
+      fix: 'Write the lines [boot] and systemd=true into /etc/wsl.conf. Then, in PowerShell: wsl --shutdown'
+    })
+  ),
+  'wsl.memory': finding(
+    ({ detail }) => ({ message: `WSL has ${detail} of memory.` }),
+    ({ detail }) => ({
+      message: `WSL has ${detail} of memory, by default half of what the computer has. The last two labs need 6 GB.`,
+      fix: 'Write the lines [wsl2] and memory=6GB into the file .wslconfig in your Windows user folder. Then: quorate down, and in PowerShell: wsl --shutdown'
+    })
+  ),
+  'wsl.stops': finding(
+    () => ({ message: 'Quorate keeps WSL running while the controllers run.' }),
+    () => ({
+      message: 'WSL stops soon after its last window closes. For the controllers, that is a power cut.',
+      fix: 'Run quorate down before you close the last window. Or start Quorate from Windows, where it keeps WSL running.'
+    })
+  ),
+  'lab.peers': finding(
+    () => ({ message: 'The controllers reach one another.' }),
+    ({ detail }) => ({
+      message: `The controllers do not reach one another (${detail}).`,
+      fix: "If you did not cause that in a lab, the firewall of this machine drops their packets, as Docker's rules do. Run: sudo sysctl net.bridge.bridge-nf-call-iptables=0"
+    })
+  ),
+  'lab.host': finding(
+    () => ({ message: 'The controllers reach the services of the lab host.' }),
+    ({ detail }) => ({
+      message:
+        'The controllers do not reach the virtual BMC on this machine. The time source and the pager are then blocked, too.',
+      fix: `Let the network ${detail} reach the TCP ports 8443 and 8911 and the UDP port 1123. With ufw: sudo ufw allow from ${detail}. On Windows, as administrator: netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+    })
+  )
+} as const

@@ -1,0 +1,47 @@
+import { finding } from './finding.ts'
+
+/** Findings about the lab host that concern no single engine. */
+export const hostFindings = {
+  'wsl.version': finding(
+    () => ({ message: '这是 WSL 2。' }),
+    () => ({
+      message: '这是 WSL 1，它没有 Linux 内核，不能运行容器。',
+      fix: '请在 PowerShell 中运行 wsl --update，再运行 wsl --set-version 名称 2。名称可用 wsl --list 查看。'
+    })
+  ),
+  'wsl.systemd': finding(
+    () => ({ message: '这个 WSL 发行版中运行着 systemd。' }),
+    () => ({
+      message: '这个 WSL 发行版中没有运行 systemd，所以引擎不会随它一起启动。',
+      fix: '请在 /etc/wsl.conf 中写入 [boot] 和 systemd=true 两行，然后在 PowerShell 中运行：wsl --shutdown'
+    })
+  ),
+  'wsl.memory': finding(
+    ({ detail }) => ({ message: `WSL 有 ${detail} 内存。` }),
+    ({ detail }) => ({
+      message: `WSL 只有 ${detail} 内存，默认是整台电脑的一半。最后两个实验需要 6 GB。`,
+      fix: '请在 Windows 用户文件夹的 .wslconfig 文件中写入 [wsl2] 和 memory=6GB 两行。然后运行 quorate down，再在 PowerShell 中运行：wsl --shutdown'
+    })
+  ),
+  'wsl.stops': finding(
+    () => ({ message: '控制节点运行期间，Quorate 会让 WSL 保持运行。' }),
+    () => ({
+      message: '最后一个窗口关闭后不久，WSL 就会停止。对控制节点来说，这就是断电。',
+      fix: '关闭最后一个窗口之前，请运行 quorate down。也可以从 Windows 启动 Quorate，那样它会让 WSL 保持运行。'
+    })
+  ),
+  'lab.peers': finding(
+    () => ({ message: '控制节点之间可以互通。' }),
+    ({ detail }) => ({
+      message: `控制节点之间无法互通（${detail}）。`,
+      fix: '如果不是你在实验中造成的，那就是本机的防火墙丢弃了它们的数据包，Docker 的规则就会这样。请运行：sudo sysctl net.bridge.bridge-nf-call-iptables=0'
+    })
+  ),
+  'lab.host': finding(
+    () => ({ message: '控制节点可以连到实验主机的服务。' }),
+    ({ detail }) => ({
+      message: '控制节点连不上本机的虚拟 BMC。这种情况下，时间源和寻呼器也连不上。',
+      fix: `请允许网段 ${detail} 访问 TCP 端口 8443、8911 和 UDP 端口 1123。使用 ufw 时：sudo ufw allow from ${detail}。在 Windows 上，以管理员身份运行：netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+    })
+  )
+} as const

@@ -1,0 +1,32 @@
+// Whether this machine was restarted or has slept while the controllers ran. On a laptop both are normal.
+
+import { readFile } from 'node:fs/promises'
+import { z } from 'zod'
+import { isInDesk } from '../../desk.ts'
+import type { Sleep } from '../../sleep.ts'
+import { readJson } from '../store/files.ts'
+import type { Home } from '../store/home.ts'
+import { startTimeOf } from '../store/liveness.ts'
+import { servicePaths } from './paths.ts'
+
+/** Differs after each boot of Linux, and is empty elsewhere. WSL restarts a distribution without a new boot of the kernel. */
+export const presentBoot = async (): Promise<string> =>
+  `${await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')}${await startTimeOf(1)}`
+
+const bootSchema = z.object({ boot: z.string().optional() })
+
+/** Whether the lab was running when this machine stopped. A desk is started by its instructor, with the controllers. */
+export const wasRestarted = async (home: Home): Promise<boolean> => {
+  const boot = (await readJson(servicePaths(home).wanted, bootSchema))?.boot
+  return boot !== undefined && boot !== (await presentBoot()) && !isInDesk()
+}
+
+const sleepSchema = z.object({ from: z.number(), until: z.number() })
+
+/** For how many milliseconds after a sleep it may explain what a cluster does. */
+const mattersFor = 10 * 60_000
+
+export const readRecentSleep = async (home: Home): Promise<Sleep | undefined> => {
+  const sleep = await readJson(home.sleep, sleepSchema)
+  return sleep !== undefined && Date.now() - sleep.until < mattersFor ? sleep : undefined
+}

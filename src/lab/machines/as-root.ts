@@ -1,0 +1,40 @@
+// The part of the set-up that needs root, for a user who is not root: one call of sudo, so one question for the password.
+
+import { userInfo } from 'node:os'
+import type { EngineKind } from '../../engine/engines.ts'
+import { thisHost } from '../../engine/host.ts'
+import { environmentError, Interrupted } from '../../errors.ts'
+import type { Locale } from '../../i18n/messages.ts'
+import { commandLine, runInForeground } from '../../process/foreground.ts'
+import { runProgram } from '../../process/run.ts'
+
+export interface RootRequest {
+  /** The file that starts Quorate. */
+  readonly program: string
+  readonly engine: EngineKind
+  readonly locale: Locale
+  /** Whether there is a terminal at which to ask for a password. */
+  readonly canAsk: boolean
+}
+
+/**
+ * Runs `doctor --fix` as root, and lets this user use the engine.
+ * @param show gets the call before it is made
+ * @throws environment error `root-needed`, with the call for an administrator
+ */
+export const fixAsRoot = async (request: RootRequest, show: (call: string) => void): Promise<void> => {
+  const { program, engine, locale, canAsk } = request
+  // Root would leave files in the clone that the user cannot remove.
+  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', process.execPath]
+  const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
+  const words = [...fix, '--user', userInfo().username]
+  const command = commandLine(words)
+  // Debian installs no sudo where root was given a password.
+  const hasSudo = (await thisHost(runProgram).findProgram('sudo')) !== undefined
+  if (!hasSudo && !canAsk) throw environmentError('root-needed', { command })
+  const [file, args] = hasSudo ? ['sudo', [...(canAsk ? [] : ['-n']), ...words]] : ['su', ['--login', '-c', command]]
+  show(commandLine([file, ...args]))
+  const exitCode = await runInForeground(file, args, { isAside: true })
+  if (exitCode === 130) throw new Interrupted()
+  if (exitCode !== 0) throw environmentError('root-needed', { command })
+}

@@ -1,0 +1,8 @@
+import type { Messages } from '../../i18n/messages.ts'
+import type { LabNotice } from './notices.ts'
+
+export const noticeText = (notice: LabNotice, messages: Messages): string => {
+  if (notice.kind === 'restarted') return messages.lab.restarted({ ...notice, failed: notice.failed.join(', ') })
+  const { message, fix } = messages.doctor.findings[notice.finding.id].warn({ detail: notice.finding.detail ?? '' })
+  return messages.cli.sentences([message, fix])
+}

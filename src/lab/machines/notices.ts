@@ -1,0 +1,37 @@
+// What a learner should know after the controllers were started, although nothing has failed.
+
+import type { DoctorFinding, Job } from '../../engine/engine.ts'
+import { stripControl } from '../../text.ts'
+import { nodeNames } from '../../topology.ts'
+import { readHostServices } from '../host-services/host-services.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { waitFor } from '../store/wait.ts'
+import { tryNetwork } from './network.ts'
+
+export type LabNotice =
+  /** This machine was restarted while the controllers ran. `failed` are the services that are not back. */
+  | { readonly kind: 'restarted'; readonly failed: readonly string[]; readonly snapshot: string }
+  | { readonly kind: 'finding'; readonly finding: DoctorFinding }
+
+const listFailed = ['systemctl', 'list-units', '--type=service', '--state=failed,activating', '--no-legend', '--plain']
+
+/** For controllers that have booted after a restart of this machine, or are stuck in their boot. */
+export const afterRestart = async ({ controllers, record }: OpenLab): Promise<LabNotice> => {
+  const failed = await Promise.all(
+    nodeNames.map(async (node) => {
+      const { stdout } = await controllers.exec(node, listFailed)
+      return [...stripControl(stdout).matchAll(/^(\S{1,80})\.service /gm)].map(([, name]) => `${node}: ${name}`)
+    })
+  )
+  return { kind: 'restarted', failed: failed.flat().slice(0, 12), snapshot: record.snapshots.at(-1)?.name ?? '' }
+}
+
+/** Milliseconds for the services of the lab host to listen. */
+const listenLimit = 5000
+
+/** For a new lab, in which the learner has blocked nothing yet. */
+export const firewallNotices = async (lab: OpenLab, { signal }: Job): Promise<readonly LabNotice[]> => {
+  const hasStarted = async () => ['running', 'blocked'].includes((await readHostServices(lab.home)).bmc) || undefined
+  await waitFor(hasStarted, { limit: listenLimit * slownessOf(lab), interval: 50, signal })
+  return (await tryNetwork(lab)).filter(({ level }) => level !== 'ok').map((finding) => ({ kind: 'finding', finding }))
+}

@@ -1,0 +1,31 @@
+import { execa } from 'execa'
+
+export interface ForegroundOptions {
+  readonly environment?: Readonly<Record<string, string>>
+  /** Files in place of the terminal. */
+  readonly from?: string
+  readonly to?: string
+  /** Its output is progress, and goes to standard error. */
+  readonly isAside?: boolean
+}
+
+/** Runs a program in this terminal, where it may ask questions and gets Ctrl-C itself. */
+export type RunInForeground = (file: string, args: readonly string[], options?: ForegroundOptions) => Promise<number>
+
+/** @returns its exit code as a shell gives it: 127 where it cannot be started, 130 after a signal */
+export const runInForeground: RunInForeground = async (file, args, { environment, from, to, isAside } = {}) => {
+  const { exitCode, isTerminated } = await execa(file, args, {
+    env: { ...environment },
+    reject: false,
+    stdin: from === undefined ? 'inherit' : { file: from },
+    stdout: to !== undefined ? { file: to } : isAside ? 2 : 'inherit',
+    stderr: 'inherit',
+    encoding: 'buffer',
+    buffer: false
+  })
+  return exitCode ?? (isTerminated ? 130 : 127)
+}
+
+/** A call as one would type it into a shell of POSIX. */
+export const commandLine = (words: readonly string[]): string =>
+  words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ')

@@ -1,0 +1,51 @@
+import { environmentError } from '../errors.ts'
+import { type Call, type VmManager, type VmState, versionIn, vmName } from './vm.ts'
+
+const states: Readonly<Record<string, VmState>> = { Running: 'running', Stopped: 'stopped' }
+
+const start: Call = ['limactl', 'start', '--tty=false', vmName]
+
+/** Lima, for macOS. No folder of the Mac is mounted: a learner is root in there. */
+export const lima: VmManager = {
+  kind: 'lima',
+  leastVersion: '2.0.0',
+  version: async (run) => {
+    const result = await run('limactl', ['--version'])
+    return result.kind === 'ended' ? versionIn(result.stdout) : undefined
+  },
+  state: async (run) => {
+    const result = await run('limactl', ['list', '--format', '{{.Name}} {{.Status}}'])
+    if (result.kind !== 'ended' || result.exitCode !== 0)
+      throw environmentError('vm-call-failed', { call: 'limactl list' })
+    const status = new RegExp(`^${vmName} (.*)$`, 'm').exec(result.stdout)?.[1]
+    return status === undefined ? 'absent' : (states[status] ?? 'broken')
+  },
+  create: ({ memoryBytes, processors }) => [
+    'limactl',
+    'create',
+    '--tty=false',
+    `--name=${vmName}`,
+    `--cpus=${Math.min(4, processors)}`,
+    `--memory=${Math.min(8, Math.max(4, Math.floor(memoryBytes / 2 ** 31)))}`,
+    '--disk=40',
+    '--mount-none',
+    '--containerd=none',
+    'template:debian-13'
+  ],
+  prepare: [],
+  // After a crash of the Mac, Lima finds the remains of its processes.
+  start: (state) =>
+    state === 'running' ? [] : state === 'broken' ? [['limactl', 'stop', '--force', vmName], start] : [start],
+  inside: (as, command) => [
+    'limactl',
+    'shell',
+    '--workdir',
+    '/tmp',
+    vmName,
+    ...(as === 'root' ? ['sudo'] : []),
+    ...command
+  ],
+  user: [],
+  stop: ['limactl', 'stop', vmName],
+  remove: ['limactl', 'delete', '--force', vmName]
+}

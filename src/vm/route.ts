@@ -1,0 +1,71 @@
+// Which calls run in the virtual machine, and how their arguments change on the way.
+
+import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
+import { lima } from './lima.ts'
+import type { VmManager } from './vm.ts'
+import { wsl } from './wsl.ts'
+
+/** None on Linux, unless `QUORATE_VM` names one. */
+export const managerFor = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
+  const name = environment['QUORATE_VM'] || platform
+  return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined
+}
+
+/** These work on files of this computer, and need neither controllers nor a learner's progress. */
+const localCommands = ['vm', 'lint', 'regrade', 'gradebook', 'grade-worker', 'class', 'box', 'completion', 'complete']
+
+/**
+ * - `here`: on this computer
+ * - `needs-vm`: in the machine, which is offered if there is none
+ * - `prefers-vm`: in the machine if there is one, because the learner's progress is there
+ */
+export type Place = 'here' | 'needs-vm' | 'prefers-vm'
+
+/**
+ * @param command its name
+ * @param args the call without the options of every command
+ */
+export const placeOf = (command: string, args: readonly string[]): Place => {
+  if (command === 'exec') return 'prefers-vm'
+  const has = (option: string): boolean => args.some((arg) => arg.split('=')[0] === option)
+  const isOfFile = command === 'drill' && ['replay', 'review'].includes(args[1] ?? '') && existsSync(args[2] ?? '')
+  if (localCommands.includes(command) || has('--replay') || has('--box') || isOfFile) return 'here'
+  return ['start', 'learn', 'up'].includes(command) || (command === 'doctor' && has('--fix'))
+    ? 'needs-vm'
+    : 'prefers-vm'
+}
+
+/** Calls `change` with the value of each of some options. Words after `exec` and after `--` belong to another program. */
+export const changeOptions = (
+  args: readonly string[],
+  options: readonly string[],
+  change: (value: string) => string
+): readonly string[] => {
+  const end = args.findIndex((arg, index) => arg === '--' || (index === 0 && arg === 'exec'))
+  return args.map((arg, index) => {
+    if (end !== -1 && index >= end) return arg
+    if (options.includes(args[index - 1] ?? '')) return change(arg)
+    const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(arg) ?? []
+    return options.includes(name) ? `${name}=${change(value)}` : arg
+  })
+}
+
+/** A file that a command writes in the machine, and that is then copied out. */
+export interface Output {
+  readonly inside: string
+  readonly outside: string
+}
+
+/** Lets the command write its files into its own folder, under their own names. */
+export const redirectOutputs = (
+  args: readonly string[]
+): { readonly args: readonly string[]; readonly outputs: readonly Output[] } => {
+  const outputs: Output[] = []
+  const changed = changeOptions(args, ['--out', '--junit'], (outside) => {
+    if (outside.startsWith('/dev/')) return outside
+    outputs.push({ inside: basename(outside), outside })
+    return basename(outside)
+  })
+  return { args: changed, outputs }
+}

@@ -1,0 +1,38 @@
+// On Windows and macOS, Quorate runs in one Linux virtual machine, with the three controllers as containers in it.
+
+import type { RunProgram } from '../process/run.ts'
+
+/** Of the virtual machine, in Lima and in WSL. */
+export const vmName = 'quorate'
+
+/** A program with its arguments. */
+export type Call = readonly [program: string, ...args: string[]]
+
+export type VmState = 'absent' | 'stopped' | 'running' | 'broken'
+
+/** The program that runs the virtual machine. It only names the calls: the launcher shows and makes them. */
+export interface VmManager {
+  readonly kind: 'lima' | 'wsl'
+  /** The oldest version that has all options used here. */
+  readonly leastVersion: string
+  /** Undefined where it is not installed. */
+  version(run: RunProgram): Promise<string | undefined>
+  state(run: RunProgram): Promise<VmState>
+  create(computer: { readonly memoryBytes: number; readonly processors: number }): Call
+  /** Done once, in the running machine, before it becomes a lab host. */
+  readonly prepare: readonly Call[]
+  start(state: VmState): readonly Call[]
+  /** A command in the machine. */
+  inside(as: 'root' | 'user', command: readonly string[]): Call
+  /** The last arguments of lab-host.sh. */
+  readonly user: readonly string[]
+  /** Started in the background before each command, where the machine would otherwise stop by itself. */
+  readonly keepRunning?: Call
+  readonly stop: Call
+  readonly remove: Call
+}
+
+export const versionIn = (text: string): string | undefined => /\d+\.\d+\.\d+/.exec(text)?.[0]
+
+export const isAtLeast = (version: string, least: string): boolean =>
+  version.localeCompare(least, 'en', { numeric: true }) >= 0

@@ -1,0 +1,42 @@
+import type { RunProgram } from '../process/run.ts'
+import { type VmManager, versionIn, vmName } from './vm.ts'
+
+const user = 'student'
+
+/** Milliseconds. Where WSL is not installed, the program that stands in for it waits for a key. */
+const answerLimit = 30_000
+
+/** Undefined where it fails. Old versions ignore `WSL_UTF8`, and answer in UTF-16. */
+const ask = async (run: RunProgram, ...args: readonly string[]): Promise<string | undefined> => {
+  const result = await run('wsl.exe', args, { environment: { WSL_UTF8: '1' }, limit: answerLimit })
+  return result.kind === 'ended' && result.exitCode === 0 ? result.stdout.replaceAll('\0', '') : undefined
+}
+
+const inside: VmManager['inside'] = (as, command) => [
+  'wsl.exe',
+  ...['--distribution', vmName, '--user', as === 'root' ? 'root' : user, '--cd', '/tmp', '--exec'],
+  ...command
+]
+
+const stop = ['wsl.exe', '--terminate', vmName] as const
+
+/** `quorate serve` runs for as long as the controllers do. */
+const whileQuorateRuns = 'while sleep 20; pgrep -f "node .*quorat[e]" >/dev/null; do :; done'
+
+/** WSL 2, for Windows: a copy of Debian's own distribution, beside those that the user has. */
+export const wsl: VmManager = {
+  kind: 'wsl',
+  leastVersion: '2.4.4',
+  version: async (run) => versionIn((await ask(run, '--version')) ?? ''),
+  // Without any distribution, the list fails. One that is stopped starts with its first command.
+  state: async (run) => ((await ask(run, '--list', '--quiet'))?.split(/\s+/).includes(vmName) ? 'running' : 'absent'),
+  create: () => ['wsl.exe', '--install', 'Debian', '--name', vmName, '--version', '2', '--no-launch'],
+  prepare: [inside('root', ['sh', '-c', 'printf "[boot]\\nsystemd=true\\n" >/etc/wsl.conf']), stop],
+  start: () => [],
+  inside,
+  user: [user],
+  // WSL stops a distribution 15 seconds after the last program that Windows has started in it.
+  keepRunning: inside('root', ['flock', '--nonblock', '/run/quorate-keeper', 'sh', '-c', whileQuorateRuns]),
+  stop,
+  remove: ['wsl.exe', '--unregister', vmName]
+}

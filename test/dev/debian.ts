@@ -1,0 +1,54 @@
+// Parts of Debian that slow tests build once and keep in `.cache/debian`. Remove that folder to get today's packages.
+
+import { join } from 'node:path'
+import { execa } from 'execa'
+import type { Job } from '../../src/engine/engine.ts'
+import { thisHost } from '../../src/engine/host.ts'
+import { type BuildContext, builtImage } from '../../src/engine/image/build.ts'
+import { findMirror } from '../../src/engine/image/mirror.ts'
+import { type Architecture, architectureOf, recipeFolder, recipeHash } from '../../src/engine/image/recipe.ts'
+import { installPackages, missingPackages } from '../../src/engine/install.ts'
+import { type RunProgram, runProgram } from '../../src/process/run.ts'
+import type { Release } from '../../src/release.ts'
+import { rootFolder } from '../../src/root.ts'
+
+export const debianCache = join(rootFolder, '.cache', 'debian')
+
+export const silentJob: Job = { report: () => undefined, signal: new AbortController().signal }
+
+export const ownArchitecture = architectureOf(process.arch) as Architecture
+
+/** Installs programs that are missing. @param programs with their packages */
+export const need = async (programs: Readonly<Record<string, string>>): Promise<void> => {
+  const host = thisHost(runProgram)
+  if (host.user !== 'root') throw new Error('These tests build root file systems, and need root.')
+  const missing = await missingPackages(host, { mmdebstrap: 'mmdebstrap', ...programs })
+  if (missing.length > 0) await installPackages(host, missing, silentJob)
+}
+
+/** The sources of a release on the mirror of this machine. */
+export const sourcesOf = async (release: Release): Promise<readonly string[]> =>
+  (await findMirror(runProgram, { architecture: ownArchitecture, release })).sources
+
+export const runScript = (script: string, ...args: readonly string[]) =>
+  execa('sh', [join(rootFolder, 'test', script), ...args])
+
+/** The controllers' image as Quorate builds it, also for another processor. */
+export const controllerImage = async (architecture: Architecture) => {
+  const forArchitecture: RunProgram = (file, args, options) =>
+    runProgram(
+      file,
+      args.flatMap((one) => (one === 'mmdebstrap' ? [one, `--architectures=${architecture.debian}`] : one)),
+      options
+    )
+  const build: BuildContext = {
+    runProgram: forArchitecture,
+    recipeFolder,
+    imagesFolder: join(debianCache, `images-${architecture.debian}`),
+    target: { architecture, release: 13 },
+    user: 'root'
+  }
+  const hash = await recipeHash(recipeFolder, build.target)
+  await builtImage(build, hash, silentJob)
+  return { build, hash }
+}

@@ -1,0 +1,55 @@
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import type { Controllers } from '../../../src/engine/engine.ts'
+import { withLongerLimits } from '../../../src/lab/look/slow-machine.ts'
+import { parseSpeed, presentSlowness } from '../../../src/lab/look/speed.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { newRecord } from '../../../src/lab/store/record.ts'
+import { folderWith } from '../../dev/folder.ts'
+
+describe('the speed of a controller', () => {
+  it('counts other programs for time limits, but not for the budgets of drills', () => {
+    expect(parseSpeed('0.300 0.016 0.015\n')).toEqual({ slowness: 5, ofProcessor: 1 })
+    expect(parseSpeed('sh: 1: bash: not found\n')).toBeUndefined()
+  })
+
+  it('is what it is now, not what it was when the lab was made, and is measured once a minute', async () => {
+    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const times = ['0.030 0.015 0.015', '0.600 0.300 0.300']
+    const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), close: () => undefined }
+    const controllers = { stateOf: async () => 'running', openChannel: async () => channel } as unknown as Controllers
+    const lab = { home, controllers, record: { ...newRecord('lxd', '10.77'), slowness: 18 } }
+    expect([await presentSlowness(lab), await presentSlowness(lab)]).toEqual([1, 1])
+    writeFileSync(home.speed, JSON.stringify({ at: Date.now() - 61_000, slowness: 1 }))
+    expect(await presentSlowness(lab)).toBe(10)
+  })
+})
+
+describe('a script on a slow machine', () => {
+  /** Runs it with programs that print their arguments. */
+  const run = (script: string): string => {
+    const folder = folderWith({})
+    for (const name of ['timeout', 'curl', 'ssh', 'rabbitmqctl'])
+      writeFileSync(join(folder, name), `#!/bin/sh\necho ${name} "$@"\n`, { mode: 0o755 })
+    const env = { PATH: `${folder}:${process.env['PATH']}` }
+    return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], { env, encoding: 'utf8' }).trim()
+  }
+
+  it.each([
+    ['timeout 10 nc -z host 11211', 'timeout 30 nc -z host 11211'],
+    ['timeout 2m true', 'timeout 6m true'],
+    ["bash -c 'curl -sf --max-time 3 -m 5 8080'", 'curl -sf --max-time 9 -m 15 8080'],
+    ['ssh -o ConnectTimeout=5 controller1', 'ssh -o ConnectTimeout=15 controller1'],
+    ['rabbitmqctl await_online_nodes 3 --timeout 60', 'rabbitmqctl await_online_nodes 3 --timeout 180'],
+    ['script_began=$((EPOCHSECONDS - 300)); late() { echo $((SECONDS / 10)); }; late', '10'],
+    ['false || echo "exit code $?"', 'exit code 1']
+  ])('runs «%s» as «%s»', (script, printed) => {
+    expect(run(script)).toBe(printed)
+  })
+
+  it('is sent as it is to a machine of the usual speed', () => {
+    expect(withLongerLimits('timeout 10 true', 1.4)).toBe('timeout 10 true')
+  })
+})

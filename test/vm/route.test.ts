@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest'
+import { managerFor, placeOf, redirectOutputs } from '../../src/vm/route.ts'
+
+describe('the virtual machine', () => {
+  it('is one of Lima on macOS and of WSL on Windows, and there is none on Linux', () => {
+    const kinds = (['darwin', 'win32', 'linux'] as const).map((platform) => managerFor(platform, {})?.kind)
+    expect(kinds).toEqual(['lima', 'wsl', undefined])
+  })
+
+  it.each([
+    ['gradebook work --out grades.csv', 'here'],
+    ['verify --replay', 'here'],
+    ['up --box course.box', 'here'],
+    ['drill replay package.json', 'here'],
+    ['drill replay', 'prefers-vm'],
+    ['exec all -- ls --box', 'prefers-vm'],
+    ['doctor', 'prefers-vm'],
+    ['doctor --fix', 'needs-vm']
+  ])('is for "%s": %s', (call, place) => {
+    const words = call.split(' ')
+    expect(placeOf(words[0] ?? '', words)).toBe(place)
+  })
+
+  it('leaves the options of a command for a controller alone', () => {
+    const call = ['exec', 'all', 'sort', '--out', '/root/sorted']
+    expect(redirectOutputs(call)).toEqual({ args: call, outputs: [] })
+  })
+})
