@@ -1,11 +1,13 @@
 import { execFileSync } from 'node:child_process'
+import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { valuesOf } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
-import { environment, json, quorate, withControllers } from '../dev/program.ts'
+import { environment, json, quorate, testHome, withControllers } from '../dev/program.ts'
 
 const prefix = '10.97'
 
@@ -40,8 +42,10 @@ describe('the course on virtual machines', () => {
     // It brings virsh, which is asked next.
     await must('doctor', '--fix')
     expect(left(), 'machines of another lab').toEqual([])
-    await must('box', 'build')
-    await must('up', '--prefix', prefix)
+    const box = join(testHome, 'handed-out.box')
+    await must('box', 'build', '--out', box)
+    await must('up', '--prefix', prefix, '--box', box)
+    rmSync(box)
   })
 
   afterAll(async () => {
@@ -94,6 +98,26 @@ describe('the course on virtual machines', () => {
     await fence('on')
     await must('up')
     await must('check', 'galera')
+  })
+
+  it('gets the packages of monitoring without apt on the host', async () => {
+    const folder = join(testHome, 'programs')
+    rmSync(folder, { recursive: true, force: true })
+    mkdirSync(folder)
+    for (const name of ['ssh', 'virsh']) symlinkSync(`/usr/bin/${name}`, join(folder, name))
+    const ran = await quorate(['packages', 'monitoring'], { PATH: folder })
+    expect(ran, ran.stderr).toMatchObject({ code: 0 })
+    await must(
+      'exec',
+      'controller2',
+      '--',
+      'apt-get',
+      'install',
+      '-y',
+      '-q',
+      '--no-install-recommends',
+      'prometheus-alertmanager'
+    )
   })
 
   it('finds no program by its words that does not run', async () => {

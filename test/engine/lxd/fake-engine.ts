@@ -4,31 +4,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
+import { FakeInstances, type Instance, Refusal } from './fake-instances.ts'
 
 /**
- * The part of LXD's API that preparing uses, kept in memory and as strict as the real one where that matters: a name
- * is given once, a running instance is not deleted, a volume in use stays. It can lose its client at any request.
+ * The part of LXD's API that Quorate uses, kept in memory. It passes the contract of the real daemons (`contract.ts`), and can
+ * lose its client at any request.
  */
-
-interface Instance {
-  status: 'Stopped' | 'Running'
-  config: Record<string, string>
-  devices: Record<string, Record<string, string>>
-  snapshots: Set<string>
-}
 
 /** Loses the client at the n-th changing request, before the request took effect or after. */
 export interface Loss {
   readonly request: number
   readonly when: 'before' | 'after'
-}
-
-class Refusal extends Error {
-  readonly status: number
-  constructor(status: number, message: string) {
-    super(message)
-    this.status = status
-  }
 }
 
 /** The answer to a request whose work goes on. */
@@ -55,7 +41,11 @@ export class FakeEngine {
   readonly pools = new Map<string, { driver: string; config: Record<string, string> }>()
   readonly images = new Map<string, string>()
   readonly volumes = new Map<string, Map<string, number>>()
-  readonly instances = new Map<string, Instance>()
+  readonly networks = new Map<string, object>()
+  readonly #store = new FakeInstances()
+  /** Those of other projects than `quorate` have the key `PROJECT/NAME`. */
+  readonly instances = this.#store.all
+  readonly version = this.#store.version
   /** The answers of `systemctl is-system-running`, call by call; the last answer stays. */
   bootStates = ['starting', 'running']
   changes = 0
@@ -143,7 +133,7 @@ export class FakeEngine {
       else send(200, { type: 'sync', metadata: result })
     } catch (error) {
       const status = error instanceof Refusal ? error.status : 500
-      send(status, { type: 'error', error_code: status, error: String(error), metadata: null })
+      send(status, { type: 'error', error_code: status, error: (error as Error).message, metadata: null })
     }
   }
 
@@ -153,7 +143,7 @@ export class FakeEngine {
       change()
       this.#operations.set(id, { metadata: {} })
     } catch (error) {
-      this.#operations.set(id, { error: String(error), metadata: {} })
+      this.#operations.set(id, { error: (error as Error).message, metadata: {} })
     }
     const ended = this.#getOperation([id])
     for (const events of this.#events) events.send(JSON.stringify({ type: 'operation', metadata: ended }))
@@ -161,16 +151,11 @@ export class FakeEngine {
     return new Started(id, {})
   }
 
-  #instance(name: string): Instance {
-    const instance = this.instances.get(name)
-    if (instance === undefined) throw new Refusal(404, 'Instance not found')
-    return instance
-  }
-
-  #usersOf(volume: string): string[] {
-    return [...this.instances]
-      .filter(([, { devices }]) => Object.values(devices).some(({ source }) => source === volume))
-      .map(([name]) => `/1.0/instances/${name}`)
+  #usersOf(volume: string, project: string): string[] {
+    return this.#store
+      .of(project)
+      .filter(({ devices }) => Object.values(devices).some(({ source }) => source === volume))
+      .map(({ name }) => `/1.0/instances/${name}`)
   }
 
   #handle(method: string, url: URL, body: Buffer, type: string): unknown {
@@ -185,7 +170,13 @@ export class FakeEngine {
       if (map.has(name)) throw new Refusal(409, `${name} already exists`)
     }
     const project = url.searchParams.get('project')
-    if (kind !== '' && kind !== 'projects' && kind !== 'storage-pools' && !this.projects.has(project ?? ''))
+    if (
+      kind !== '' &&
+      kind !== 'projects' &&
+      kind !== 'storage-pools' &&
+      kind !== 'networks' &&
+      !this.projects.has(project ?? '')
+    )
       throw new Refusal(404, `no project ${project}`)
 
     switch (call) {
@@ -200,7 +191,23 @@ export class FakeEngine {
           }
         }
       case 'GET projects':
-        return found(this.projects.get(rest[0] ?? ''))
+        return { description: '', ...found(this.projects.get(rest[0] ?? '')) }
+      case 'PUT projects':
+        found(this.projects.get(rest[0] ?? '')).config = (json() as { config: Record<string, string> }).config
+        return {}
+      case 'DELETE projects':
+        if (this.#store.of(rest[0] ?? '').length > 0) throw new Refusal(500, 'Only empty projects can be removed')
+        return found(this.projects.delete(rest[0] ?? '') || undefined)
+      case 'GET networks':
+        return [...this.networks.values()]
+      case 'POST networks': {
+        const network = json() as { name: string }
+        fresh(this.networks, network.name)
+        this.networks.set(network.name, { ...network, managed: true })
+        return {}
+      }
+      case 'DELETE networks':
+        return found(this.networks.delete(rest[0] ?? '') || undefined)
       case 'POST projects': {
         const { name, config } = json() as { name: string; config: Record<string, string> }
         fresh(this.projects, name)
@@ -226,8 +233,8 @@ export class FakeEngine {
           for (const [recipe, fingerprint] of this.images) if (fingerprint === rest[0]) this.images.delete(recipe)
         })
     }
-    if (kind === 'storage-pools') return this.#pools(method, rest, json)
-    if (kind === 'instances') return this.#instances(method, rest, json)
+    if (kind === 'storage-pools') return this.#pools(method, rest, json, project ?? '')
+    if (kind === 'instances') return this.#instances(method, rest, json, project ?? '')
     throw new Refusal(404, `nothing at ${url.pathname}`)
   }
 
@@ -243,7 +250,7 @@ export class FakeEngine {
     }
   }
 
-  #pools(method: string, [pool, part, , volume]: string[], json: () => never): unknown {
+  #pools(method: string, [pool, part, , volume]: string[], json: () => never, project: string): unknown {
     if (method === 'POST' && pool === undefined) {
       const { name, driver, config } = json() as { name: string; driver: string; config: Record<string, string> }
       if (this.pools.has(name)) throw new Refusal(409, 'already exists')
@@ -254,60 +261,58 @@ export class FakeEngine {
     }
     const volumes = this.volumes.get(pool ?? '')
     const found = this.pools.get(pool ?? '')
-    if (found === undefined || volumes === undefined) throw new Refusal(404, 'no pool')
+    if (found === undefined || volumes === undefined)
+      throw new Refusal(part === 'resources' ? 500 : 404, 'Storage pool not found')
+    if (part === undefined && method === 'DELETE')
+      return this.pools.delete(pool ?? '') && this.volumes.delete(pool ?? '')
     if (part === undefined) return { ...found, name: pool }
+    const keyOf = (name: string): string => (project === 'quorate' ? name : `${project}/${name}`)
     if (part === 'resources') return { space: { used: 1024 ** 3, total: 30 * 1024 ** 3 } }
     if (method === 'POST') {
       const { name } = json() as { name: string }
-      if (volumes.has(name)) throw new Refusal(409, 'already exists')
-      volumes.set(name, 0)
+      if (volumes.has(keyOf(name))) throw new Refusal(409, 'already exists')
+      volumes.set(keyOf(name), 0)
       return {}
     }
-    if (volume === undefined)
-      return [...volumes.keys()].map((name) => ({ name, type: 'custom', used_by: this.#usersOf(name) }))
-    if (!volumes.has(volume)) throw new Refusal(404, 'no volume')
+    if (volume === undefined) {
+      const own = [...volumes.keys()].filter((name) => !name.includes('/'))
+      return own.map((name) => ({ name, type: 'custom', used_by: this.#usersOf(name, project) }))
+    }
+    if (!volumes.has(keyOf(volume))) throw new Refusal(404, 'no volume')
     if (method === 'GET') return { name: volume }
-    if (this.#usersOf(volume).length > 0) throw new Refusal(400, 'the volume is in use')
-    volumes.delete(volume)
+    if (this.#usersOf(volume, project).length > 0) throw new Refusal(400, 'the volume is in use')
+    volumes.delete(keyOf(volume))
     return {}
   }
 
-  #instances(method: string, [name, part, snapshot]: string[], json: () => never): unknown {
+  #instances(method: string, [name, part, snapshot]: string[], json: () => never, project: string): unknown {
+    const store = this.#store
     if (name === undefined) {
-      if (method === 'GET') return [...this.instances].map(([each, instance]) => ({ name: each, ...instance }))
-      const asked = json() as {
-        name: string
-        devices: Instance['devices']
-        source: { properties?: Record<string, string> }
-      }
-      return this.#operation(() => {
-        if (this.instances.has(asked.name)) throw new Refusal(400, 'already exists')
-        const fingerprint = this.images.get(recipeOf(asked.source.properties) ?? '')
-        if (fingerprint === undefined) throw new Refusal(404, 'no such image')
-        const config = { 'volatile.base_image': fingerprint }
-        this.instances.set(asked.name, { status: 'Stopped', config, devices: asked.devices, snapshots: new Set() })
-      })
+      if (method === 'GET') return store.of(project)
+      const imageOf = (properties?: Record<string, string>) => this.images.get(recipeOf(properties) ?? '')
+      return this.#operation(() => store.create(project, json(), imageOf))
     }
-    const instance = this.#instance(name)
+    const instance = store.get(project, name)
     switch (`${method} ${part ?? ''}`) {
       case 'GET ':
         return { name, ...instance }
+      case 'PATCH ':
+        return {}
       case 'DELETE ':
-        return this.#operation(() => {
-          if (instance.status !== 'Stopped') throw new Refusal(400, 'the instance is running')
-          this.instances.delete(name)
-        })
-      case 'PUT state': {
-        const { action } = json() as { action: string }
-        return this.#operation(() => {
-          const wanted = action === 'start' ? 'Running' : 'Stopped'
-          if (instance.status === wanted) throw new Refusal(400, `the instance is already ${wanted}`)
-          instance.status = wanted
-        })
+        return this.#operation(() => store.remove(project, name))
+      case 'PUT ': {
+        const settings = this.projects.get(project)?.config ?? {}
+        return this.#operation(() => store.restore(instance, (json() as { restore: string }).restore, settings))
       }
+      case 'PUT state':
+        return this.#operation(() => store.switch(instance, (json() as { action: string }).action))
       case 'GET snapshots':
-        if (!instance.snapshots.has(snapshot ?? '')) throw new Refusal(404, 'no snapshot')
-        return { name: snapshot }
+        if (snapshot === undefined)
+          return [...instance.snapshots].map((one) => `/1.0/instances/${name}/snapshots/${one}`)
+        if (!instance.snapshots.has(snapshot)) throw new Refusal(404, 'no snapshot')
+        return { ...instance, name: snapshot }
+      case 'DELETE snapshots':
+        return this.#operation(() => instance.snapshots.delete(snapshot ?? ''))
       case 'POST snapshots': {
         const wanted = json() as { name: string }
         return this.#operation(() => {

@@ -1,0 +1,146 @@
+// What Quorate relies on in a daemon. `contract.test.ts` runs it against the fake engine, `npm run test:engines` against each
+// daemon of Debian. Each test goes on where the one before has ended.
+
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { copyTemplate, drop, ensureProject, volumesPath } from '../../../src/class/servers/containers.ts'
+import { findLowLevel, type LowLevel, restrictions } from '../../../src/class/servers/restore-trial.ts'
+import type { LabIdentity } from '../../../src/engine/engine.ts'
+import { thisHost } from '../../../src/engine/host.ts'
+import type { BuildContext } from '../../../src/engine/image/build.ts'
+import { allBelongings, removeAllBelongings } from '../../../src/engine/lxd/belongings.ts'
+import { LxdClient } from '../../../src/engine/lxd/client.ts'
+import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
+import { createController } from '../../../src/engine/lxd/create.ts'
+import type { DaemonKind } from '../../../src/engine/lxd/daemon.ts'
+import { examine } from '../../../src/engine/lxd/doctor.ts'
+import { instanceName } from '../../../src/engine/lxd/names.ts'
+import { prepare } from '../../../src/engine/lxd/prepare.ts'
+import { controllerRecipe, recipeOn, removeInstance, templateNames } from '../../../src/engine/lxd/template.ts'
+import { nodeNames, topologyOf } from '../../../src/topology.ts'
+import { silentJob as job } from '../../dev/debian.ts'
+
+export interface Daemon {
+  readonly kind: DaemonKind
+  readonly socketPath: string
+  /** Has a finished image. */
+  readonly build: BuildContext
+  readonly hash: string
+}
+
+const identity: LabIdentity = {
+  id: '0c0c0c0c',
+  topology: topologyOf('10.76'),
+  release: 13,
+  size: 'small',
+  generations: { controller1: 1, controller2: 1, controller3: 1 }
+}
+
+/** @param open gives a new daemon that has nothing of Quorate's @param lowLevel what its seats have to allow */
+export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel): void => {
+  let daemon: Daemon
+  let client: LxdClient
+  let controllers: LxdControllers
+
+  beforeAll(async () => {
+    daemon = await open()
+    client = new LxdClient({ socketPath: daemon.socketPath, project: 'quorate' })
+    controllers = new LxdControllers(client, identity, () => recipeOn(client, daemon.hash))
+  })
+  afterAll(() => client?.close())
+
+  const levels = async () => {
+    const environment = { LXD_SOCKET: daemon.socketPath, INCUS_SOCKET: daemon.socketPath }
+    const host = { ...thisHost(async () => ({ kind: 'ended', exitCode: 0, stdout: '', stderr: '' })), environment }
+    const findings = await examine({ kind: daemon.kind, host, release: 13, hash: daemon.hash })
+    return Object.fromEntries(findings.map(({ id, level }) => [id, level]))
+  }
+  const states = async () => (await controllers.inspect()).map(({ state }) => state)
+
+  it('answers 404 for a missing pool, but 500 for its resources', async () => {
+    await expect(client.get('/1.0/storage-pools/quorate')).rejects.toMatchObject({ status: 404 })
+    await expect(client.get('/1.0/storage-pools/quorate/resources')).rejects.toMatchObject({ status: 500 })
+  })
+
+  it('is examined while it has no project and no pool, and while it has only the project', async () => {
+    expect(await levels()).toMatchObject({ 'lxd.daemon': 'ok', 'lxd.project': 'warn', 'lxd.pool': 'warn' })
+    await ensureProject(client, 'quorate', { 'user.quorate': 'true' }, job.signal)
+    expect(await levels()).toMatchObject({ 'lxd.project': 'ok', 'lxd.pool': 'warn', 'lxd.image': 'warn' })
+    expect(await allBelongings(client)).toEqual([{ kind: 'project', name: 'quorate' }])
+  })
+
+  it('gets a pool, the image and a template', async () => {
+    const { build, hash } = daemon
+    await prepare({ client, build, hash, kept: [hash], freeBytes: async () => 0 }, job)
+    expect(await levels()).toMatchObject({ 'lxd.pool': 'ok', 'lxd.image': 'ok' })
+  })
+
+  it('makes three controllers that know their image, and starts them', async () => {
+    await controllers.create(job)
+    expect(await states()).toEqual(['stopped', 'stopped', 'stopped'])
+    expect(await client.get(`/1.0/instances/${instanceName(identity, 'controller1')}`)).toMatchObject({
+      config: { 'volatile.base_image': expect.any(String) }
+    })
+    await controllers.start(nodeNames)
+    expect(await states()).toEqual(['running', 'running', 'running'])
+    expect(await controllers.exec('controller1', ['true'])).toMatchObject({ exitCode: 0 })
+  })
+
+  it('refuses to remove a running instance, and a volume that is in use', async () => {
+    const paths = [
+      `/1.0/instances/${instanceName(identity, 'controller1')}`,
+      `${volumesPath}/${templateNames(daemon.hash).archive}`
+    ]
+    for (const path of paths) await expect(client.change('DELETE', path)).rejects.toMatchObject({ status: 400 })
+  })
+
+  it('saves a frozen controller, and leaves it stopped after a restore', async () => {
+    await controllers.freeze(['controller1'])
+    expect(await controllers.stateOf('controller1')).toBe('frozen')
+    await controllers.snapshots.save('controller1', 's-1')
+    await controllers.thaw(nodeNames)
+    await controllers.snapshots.restore('controller1', 's-1')
+    expect(await states()).toEqual(['stopped', 'running', 'running'])
+  })
+
+  it('replaces a controller by a copy that has its snapshots, and starts', async () => {
+    const renewed = controllers.withIdentity({ ...identity, generations: { ...identity.generations, controller1: 2 } })
+    await renewed.snapshots.restore('controller1', 's-1')
+    await renewed.start(['controller1'])
+    expect(await renewed.snapshots.keys('controller1')).toEqual(['s-1'])
+    await renewed.snapshots.delete('controller1', 's-1')
+    expect(await renewed.snapshots.keys('controller1')).toEqual([])
+  })
+
+  it(`restores a controller of a class where the trial says "${lowLevel}", also in a seat that was made before`, async () => {
+    const { hash } = daemon
+    const trial = { project: 'trial', member: undefined, templates: 'quorate', hash }
+    expect(await findLowLevel(client, trial, job.signal)).toBe(lowLevel)
+    expect(await client.find('/1.0/projects/trial')).toBeUndefined()
+
+    await ensureProject(client, 'seat', restrictions('block', undefined), job.signal)
+    await client.inProject('seat', async (own) => {
+      const seat = new LxdControllers(own, identity, async () => controllerRecipe(hash))
+      await copyTemplate(own, 'quorate', hash, job.signal)
+      await createController(own, identity, 'controller1', controllerRecipe(hash), job.signal)
+      await seat.start(['controller1'])
+      await seat.snapshots.save('controller1', 's-1')
+      const isRestored = () =>
+        seat.snapshots.restore('controller1', 's-1').then(
+          () => true,
+          () => false
+        )
+      expect(await isRestored()).toBe(lowLevel === 'block')
+      await ensureProject(client, 'seat', restrictions(lowLevel, undefined), job.signal)
+      expect(await isRestored()).toBe(true)
+      for (const name of [instanceName(identity, 'controller1'), templateNames(hash).instance])
+        await removeInstance(own, name, job.signal)
+      await drop(own, `${volumesPath}/${templateNames(hash).archive}`, job.signal)
+    })
+    await drop(client, '/1.0/projects/seat', job.signal)
+  })
+
+  it('has nothing of Quorate after all was removed', async () => {
+    await removeAllBelongings(client, job)
+    expect(await levels()).toMatchObject({ 'lxd.project': 'warn', 'lxd.pool': 'warn' })
+  })
+}

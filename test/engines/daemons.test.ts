@@ -1,0 +1,41 @@
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { allowSeats, newInstructor } from '../class/instructor.ts'
+import { controllerImage, ownArchitecture } from '../dev/debian.ts'
+import { engineContract } from '../engine/lxd/contract.ts'
+import { startDaemon } from './daemon.ts'
+
+const daemons = [
+  { id: 'lxd-12', kind: 'lxd', release: 12, lowLevel: 'block' },
+  { id: 'lxd-13', kind: 'lxd', release: 13, lowLevel: 'allow' },
+  { id: 'incus-6', kind: 'incus', release: 13, lowLevel: 'allow' },
+  { id: 'incus-7', kind: 'incus', release: 13, isBackport: true, lowLevel: 'block' }
+] as const
+
+describe.each(daemons)('$id', (wanted) => {
+  let daemon: Awaited<ReturnType<typeof startDaemon>>
+  afterAll(() => daemon?.stop())
+
+  engineContract(async () => {
+    daemon = await startDaemon(wanted)
+    process.stdout.write(`${wanted.id} is version ${daemon.version}\n`)
+    return { kind: wanted.kind, socketPath: daemon.socketPath, ...(await controllerImage(ownArchitecture)) }
+  }, wanted.lowLevel)
+
+  it('takes a class by a token, whose learner goes back to a snapshot and is graded', async () => {
+    await allowSeats(1)
+    const instructor = await newInstructor('engines-class')
+    const { imagesFolder } = (await controllerImage(ownArchitecture)).build
+    cpSync(imagesFolder, join(instructor.environment.QUORATE_HOME, 'cache', 'images'), { recursive: true })
+    await instructor.succeed('class', 'create', 'ada', '--desks-only', '--server', await daemon.newToken())
+    await instructor.succeed('class', 'open')
+    const desk = await instructor.deskOf('ada')
+    const work = `quorate exec all -- touch /root/later && quorate snapshot restore untouched --yes &&
+      quorate exec all -- test ! -e /root/later`
+    const ran = await desk(work)
+    expect(ran, ran.stderr).toMatchObject({ code: 0 })
+    await instructor.succeed('class', 'grade', '--out', join(instructor.folder, 'submissions'))
+    await instructor.succeed('class', 'remove', '--yes')
+  })
+})
