@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs'
+import { cpSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { allowSeats, newInstructor } from '../class/instructor.ts'
@@ -23,7 +23,9 @@ describe.each(daemons)('$id', (wanted) => {
     return { kind: wanted.kind, socketPath: daemon.socketPath, ...(await controllerImage(ownArchitecture)) }
   }, wanted.lowLevel)
 
-  it('takes a class by a token, whose learner goes back to a snapshot and is graded', async () => {
+  it('takes a class by a token, whose learner goes back to a snapshot and is graded', async ({ skip }) => {
+    const hasOldCgroups = !existsSync('/sys/fs/cgroup/cgroup.controllers')
+    skip(wanted.id === 'incus-7' && hasOldCgroups, 'Incus 7 limits the disks of seats only with cgroups of version 2')
     await allowSeats(1)
     const instructor = await newInstructor('engines-class')
     const { imagesFolder } = (await controllerImage(ownArchitecture)).build

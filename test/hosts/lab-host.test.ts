@@ -1,6 +1,6 @@
 // The launcher with a stand-in for WSL, whose commands run in a real Debian 13 that takes itself for a container, as WSL does.
 
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { debianCache } from '../dev/debian.ts'
@@ -46,11 +46,10 @@ describe('a fresh Debian 13 behind the launcher', () => {
     expect(exitCode, stderr).toBe(0)
   })
 
-  it('gets a course of this computer, and hands a submission out', async () => {
-    const file = computer.file('ada.quorate')
-    const call = ['--course', 'labs', 'submit', 'concepts', '--student', 'ada', '--out', file, '--yes']
-    const submitted = await computer.quorate(...call)
-    expect(submitted, submitted.stderr).toMatchObject({ code: 0 })
-    expect(JSON.parse((await computer.quorate('regrade', file, '--json')).stdout).submissions).toHaveLength(1)
+  it('gets a course of this computer, and hands a file out', async () => {
+    const file = computer.file('grade.json')
+    const graded = await computer.quorate('--course', 'labs', 'grade', 'concepts', '--out', file, '--yes')
+    expect(graded, graded.stderr).toMatchObject({ code: 1 })
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ credit: 0 })
   })
 })

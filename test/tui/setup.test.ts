@@ -30,7 +30,7 @@ const bare = surveyOf(
 )
 const ready = surveyOf([finding('lxd.image', 'ok')], 'running')
 const stopped = surveyOf([finding('lxd.image', 'ok')], 'stopped')
-const blocked = surveyOf([finding('lxd.permission', 'error', false, 'lxd')], 'absent')
+const blocked = surveyOf([finding('lxd.memory', 'error', false, '1 GB')], 'absent')
 
 const open = async (survey: Survey | undefined, options: WindowOptions = {}): Promise<Window> => {
   const window = await Window.open({ setup: 'ask', ...options })
@@ -151,7 +151,7 @@ describe('the first run', () => {
 
   it('says what only the person can put right, and looks again', async () => {
     const window = await open(blocked)
-    await window.shows('Quorate cannot.', 'sudo usermod -aG lxd', 'Enter examines again.')
+    await window.shows('Quorate cannot.', '1 GB', 'Enter examines again.')
     window.survey = async () => ready
     window.press(key.enter)
     await window.shows('A course to look at')

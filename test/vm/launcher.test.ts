@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { folderWith } from '../dev/folder.ts'
@@ -50,6 +50,8 @@ describe.each(['lima', 'wsl'] as const)('the launcher with %s', { timeout: 120_0
   it('brings a submission out, passes exit codes on, and starts a machine that was stopped', async () => {
     const { quorate, file } = newComputer(kind)
     await quorate('up')
+    // A submission names the lab that it comes from.
+    cpSync('test/fixtures/released/state-1', file('inside/.local/share/quorate'), { recursive: true })
     expect(await quorate('vm', 'stop')).toMatchObject({ code: 0 })
     const submission = file("ada's work.quorate")
     const submitted = await quorate('submit', 'concepts', '--student', 'ada', `--out=${submission}`, '--yes')

@@ -44,7 +44,7 @@ const responseSchema = z.object({
   error: z.string().optional(),
   error_code: z.number().optional(),
   operation: z.string().optional(),
-  metadata: z.unknown()
+  metadata: z.unknown().optional()
 })
 
 const execMetadataSchema = z.object({ fds: z.record(z.string(), z.string()) })

@@ -4,7 +4,7 @@ const names = { lima: 'Lima', wsl: 'WSL' } as const
 
 export const vm = {
   plan: (kind: Kind) => `The controllers need Linux, so Quorate runs in one virtual machine on this computer. It will:
-  1 Make a machine named quorate with ${names[kind]}: Debian 13, which ${names[kind]} downloads.
+  1 Make a machine named quorate. It has Debian 13, which ${names[kind]} downloads.
   2 Install Node, Quorate and the engine Incus in it.
   3 Build the image of a controller, and start three controllers as containers in that machine.
 That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Each call is shown before it is made.`,
