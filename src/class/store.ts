@@ -62,6 +62,8 @@ const classSchema = z.object({
   memory: z.number(),
   disk: z.number(),
   firstPort: z.int(),
+  /** The folder that its course is copied from, unless that is Quorate's own. */
+  course: z.string().optional(),
   /** The instructor's, with full rights on the servers. */
   certificate: z.string(),
   key: z.string(),

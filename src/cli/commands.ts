@@ -232,11 +232,14 @@ export const commands: readonly CommandDefinition[] = [
     syntax: 'gradebook <path...>',
     help: 'gradebook',
     options: [
+      { flags: '--lab <lab...>', help: 'gradedLabs' },
+      { flags: '--adjustments <file>', help: 'adjustments' },
       { flags: '--roster <file>', help: 'roster' },
       { flags: '--student-column <name>', help: 'studentColumn' },
       { flags: '--out <file>', help: 'outTable' },
       { flags: '--html <file>', help: 'html' },
       { flags: '--canvas <file>', help: 'canvas' },
+      { flags: '--brightspace <file>', help: 'brightspace' },
       { flags: '--assignment <id>', help: 'assignment' },
       { flags: '--moodle-worksheet <file>', help: 'moodleWorksheet' },
       { flags: '--moodle <file>', help: 'moodle' }

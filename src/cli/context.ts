@@ -11,6 +11,8 @@ export interface CliContext {
   readonly locale: Locale
   readonly home: Home
   readonly courseFolder: string
+  /** Whether `--course` was given. */
+  readonly isCourseNamed: boolean
   readonly engine: EngineKind | undefined
   readonly json: boolean
   /** `--yes`: skip questions. */

@@ -132,6 +132,7 @@ const contextFor = (surroundings: Surroundings): CliContext => {
     locale,
     home,
     courseFolder,
+    isCourseNamed: options.course !== undefined,
     engine: options.engine,
     json,
     yes: options.yes === true,

@@ -99,8 +99,9 @@ const sharedWork = (
 }
 
 /**
- * Findings about several submissions of one student, by file. The newest counts if all are signed with the same key.
- * With different keys nobody can tell which are the student's own, so none counts.
+ * Findings about several submissions of one student, by file. If all are signed with the same key, the newest result of each
+ * lab counts, and only files with the same lab are worth a remark. With different keys nobody can tell which are the student's
+ * own, so none counts.
  */
 const severalByOne = (
   graded: readonly GradedSubmission[],
@@ -111,10 +112,16 @@ const severalByOne = (
   return new Map(
     several.flatMap((own) => {
       const keys = new Set(own.map(({ regraded }) => regraded.fingerprints.key))
-      const newest = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))[0]?.file
-      const counts = keys.size === 1 && own.every(isSigned) ? newest : undefined
-      const files = own.map(({ file }) => file).sort()
-      return own.map(({ file }) => [file, [{ code: 'twice', counts, files }]] as const)
+      const isOwn = keys.size === 1 && own.every(isSigned)
+      const newestFirst = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))
+      return own.flatMap(({ file, regraded: { handedIn } }) => {
+        const rivals = newestFirst.filter(
+          ({ regraded }) => !isOwn || regraded.handedIn.some((lab) => handedIn.includes(lab))
+        )
+        const files = rivals.map((one) => one.file)
+        const finding = { code: 'twice', counts: isOwn ? files[0] : undefined, files: files.toSorted() } as const
+        return files.length > 1 ? [[file, [finding]] as const] : []
+      })
     })
   )
 }

@@ -45,7 +45,7 @@ export interface ExamineOptions {
  * The labs to grade: the named ones, or all that count.
  * @throws call error `exam-other-lab` where a named lab is not part of the exam
  */
-export const labsToGrade = ({ course }: Study, ids: readonly string[]): readonly CourseLab[] => {
+export const labsToGrade = ({ course }: Pick<Study, 'course'>, ids: readonly string[]): readonly CourseLab[] => {
   const counting = gradedLabs(course)
   const other = ids
     .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)

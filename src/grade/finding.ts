@@ -1,6 +1,14 @@
 import type { Outcome } from '../check/outcome.ts'
 import type { NodeName } from '../topology.ts'
 
+/** An exception for one student, with the instructor's reason. */
+export type Adjustment = { readonly student: string; readonly reason: string } & (
+  | { readonly kind: 'due'; readonly lab: string; readonly due: string }
+  | { readonly kind: 'extraMinutes'; readonly minutes: number }
+  | { readonly kind: 'excused' | 'countSolved'; readonly lab: string }
+  | { readonly kind: 'credit'; readonly lab: string; readonly credit: number }
+)
+
 /** Why a file is not read as a submission. */
 export type Refusal =
   | 'too-big'
@@ -43,6 +51,8 @@ export type Finding =
       readonly more?: true
     }
   | { readonly code: 'twice'; readonly counts: string | undefined; readonly files: readonly string[] }
+  /** The instructor has made an exception for this student. */
+  | { readonly code: 'adjusted'; readonly adjustment: Adjustment }
   /** `likely` is on the roster with nearly the same id. */
   | { readonly code: 'not-in-roster'; readonly student: string; readonly likely?: string }
   | { readonly code: 'seed-not-assigned'; readonly student: string }
@@ -62,6 +72,7 @@ export const weightOf = (finding: Finding): Weight => {
     case 'other-content':
     case 'other-version':
     case 'labs-missing':
+    case 'adjusted':
       return 'note'
     case 'shared':
       // An instructor may give the same seed to all students.

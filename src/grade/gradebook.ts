@@ -1,10 +1,10 @@
-import type { CourseLab } from '../course/course.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
 import { type CsvValue, csvOf } from './csv.ts'
-import { type Finding, heaviest } from './finding.ts'
+import { type Adjustment, type Finding, heaviest } from './finding.ts'
 import { comparable } from './names.ts'
-import type { Regraded } from './regrade.ts'
+import type { GradedPart } from './parts.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
+import { type Grade, type LabGrade, sumOf } from './score.ts'
 
 /**
  * The state of a student's grade. `graded`: ready to use; `withheld`: a person has to look first; `missing`: the
@@ -16,9 +16,13 @@ export type Standing = 'graded' | 'withheld' | 'missing'
 export interface GradebookRow {
   readonly enrolled: Enrolled
   readonly standing: Standing
-  /** The submission that counts. */
+  /** The newest submission that counts. */
   readonly file?: string
-  readonly regraded?: Regraded
+  readonly submittedAt?: string
+  /** Of the labs that are asked for, without those that are excused. Missing with the standing `missing`. */
+  readonly grade?: Grade
+  /** The labs of the grade that were handed in, or graded by the instructor. The others have no result, which is not 0. */
+  readonly graded: readonly string[]
   readonly findings: readonly Finding[]
 }
 
@@ -33,24 +37,45 @@ export interface Gradebook {
 
 type GradedSubmission = Extract<ComparedSubmission, { kind: 'graded' }>
 
+/** What a gradebook is of. */
+export interface Scope {
+  /** The labs that are asked for. */
+  readonly parts: readonly Pick<GradedPart, 'id' | 'points'>[]
+  readonly adjustments: readonly Adjustment[]
+}
+
+/** The result of a lab, if it has one. */
+export const labGradeOf = ({ grade, graded }: GradebookRow, lab: string): LabGrade | undefined =>
+  graded.includes(lab) ? grade?.labs.find(({ id }) => id === lab) : undefined
+
 /** Makes a gradebook of submissions. Without a roster, all students who submitted something are in it. */
-export const gradebookOf = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook => {
+export const gradebookOf = (
+  all: readonly ComparedSubmission[],
+  roster: readonly Enrolled[] | undefined,
+  { parts, adjustments }: Scope
+): Gradebook => {
   const find = findStudentIn(roster ?? [])
   const likely = likelyStudentIn(roster ?? [])
   const known = new Set(roster?.map(({ student }) => comparable(student)))
-  const judged = roster === undefined ? all : all.map((one) => comparedToRoster(one, find, likely))
-  const graded = judged.filter((one): one is GradedSubmission => one.kind === 'graded')
-  const byStudent = Map.groupBy(graded, studentOf(find))
+  const compared = roster === undefined ? all : all.map((one) => comparedToRoster(one, find, likely))
+  const keyOf = studentOf(find)
+  const byStudent = Map.groupBy(compared.filter(isGraded), keyOf)
   const strangers = [...byStudent]
     .flatMap(([name, [one]]) => (one === undefined || known.has(name) ? [] : [{ student: one.regraded.student }]))
     .sort((one, other) => byNumber.compare(one.student, other.student))
-  const enrolled: readonly Enrolled[] = [...(roster ?? []), ...strangers]
-  return {
-    rows: enrolled.map((one) => rowOf(one, byStudent.get(comparable(one.student)) ?? [])),
-    refused: judged.filter(({ kind }) => kind === 'refused'),
-    judged
-  }
+  const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
+  const rows = [...(roster ?? []), ...strangers].map((one) => {
+    const key = comparable(one.student)
+    return rowOf(one, byStudent.get(key) ?? [], { parts, adjustments: exceptions.get(key) ?? [] })
+  })
+  // Which labs a student lacks shows only in all files together, and is a finding of the row.
+  const judged = compared.map((one) => ({ ...one, findings: one.findings.filter(isOfFile) }))
+  return { rows, refused: judged.filter(({ kind }) => kind === 'refused'), judged }
 }
+
+const isGraded = (one: ComparedSubmission): one is GradedSubmission => one.kind === 'graded'
+
+const isOfFile = ({ code }: Finding): boolean => code !== 'labs-missing'
 
 /** Sorts numbers in names as numbers: s-2 before s-10. */
 const byNumber = new Intl.Collator('en', { numeric: true })
@@ -72,17 +97,54 @@ const comparedToRoster = (
   return isOther ? { ...one, findings: [...one.findings, { code: 'seed-not-assigned', student }] } : one
 }
 
-const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[]): GradebookRow => {
-  const newest = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))[0]
-  if (newest === undefined) return { enrolled, standing: 'missing', findings: [] }
-  const { file, regraded, findings } = newest
-  return { enrolled, standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded', file, regraded, findings }
+/** Takes the newest result of each lab, from whichever file has it. @param scope with the adjustments of this student */
+const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[], scope: Scope): GradebookRow => {
+  const newestFirst = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))
+  const adjustments = scope.adjustments.filter((one) => !('lab' in one) || scope.parts.some(({ id }) => id === one.lab))
+  const ofLab = (id: string) => adjustments.filter((one) => 'lab' in one && one.lab === id)
+  const results = scope.parts
+    .filter(({ id }) => !ofLab(id).some(({ kind }) => kind === 'excused'))
+    .map(({ id, points: possible }) => {
+      const source = newestFirst.find(({ regraded }) => regraded.handedIn.includes(id))
+      const nothing: LabGrade = { id, points: 0, possible, credit: 0, solved: [], hints: {}, items: [] }
+      const found = source?.regraded.grade.labs.find((lab) => lab.id === id) ?? nothing
+      const given = ofLab(id).findLast((one) => one.kind === 'credit')?.credit
+      return {
+        source,
+        hasResult: source !== undefined || given !== undefined,
+        lab: { ...found, credit: given ?? found.credit }
+      }
+    })
+  const adjusted = adjustments.map((adjustment): Finding => ({ code: 'adjusted', adjustment }))
+  const graded = results.flatMap(({ hasResult, lab }) => (hasResult ? lab.id : []))
+  // A file of another course has none of the labs, and still needs a look.
+  const sources = newestFirst.filter(
+    (one) => results.some(({ source }) => source === one) || one.findings.some(({ code }) => code === 'other-course')
+  )
+  if (graded.length + sources.length === 0) return { enrolled, standing: 'missing', graded, findings: adjusted }
+  const lacking = results.flatMap(({ hasResult, lab }) => (hasResult ? [] : lab.id))
+  const ofFiles = sources.flatMap((one) => one.findings.filter(isOfFile))
+  const findings: readonly Finding[] = [
+    ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
+    ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),
+    ...adjusted
+  ]
+  const labs = results.map(({ lab }) => lab)
+  const [newest] = sources
+  return {
+    enrolled,
+    standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded',
+    ...(newest && { file: newest.file, submittedAt: newest.regraded.createdAt }),
+    grade: { ...sumOf(labs), labs },
+    graded,
+    findings
+  }
 }
 
 /** The gradebook as CSV. Column names are for programs, and the same in every language. */
 export const csvOfGradebook = (
   { rows }: Gradebook,
-  labs: readonly Pick<CourseLab, 'id'>[],
+  labs: readonly Pick<GradedPart, 'id'>[],
   words: { readonly finding: (finding: Finding) => string }
 ): string =>
   csvOf(
@@ -99,17 +161,17 @@ export const csvOfGradebook = (
       'file',
       'remarks'
     ],
-    rows.map(({ enrolled, standing, file, regraded, findings }): readonly CsvValue[] => [
-      enrolled.student,
-      enrolled.name ?? '',
-      enrolled.email ?? '',
-      standing,
-      regraded?.grade.credit ?? '',
-      regraded?.grade.points ?? '',
-      regraded?.grade.possible ?? '',
-      ...labs.map(({ id }) => regraded?.grade.labs.find((lab) => lab.id === id)?.credit ?? ''),
-      regraded?.createdAt ?? '',
-      file ?? '',
-      findings.map((finding) => words.finding(finding)).join(' ')
+    rows.map((row): readonly CsvValue[] => [
+      row.enrolled.student,
+      row.enrolled.name ?? '',
+      row.enrolled.email ?? '',
+      row.standing,
+      row.grade?.credit ?? '',
+      row.grade?.points ?? '',
+      row.grade?.possible ?? '',
+      ...labs.map(({ id }) => labGradeOf(row, id)?.credit ?? ''),
+      row.submittedAt ?? '',
+      row.file ?? '',
+      row.findings.map((finding) => words.finding(finding)).join(' ')
     ])
   )

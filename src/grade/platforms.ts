@@ -3,9 +3,9 @@ import { callError } from '../errors.ts'
 import { locales } from '../i18n/messages.ts'
 import { csvOf } from './csv.ts'
 import { drillsPart } from './drills.ts'
-import type { Gradebook, GradebookRow } from './gradebook.ts'
+import { type Gradebook, type GradebookRow, labGradeOf } from './gradebook.ts'
 import { comparable } from './names.ts'
-import { columnKey, columnsOf } from './table/columns.ts'
+import { columnKey, columnsOf, withoutHash } from './table/columns.ts'
 import { moodleColumnsOf, saysNo } from './table/moodle-columns.ts'
 import { fillTable, type TableFile, underHeader } from './table/table-file.ts'
 
@@ -19,16 +19,18 @@ interface Score {
   readonly possible: number
 }
 
-/** The score of a student for one lab, or for the whole course. */
-const scoreOf = ({ standing, regraded }: GradebookRow, lab: string | undefined): Score | undefined => {
-  if (standing !== 'graded' || regraded === undefined) return undefined
-  return lab === undefined ? regraded.grade : regraded.grade.labs.find(({ id }) => id === lab)
+/** The score of a student for one lab, or for all labs of the gradebook. */
+const scoreOf = (row: GradebookRow, lab: string | undefined): Score | undefined => {
+  if (row.standing !== 'graded') return undefined
+  return lab === undefined ? row.grade : labGradeOf(row, lab)
 }
 
 /** The maximum that a cell states, in any notation: `1,000.00`, `100,00`. Undefined where it is no number. */
 const maximumIn = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
   const grouped = /^[1-9]\d{0,2}(?:[.,\s'’]\d{3})+(?!\d)/
-  const plain = comparable(text ?? '').replace(grouped, (digits) => digits.replace(/\D/g, ''))
+  // A spreadsheet may have saved 100 as 1.0000E+02.
+  const written = comparable(text ?? '').replace(/^\d(?:\.\d+)?e[+-]\d+$/, (number) => String(Number(number)))
+  const plain = written.replace(grouped, (digits) => digits.replace(/\D/g, ''))
   return /^\d+(?:[.,]\d+)?$/.test(plain) && Number.parseFloat(plain.replace(',', '.')) > 0
     ? { most: Number.parseFloat(plain.replace(',', '.')), hasComma: plain.includes(',') }
     : undefined
@@ -51,12 +53,18 @@ const scaleOf = (maximum: string | undefined, path: string) => {
 }
 
 /** The lab that a column or assignment is named after, or the whole course, by id or title. */
-const meaningOf = ({ file, labs }: Course, name: string): { readonly lab: string | undefined } | undefined => {
+const namedAfter = ({ file, labs }: Course, name: string): { readonly lab: string | undefined } | undefined => {
   const same = (id: string, title: Course['file']['title']): boolean =>
     [id, ...locales.map((locale) => title[locale])].some((known) => comparable(known) === comparable(name))
   const lab = labs.find(({ id, title }) => same(id, title))
   if (lab === undefined && file.drills?.length && comparable(name) === drillsPart) return { lab: drillsPart }
   return lab !== undefined ? { lab: lab.id } : same(file.id, file.title) ? { lab: undefined } : undefined
+}
+
+/** The same, if the gradebook has that grade: one of some labs is not that of the course. */
+const meaningOf = (course: Course, name: string, only: readonly string[] | undefined) => {
+  const meaning = namedAfter(course, name)
+  return only === undefined || only.includes(meaning?.lab ?? '') ? meaning : undefined
 }
 
 /** Rows by student id, user name and e-mail address. A name that two students share is left out. */
@@ -105,7 +113,7 @@ const fillByStudent = (
   const found = groups
     .map((columns) =>
       table.rows.map((cells) =>
-        columns.map((column) => rows.get(comparable(cells[column] ?? ''))).find((row) => row !== undefined)
+        columns.map((column) => rows.get(comparable(withoutHash(cells[column] ?? '')))).find((row) => row !== undefined)
       )
     )
     .reduce((most, next) => (next.filter(Boolean).length > most.filter(Boolean).length ? next : most))
@@ -139,15 +147,22 @@ const assignmentTitle = /^(?<name>.*\S)\s*\((?<id>\d+)\)$/
  * Fills the columns of assignments in a Canvas gradebook. The assignment with the id `assignment` gets the whole grade;
  * without it, assignments that are named after a lab or the course get theirs. Points are converted to the row `Points
  * Possible`.
+ * @param only the labs of the gradebook, if it is not of the whole course
  * @throws call error `canvas-columns` where there is no column to fill
  */
-export const fillCanvas = (file: TableFile, gradebook: Gradebook, course: Course, assignment?: string): Filled => {
+export const fillCanvas = (
+  file: TableFile,
+  gradebook: Gradebook,
+  course: Course,
+  assignment?: string,
+  only?: readonly string[]
+): Filled => {
   const table = underHeader(file, (cells) => columnsNamed(cells, ['ID', 'Section', ...canvasStudents.flat()]).length)
   const targets = table.header.flatMap((title, column) => {
     const { name = '', id } = assignmentTitle.exec(title.normalize('NFKC').trim())?.groups ?? {}
     if (id === undefined) return []
     const meaning =
-      assignment === undefined ? meaningOf(course, name) : id === assignment ? { lab: undefined } : undefined
+      assignment === undefined ? meaningOf(course, name, only) : id === assignment ? { lab: undefined } : undefined
     return meaning === undefined ? [] : [{ column, lab: meaning.lab }]
   })
   const students = canvasStudents.map((names) => columnsNamed(table.header, names))
@@ -201,6 +216,46 @@ export const fillMoodleWorksheet = (file: TableFile, gradebook: Gradebook): Fill
   })
 }
 
+const brightspaceItem = /^(?<name>.*\S)\s+Points Grade\s*<Numeric\b.*?\bMaxPoints:(?<maximum>[\d.,]+)/
+
+/**
+ * Fills the numeric grade items in an export of Brightspace. Items that are named after a lab or the course get theirs; the one
+ * named `item` gets the whole grade.
+ * @throws call error `brightspace-columns`
+ */
+export const fillBrightspace = (
+  table: TableFile,
+  gradebook: Gradebook,
+  course: Course,
+  item?: string,
+  only?: readonly string[]
+): Filled => {
+  const items = table.header.flatMap((title, column) => {
+    const { name, maximum } = brightspaceItem.exec(title.trim())?.groups ?? {}
+    return name === undefined ? [] : [{ column, name, maximum }]
+  })
+  const targets = items.flatMap((one) => {
+    const isNamed = comparable(one.name) === comparable(item ?? '')
+    const meaning = item === undefined ? meaningOf(course, one.name, only) : isNamed ? { lab: undefined } : undefined
+    return meaning === undefined ? [] : [{ ...one, ...meaning }]
+  })
+  const students = columnsOf(table.header, 'number', 'username', 'email')
+  if (targets.length === 0 || students.length === 0)
+    throw callError('brightspace-columns', {
+      path: table.path,
+      found: items.map(({ name }) => name.slice(0, 80)).join(', ')
+    })
+  return fillByStudent(table, gradebook, [students], (row) => ({
+    cells: new Map(
+      targets.flatMap(({ column, lab, maximum }) => {
+        const score = scoreOf(row, lab)
+        return score === undefined ? [] : [[column, scaled(score, maximum, table.path)]]
+      })
+    ),
+    isKept: false
+  }))
+}
+
 /** A table for Moodle's import of grades, and the graded students who are not in it. */
 export interface MoodleImport {
   readonly text: string
@@ -214,14 +269,14 @@ const isFormula = (text: string): boolean => /^[=@\t\r+-]/.test(text) && !/^[+-]
  * A table for Moodle's import of grades. Grades are in percent, because Moodle refuses grades above its maximum, which
  * is 100 by default. Only students with a grade are in it: one row that Moodle refuses ends the whole import. Ids stay as
  * they are, or Moodle would not know them. So without a roster, students whose submissions name a formula are left out.
+ * @param item the name of the grade item
  */
 export const moodleGradebook = (
   { rows }: Gradebook,
-  course: Course,
+  item: string,
   feedback: (score: Score) => string,
   hasRoster: boolean
 ): MoodleImport => {
-  const item = course.file.id
   const graded = rows.flatMap((row) => {
     const score = scoreOf(row, undefined)
     return score === undefined ? [] : [{ enrolled: row.enrolled, score }]

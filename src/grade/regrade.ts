@@ -19,7 +19,7 @@ import { version } from '../version.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
 import { factsOf, hasSameSections } from './evidence.ts'
 import type { Finding } from './finding.ts'
-import { type Grade, gradeOf } from './score.ts'
+import { type Allowance, type Grade, gradeOf } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
 import { claimedFacts } from './submit.ts'
@@ -34,6 +34,8 @@ export interface GradingContext {
   readonly locale: Locale
   /** Time of grading, ms since 1970. */
   readonly now: number
+  /** Only for the files of one student. */
+  readonly allowance?: Allowance
 }
 
 /** Values that no two learners have in common unless they share work. */
@@ -50,6 +52,8 @@ export interface Fingerprints {
 export interface Regraded {
   readonly student: string
   readonly createdAt: string
+  /** The labs that were handed in. The grade has all labs of the course, the others without points. */
+  readonly handedIn: readonly string[]
   /** Time of the last look at the controllers. */
   readonly at: string
   readonly values: Values
@@ -98,7 +102,9 @@ export const regrade = async (
     drills: drills.graded,
     grading: course.file.grading,
     values,
-    journal: chained.lines,
+    // The journal has the answers of all labs.
+    journal: chained.lines.filter((line) => line.event !== 'answered' || submission.labs.includes(line.lab)),
+    allowance: grading.allowance,
     report,
     at
   })
@@ -117,7 +123,7 @@ export const regrade = async (
     machines: machines.map(({ id }) => id),
     journal: JSON.stringify(chained.lines[0] ?? '')
   }
-  return { student, createdAt, at, values, fingerprints, report, grade, findings }
+  return { student, createdAt, handedIn: submission.labs, at, values, fingerprints, report, grade, findings }
 }
 
 /** The configuration files that were handed in. */
@@ -270,7 +276,7 @@ const aboutClaims = (
   const answers = grade.labs.flatMap(({ items }) => items.filter(({ kind }) => kind === 'question'))
   for (const { id, outcome } of answers) {
     const line = journal.find((one) => one.event === 'answered' && `${one.lab}.${one.question}` === id)
-    if (line?.event === 'answered' && line.right !== (outcome === 'right'))
+    if (line?.event === 'answered' && submitted.includes(line.lab) && line.right !== (outcome === 'right'))
       findings.push({ code: 'answer', question: id })
   }
   return findings

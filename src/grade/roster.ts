@@ -1,7 +1,7 @@
 import { callError } from '../errors.ts'
-import { staffRoles, studentRoles, totalWords } from '../i18n/column-names.ts'
+import { leftStatuses, staffRoles, studentRoles, totalWords } from '../i18n/column-names.ts'
 import { comparable } from './names.ts'
-import { columnKey, columnsOf, keysIn, type Meaning, meaningOf } from './table/columns.ts'
+import { columnKey, columnsOf, keysIn, type Meaning, meaningOf, withoutHash } from './table/columns.ts'
 import { moodleColumnsOf } from './table/moodle-columns.ts'
 import { type TableFile, underHeader } from './table/table-file.ts'
 
@@ -23,6 +23,8 @@ export interface Roster {
   readonly column: string
   /** Ids that have several lines, if there are any. */
   readonly repeated?: readonly string[]
+  /** Lines that were not taken for students, each with what shows that; if there are any. */
+  readonly leftOut?: readonly string[]
 }
 
 /**
@@ -60,11 +62,21 @@ export const rosterOf = (tables: readonly TableFile[], named?: string): Roster =
   }
   const column = named === undefined ? bestIdentity(found) : found.header.findIndex(isNamed)
   const { path, header } = found
+  if (found.rows.length === 0) throw callError('roster-empty', { path })
   if (column === undefined) throw callError('roster-column', { path, named, columns: shown(header) })
-  const lines = [...Map.groupBy(studentsIn(found, column), ({ student }) => comparable(student)).values()]
+  const entries = entriesIn(found, column)
+  const leftOut = entries.filter((one) => typeof one === 'string')
+  const enrolled = entries.filter((one) => typeof one !== 'string')
+  const lines = [...Map.groupBy(enrolled, ({ student }) => comparable(student)).values()]
   const repeated = lines.flatMap(([first, second]) => (first && second ? first.student : []))
   const students = merged(found, column, lines)
-  return { path, students, column: (header[column] ?? '').trim(), ...(repeated.length > 0 && { repeated }) }
+  return {
+    path,
+    students,
+    column: (header[column] ?? '').trim(),
+    ...(repeated.length > 0 && { repeated }),
+    ...(leftOut.length > 0 && { leftOut })
+  }
 }
 
 const cellIn = (cells: readonly string[], column: number | undefined): string =>
@@ -115,36 +127,51 @@ const nameIn = (header: readonly string[], identity: number): ((cells: readonly 
 
 const totals = keysIn(totalWords)
 
+/** Whether an id is a word for a sum, perhaps with its number: `Total`, `Total enrolled: 2`, `2 students`. */
+const isTotal = (id: string): boolean => {
+  const words = id.normalize('NFKC').split(/[\s:=\d]+/u)
+  const isSentence = /\p{L}\s*:|^\d+\s+\p{L}/u.test(id.normalize('NFKC'))
+  return isSentence || totals.has(columnKey(id)) || (!/^[a-z]+\d+$/i.test(id) && totals.has(columnKey(words[0] ?? '')))
+}
+
 /** Whether a row is about the list, not about a student: a sum, or the date of the export. */
-const isRemark = (cells: readonly string[], student: string, name: string): boolean => {
+const isRemark = (cells: readonly string[], width: number, student: string, name: string): boolean => {
   const filled = cells.filter((cell) => cell.trim() !== '')
-  const isLine = cells.length > 1 && filled.length === 1 && /[:：]|\p{L}.*\s.*\d|\d\s.*\p{L}/u.test(student)
-  return isLine || (totals.has(columnKey(student)) && (name === '' || name === student))
+  const isLine = width > 1 && filled.length === 1 && /[:：]|\p{L}.*\s.*\d|\d\s.*\p{L}/u.test(student)
+  // A student has a name with letters, where the list has names.
+  return isLine || (isTotal(student) && (!/\p{L}/u.test(name) || name === student))
 }
 
 /** Canvas adds a student of its own to try things with, whose login is a long random number. */
 const isTestStudent = (cells: readonly string[], name: string): boolean =>
   /^(?:student, test|test student)$/i.test(name) || cells.some((cell) => /^[0-9a-f]{40}$/.test(cell.trim()))
 
-const studentsIn = ({ header, rows }: TableFile, column: number): readonly Enrolled[] => {
+/** The students, and a text for each line that has somebody or something else. */
+const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrolled | string)[] => {
   const nameOf = nameIn(header, column)
-  const [email, username, seed, role] = (['email', 'username', 'seed', 'role'] as const).map(
+  const [email, username, seed] = (['email', 'username', 'seed'] as const).map(
     (meaning) => columnsOf(header, meaning)[0]
   )
   const others = columnsOf(header, 'username', 'email')
-  return rows.flatMap((cells): readonly Enrolled[] => {
+  const [roles, statuses] = [columnsOf(header, 'role', 'status'), columnsOf(header, 'status')]
+  return rows.flatMap((cells): readonly (Enrolled | string)[] => {
     // Guests have an address, but no number of the school.
     const id = [column, ...others].map((one) => cellIn(cells, one)).find((found) => found !== '')
     // Programs that take a column for numbers write 123 as 123.0.
-    const student = id?.replace(/^(\d+)\.0$/, '$1')
+    const student = id && withoutHash(id).replace(/^(\d+)\.0$/, '$1')
     if (student === undefined || !/[\p{L}\p{N}]/u.test(student)) return []
     const name = nameOf(cells)
-    const isTeacher = staffRoles.test(cellIn(cells, role)) && !studentRoles.test(cellIn(cells, role))
-    if (isTeacher || isRemark(cells, student, name) || isTestStudent(cells, name)) return []
+    const textsOf = (columns: readonly number[]) => columns.map((one) => cellIn(cells, one))
+    const why =
+      textsOf(roles).find((role) => staffRoles.test(role) && !studentRoles.test(role)) ??
+      textsOf(statuses).find((status) => leftStatuses.test(status))
+    if (why !== undefined) return [`${student} ${name} (${why})`.slice(0, 100)]
+    if (isRemark(cells, header.length, student, name) || isTestStudent(cells, name))
+      return [`${student} ${name}`.trim().slice(0, 100)]
     const given = {
       name,
       email: cellIn(cells, email),
-      username: cellIn(cells, username),
+      username: withoutHash(cellIn(cells, username)),
       seed: cellIn(cells, seed)
     }
     return [{ student, ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== '')) }]

@@ -57,12 +57,23 @@ export interface Grade {
   readonly labs: readonly LabGrade[]
 }
 
+/** Exceptions from the rules of the course, for one student. */
+export interface Allowance {
+  /** Deadlines, by lab. */
+  readonly due: ReadonlyMap<string, string>
+  /** Added to the time of an exam. */
+  readonly extraMinutes: number
+  /** Labs whose checks count although the reference solution was applied. */
+  readonly solvedCounts: ReadonlySet<string>
+}
+
 export interface GradeInput {
   /** The labs that count. */
   readonly labs: readonly CourseLab[]
   /** The drills that count. */
   readonly drills?: readonly GradedDrill[]
   readonly grading: Grading | undefined
+  readonly allowance?: Allowance | undefined
   readonly values: Values
   readonly journal: readonly JournalLine[]
   /** The last results of the checks. */
@@ -178,11 +189,11 @@ const minuteLength = 60_000
 
 /** The reductions of reached points. One that takes all points stands alone. */
 const reductionsOf = (
-  { grading, journal }: GradeInput,
+  { grading, journal, allowance }: GradeInput,
   lab: Pick<CourseLab, 'id'>,
   { at, hints, isSolved }: { readonly at: string; readonly hints: number; readonly isSolved: boolean }
 ): readonly Reduction[] => {
-  if (isSolved) return [{ why: 'solved' }]
+  if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
   const { late, exam, hintCost = 0 } = grading ?? {}
   const reached = Date.parse(at)
   if (exam !== undefined) {
@@ -190,12 +201,15 @@ const reductionsOf = (
       (line) =>
         ('lab' in line && exam.labs.includes(line.lab)) || ('drill' in line && exam.drills?.includes(line.drill))
     )
-    const over = begun === undefined ? 0 : reached - Date.parse(begun.at) - exam.minutes * minuteLength
+    const over =
+      begun === undefined
+        ? 0
+        : reached - Date.parse(begun.at) - (exam.minutes + (allowance?.extraMinutes ?? 0)) * minuteLength
     if (over > 0) return [{ why: 'overtime', minutes: Math.ceil(over / minuteLength) }]
   }
   const reductions: Reduction[] = []
   if (late !== undefined) {
-    const due = Object.hasOwn(late.labs, lab.id) ? late.labs[lab.id] : late.due
+    const due = allowance?.due.get(lab.id) ?? (Object.hasOwn(late.labs, lab.id) ? late.labs[lab.id] : late.due)
     const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
     if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
   }
@@ -214,7 +228,7 @@ interface Sum {
   readonly credit: number
 }
 
-const sumOf = (all: readonly Sum[]): Sum => {
+export const sumOf = (all: readonly Sum[]): Sum => {
   const sum = (of: (one: Sum) => number): number => hundredths(all.reduce((total, one) => total + of(one), 0))
   return {
     points: sum(({ points }) => points),

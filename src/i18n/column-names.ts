@@ -75,15 +75,23 @@ export const columnNames = {
   seed: `Seed | 种子`,
   role: `
     Role | Roles | Rolle | Rollen | Rôle | Rôles | Rol | Ruolo | Ruoli | Papel | Função | Roll | Roller | Роль | Роли |
-    Rola | Rol(es) | 角色 | 身份 | ロール | 역할 | الدور`
+    Rola | Rol(es) | 角色 | 身份 | ロール | 역할 | الدور`,
+  /** Of the enrolment. Some platforms have the role there. */
+  status: `
+    Status | Reg Status | Registration Status | Enrollment Status | Enrolment Status | Enrollment State | Student Status | State |
+    Teilnahmestatus | Statut | Estado | Stato | Situação | Статус | Durum | 状态 | 选课状态 | 学籍状态 | 狀態 | 状態 | 상태`
 } as const
 
 /** Words for the sum below a list. */
 export const totalWords =
-  'Total | Totals | Sum | Grand total | Average | Mean | Median | Count | Summe | Gesamt | Anzahl | Durchschnitt | Somme | Moyenne | Suma | Promedio | Media | Somma | Totale | Totaal | Soma | Média | Итого | Всего | Среднее | Summa | Toplam | Ortalama | Razem | Celkem | 合计 | 总计 | 小计 | 平均 | 总数 | 人数 | 合計 | 합계'
+  'Total | Totals | Sum | Grand total | Average | Mean | Median | Count | Number of students | Students enrolled | Enrolled | Insgesamt | Summe | Gesamt | Anzahl | Durchschnitt | Somme | Moyenne | Suma | Promedio | Media | Somma | Totale | Totaal | Soma | Média | Итого | Всего | Среднее | Summa | Toplam | Ortalama | Razem | Celkem | 共 | 共计 | 总人数 | 合计 | 总计 | 小计 | 平均 | 总数 | 人数 | 合計 | 합계'
 
 /** Parts of the names of roles that teachers have. A role that has one of `studentRoles`, too, is that of a student. */
 export const staffRoles =
   /teach|instructor|professor|lecturer|tutor|assistant|\bTA\b|manager|designer|observer|reader|trainer|dozent|lehr|betreuer|enseignant|formateur|gestionnaire|profesor|docente|gestor|formador|insegnante|docent|leraar|преподавател|ассистент|учитель|lärare|lærer|opettaja|öğretmen|eğitmen|nauczyciel|prowadz|教师|助教|老师|教師|講師|교사|조교/iu
 export const studentRoles =
   /student|learner|teilnehm|étudiant|estudiante|alumn|aluno|studente|participant|deelnemer|студент|öğrenci|学生|學生|학생/iu
+
+/** Parts of the statuses of people who do not take the course, or not any more. */
+export const leftStatuses =
+  /\bdrop|withdr|wait.?list|cancel|unenrol|not enrol|de-?regist|inactive|suspended|abgemeldet|warteliste|storniert|exmatrik|abandon|désinscri|\bbaja\b|retirad|ritirat|trancad|отчисл|退课|退选|已退|休学|退学|退選/iu

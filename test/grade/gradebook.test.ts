@@ -2,12 +2,13 @@ import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type ComparedSubmission, compare } from '../../src/grade/compare.ts'
-import { csvOfGradebook, type Gradebook, gradebookOf } from '../../src/grade/gradebook.ts'
+import { csvOfGradebook, type Gradebook, gradebookOf as gradebookIn } from '../../src/grade/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/intake.ts'
-import { fillCanvas, fillMoodleWorksheet, moodleGradebook } from '../../src/grade/platforms.ts'
+import { gradedParts } from '../../src/grade/parts.ts'
+import { fillBrightspace, fillCanvas, fillMoodleWorksheet, moodleGradebook } from '../../src/grade/platforms.ts'
 import type { Regraded } from '../../src/grade/regrade.ts'
 import { classPage, medianOf } from '../../src/grade/report/class-page.ts'
-import { findStudentIn, rosterOf } from '../../src/grade/roster.ts'
+import { type Enrolled, findStudentIn, rosterOf } from '../../src/grade/roster.ts'
 import type { Credit } from '../../src/grade/score.ts'
 import { type TableFile, tableOf, textOfTable } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -16,14 +17,16 @@ import { honest, ownGradingContext, regraded } from './handed-in.ts'
 const { course } = await ownGradingContext()
 const one = await regraded(await honest('s-1'))
 
-/** A graded file of a student whose credit is this, with marks of its own. */
+const parts = gradedParts(course, { locale: 'en', messages: en })
+
+/** A graded file of a student who has this credit in one lab of 200 points, with marks of its own. */
 const graded = (file: string, student: string, credit: number, change: Partial<Regraded> = {}): SubmissionResult => ({
   file,
   kind: 'graded',
   regraded: {
     ...one,
     student,
-    grade: { ...one.grade, credit, points: credit, possible: 200 },
+    grade: { ...one.grade, labs: one.grade.labs.map((lab) => ({ ...lab, credit, points: credit, possible: 200 })) },
     fingerprints: { key: student, lab: student, seed: student, machines: [student], journal: student },
     ...change
   }
@@ -34,6 +37,8 @@ const codesOf = (judged: readonly ComparedSubmission[], file: string) =>
 
 const table = (text: string) => tableOf('some.csv', Buffer.from(text))
 const studentsOf = (of: TableFile) => rosterOf([of]).students
+const gradebookOf = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook =>
+  gradebookIn(all, roster, { parts: [{ id: 'memcached', points: 200 }], adjustments: [] })
 const bookOf = (...all: readonly SubmissionResult[]): Gradebook => gradebookOf(compare(all), undefined)
 
 describe('submissions beside one another', () => {
@@ -199,6 +204,7 @@ describe('a gradebook of Canvas', () => {
     ['"1,000.00"', '250'],
     ['"1.000,50"', '250,13'],
     ['12.5', '3.13'],
+    ['1.0000E+02', '25'],
     ['１００', '25']
   ])('with %s points possible gets %s for a quarter', (maximum, expected) => {
     const scale = text.replace('10,100,', `10,${maximum},`)
@@ -218,9 +224,8 @@ describe('a gradebook of Canvas', () => {
   it('without an id fills the columns that are named as labs', () => {
     const named = text.replace('Memcached (12)', '"Memcached: a shared cache that forgets (12)"')
     const book = bookOf(graded('a', 's-1', 50))
-    const lab = one.grade.labs.find(({ id }) => id === 'memcached')
     const rows = fillCanvas(table(named), book, course).table.rows
-    expect(rows[1]?.[5]).toBe(String(Math.round(((lab?.credit ?? 0) * 1000) / (lab?.possible ?? 1)) / 100))
+    expect(rows[1]?.[5]).toBe('2.5')
     expect(rows[1]?.[6]).toBe('55')
     expect(() => fillCanvas(table(text), book, course, '99')).toThrow(
       expect.objectContaining({ code: 'canvas-columns' })
@@ -280,23 +285,44 @@ describe('a worksheet of Moodle', () => {
   })
 })
 
+describe('an export of Brightspace', () => {
+  const text =
+    'OrgDefinedId,Username,memcached Points Grade <Numeric MaxPoints:10>,Week 3 Points Grade <Numeric MaxPoints:40 Weight:5>,End-of-Line Indicator\n' +
+    '#s-1,#ann,,31,#\n' +
+    '#s-2,#ben,4,32,#\n'
+  const filled = (item?: string) =>
+    fillBrightspace(table(text), bookOf(graded('a', 's-1', 50)), course, item).table.rows
+
+  it('gets grades in the items that are named as labs, and keeps all other cells', () => {
+    expect(filled()).toEqual([
+      ['#s-1', '#ann', '2.5', '31', '#'],
+      ['#s-2', '#ben', '4', '32', '#']
+    ])
+  })
+
+  it('gets the whole grade in the item that is named, and is refused where there is none of that name', () => {
+    expect(filled('week 3')[0]).toEqual(['#s-1', '#ann', '', '10', '#'])
+    expect(() => filled('Week 4')).toThrow(expect.objectContaining({ code: 'brightspace-columns' }))
+  })
+})
+
 describe('a table for the import of Moodle', () => {
   it('has ids as they are; without a roster, students who call themselves a formula are left out', () => {
     const book = bookOf(graded('a', '-5', 10), graded('b', '=1+1', 10))
-    const withRoster = moodleGradebook(book, course, en.grade.of, true)
+    const withRoster = moodleGradebook(book, course.file.id, en.grade.of, true)
     expect((parse(withRoster.text, { bom: true }) as string[][]).map((cells) => cells[2])).toEqual([
       'idnumber',
       '-5',
       '=1+1'
     ])
-    const { text, absent } = moodleGradebook(book, course, en.grade.of, false)
+    const { text, absent } = moodleGradebook(book, course.file.id, en.grade.of, false)
     expect([text.includes('=1+1'), absent]).toEqual([false, ['=1+1']])
   })
 
   it('is in percent, and has only students with a grade', () => {
     const roster = studentsOf(table('student,username,email\ns-1,ann,a@example.org\ns-2,ben,b@example.org\n'))
     const book = gradebookOf(compare([graded('a', 's-1', 150)]), roster)
-    const rows: string[][] = parse(moodleGradebook(book, course, en.grade.of, true).text, { bom: true })
+    const rows: string[][] = parse(moodleGradebook(book, course.file.id, en.grade.of, true).text, { bom: true })
     expect(rows).toEqual([
       ['username', 'email', 'idnumber', 'openstack-ha (%)', 'openstack-ha feedback'],
       ['ann', 'a@example.org', 's-1', '75', '150 of 200 points']
@@ -327,7 +353,7 @@ describe('the page of a class', () => {
       withOutcomes('c', ['fail', 'not-yet', 'not-yet'])
     )
     const at = '2026-03-01T00:00:00Z'
-    const page = classPage({ gradebook: book, course, labs: course.labs, messages: en, locale: 'en', at })
+    const page = classPage({ gradebook: book, course, labs: course.labs, parts, messages: en, locale: 'en', at })
     const list = page.slice(page.indexOf(en.grade.class.stuck), page.indexOf(`<h2>${en.grade.class.lowest}`))
     const lines = list.matchAll(/· ([^<]*)<.*?class="credit">([^<]*)<.*?class="names">(.*?)<\/ul>/g)
     const rows = [...lines].map(([, id, count, names = '']) => [id, count, names.replace(/<[^>]*>/g, ' ').trim()])
@@ -344,7 +370,7 @@ describe('the page of a large class', () => {
       const all = Array.from({ length: count }, (_, index) => graded(`s-${index}.quorate`, `s-${index}`, index % 200))
       const at = '2026-03-01T00:00:00Z'
       const gradebook = bookOf(...all)
-      const page = classPage({ gradebook, course, labs: course.labs, messages: en, locale: 'en', at })
+      const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
       expect(page).toContain(`s-${count - 1}`)
       return Buffer.byteLength(page)
     }
@@ -393,6 +419,7 @@ describe('whatever students and files are called', () => {
         gradebook: book,
         course,
         labs: course.labs,
+        parts,
         messages: en,
         locale: 'en',
         at: '2026-03-01T00:00:00Z'

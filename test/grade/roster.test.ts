@@ -33,6 +33,8 @@ describe('the list of a class', () => {
       'of Gradescope, without its teachers',
       'First Name,Last Name,SID,Email,Role\nZoë,Lang,k7,z@x.example,Student\nAnn,Ford,p1,a@x.example,Instructor\nBo,Ek,k8,b@x.example,Student\n'
     ],
+    ['of Brightspace', 'OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#k7,Lang,Zoë,#\n#k8,Ek,Bo,#\n'],
+    ['of a Chinese platform', '序号,学生姓名,学号/工号\n1,Zoë Lang,k7\n2,Bo Ek,k8\n'],
     [
       'of Google Classroom',
       'Last Name,First Name,Email Address,Essay\nDate,,,2026-01-05\nPoints,,,100\nLang,Zoë,k7,88\nEk,Bo,k8,\n'
@@ -131,5 +133,19 @@ describe('a student', () => {
   it('is the likely one if only zeros differ', () => {
     const likely = likelyStudentIn(students)
     expect([likely('000123'), likely('1230')]).toEqual(['123', undefined])
+  })
+})
+
+describe('lines of a list that are no students of the class', () => {
+  it('are left out and named: who has dropped the course, and a sum', () => {
+    const { students, leftOut } = read(
+      'Student ID,Name,Reg Status\nk7,Zoë,Registered\nk8,Bo,Dropped\nTotal enrolled: 1\n'
+    )
+    expect(students.map(({ student }) => student)).toEqual(['k7'])
+    expect(leftOut).toEqual(['k8 Bo (Dropped)', 'Total enrolled: 1'])
+  })
+
+  it('are not enough: a list with nothing below the names of its columns is refused', () => {
+    expect(() => read('student,name\n')).toThrow(expect.objectContaining({ code: 'roster-empty' }))
   })
 })

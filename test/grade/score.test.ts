@@ -92,6 +92,22 @@ describe('a grade', () => {
     expect(itemOf(made, 'joined')?.credit).toBe(0)
   })
 
+  it('follows what the instructor allows one student', () => {
+    const none = { due: new Map(), extraMinutes: 0, solvedCounts: new Set<string>() }
+    const late = { grading: dueAt('2026-01-01T00:00:00Z', 50) }
+    const over = {
+      grading: { hintCost: 0, exam: { labs: ['ring'], minutes: 60 } },
+      journal: [line(0, { event: 'opened', lab: 'ring' }), checkedLine(80, 'running', 'enabled', 'joined')]
+    }
+    const given = { journal: [solved('install'), solved('join')] }
+    expect([late, over, given].map((work) => grade({ ...work, allowance: none }).credit)).toEqual([0, 0, 0])
+    expect([
+      grade({ ...late, allowance: { ...none, due: new Map([['ring', at]]) } }).credit,
+      grade({ ...over, allowance: { ...none, extraMinutes: 30 } }).credit,
+      grade({ ...given, allowance: { ...none, solvedCounts: new Set(['ring']) } }).credit
+    ]).toEqual([7, 7, 7])
+  })
+
   it('says of a check that was left out that nobody looked', () => {
     expect(itemOf(grade({ report: { ...reportWith(), labs: [] } }), 'running')).toMatchObject({
       outcome: 'not-checked',

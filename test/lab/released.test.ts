@@ -44,7 +44,8 @@ describe('state of format 1', () => {
     expect((await ensureLearner(home)).seed).toMatch(/^[0-9a-f]{32}$/)
     const { current, progress } = await openStudy(home, 'labs')
     expect(current.id).toBe('memcached')
-    expect(progress.get('memcached')).toMatchObject({ points: 9, opened: true })
+    // The checks reached 9 points, of which 3 are of a task that `solve` did.
+    expect(progress.get('memcached')).toMatchObject({ points: 6, solved: ['install'], opened: true })
     const events = (await readJournal(home)).map(({ event }) => event)
     expect(events).toEqual(expect.arrayContaining(['hint', 'answered', 'solved', 'checked', 'snapshot-restored']))
   })

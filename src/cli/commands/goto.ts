@@ -2,10 +2,11 @@ import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
-import { goTo, type OnSolve } from '../../lab/study/catch-up.ts'
+import { goTo, labsToSolve, type OnSolve } from '../../lab/study/catch-up.ts'
 import { labOf, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { sayForfeit } from '../forfeit.ts'
 
 /** `quorate goto LAB`: brings the controllers to where a lab starts. */
 export const run: CommandHandler<[string]> = async (context, labId) => {
@@ -22,6 +23,7 @@ export const bringTo = async (context: CliContext, study: Study, lab: CourseLab)
     else context.print(context.messages.cli.questions.noControllers(lab.id))
     return 0
   }
+  sayForfeit(context, study, await labsToSolve(context.home, study.course, lab))
   if (!(await confirm(context, texts.question(lab.id)))) return 1
   const localization = new Localization({ ...context, values: study.values })
   const onSolve: OnSolve = (solved, task) =>

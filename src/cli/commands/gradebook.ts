@@ -1,19 +1,32 @@
 import { gradedLabs } from '../../course/exam.ts'
+import { readAdjustments } from '../../grade/adjustments.ts'
+import { labsToGrade } from '../../grade/examine.ts'
 import { csvOfGradebook, type Gradebook, type GradebookRow, gradebookOf } from '../../grade/gradebook.ts'
 import { gradingContextOf } from '../../grade/grading-context.ts'
 import { gradedParts } from '../../grade/parts.ts'
-import { type Filled, fillCanvas, fillMoodleWorksheet, moodleGradebook } from '../../grade/platforms.ts'
+import {
+  type Filled,
+  fillBrightspace,
+  fillCanvas,
+  fillMoodleWorksheet,
+  moodleGradebook
+} from '../../grade/platforms.ts'
 import { classPage } from '../../grade/report/class-page.ts'
 import { findStudentIn, type Roster, rosterOf } from '../../grade/roster.ts'
 import { readTable, readTables, type TableFile, textOfTable } from '../../grade/table/table-file.ts'
 import { fit } from '../../terminal/cells.ts'
 import { stripControl } from '../../text.ts'
+import { withAllowances } from '../adjusted.ts'
+import { withClassCourse } from '../class-course.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { writeOut } from '../out.ts'
 import { countsOf, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
 import { table } from '../table.ts'
 
 interface Options {
+  readonly lab?: readonly string[]
+  readonly adjustments?: string
+  readonly brightspace?: string
   readonly roster?: string
   readonly studentColumn?: string
   readonly out?: string
@@ -31,45 +44,66 @@ const widestName = 40
  * `quorate gradebook DIR|FILE…`: grades the submissions of a class into one table, and fills in the tables that learning
  * platforms exported.
  */
-export const run: CommandHandler<[string[], Options]> = async (context, paths, options) => {
+export const run: CommandHandler<[string[], Options]> = async (called, paths, options) => {
+  const context = withClassCourse(called)
   const { home, courseFolder, messages, locale } = context
   const grading = await gradingContextOf(home, courseFolder, messages, locale)
   const { course } = grading
+  const all = gradedParts(course, context)
+  const only = options.lab
+  if (only !== undefined) labsToGrade({ course }, only)
+  const parts = all.filter(({ id }) => only?.includes(id) ?? true)
+  const path = options.adjustments ?? ''
+  const adjustments = options.adjustments === undefined ? [] : await readAdjustments(path, all)
   // Reads and tries all named files first: their faults should show before minutes are spent on grading.
-  const [lists, canvas, worksheet] = await Promise.all([
+  const [lists, canvas, brightspace, worksheet] = await Promise.all([
     options.roster === undefined ? undefined : readTables(options.roster),
     options.canvas === undefined ? undefined : readTable(options.canvas),
+    options.brightspace === undefined ? undefined : readTable(options.brightspace),
     options.moodleWorksheet === undefined ? undefined : readTable(options.moodleWorksheet)
   ])
   const roster = lists && rosterOf(lists, options.studentColumn)
   const empty: Gradebook = { rows: [], refused: [], judged: [] }
-  if (canvas !== undefined) fillCanvas(canvas, empty, course, options.assignment)
-  if (worksheet !== undefined) fillMoodleWorksheet(worksheet, empty)
-  for (const line of [...(lists ?? []), canvas, worksheet].flatMap((one) => encodingRemark(context, one))) {
+  const fill = (book: Gradebook): readonly Filled[] => [
+    ...(canvas === undefined ? [] : [fillCanvas(canvas, book, course, options.assignment, only)]),
+    ...(brightspace === undefined ? [] : [fillBrightspace(brightspace, book, course, options.assignment, only)]),
+    ...(worksheet === undefined ? [] : [fillMoodleWorksheet(worksheet, book)])
+  ]
+  fill(empty)
+  if (roster?.leftOut)
+    context.remark(stripControl(messages.grade.leftOut({ file: roster.path, lines: roster.leftOut })))
+  for (const line of [...(lists ?? []), canvas, brightspace, worksheet].flatMap((one) =>
+    encodingRemark(context, one)
+  )) {
     context.remark(line)
   }
 
-  const { studentColumn: _, assignment: __, ...files } = options
+  const { studentColumn: _, assignment: __, lab: ___, ...files } = options
   const others = Object.values(files)
   const find = roster && findStudentIn(roster.students)
   const judged = await gradeFiles(context, paths, { others, isBrief: true, ...(find === undefined ? {} : { find }) })
-  const gradebook = gradebookOf(judged, roster?.students)
+  const gradebook = gradebookOf(await withAllowances(judged, { path, adjustments }, grading, find), roster?.students, {
+    parts,
+    adjustments
+  })
   const written: string[] = []
   const write = async (file: string | undefined, content: () => string): Promise<void> => {
     if (file === undefined) return
     await writeOut(file, content())
     written.push(file)
   }
-  const labs = gradedLabs(course)
+  const labs = gradedLabs(course).filter((lab) => parts.some(({ id }) => id === lab.id))
   const at = new Date(grading.now).toISOString()
-  await write(options.out, () => csvOfGradebook(gradebook, gradedParts(course, context), messages.grade))
-  await write(options.html, () => classPage({ gradebook, course, labs, messages, locale, at }))
-  const filled = [
-    ...(canvas === undefined ? [] : [fillCanvas(canvas, gradebook, course, options.assignment)]),
-    ...(worksheet === undefined ? [] : [fillMoodleWorksheet(worksheet, gradebook)])
-  ]
+  await write(options.out, () => csvOfGradebook(gradebook, parts, messages.grade))
+  await write(options.html, () => classPage({ gradebook, course, labs, parts, messages, locale, at }))
+  const filled = fill(gradebook)
   for (const { table: content } of filled) await write(content.path, () => textOfTable(content))
-  const moodle = moodleGradebook(gradebook, course, messages.grade.of, roster !== undefined)
+  const moodle = moodleGradebook(
+    gradebook,
+    [course.file.id, ...(only ?? [])].join(' '),
+    messages.grade.of,
+    roster !== undefined
+  )
   await write(options.moodle, () => moodle.text)
   const unsafe = options.moodle === undefined ? [] : moodle.absent
   show(context, gradebook, { written, filled, moodle: options.moodle, unsafe, roster })
@@ -120,11 +154,11 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
   }
   const { paint } = context
   const tones = { graded: 'good', withheld: 'warning', missing: 'quiet' } as const
-  const rows = gradebook.rows.map(({ enrolled, standing, regraded }) => [
+  const rows = gradebook.rows.map(({ enrolled, standing, grade }) => [
     shortened(enrolled.student),
     shortened(enrolled.name ?? ''),
     paint(tones[standing], texts.class.standings[standing]),
-    regraded === undefined ? '' : texts.of(regraded.grade)
+    grade === undefined ? '' : texts.of(grade)
   ])
   if (rows.length > 0) context.print(table(rows).join('\n'))
   for (const file of written) context.print(texts.written({ file }))
@@ -134,6 +168,7 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
     context.remark(text({ file, students: absent.map(shortened) }))
   }
   for (const { file, students } of kept) context.remark(texts.kept({ file, students: students.map(shortened) }))
+  for (const finding of gradebook.rows.flatMap(adjustedIn)) context.remark(stripControl(texts.finding(finding)))
   for (const line of gradebook.judged.flatMap((one) => findingLines(context, one))) context.remark(line)
   if (roster !== undefined && isOfStrangers(gradebook, roster)) {
     context.remark(texts.noneInRoster({ file: roster.path, column: stripControl(roster.column) }))
@@ -146,20 +181,28 @@ const shortened = (name: string): string => fit(stripControl(name).replace(/\s+/
 
 /** Whether there are submissions, but none of a student of the roster: then it was probably misread. */
 const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>
-  rows.some(({ regraded }) => regraded !== undefined) &&
-  rows.slice(0, students.length).every(({ regraded }) => regraded === undefined)
+  rows.some(({ file }) => file !== undefined) && rows.slice(0, students.length).every(({ file }) => file === undefined)
 
-const jsonOf = ({ enrolled, standing, file, regraded }: GradebookRow): object => ({
-  ...enrolled,
-  standing,
-  ...(file === undefined || regraded === undefined
-    ? {}
-    : {
-        file,
-        submittedAt: regraded.createdAt,
-        points: regraded.grade.points,
-        possible: regraded.grade.possible,
-        credit: regraded.grade.credit,
-        labs: regraded.grade.labs.map(({ id, points, possible, credit }) => ({ id, points, possible, credit }))
-      })
-})
+const adjustedIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'adjusted')
+
+const jsonOf = (row: GradebookRow): object => {
+  const { enrolled, standing, file, submittedAt, grade, graded } = row
+  const adjustments = adjustedIn(row).map(({ adjustment }) => adjustment)
+  return {
+    ...enrolled,
+    standing,
+    file,
+    submittedAt,
+    points: grade?.points,
+    possible: grade?.possible,
+    credit: grade?.credit,
+    labs: grade?.labs.map(({ id, points, possible, credit }) => ({
+      id,
+      points,
+      possible,
+      credit,
+      graded: graded.includes(id)
+    })),
+    ...(adjustments.length > 0 && { adjustments })
+  }
+}

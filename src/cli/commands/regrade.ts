@@ -5,6 +5,7 @@ import { documentIn, jsonIn } from '../../grade/report/packed.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text.ts'
+import { withClassCourse } from '../class-course.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { gradeText } from '../grade-text.ts'
 import { countsOf, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
@@ -15,7 +16,7 @@ import { countsOf, findingLines, gradeFiles, isTroubled } from '../submissions.t
  */
 export const run: CommandHandler<[string[]]> = async (context, paths) => {
   const { messages, columns, paint } = context
-  const judged = await gradeFiles(context, paths, { others: [], isBrief: false })
+  const judged = await gradeFiles(withClassCourse(context), paths, { others: [], isBrief: false })
   if (context.json) await context.printParts(jsonParts(judged, messages))
   else {
     for (const one of judged) context.print(`${textOf(context, one)}\n`)

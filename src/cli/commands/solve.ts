@@ -5,7 +5,9 @@ import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { solveForLearner } from '../../lab/study/solve.ts'
 import { labOf, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
+import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
+import { sayForfeit } from '../forfeit.ts'
 
 /** `quorate solve LAB [TASK]`: applies the reference solution, and records that it was not the learner's work. */
 export const run: CommandHandler<[string, string | undefined]> = async (context, labId, task) => {
@@ -14,6 +16,8 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const lab = labOf(study.course, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+  const isCostly = sayForfeit(context, study, [lab], task && taskOf(lab, task).id)
+  if (isCostly && context.interactive && !(await confirm(context, texts.question))) return 1
   const localization = new Localization({ ...context, values: study.values })
   const tasks = await withLab(context.lab, 'exclusively', context.job, async (open) => {
     await noteOpened(context.home, study, lab)

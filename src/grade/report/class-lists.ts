@@ -46,7 +46,7 @@ const textOf = (text: string): Markup =>
     .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`
 
 const itemIn = (row: GradebookRow, lab: string, id: string): Credit | undefined =>
-  row.regraded?.grade.labs.find((one) => one.id === lab)?.items.find((item) => item.id === id)
+  row.grade?.labs.find((one) => one.id === lab)?.items.find((item) => item.id === id)
 
 interface Item {
   readonly id: string

@@ -1,8 +1,8 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { weightOf } from '../finding.ts'
-import type { Gradebook, GradebookRow } from '../gradebook.ts'
-import { type GradedPart, gradedParts } from '../parts.ts'
+import { type Gradebook, type GradebookRow, labGradeOf } from '../gradebook.ts'
+import type { GradedPart } from '../parts.ts'
 import { lineOf, nameOf, namesOf, stuckList } from './class-lists.ts'
 import { html, type Markup, page } from './markup.ts'
 import { signs, signsOf } from './signs.ts'
@@ -12,6 +12,8 @@ export interface ClassPage {
   readonly course: Course
   /** The labs that count. */
   readonly labs: readonly CourseLab[]
+  /** The same with the drills, as columns. */
+  readonly parts: readonly GradedPart[]
   readonly messages: Messages
   readonly locale: Locale
   readonly at: string
@@ -26,7 +28,7 @@ export const classPage = (made: ClassPage): string => {
   const words = messages.grade.class
   const title = `${words.title} · ${course.file.title[locale]}`
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short' })
-  const present = gradebook.rows.filter(({ regraded }) => regraded !== undefined)
+  const present = gradebook.rows.filter(({ grade }) => grade !== undefined)
   const refused = gradebook.refused.length
   return page(
     title,
@@ -81,24 +83,23 @@ export const medianOf = (numbers: readonly number[]): number | undefined => {
 const rounded = (value: number | undefined): string =>
   value === undefined ? '-' : String(Math.round(value * 100) / 100)
 
-const gradeIn = ({ regraded }: GradebookRow, lab: GradedPart) => regraded?.grade.labs.find(({ id }) => id === lab.id)
+const gradeIn = (row: GradebookRow, lab: GradedPart) => labGradeOf(row, lab.id)
 
-const possibleIn = (made: ClassPage): number =>
-  gradedParts(made.course, made).reduce((sum, { points }) => sum + points, 0)
+const possibleIn = (made: ClassPage): number => made.parts.reduce((sum, { points }) => sum + points, 0)
 
 /** The first check of the course that a student fails. */
-const stuckAt = ({ regraded }: GradebookRow): string =>
-  regraded?.grade.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id ?? ''
+const stuckAt = ({ grade }: GradebookRow): string =>
+  grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id ?? ''
 
 const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup => {
   const words = made.messages.grade
   const lowest = present
-    .toSorted((one, other) => (one.regraded?.grade.credit ?? 0) - (other.regraded?.grade.credit ?? 0))
+    .toSorted((one, other) => (one.grade?.credit ?? 0) - (other.grade?.credit ?? 0))
     .slice(0, mostLowest)
   if (lowest.length === 0) return html``
   return html`<h2>${words.class.lowest}</h2>
 <div class="scroll"><table><thead><tr><th>${words.student}<th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}</thead><tbody>${lowest.map(
-    (row) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.regraded?.grade.credit)}<td>${stuckAt(row)}
+    (row) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}<td>${stuckAt(row)}
 `
   )}</tbody></table></div>`
 }
@@ -109,8 +110,8 @@ const distributionOf = (made: ClassPage, present: readonly GradebookRow[]): Mark
   const words = messages.grade.class
   if (present.length === 0) return html``
   const possible = Math.max(possibleIn(made), 1)
-  const stepOf = ({ regraded }: GradebookRow): number =>
-    Math.min(9, Math.floor(((regraded?.grade.credit ?? 0) * 10) / Math.max(regraded?.grade.possible ?? possible, 1)))
+  const stepOf = ({ grade }: GradebookRow): number =>
+    Math.min(9, Math.floor(((grade?.credit ?? 0) * 10) / Math.max(grade?.possible ?? possible, 1)))
   const steps = Map.groupBy(present, stepOf)
   const most = Math.max(...[...steps.values()].map((rows) => rows.length))
   return html`<h2>${words.distribution}</h2>
@@ -128,8 +129,7 @@ const minutesFor = (row: GradebookRow, lab: GradedPart): readonly number[] => {
   return minutes >= 0 ? [minutes] : []
 }
 
-const labTable = ({ course, messages, locale }: ClassPage, present: readonly GradebookRow[]): Markup => {
-  const labs = gradedParts(course, { locale, messages })
+const labTable = ({ parts: labs, messages }: ClassPage, present: readonly GradebookRow[]): Markup => {
   const words = messages.grade.class
   const rows = labs.map((lab) => {
     const credits = present.flatMap((row) => gradeIn(row, lab)?.credit ?? [])
@@ -146,7 +146,7 @@ const labTable = ({ course, messages, locale }: ClassPage, present: readonly Gra
 
 const studentTable = (made: ClassPage): Markup => {
   const { gradebook, messages } = made
-  const labs = gradedParts(made.course, made)
+  const labs = made.parts
   const words = messages.grade
   const tones = { graded: 'good', withheld: 'warning', missing: 'quiet' } as const
   return html`<h2>${words.class.students}</h2>
@@ -156,15 +156,14 @@ const studentTable = (made: ClassPage): Markup => {
     (
       row
     ) => html`<tr><td>${nameOf(row)}<td class="${tones[row.standing]}">${words.class.standings[row.standing]}<td>${rounded(
-      row.regraded?.grade.credit
+      row.grade?.credit
     )}<td>${stuckAt(row)}${labs.map((lab) => html`<td>${rounded(gradeIn(row, lab)?.credit)}`)}
 `
   )}</tbody></table></div>`
 }
 
 /** A sign for each check and question of each student. Runs of failures are marked together, which keeps the page small. */
-const matrixOf = ({ course, messages, locale }: ClassPage, present: readonly GradebookRow[]): Markup => {
-  const labs = gradedParts(course, { locale, messages })
+const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly GradebookRow[]): Markup => {
   const words = messages.grade
   if (present.length === 0) return html``
   const failures = new RegExp(`(${signs.bad}+)`)
@@ -192,7 +191,8 @@ const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
   const remarks = gradebook.judged.flatMap(({ file, findings }) =>
     findings.map((finding) => ({ file, isNote: weightOf(finding) === 'note', text: words.finding(finding) }))
   )
-  if (remarks.length === 0) return html``
+  const adjusted = gradebook.rows.flatMap(({ findings }) => findings.filter(({ code }) => code === 'adjusted'))
+  if (remarks.length + adjusted.length === 0) return html``
   const troubled = Map.groupBy(
     remarks.filter(({ isNote }) => !isNote),
     ({ file }) => file
@@ -202,7 +202,7 @@ const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
     ({ text }) => text
   )
   return html`<h2>${words.class.remarks}</h2>
-<ul class="items">${[...troubled].map(
+<ul class="items">${adjusted.map((finding) => html`<li><p>${words.finding(finding)}</p></li>`)}${[...troubled].map(
     ([file, all]) => html`<li><strong>${file}</strong>${all.map(({ text }) => html`<p class="less">${text}</p>`)}</li>
 `
   )}${[...notes].map(

@@ -26,10 +26,15 @@ const byKey: ReadonlyMap<string, Meaning> = new Map(
     .flatMap((meaning) => [...keysIn(columnNames[meaning])].map((key) => [key, meaning] as const))
 )
 
-export const meaningOf = (name: string): Meaning | undefined => byKey.get(columnKey(name))
+export const meaningOf = (name: string): Meaning | undefined =>
+  // A column for students and staff may have both names, with a slash between them.
+  byKey.get(columnKey(name)) ?? byKey.get(columnKey(name.split(/[/／]/)[0] ?? ''))
 
 /** The numbers of the columns that say this, in the order of the meanings. */
 export const columnsOf = (header: readonly string[], ...wanted: readonly Meaning[]): readonly number[] => {
   const meanings = header.map(meaningOf)
   return wanted.flatMap((meaning) => meanings.flatMap((found, column) => (found === meaning ? [column] : [])))
 }
+
+/** Brightspace writes `#` before each id, so that a spreadsheet leaves it alone. */
+export const withoutHash = (id: string): string => id.replace(/^\s*#(?=[^#\s])/, '')

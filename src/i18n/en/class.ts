@@ -8,6 +8,29 @@ export const classes = {
   lowLevel: (server: string) =>
     `The engine of ${server} restores snapshots only in projects that allow low-level settings, so its seats allow them. The gate of each desk still refuses such settings: docs/classes.md.`,
   preparing: (server: string) => `Preparing ${server}`,
+  newcomers: (count: number) => `New in the class: ${count}`,
+  buildQuestion: 'Build their seats?',
+  course: {
+    changes: (p: {
+      folder: string
+      added: readonly string[]
+      removed: readonly string[]
+      reweighted: readonly string[]
+      exam: 'begins' | 'ends' | 'changes' | undefined
+      hasOtherRules: boolean
+    }) =>
+      [
+        `All learners get the course in ${p.folder}:`,
+        p.added.length > 0 && `new labs: ${p.added.join(', ')}`,
+        p.removed.length > 0 && `labs that go: ${p.removed.join(', ')}`,
+        p.reweighted.length > 0 && `labs with other points: ${p.reweighted.join(', ')}`,
+        p.exam && { begins: 'an exam begins', ends: 'the exam ends', changes: 'the exam changes' }[p.exam],
+        p.hasOtherRules && 'deadlines or the rules of grading change'
+      ]
+        .filter(Boolean)
+        .join('\n  '),
+    question: 'Change the course?'
+  },
   repeated: (p: { names: string; column: string }) =>
     `Listed more than once in the column «${p.column}», and taken for one learner each: ${p.names}. If they are different people, choose a column that tells them apart with --student-column.`,
   ready: (server: string) => `ready on ${server}`,

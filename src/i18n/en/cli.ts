@@ -103,6 +103,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
     user: 'as root, with --fix: let this user use the engine',
     boxSource: 'file or URL of the box for virtual machines, in place of a public one',
     boxProvider: 'the provider of Vagrant; a box for virtualbox is written to a file that you can hand out',
+    adjustments: 'a file with extensions, extra time, excused labs and corrected grades',
+    brightspace: 'fill in grades that Brightspace has exported',
     newLab: 'write a small, complete lab to start from; if the folder does not exist, also a course',
     prefix: "first two numbers of the lab's addresses; 10.77 by default, or the next free ones",
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
@@ -268,6 +270,10 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
       `${lab} has questions only: it needs no controllers, and they stay as they are. Read it: quorate read ${lab}`
   },
   solve: {
+    forfeit: 'What the reference solution does never counts for your grade, even if you do it by hand later:',
+    loss: (p: { lab: string; points: number; reached: number }) =>
+      `${p.lab}: ${p.points} points${p.reached > 0 ? `, of which you have reached ${p.reached} yourself` : ''}`,
+    question: 'Apply it?',
     doing: (task: string) => `Solving: ${task}`,
     done: (lab: string) => `The reference solution is applied. Look at it: quorate check ${lab}`
   },

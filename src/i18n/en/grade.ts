@@ -1,4 +1,4 @@
-import type { Finding, FindingCode } from '../../grade/finding.ts'
+import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
@@ -22,6 +22,13 @@ const shared: Record<Extract<Finding, { code: 'shared' }>['what'], string> = {
   machine: 'It has the same machine ids as',
   journal: 'Its journal begins like that of',
   seed: 'It has the same seed as'
+}
+
+const adjusted = (one: Adjustment): string => {
+  if (one.kind === 'extraMinutes') return `${one.minutes} more minutes in the exam`
+  if (one.kind === 'due') return `${one.lab} is due on ${one.due}`
+  if (one.kind === 'credit') return `${one.lab} is graded with ${one.credit} points`
+  return one.kind === 'excused' ? `excused from ${one.lab}` : `${one.lab} counts although the solution was applied`
 }
 
 type Details = { [C in FindingCode]: Extract<Finding, { code: C }> }
@@ -58,7 +65,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   twice: (p) =>
     p.counts === undefined
       ? `This student submitted several files, signed with different keys or not at all, so none counts: ${p.files.join(', ')}.`
-      : `This student submitted several files: ${p.files.join(', ')}. The newest counts: ${p.counts}.`,
+      : `Several files of this student have the same lab: ${p.files.join(', ')}. The newest result of each lab counts; the newest file is ${p.counts}.`,
+  adjusted: ({ adjustment: one }) => `Adjusted for ${one.student}: ${adjusted(one)} (${one.reason}).`,
   'not-in-roster': (p) =>
     p.likely === undefined
       ? `«${p.student}» is not in the roster.`
@@ -128,6 +136,8 @@ export const grade = {
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If that is wrong, save it again as «CSV UTF-8».`,
   /** If no submission is of a student in the roster. */
+  leftOut: (p: { file: string; lines: readonly string[] }) =>
+    `${p.file}: left out, because they are no students or no longer enrolled: ${p.lines.join('; ')}`,
   noneInRoster: (p: { file: string; column: string }) =>
     `No submission is of a student in ${p.file}. Its column «${p.column}» was taken for their ids; --student-column names another one.`,
   submit: {
@@ -254,6 +264,30 @@ export const gradeErrors = {
       p.found.length === 0
         ? 'Create the assignment in Canvas, and export the gradebook again.'
         : 'Name one by the number behind its name, such as --assignment 1234'
+  }),
+  'brightspace-columns': (p: { path: string; found: string }) => ({
+    message: `${p.path} has no ids of students, or no numeric grade item that is named like a lab or the course. Its items are: ${p.found || 'none'}.`,
+    fix: 'Export the grades from Brightspace with Org Defined ID or Username, and with Points grade. Name the item that gets the grade: --assignment NAME'
+  }),
+  'adjustment-form': (p: { path: string; line: number }) => ({
+    message: `${p.path}, line ${p.line}: this is no adjustment.`,
+    fix: 'The file is a list. Each entry has student, reason, and one of: lab with due (a date, year first), lab with credit (a number), lab with excused: true, lab with countSolved: true, or extraMinutes (a number).'
+  }),
+  'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
+    message: `${p.path}, line ${p.line}: no lab «${p.lab}» counts in this course.`,
+    fix: `These do: ${p.known}.`
+  }),
+  'adjustment-credit': (p: { path: string; line: number; lab: string; most: number }) => ({
+    message: `${p.path}, line ${p.line}: ${p.lab} has only ${p.most} points.`,
+    fix: 'Give the credit in points, not in percent.'
+  }),
+  'adjustment-student': (p: { path: string; student: string }) => ({
+    message: `${p.path} names «${p.student}», who is neither in the roster nor in a submission.`,
+    fix: 'Nothing was written. Correct the id, or name the class with --roster.'
+  }),
+  'roster-empty': (p: { path: string }) => ({
+    message: `${p.path} has the names of its columns, but no student below them.`,
+    fix: 'Export the list again, with the students of the class.'
   }),
   'table-maximum': (p: { path: string; found: string }) => ({
     message: `${p.path} does not state the maximum of its grades: «${p.found}» is no number above 0.`,

@@ -8,6 +8,22 @@ export const classes: Messages['class'] = {
   lowLevel: (server: string) =>
     `${server} 的引擎只在允许底层设置的项目中恢复快照，所以它上面的座位允许这类设置。每张课桌的网关仍然会拒绝它们：docs/classes.zh-CN.md。`,
   preparing: (server) => `正在准备 ${server}`,
+  newcomers: (count) => `新加入班级的学生：${count} 人`,
+  buildQuestion: '为他们创建座位吗？',
+  course: {
+    changes: (p) =>
+      [
+        `所有学生都将改用 ${p.folder} 中的课程：`,
+        p.added.length > 0 && `新增的实验：${p.added.join('、')}`,
+        p.removed.length > 0 && `去掉的实验：${p.removed.join('、')}`,
+        p.reweighted.length > 0 && `分值改变的实验：${p.reweighted.join('、')}`,
+        p.exam && { begins: '考试开始', ends: '考试结束', changes: '考试有变动' }[p.exam],
+        p.hasOtherRules && '截止时间或评分规则有变动'
+      ]
+        .filter(Boolean)
+        .join('\n  '),
+    question: '更换课程吗？'
+  },
   repeated: (p) =>
     `以下各项在“${p.column}”列里出现了不止一次，每项按一名学生处理：${p.names}。如果是不同的人，请用 --student-column 指定能区分他们的列。`,
   ready: (server) => `已在 ${server} 上就绪`,

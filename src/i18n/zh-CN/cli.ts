@@ -101,6 +101,8 @@ export const cli = {
     user: '以 root 身份与 --fix 一起使用：允许这个用户使用引擎',
     boxSource: '虚拟机所用 box 的文件或网址，代替公共 box',
     boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
+    adjustments: '记录延期、加时、免做的实验和成绩更正的文件',
+    brightspace: '填写从 Brightspace 导出的成绩表',
     newLab: '写出一个完整的小实验作为起点；如果文件夹不存在，就新建一门课程',
     prefix: '实验地址的前两段数字（默认 10.77，被占用时顺延）',
     keepSolved: '保留已解答实验的快照，下次验证从那里开始',
@@ -257,6 +259,10 @@ export const cli = {
     noControllers: (lab: string) => `${lab} 只有问答，不需要控制节点，控制节点保持原样。阅读讲义：quorate read ${lab}`
   },
   solve: {
+    forfeit: '参考解答完成的部分永远不计入成绩，即使你以后再亲手做一遍：',
+    loss: (p: { lab: string; points: number; reached: number }) =>
+      `${p.lab}：${p.points} 分${p.reached > 0 ? `，其中 ${p.reached} 分是你已经自己得到的` : ''}`,
+    question: '仍然应用吗？',
     doing: (task: string) => `正在应用参考解答：${task}`,
     done: (lab: string) => `参考解答已应用。查看结果：quorate check ${lab}`
   },

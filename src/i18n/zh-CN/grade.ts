@@ -1,4 +1,4 @@
-import type { Finding, FindingCode } from '../../grade/finding.ts'
+import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
 
 const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',
@@ -20,6 +20,13 @@ const shared: Record<Extract<Finding, { code: 'shared' }>['what'], (files: strin
   machine: (files) => `与 ${files} 的机器标识相同，署名却不同。`,
   journal: (files) => `日志的开头与 ${files} 相同，署名却不同。`,
   seed: (files) => `与 ${files} 的种子相同，署名却不同。`
+}
+
+const adjusted = (one: Adjustment): string => {
+  if (one.kind === 'extraMinutes') return `考试延长 ${one.minutes} 分钟`
+  if (one.kind === 'due') return `${one.lab} 的截止时间改为 ${one.due}`
+  if (one.kind === 'credit') return `${one.lab} 记 ${one.credit} 分`
+  return one.kind === 'excused' ? `免做 ${one.lab}` : `${one.lab} 虽然应用过参考解答，仍然计分`
 }
 
 type Details = { [C in FindingCode]: Extract<Finding, { code: C }> }
@@ -54,7 +61,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   twice: (p) =>
     p.counts === undefined
       ? `这名学生有多份提交，签名的密钥不同或没有有效签名，都不计分：${p.files.join('、')}。`
-      : `这名学生有多份提交：${p.files.join('、')}。以最新的一份为准：${p.counts}。`,
+      : `这名学生的多份提交含有同一个实验：${p.files.join('、')}。每个实验以最新的结果为准；最新的一份是 ${p.counts}。`,
+  adjusted: ({ adjustment: one }) => `已为 ${one.student} 调整：${adjusted(one)}（${one.reason}）。`,
   'not-in-roster': (p) =>
     p.likely === undefined
       ? `学生名单中没有“${p.student}”。`
@@ -123,6 +131,8 @@ export const grade = {
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果文字不对，请另存为“CSV UTF-8”格式。`,
   /** If no submission is of a student in the roster. */
+  leftOut: (p: { file: string; lines: readonly string[] }) =>
+    `${p.file}：以下各行不是学生或已经退课，没有计入：${p.lines.join('；')}`,
   noneInRoster: (p: { file: string; column: string }) =>
     `没有一份提交属于 ${p.file} 中的学生。学号取自“${p.column}”列；可以用 --student-column 指定别的列。`,
   submit: {
@@ -245,6 +255,30 @@ export const gradeErrors = {
       p.found.length === 0
         ? '请先在 Canvas 中创建作业，再重新导出成绩册。'
         : '请用作业名称后面的编号指明，例如 --assignment 1234'
+  }),
+  'brightspace-columns': (p: { path: string; found: string }) => ({
+    message: `${p.path} 没有学号，或者没有与实验或课程同名的数值成绩项。它的成绩项有：${p.found || '无'}。`,
+    fix: '请从 Brightspace 导出成绩，勾选 Org Defined ID 或 Username，以及 Points grade。用 --assignment 名称 指定要填写的成绩项。'
+  }),
+  'adjustment-form': (p: { path: string; line: number }) => ({
+    message: `${p.path} 第 ${p.line} 行：这不是一条有效的调整。`,
+    fix: '这个文件是一个列表。每一项都有 student、reason，以及下列之一：lab 和 due（日期，年份在前），lab 和 credit（数字），lab 和 excused: true，lab 和 countSolved: true，或者 extraMinutes（数字）。'
+  }),
+  'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
+    message: `${p.path} 第 ${p.line} 行：本课程中没有计分的实验“${p.lab}”。`,
+    fix: `计分的有：${p.known}。`
+  }),
+  'adjustment-credit': (p: { path: string; line: number; lab: string; most: number }) => ({
+    message: `${p.path} 第 ${p.line} 行：${p.lab} 只有 ${p.most} 分。`,
+    fix: '请按分数填写，不要用百分比。'
+  }),
+  'adjustment-student': (p: { path: string; student: string }) => ({
+    message: `${p.path} 中的“${p.student}”既不在学生名单里，也没有提交。`,
+    fix: '没有写入任何文件。请改正学号，或者用 --roster 指定学生名单。'
+  }),
+  'roster-empty': (p: { path: string }) => ({
+    message: `${p.path} 只有列名，下面没有任何学生。`,
+    fix: '请重新导出名单，并包含班里的学生。'
   }),
   'table-maximum': (p: { path: string; found: string }) => ({
     message: `${p.path} 没有写明满分是多少：“${p.found}”不是大于 0 的数。`,

@@ -4,9 +4,10 @@ import type { Job } from '../../engine/engine.ts'
 import { callError, environmentError } from '../../errors.ts'
 import { doneOf, startOf, untouched } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
+import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
-import type { LabRecord } from '../store/record.ts'
+import { type LabRecord, readRecord } from '../store/record.ts'
 import { providePackages } from './packages.ts'
 import { solveForLearner } from './solve.ts'
 import { noteOpened, type Study } from './study.ts'
@@ -91,6 +92,13 @@ export const nearestBefore = (
     { snapshot: doneOf(one), between: earlier.slice(index + 1) }
   ])
   return points.findLast(({ snapshot }) => isClean(snapshot)) ?? { snapshot: untouched, between: earlier }
+}
+
+/** The labs that `goTo` would solve on its way. */
+export const labsToSolve = async (home: Home, course: Course, lab: CourseLab): Promise<readonly CourseLab[]> => {
+  const record = await readRecord(home)
+  if (record === undefined || record.snapshots.some(({ name }) => name === startOf(lab))) return []
+  return nearestBefore(lab, course, record, await readJournal(home)).between
 }
 
 const solveUpTo = async (open: OpenLab, study: Study, lab: CourseLab, job: Job, onSolve: OnSolve): Promise<OpenLab> => {

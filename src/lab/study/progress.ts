@@ -7,7 +7,7 @@ import type { JournalLine } from '../store/journal.ts'
 export interface LabProgress {
   /** `locked` until the labs that it needs are passed. */
   readonly state: 'locked' | 'open' | 'passed'
-  /** The most points reached, for checks and questions together. */
+  /** The most points reached, for checks and questions together. Checks that the reference solution did have none. */
   readonly points: number
   readonly possible: number
   readonly opened: boolean
@@ -43,7 +43,9 @@ export const progressOf = (
     const hints: Record<string, number> = {}
     const answers: Record<string, boolean> = {}
     const understood = new Set<string>()
-    const solved = new Set<string>()
+    const solved = new Set(events.flatMap((line) => (line.event === 'solved' ? line.task : [])))
+    const given = lab.checks.filter(({ task }) => solved.has(task))
+    const isOwn = (name: string): boolean => !given.some(({ id }) => id === name)
     let checks: Record<string, Outcome> = {}
     const passedAt: Record<string, string> = {}
     let checkPoints = 0
@@ -53,23 +55,22 @@ export const progressOf = (
     for (const line of events) {
       if (line.event === 'opened') opened = true
       if (line.event === 'passed') passed = true
-      if (line.event === 'solved') solved.add(line.task)
       if (line.event === 'hint') hints[line.task] = Math.max(hints[line.task] ?? 0, line.rung)
       // The first answer counts, because the explanation after it reveals the right one.
       if (line.event === 'answered') answers[line.question] ??= line.right
       if (line.event === 'answered' && line.right) understood.add(line.question)
       if (line.event === 'checked') {
         checks = { ...checks, ...line.checks }
-        checkPoints = Math.max(checkPoints, line.points)
+        checkPoints = Math.max(checkPoints, line.points - sumOf(given, (id) => line.checks[id] === 'pass'))
         factPoints = Math.max(
           factPoints,
-          sumOf(factChecksOf(lab), (id) => line.checks[id] === 'pass')
+          sumOf(factChecksOf(lab), (id) => isOwn(id) && line.checks[id] === 'pass')
         )
         for (const [id, outcome] of Object.entries(line.checks)) if (outcome === 'pass') passedAt[id] = line.at
       }
     }
     // Checks have to pass together. Experiments are run one at a time, so each counts from its first pass on.
-    const experimentPoints = sumOf(lab.checks.filter(isBehaviour), (id) => passedAt[id] !== undefined)
+    const experimentPoints = sumOf(lab.checks.filter(isBehaviour), (id) => isOwn(id) && passedAt[id] !== undefined)
     const quizPoints = lab.quiz.reduce(
       (sum, question) => sum + (answers[question.id] === true ? question.points : 0),
       0

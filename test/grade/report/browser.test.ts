@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compare } from '../../../src/grade/compare.ts'
 import { gradebookOf } from '../../../src/grade/gradebook.ts'
+import { gradedParts } from '../../../src/grade/parts.ts'
 import { classPage } from '../../../src/grade/report/class-page.ts'
 import { documentOf } from '../../../src/grade/report/document.ts'
 import { htmlOf } from '../../../src/grade/report/html.ts'
@@ -24,8 +25,9 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorate-pages-'))
   const at = '2026-03-02T10:00:00Z'
   const graded = { file: `${evil}.quorate`, kind: 'graded', regraded: { ...one, student: evil } } as const
-  const gradebook = gradebookOf(compare([graded]), [{ student: evil, name: evil }])
-  const page = classPage({ gradebook, course, labs: course.labs, messages: en, locale: 'en', at })
+  const parts = gradedParts(course, { locale: 'en', messages: en })
+  const gradebook = gradebookOf(compare([graded]), [{ student: evil, name: evil }], { parts, adjustments: [] })
+  const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
   const { grade, report, values } = one
   const document = documentOf({ grade, report, course, values, locale: 'en', student: evil, at })

@@ -36,6 +36,12 @@ describe('the progress in a lab', () => {
     expect(progress?.passedAt['returns']).toBe(passing.at)
   })
 
+  it('has no points for what the reference solution did, as the grade has none', () => {
+    const passing = checked({ running: 'pass' })
+    const solved: JournalLine = { at: passing.at, previous: '', event: 'solved', lab: heals.id, task: running.task }
+    expect([progressAfter(passing)?.points, progressAfter(solved, passing)?.points]).toEqual([running.points, 0])
+  })
+
   it('counts checks only as far as they passed together', () => {
     const other = { ...running, id: 'other' }
     const lab = { ...heals, checks: [running, other, returns] }

@@ -10,7 +10,10 @@ import { studentId } from '../../../grade/submission.ts'
 import { readTables } from '../../../grade/table/table-file.ts'
 import { releaseOfNewLab } from '../../../lab/machines/release.ts'
 import { stripControl } from '../../../text.ts'
+import { updateCourse } from '../../class-course.ts'
+import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
+import { table } from '../../table.ts'
 import { conclude, eachLearner, lookingAtClass, refuseInDesk, sitePreparer } from './common.ts'
 
 interface AddOptions {
@@ -38,6 +41,8 @@ const studentsOf = async (
     context.remark(
       stripControl(context.messages.class.repeated({ names: roster.repeated.join(', '), column: roster.column }))
     )
+  if (roster?.leftOut)
+    context.remark(stripControl(context.messages.grade.leftOut({ file: roster.path, lines: roster.leftOut })))
   const typed = names.map((name): Enrolled => ({ student: name.normalize('NFC').trim() }))
   const all = [...typed, ...(roster?.students ?? [])]
   const seen = new Set<string>()
@@ -70,6 +75,15 @@ const newClass = async (context: CliContext, options: CreateOptions): Promise<Cl
   abandoned: []
 })
 
+/** Shows whom a roster was found to have, before seats are built for them. */
+const agreesTo = async (context: CliContext, newcomers: readonly Enrolled[]): Promise<boolean> => {
+  if (newcomers.length === 0) return true
+  const texts = context.messages.class
+  context.remark(texts.newcomers(newcomers.length))
+  for (const line of table(newcomers.map(({ student, name = '' }) => [`  ${student}`, name]))) context.remark(line)
+  return !context.interactive || confirm(context, texts.buildQuestion)
+}
+
 const build = async (
   context: CliContext,
   recordOf: () => Promise<ClassRecord>,
@@ -82,6 +96,10 @@ const build = async (
   return withClassLock(context.home, context.lab.command, async () => {
     const joining = new OpenClass(context.home, await recordOf())
     if (tokens.length + joining.record.servers.length === 0) throw callError('class-no-server', {})
+    const known = new Set(joining.record.learners.map(({ student }) => comparable(student)))
+    const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
+    if (options.roster !== undefined && !(await agreesTo(context, newcomers))) return 1
+    if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it: a token counts once.
     await joining.change({})
     for (const token of tokens) {

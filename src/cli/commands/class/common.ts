@@ -10,6 +10,7 @@ import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import { isInDesk } from '../../../desk.ts'
 import { callError, exitCodeOf, type QuorateError } from '../../../errors.ts'
 import { stripControl } from '../../../text.ts'
+import { withDesksCourse } from '../../class-course.ts'
 import type { CliContext } from '../../context.ts'
 
 export const refuseInDesk = (): void => {
@@ -74,7 +75,7 @@ export const sitePreparer = async (
   context: CliContext,
   { open, campus, job }: ClassWork
 ): Promise<(seat: SeatOnSite) => Promise<Shipment & { readonly lowLevel: LowLevel }>> => {
-  const shipment = await shipmentOf(context.home, open.record, context.courseFolder)
+  const shipment = await shipmentOf(context.home, open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<LowLevel>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   let last: Promise<unknown> = Promise.resolve()

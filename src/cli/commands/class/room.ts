@@ -16,6 +16,7 @@ import { pause } from '../../../pause.ts'
 import { version } from '../../../version.ts'
 import { windowSizeOf } from '../../../window-size.ts'
 import { checkText } from '../../check-text.ts'
+import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { standingText } from '../../questions.ts'
 import { canShowUi } from '../learn.ts'
@@ -44,7 +45,7 @@ const watchLab = (
     const { signal } = work.job
     if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: learner.student })
     await visit(
-      { seat, learner, context: context.lab, announcement: context.messages.class.desk.watched },
+      { seat, learner, context: withClassCourse(context).lab, announcement: context.messages.class.desk.watched },
       async (lab) => {
         const [study, record] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireRecord(lab)])
         const labs = [study.current]
@@ -86,7 +87,10 @@ export const look: CommandHandler<[string]> = (context, name) =>
 export const run: CommandHandler<[]> = (context) =>
   lookingAtClass(context, async (work) => {
     const { messages, paint, job } = context
-    const room = new Room(work, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
+    const room = new Room(
+      work,
+      await loadCourse(withClassCourse(context).courseFolder, { folder: context.home.cache, version })
+    )
     const visits: Promise<unknown>[] = []
     try {
       if (canShowUi(context)) {

@@ -1,0 +1,33 @@
+import { changeOf, keepCourse, keptCourse } from '../class/course.ts'
+import type { OpenClass } from '../class/store.ts'
+import { loadCourse } from '../course/loader.ts'
+import { confirm } from './confirm.ts'
+import type { CliContext } from './context.ts'
+
+/** Uses the course that the desks have. */
+export const withDesksCourse = (context: CliContext): CliContext => {
+  const courseFolder = keptCourse(context.home) ?? context.courseFolder
+  return { ...context, courseFolder, lab: { ...context.lab, courseFolder } }
+}
+
+/** Uses the course of this home's class, if there is one, unless `--course` names another. */
+export const withClassCourse = (context: CliContext): CliContext =>
+  context.isCourseNamed ? context : withDesksCourse(context)
+
+/**
+ * Gives the class the course of `--course`, or else the present state of the one that it has, and says what that changes.
+ * @returns false where the instructor declines
+ */
+export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
+  const texts = context.messages.class.course
+  const source = context.isCourseNamed ? context.courseFolder : (open.record.course ?? context.courseFolder)
+  const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
+  const change = kept !== undefined && open.record.learners.length > 0 && changeOf(await loadCourse(kept), course)
+  if (change) {
+    context.remark(texts.changes({ folder: source, ...change }))
+    if (context.interactive && !(await confirm(context, texts.question))) return false
+  }
+  await keepCourse(context.home, source)
+  if (context.isCourseNamed) await open.change({ course: source })
+  return true
+}

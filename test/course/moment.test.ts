@@ -1,0 +1,28 @@
+import fc from 'fast-check'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { momentOf } from '../../src/course/moment.ts'
+
+describe('a date as people type it', () => {
+  it.each([
+    ['2027-03-01', '2027-03-01T23:59:59+01:00'],
+    ['2027/7/1 9:00', '2027-07-01T09:00:00+02:00'],
+    ['２０２７-０３-０１ １２:３０', '2027-03-01T12:30:00+01:00'],
+    ['2027-03-01 12:30 UTC', '2027-03-01T12:30:00Z'],
+    ['2027-03-01T12:30:15-0330', '2027-03-01T12:30:15-03:30'],
+    ['2027-02-30', undefined],
+    ['2027-03-01 25:00', undefined],
+    ['01/03/2027', undefined]
+  ])('%s is %s in Berlin', (text, moment) => {
+    vi.stubEnv('TZ', 'Europe/Berlin')
+    onTestFinished(() => void vi.unstubAllEnvs())
+    expect(momentOf(text)).toBe(moment)
+  })
+
+  it('in the form of ISO 8601 is that second', () => {
+    fc.assert(
+      fc.property(fc.nat(4_000_000_000), (seconds) => {
+        expect(Date.parse(momentOf(new Date(seconds * 1000).toISOString()) ?? '')).toBe(seconds * 1000)
+      })
+    )
+  })
+})

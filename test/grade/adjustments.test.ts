@@ -1,0 +1,66 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { QuorateError } from '../../src/errors.ts'
+import { allowanceOf, parseAdjustments } from '../../src/grade/adjustments.ts'
+import { en } from '../../src/i18n/en/index.ts'
+
+const read = (text: string) =>
+  parseAdjustments('a.yaml', text, [{ id: 'galera', title: 'Galera', points: 40, items: [] }])
+
+const errorOf = (text: string) => {
+  try {
+    read(text)
+  } catch (error) {
+    return error as QuorateError
+  }
+  throw new Error('it was read')
+}
+
+describe('a file of adjustments', () => {
+  it('is read as people write it: ids keep their zeros, and decimals may have a comma', () => {
+    const text = '\ufeff- student: 00417\r\n  lab: galera\r\n  credit: 12,5\r\n  reason: seen in class\r\n'
+    expect(read(text)).toEqual([
+      { kind: 'credit', student: '00417', lab: 'galera', credit: 12.5, reason: 'seen in class' }
+    ])
+    expect(read('# none yet\n')).toEqual([])
+  })
+
+  it('gives a student deadlines, minutes and solved labs', () => {
+    const text = `
+- { student: a, reason: r, lab: galera, due: 2027-03-08 12:00 +01 }
+- { student: a, reason: r, extraMinutes: 30 }
+- { student: a, reason: r, lab: galera, countSolved: yes }`
+    expect(allowanceOf(read(text))).toEqual({
+      due: new Map([['galera', '2027-03-08T12:00:00+01:00']]),
+      extraMinutes: 30,
+      solvedCounts: new Set(['galera'])
+    })
+  })
+
+  it.each([
+    ['lab: galera, excused: true', 'adjustment-form'],
+    ['reason: r, lab: galera, excused: false', 'adjustment-form'],
+    ['reason: r, lab: galera, due: 3/8/2027', 'adjustment-form'],
+    ['reason: r, lab: galera, credit: 3, excused: true', 'adjustment-form'],
+    ['reason: r, lab: galrea, credit: 3', 'adjustment-lab'],
+    ['reason: r, lab: galera, credit: 85', 'adjustment-credit']
+  ])('with «%s» is refused, with the line', (entry, code) => {
+    const error = errorOf(`# spring\n- { student: a, ${entry} }`)
+    expect(error.code).toBe(code)
+    expect(error.render(en).message).toContain('a.yaml, line 2')
+  })
+
+  it('is read or refused, whatever it holds', () => {
+    const pieces = fc.constantFrom('- ', '\n', '  ', 'student: ', 'a', '*x', '&x ', '{', '}', '[', '? ', '---', ': ')
+    fc.assert(
+      fc.property(fc.string({ unit: pieces }), (text) => {
+        try {
+          expect(read(text)).toEqual([])
+        } catch (error) {
+          expect(error).toBeInstanceOf(QuorateError)
+        }
+      }),
+      { numRuns: 500 }
+    )
+  })
+})

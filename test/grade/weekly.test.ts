@@ -1,0 +1,103 @@
+// An instructor grades one lab a week, so a student has many files, each with some of the labs.
+
+import { parse } from 'csv-parse/sync'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { compare } from '../../src/grade/compare.ts'
+import type { Adjustment } from '../../src/grade/finding.ts'
+import { csvOfGradebook, gradebookOf, labGradeOf } from '../../src/grade/gradebook.ts'
+import type { SubmissionResult } from '../../src/grade/intake.ts'
+import { fillCanvas } from '../../src/grade/platforms.ts'
+import { tableOf } from '../../src/grade/table/table-file.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { honest, ownGradingContext, regraded } from './handed-in.ts'
+
+const { course } = await ownGradingContext()
+const whole = await regraded(await honest('s-1'))
+const ids = ['concepts', 'memcached', 'galera']
+const parts = ids.map((id) => ({ id, points: 20 }))
+
+/** The file of a week, with the credit of the labs that it has. */
+const handIn = (week: number, credits: Readonly<Record<string, number>>): SubmissionResult => ({
+  file: `week-${week}`,
+  kind: 'graded',
+  regraded: {
+    ...whole,
+    createdAt: new Date(Date.UTC(2026, 2, 1 + 7 * week)).toISOString(),
+    handedIn: Object.keys(credits),
+    grade: {
+      ...whole.grade,
+      labs: whole.grade.labs.map((lab) => ({ ...lab, possible: 20, points: 0, credit: credits[lab.id] ?? 0 }))
+    }
+  }
+})
+
+const bookOf = (files: readonly SubmissionResult[], adjustments: readonly Adjustment[] = [], asked = parts) =>
+  gradebookOf(compare(files), [{ student: 's-1' }], { parts: asked, adjustments })
+
+const creditsIn = ({ rows: [row] }: ReturnType<typeof bookOf>) => ids.map((id) => row && labGradeOf(row, id)?.credit)
+
+const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
+  const text = `Student,ID,SIS User ID,concepts (1),memcached (2),openstack-ha (3)\nPoints Possible,,,10,10,60\nAnn,9,s-1,7,8,33\n`
+  return fillCanvas(tableOf('canvas.csv', Buffer.from(text)), book, course, undefined, only).table.rows[1]?.slice(3)
+}
+
+describe('the files of one student', () => {
+  it('give each lab its newest result, in whatever order they are read', () => {
+    const credits = fc.dictionary(fc.constantFrom(...ids), fc.nat(20), { minKeys: 1 })
+    const files = fc
+      .array(credits, { minLength: 1, maxLength: 5 })
+      .chain((weeks) =>
+        fc.tuple(fc.constant(weeks), fc.shuffledSubarray([...weeks.entries()], { minLength: weeks.length }))
+      )
+    fc.assert(
+      fc.property(files, ([weeks, shuffled]) => {
+        const book = bookOf(shuffled.map(([week, one]) => handIn(week, one)))
+        expect(creditsIn(book)).toEqual(ids.map((id) => weeks.findLast((one) => id in one)?.[id]))
+        expect(book.rows[0]?.standing).toBe('graded')
+      })
+    )
+  })
+
+  it('need no remark if each has other labs', () => {
+    const book = bookOf([handIn(1, { memcached: 20 }), handIn(2, { concepts: 4, galera: 1 })])
+    expect(book.rows).toMatchObject([{ findings: [], grade: { credit: 25, possible: 60 } }])
+  })
+
+  it('leave the cell of a lab alone that none of them has', () => {
+    const book = bookOf([handIn(2, { concepts: 4 })])
+    expect(canvas(book)?.slice(0, 2)).toEqual(['2', '8'])
+    const [row] = parse(csvOfGradebook(book, parts, en.grade), { bom: true, columns: true })
+    expect(row).toMatchObject({ concepts: '4', memcached: '', galera: '' })
+  })
+})
+
+describe('a gradebook of some labs', () => {
+  const memcached = parts.filter(({ id }) => id === 'memcached')
+
+  it('has their maximum, and does not pass for the grade of the course', () => {
+    const book = bookOf([handIn(1, { memcached: 10, concepts: 20 })], [], memcached)
+    expect(book.rows[0]?.grade).toMatchObject({ credit: 10, possible: 20 })
+    expect(canvas(book, ['memcached'])).toEqual(['7', '5', '33'])
+  })
+
+  it('has no grade for a student who handed in only other labs', () => {
+    expect(bookOf([handIn(1, { concepts: 20 })], [], memcached).rows[0]?.standing).toBe('missing')
+  })
+})
+
+describe("the instructor's adjustment", () => {
+  const common = { student: 'S-1', lab: 'galera', reason: 'ill' }
+
+  it('takes an excused lab out of the maximum, and is shown', () => {
+    const book = bookOf([handIn(1, { concepts: 20, memcached: 10 })], [{ ...common, kind: 'excused' }])
+    expect(book.rows[0]?.grade).toMatchObject({ credit: 30, possible: 40 })
+    expect(csvOfGradebook(book, parts, en.grade)).toContain('excused from galera (ill)')
+  })
+
+  it('gives a lab its credit, with or without a file', () => {
+    const given: Adjustment[] = [{ ...common, kind: 'credit', credit: 17 }]
+    expect(creditsIn(bookOf([handIn(1, { concepts: 3, galera: 2 })], given))).toEqual([3, undefined, 17])
+    expect(creditsIn(bookOf([], given))).toEqual([undefined, undefined, 17])
+  })
+})
