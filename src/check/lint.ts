@@ -20,6 +20,8 @@ export const lintCourse = async (folder: string): Promise<readonly Problem[]> =>
   const sources = await readSources(folder)
   if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
   const parsed = parseCourse(sources)
+  // Without course.yaml every lab would look unused, and every variable unknown.
+  if (parsed.file === undefined) return forDisplay(parsed.problems)
   return forDisplay([...parsed.problems, ...(await lintContent(parsed)), ...lintFacts(parsed)])
 }
 

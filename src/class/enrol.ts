@@ -70,10 +70,10 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
   const added: Learner[] = []
   let port = firstPort
   for (const [index, site] of sites.entries()) {
-    const { student = '', name, seed = randomBytes(16).toString('hex') } = newcomers[index] ?? {}
+    const { student = '', seed = randomBytes(16).toString('hex'), ...names } = newcomers[index] ?? {}
     while (ports.has(port)) port += 1
     ports.add(port)
-    added.push({ id: newId(), student, name, seed, password: newPassword(), seat: await newSeat(site, port) })
+    added.push({ id: newId(), student, ...names, seed, password: newPassword(), seat: await newSeat(site, port) })
   }
   await work.open.change({ learners: [...learners, ...added] })
 }

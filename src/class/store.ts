@@ -46,6 +46,8 @@ const learnerSchema = z.object({
   id,
   student: z.string(),
   name: z.string().optional(),
+  email: z.string().optional(),
+  username: z.string().optional(),
   seed: z.string(),
   password: z.string(),
   seat: seatSchema,
@@ -135,7 +137,7 @@ export const learnersNamed = ({ learners }: ClassRecord, typed: readonly string[
   if (typed.length === 0) return learners
   const found = typed.map((one) => {
     const isIt = (text: string | undefined): boolean => text !== undefined && comparable(text) === comparable(one)
-    const byName = learners.filter(({ name }) => isIt(name))
+    const byName = learners.filter(({ name, email, username }) => [name, email, username].some(isIt))
     const learner = learners.find(({ student }) => isIt(student)) ?? (byName.length === 1 ? byName[0] : undefined)
     if (learner !== undefined) return learner
     const ids = (byName.length > 0 ? byName : learners).map(({ student }) => student)

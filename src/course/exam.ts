@@ -17,3 +17,5 @@ export const gradedDrills = ({ file }: Pick<Course, 'file'>): readonly string[] 
 /** Whether a drill is part of an exam, in which there is no practice run. */
 export const isExamDrill = ({ file }: Pick<Course, 'file'>, drill: string): boolean =>
   file.grading?.exam?.drills?.includes(drill) === true
+
+export const pointsOfDrill = ({ file }: Pick<Course, 'file'>): number => file.grading?.drillPoints ?? 10

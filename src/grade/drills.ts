@@ -1,6 +1,6 @@
 import type { Course } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
-import { gradedDrills } from '../course/exam.ts'
+import { gradedDrills, pointsOfDrill } from '../course/exam.ts'
 import { causeOf } from '../drill/judge/draw.ts'
 import { type DrillRecording, digestOf } from '../drill/judge/recording.ts'
 import { countedRun, runsOf } from '../drill/judge/runs.ts'
@@ -10,8 +10,6 @@ import type { Finding } from './finding.ts'
 
 /** In a grade, the drills stand together like one more lab, under this id. */
 export const drillsPart = 'drills'
-
-export const pointsOfDrill = ({ file }: Pick<Course, 'file'>): number => file.grading?.drillPoints ?? 10
 
 /** The result of the run of a drill that counts. */
 export interface DrillResult extends Pick<Score, 'verdict' | 'outageMs'> {

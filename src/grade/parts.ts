@@ -1,7 +1,7 @@
 import type { Course } from '../course/course.ts'
-import { gradedDrills, gradedLabs } from '../course/exam.ts'
+import { gradedDrills, gradedLabs, pointsOfDrill } from '../course/exam.ts'
 import type { Language } from '../i18n/messages.ts'
-import { drillsPart, pointsOfDrill } from './drills.ts'
+import { drillsPart } from './drills.ts'
 
 /** A column of a table of grades: a lab, or all drills together. */
 export interface GradedPart {

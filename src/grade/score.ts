@@ -1,5 +1,6 @@
 import type { CheckReport, CheckResult, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
+import { dueOf } from '../course/due.ts'
 import { judge, readAnswer } from '../course/quiz.ts'
 import type { Grading, Question } from '../course/schema.ts'
 import type { Values } from '../course/variables.ts'
@@ -209,7 +210,7 @@ const reductionsOf = (
   }
   const reductions: Reduction[] = []
   if (late !== undefined) {
-    const due = allowance?.due.get(lab.id) ?? (Object.hasOwn(late.labs, lab.id) ? late.labs[lab.id] : late.due)
+    const due = allowance?.due.get(lab.id) ?? dueOf(grading, lab.id)
     const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
     if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
   }

@@ -46,15 +46,15 @@ describe('a roster', () => {
   })
 })
 
-it('a learner is named by id, or by a name that nobody else has', () => {
+it('a learner is named by id, or by a name or user name that nobody else has', () => {
   const record = {
     learners: [
       { student: 's1', name: 'Li Wei' },
       { student: 's2', name: 'Li Wei' },
-      { student: 's3', name: 'Ada' }
+      { student: 's3', name: 'Ada', username: 'aking' }
     ]
   } as ClassRecord
-  expect(learnersNamed(record, ['S2', 'ada', 's3']).map(({ student }) => student)).toEqual(['s2', 's3'])
+  expect(learnersNamed(record, ['S2', 'ada', 'aking', 's3']).map(({ student }) => student)).toEqual(['s2', 's3'])
   expect(() => learnersNamed(record, ['Li Wei'])).toThrow('class-name-shared')
   expect(() => learnersNamed(record, ['s4'])).toThrow('class-learner-unknown')
 })

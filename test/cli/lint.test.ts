@@ -1,3 +1,4 @@
+import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { run } from '../../src/cli/commands/lint.ts'
@@ -43,4 +44,12 @@ describe('quorate lint --new', () => {
     const created = expect.arrayContaining([join(folder, 'lab.yaml'), join(folder, 'lesson.en.md')])
     expect(printed).toEqual([{ lab: 'second', folder, created, changed: [join(course, 'course.yaml')] }])
   })
+})
+
+it('one mistake in course.yaml is one problem', async () => {
+  const course = folderWith({})
+  await lint({}, course, { new: 'first' })
+  appendFileSync(join(course, 'course.yaml'), 'grading: { hintCost: ten }\n')
+  const { printed } = await lint({ json: true }, course)
+  expect(printed).toMatchObject([{ problems: [{ message: expect.stringContaining('ten') }] }])
 })

@@ -1,4 +1,5 @@
 import type { CourseLab } from '../../course/course.ts'
+import { dueOf, shownDue } from '../../course/due.ts'
 import { Localization } from '../../course/localization.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../study.ts'
@@ -9,16 +10,17 @@ export const run: CommandHandler<[]> = async (context) => {
   const { messages, paint } = context
   const { course, progress, current, values } = await openStudyToRead(context)
   const localization = new Localization({ ...context, values })
-  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id) }))
+  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: dueOf(course.file.grading, lab.id) }))
   if (context.json) {
     context.printJson({
-      labs: rows.map(({ lab, at }) => ({
+      labs: rows.map(({ lab, at, due }) => ({
         id: lab.id,
         title: localization.text(lab.title),
         minutes: lab.minutes,
         state: at?.state ?? 'locked',
         points: at?.points ?? 0,
-        possible: lab.points
+        possible: lab.points,
+        due
       }))
     })
     return 0
@@ -27,7 +29,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const tones = { locked: 'quiet', open: 'accent', passed: 'good' } as const
   const here = (lab: CourseLab): string => (lab.id === current.id ? paint('accent', texts.here) : ' ')
   const lines = table(
-    rows.map(({ lab, at }) => {
+    rows.map(({ lab, at, due }) => {
       const state = at?.state ?? 'locked'
       return [
         here(lab),
@@ -35,7 +37,8 @@ export const run: CommandHandler<[]> = async (context) => {
         localization.text(lab.title),
         paint(tones[state], texts.states[state]),
         texts.points(at?.points ?? 0, lab.points),
-        paint('quiet', texts.minutes(lab.minutes))
+        paint('quiet', texts.minutes(lab.minutes)),
+        ...(due === undefined ? [] : [texts.due(shownDue(due, context.locale))])
       ]
     })
   )

@@ -241,7 +241,8 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     here: '*',
     states: { locked: 'locked', open: 'open', passed: 'passed' },
     points: (points: number, possible: number) => `${points}/${possible} points`,
-    minutes: (minutes: number) => `${minutes} min`
+    minutes: (minutes: number) => `${minutes} min`,
+    due: (time: string) => `due ${time}`
   },
   hint: (task: string, rung: number, of: number) => `${task}: hint ${rung} of ${of}`,
   quiz: {

@@ -231,7 +231,8 @@ export const cli = {
     here: '*',
     states: { locked: '未解锁', open: '可进行', passed: '已通过' },
     points: (points: number, possible: number) => `${points}/${possible} 分`,
-    minutes: (minutes: number) => `${minutes} 分钟`
+    minutes: (minutes: number) => `${minutes} 分钟`,
+    due: (time: string) => `${time} 截止`
   },
   hint: (task: string, rung: number, of: number) => `${task}：提示 ${rung}/${of}`,
   quiz: {

@@ -11,6 +11,7 @@ import { appendJournal, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
 import { type LabProgress, progressOf } from './progress.ts'
+import { type Total, totalOf } from './total.ts'
 
 /** A course with the values and progress of one learner. */
 export interface Study {
@@ -20,6 +21,7 @@ export interface Study {
   readonly seed: string
   /** By lab id. */
   readonly progress: ReadonlyMap<string, LabProgress>
+  readonly total: Total
   /** The lab that was opened last, else the first one. */
   readonly current: CourseLab
 }
@@ -38,7 +40,8 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   const last = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab)
   const current = last ?? first
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
-  return { course, values, seed: learner.seed, progress: progressOf(course.labs, journal), current }
+  const progress = progressOf(course.labs, journal)
+  return { course, values, seed: learner.seed, progress, total: totalOf(course, progress, journal), current }
 }
 
 /** Makes a lab the current one. */

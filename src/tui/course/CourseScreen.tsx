@@ -8,7 +8,7 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import { type LabState, type LabToOpen, labToOpen } from '../lab/lab-state.ts'
-import { coursePoints, labRows, spokenLabs } from './course-rows.ts'
+import { labRows, spokenLabs } from './course-rows.ts'
 import { goOnRow } from './go-on.ts'
 import { usePage } from './usePage.ts'
 
@@ -74,7 +74,7 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
     <Frame
       scope="course"
       title={file.title[locale]}
-      aside={coursePoints(study, messages)}
+      aside={messages.cli.labs.points(study.total.points, study.total.possible)}
       notice={said}
       foot={file.drills?.length ? ['open', 'move', 'drills', 'language'] : ['open', 'move', 'language']}
     >

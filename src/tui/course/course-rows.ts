@@ -1,25 +1,20 @@
 import type { CourseLab } from '../../course/course.ts'
-import type { Language, Messages } from '../../i18n/messages.ts'
+import { dueOf, shownDue } from '../../course/due.ts'
+import type { Language } from '../../i18n/messages.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { type ListRows, spokenList } from '../frame/spoken-list.ts'
 import { cursorSign, labIcons } from '../frame/theme.ts'
 
-/** The learner's points in the whole course, of how many. */
-export const coursePoints = ({ course, progress }: Study, { cli }: Messages): string => {
-  const points = course.labs.reduce((sum, { id }) => sum + (progress.get(id)?.points ?? 0), 0)
-  const possible = course.labs.reduce((sum, lab) => sum + lab.points, 0)
-  return cli.labs.points(points, possible)
-}
-
-/** State, time and points of a lab. */
-const factsOf = (lab: CourseLab, { progress }: Study, { cli }: Messages): readonly [string, string, string] => {
-  const at = progress.get(lab.id)
+/** State, time and points of a lab. The time is its deadline, where it has one. */
+const factsOf = (lab: CourseLab, { course, progress }: Study, { locale, messages }: Language): readonly string[] => {
+  const { labs: texts } = messages.cli
+  const [at, due] = [progress.get(lab.id), dueOf(course.file.grading, lab.id)]
   return [
-    cli.labs.states[at?.state ?? 'locked'],
-    cli.labs.minutes(lab.minutes),
-    cli.labs.points(at?.points ?? 0, lab.points)
+    texts.states[at?.state ?? 'locked'],
+    due === undefined ? texts.minutes(lab.minutes) : texts.due(shownDue(due, locale)),
+    texts.points(at?.points ?? 0, lab.points)
   ]
 }
 
@@ -43,7 +38,7 @@ export const labRows = (
   paint: Paint
 ): readonly string[] => {
   const { labs } = study.course
-  const facts = labs.map((lab) => factsOf(lab, study, messages))
+  const facts = labs.map((lab) => factsOf(lab, study, { locale, messages }))
   const widths = [0, 1, 2].map((column) => Math.max(...facts.map((cells) => widthOf(cells[column] ?? ''))))
   const asides = facts.map((cells) => cells.map((cell, column) => fitExactly(cell, widths[column] ?? 0)).join('  '))
   const hasBars = columns >= barsFrom
@@ -65,7 +60,7 @@ export const labRows = (
 /** The same for screen readers. */
 export const spokenLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
   const items = study.course.labs.map((lab, index) => ({
-    text: messages.tui.spoken.list([lab.title[locale], ...factsOf(lab, study, messages)]),
+    text: messages.tui.spoken.list([lab.title[locale], ...factsOf(lab, study, { locale, messages })]),
     isChosen: index === chosen
   }))
   return spokenList(items, columns, messages)

@@ -8,24 +8,26 @@ import { lookingAtClass } from './common.ts'
 export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out }) =>
   lookingAtClass(context, async ({ open: { record } }) => {
     const texts = context.messages.class.list
-    const rows = record.learners.map(({ student, name = '', seed, password, seat, fetchedAt, gradedAt }) => {
-      const { host, port, member, hostKey = '', isReady } = seat
-      const shown = {
-        student,
-        name,
-        ssh: `ssh -p ${port} root@${host}`,
-        host,
-        port,
-        member,
-        hostKey,
-        isReady,
-        fetchedAt,
-        gradedAt
+    const rows = record.learners.map(
+      ({ student, name = '', email = '', seed, password, seat, fetchedAt, gradedAt }) => {
+        const { host, port, member, hostKey = '', isReady } = seat
+        const shown = {
+          student,
+          name,
+          ssh: `ssh -p ${port} root@${host}`,
+          host,
+          port,
+          member,
+          hostKey,
+          isReady,
+          fetchedAt,
+          gradedAt
+        }
+        return { shown, line: [student, name, shown.ssh, password, hostKey, seed, email] }
       }
-      return { shown, line: [student, name, shown.ssh, password, hostKey, seed] }
-    })
+    )
     if (out !== undefined) {
-      const header = ['student', 'name', 'ssh', 'password', 'host key', 'seed']
+      const header = ['student', 'name', 'ssh', 'password', 'host key', 'seed', 'email']
       await writeOut(
         out,
         csvOf(

@@ -1,0 +1,28 @@
+import type { Course } from '../../course/course.ts'
+import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/exam.ts'
+import { countedRun, runsOf } from '../../drill/judge/runs.ts'
+import type { JournalLine } from '../store/journal.ts'
+import type { LabProgress } from './progress.ts'
+
+export interface Total {
+  readonly points: number
+  readonly possible: number
+}
+
+/** The learner's points in the labs and drills that count for the grade, before the costs of hints and lateness. */
+export const totalOf = (
+  course: Course,
+  progress: ReadonlyMap<string, LabProgress>,
+  journal: readonly JournalLine[]
+): Total => {
+  const [runs, ofDrill] = [runsOf(journal), pointsOfDrill(course)]
+  const all: readonly Total[] = [
+    ...gradedLabs(course).map(({ id, points }) => ({ points: progress.get(id)?.points ?? 0, possible: points })),
+    ...gradedDrills(course).map((id) => ({
+      points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
+      possible: ofDrill
+    }))
+  ]
+  const sum = (key: keyof Total): number => Math.round(all.reduce((total, one) => total + one[key], 0) * 100) / 100
+  return { points: sum('points'), possible: sum('possible') }
+}
