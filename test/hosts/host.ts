@@ -44,7 +44,10 @@ const makeHome = async (folder: string): Promise<void> => {
   await shell('tar -c -C "$1" --anchored --exclude=./.cache --exclude=./.git . | tar -x -C "$2"', rootFolder, clone)
   writeFileSync(join(clone, packages.stampFile), digestOf(clone, { ...packages, madeFor: `linux-${processor}` }))
   const fetching = ['--force', '--no-save', '--no-package-lock', '--prefix', join(clone, '.cache/node', node.version)]
-  await execa('npm', ['install', `${node.name}@${node.version}`, ...fetching, '--cache', join(home, 'npm-cache')])
+  const cached = [`${node.name}@${node.version}`, '--cache', join(home, 'npm-cache')]
+  await execa('npm', ['install', ...cached, ...fetching])
+  // Debian's npm asks for the short form of a package's description, which only this puts into the cache.
+  await execa('npm', ['cache', 'add', ...cached])
   await shell(
     `ssh-keygen -q -t ed25519 -N '' -f "$1/key"; cp "$1/key.pub" "$2/.ssh/authorized_keys"
     chown -R 1000:1000 "$2"; mke2fs -q -t ext4 -L home -d "$1/home" "$1/home.raw" 10G; rm -r "$1/home"`,
