@@ -7,11 +7,10 @@ import { nearest } from '../../nearest.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
 import { version } from '../../version.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal, readJournal } from '../store/journal.ts'
+import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
 import { type LabProgress, progressOf } from './progress.ts'
-import { type Total, totalOf } from './total.ts'
 
 /** A course with the values and progress of one learner. */
 export interface Study {
@@ -21,7 +20,7 @@ export interface Study {
   readonly seed: string
   /** By lab id. */
   readonly progress: ReadonlyMap<string, LabProgress>
-  readonly total: Total
+  readonly journal: readonly JournalLine[]
   /** The lab that was opened last, else the first one. */
   readonly current: CourseLab
 }
@@ -40,8 +39,7 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   const last = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab)
   const current = last ?? first
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
-  const progress = progressOf(course.labs, journal)
-  return { course, values, seed: learner.seed, progress, total: totalOf(course, progress, journal), current }
+  return { course, values, seed: learner.seed, progress: progressOf(course.labs, journal), journal, current }
 }
 
 /** Makes a lab the current one. */

@@ -10,6 +10,7 @@ import { useScreen } from '../frame/useScreen.tsx'
 import { type LabState, type LabToOpen, labToOpen } from '../lab/lab-state.ts'
 import { labRows, spokenLabs } from './course-rows.ts'
 import { goOnRow } from './go-on.ts'
+import { totalOf } from './total.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
@@ -70,11 +71,12 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least
   const upperSize = { columns, rows: hasState ? upper.length : rows }
+  const total = totalOf(study.course, study.progress, study.journal)
   return (
     <Frame
       scope="course"
       title={file.title[locale]}
-      aside={messages.cli.labs.points(study.total.points, study.total.possible)}
+      aside={messages.cli.labs.points(total.points, total.possible)}
       notice={said}
       foot={file.drills?.length ? ['open', 'move', 'drills', 'language'] : ['open', 'move', 'language']}
     >

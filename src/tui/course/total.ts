@@ -1,10 +1,10 @@
 import type { Course } from '../../course/course.ts'
 import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/exam.ts'
 import { countedRun, runsOf } from '../../drill/judge/runs.ts'
-import type { JournalLine } from '../store/journal.ts'
-import type { LabProgress } from './progress.ts'
+import type { JournalLine } from '../../lab/store/journal.ts'
+import type { LabProgress } from '../../lab/study/progress.ts'
 
-export interface Total {
+interface Total {
   readonly points: number
   readonly possible: number
 }
