@@ -46,8 +46,8 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'tui/class': { job: 'shows the room of a class', imports: ['tui/frame', 'class/room', 'terminal'] },
   'tui/course': {
-    job: 'has the list of labs',
-    imports: ['tui/lab/lab-state.ts', 'tui/frame', 'lab', 'course', 'terminal']
+    job: 'has the list of labs, and the total of labs and drills',
+    imports: ['tui/lab/lab-state.ts', 'tui/frame', 'drill/judge/runs.ts', 'lab', 'course', 'terminal']
   },
   'tui/lab': {
     job: 'has the screen of a lab',

@@ -3,6 +3,7 @@ import { isInExam } from '../../course/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
+import { readRecord } from '../../lab/store/record.ts'
 import { solveForLearner } from '../../lab/study/solve.ts'
 import { labOf, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
@@ -16,7 +17,9 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const lab = labOf(study.course, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
-  const isCostly = sayForfeit(context, study, [lab], task && taskOf(lab, task).id)
+  const only = task && taskOf(lab, task).id
+  // Without controllers nothing is solved, so nothing is lost.
+  const isCostly = (await readRecord(context.home)) !== undefined && sayForfeit(context, study, [lab], only)
   if (isCostly && context.interactive && !(await confirm(context, texts.question))) return 1
   const localization = new Localization({ ...context, values: study.values })
   const tasks = await withLab(context.lab, 'exclusively', context.job, async (open) => {
