@@ -15,7 +15,7 @@ import { runProgram } from '../process/run.ts'
 import { rootFolder } from '../root.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
-/** What was copied into the machine last, as digests. */
+/** The digests of the program and the course that were last copied into the machine. */
 const copiedSchema = z.object({ program: z.string().optional(), course: z.string().optional() })
 
 /** Changes when a file in one of the folders does. */

@@ -26,7 +26,7 @@ export const run: CommandHandler<[{ fix?: boolean; user?: string }]> = async (co
   }
   if (user !== undefined) {
     await engine.admit(user, context.job)
-    // What is left to do is that user's: root's own image and boxes are of no use there.
+    // The user runs the remaining steps, because an image or a box in root's home is of no use to them.
     if (!context.json) return 0
   }
   findings = [...findings, ...(await examineNetwork(context.lab))]

@@ -271,7 +271,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
       `${lab} has questions only: it needs no controllers, and they stay as they are. Read it: quorate read ${lab}`
   },
   solve: {
-    forfeit: 'What the reference solution does never counts for your grade, even if you do it by hand later:',
+    forfeit: 'You lose these points for your grade, even if you do the tasks by hand later:',
     loss: (p: { lab: string; points: number; reached: number }) =>
       `${p.lab}: ${p.points} points${p.reached > 0 ? `, of which you have reached ${p.reached} yourself` : ''}`,
     question: 'Apply it?',

@@ -41,7 +41,8 @@ export const labRows = (
   const facts = labs.map((lab) => factsOf(lab, study, { locale, messages }))
   const widths = [0, 1, 2].map((column) => Math.max(...facts.map((cells) => widthOf(cells[column] ?? ''))))
   const asides = facts.map((cells) => cells.map((cell, column) => fitExactly(cell, widths[column] ?? 0)).join('  '))
-  const hasBars = columns >= barsFrom
+  // Deadlines take the room that the titles would need beside a bar.
+  const hasBars = columns >= barsFrom + (study.course.file.grading?.late ? (widths[1] ?? 0) : 0)
   const room = columns - widthOf(asides[0] ?? '') - 6 - (hasBars ? barWidth + 2 : 0)
   return labs.map((lab, index) => {
     const { sign, tone } = labIcons[study.progress.get(lab.id)?.state ?? 'locked']
