@@ -138,6 +138,8 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
   // objects at the size that the first frame needed, and collect old ones early.
   setFlagsFromString('--semi-space-growth-factor=1')
   setFlagsFromString('--optimize-for-size')
+  // V8's strongest compiler takes 10 MB for its work, which the process keeps afterwards.
+  setFlagsFromString('--max-optimized-bytecode-size=0')
   // V8 applies them with its next full collection, which may not come before the heap has doubled.
   collectGarbage()
   try {
