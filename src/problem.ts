@@ -28,7 +28,9 @@ export const forms = [
   'package-name',
   'command-name',
   'moment',
+  'time-zone',
   'exam',
+  'one-kind-of-exam',
   'drill-step'
 ] as const
 export type Form = (typeof forms)[number]
@@ -86,6 +88,8 @@ export type ProblemDetail =
   | { readonly code: 'unknown'; readonly of: Referent; readonly id: string; readonly nearest?: string }
   | { readonly code: 'circular'; readonly ids: readonly string[] }
   | { readonly code: 'later-lab'; readonly lab: string }
+  | { readonly code: 'exam-times' }
+  | { readonly code: 'exam-gap'; readonly lab: string }
   | { readonly code: 'points'; readonly found: number; readonly expected: number }
   | { readonly code: 'same-text' }
   | { readonly code: 'one-language-variable'; readonly name: string; readonly locale: Locale }

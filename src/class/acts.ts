@@ -3,11 +3,14 @@
 import type { Course } from '../course/course.ts'
 import { isOfQuestions } from '../course/course.ts'
 import { isInExam } from '../course/exam.ts'
+import type { Adjustment } from '../grade/finding.ts'
 import { appendJournal, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { progressOf } from '../lab/study/progress.ts'
+import { closedLabs } from '../lab/study/schedule.ts'
 import { deskHome } from './names.ts'
+import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import type { LowLevel } from './servers/restore-trial.ts'
@@ -17,18 +20,24 @@ import type { ClassWork } from './work.ts'
 /** Seconds for a command that starts controllers, and for one that solves the whole course, on a busy server. */
 const limits = { start: 600, solve: 7200 } as const
 
-/** Fetches a learner's work. A desk that is stopped runs for as long as that takes. @returns whether there was new work */
-export const fetchWork = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<boolean> => {
+/** A desk that is stopped runs for as long as `use` takes. */
+export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
   const wasStopped = (await seat.deskState()) !== 'running'
   if (wasStopped) await seat.start()
   try {
-    const hasGrown = await fetchHome(seat, fetchedHome(open.home, learner))
-    await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
-    return hasGrown
+    return await use()
   } finally {
     if (wasStopped) await seat.stopDesk()
   }
 }
+
+/** Fetches a learner's work. @returns whether there was new work */
+export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<boolean> =>
+  withDesk(seat, async () => {
+    const hasGrown = await fetchHome(seat, fetchedHome(open.home, learner))
+    await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
+    return hasGrown
+  })
 
 /** Starts the desk and the controllers. A learner who has none gets them. */
 export const openSeat = async (seat: SeatOnSite): Promise<void> => {
@@ -54,13 +63,14 @@ const buildDesk = async (
   { open }: ClassWork,
   seat: SeatOnSite,
   learner: Learner,
-  { hash, lowLevel }: Building
+  { hash, lowLevel, adjustments = [] }: Building
 ): Promise<void> => {
-  const hostKey = await seat.build(learner, hash, lowLevel)
+  const { hostKey, hostSecret } = await seat.build(learner, hash, lowLevel)
   const known = { version: 1, seed: learner.seed } as const
   await writeLearner(fetchedHome(open.home, learner), known)
   await putFiles(seat, [[deskHome.learner, Buffer.from(JSON.stringify(known))]])
-  await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey } }))
+  await briefDesk(open, seat, learner, adjustments)
+  await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey }, hostSecret }))
 }
 
 const markReady = ({ open }: ClassWork, learner: Learner): Promise<void> =>
@@ -71,6 +81,8 @@ export interface Building {
   readonly hash: string
   readonly lowLevel: LowLevel
   readonly course: Course
+  /** Of this learner. */
+  readonly adjustments?: readonly Adjustment[]
   /** Leaves the controllers to the learner, who makes them with the first start. */
   readonly isDeskOnly?: boolean | undefined
 }
@@ -99,10 +111,13 @@ export const buildSeat = async (
   await markReady(work, learner)
 }
 
-/** The lab that a learner goes on with: the one after the last that was passed. Labs of an exam are solved for nobody. */
+/** The lab that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
 export const labToResume = (course: Course, journal: Parameters<typeof progressOf>[1]): string | undefined => {
   const progress = progressOf(course.labs, journal)
-  const labs = course.labs.filter((lab) => !isOfQuestions(lab))
+  const closed = closedLabs(course, Date.now())
+  const labs = course.labs.filter(
+    (lab, index, all) => !isOfQuestions(lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))
+  )
   const next = labs.findLastIndex(({ id }) => progress.get(id)?.state === 'passed') + 1
   const exam = labs.findIndex(({ id }) => isInExam(course, id))
   return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id
@@ -110,14 +125,14 @@ export const labToResume = (course: Course, journal: Parameters<typeof progressO
 
 /**
  * Gives a learner a new desk with the work that was fetched last, and leaves it running. Controllers that are still there stay.
- * @returns the lab at whose start new controllers stand; undefined where the old ones were kept
+ * @returns also the lab at whose start new controllers stand, if one is open
  */
 export const recoverSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
   learner: Learner,
   building: Building
-): Promise<string | undefined> => {
+): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
   const copy = fetchedHome(work.open.home, learner)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
@@ -145,5 +160,5 @@ export const recoverSeat = async (
   if (isKept) await seat.run('quorate up', { seconds: limits.start })
   await fetchHome(seat, copy)
   await markReady(work, learner)
-  return lab
+  return { isKept, lab }
 }

@@ -1,7 +1,7 @@
 // A class keeps a copy of its course, so that a command without `--course` cannot replace it.
 
 import { existsSync } from 'node:fs'
-import { cp, rename, rm } from 'node:fs/promises'
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course/course.ts'
@@ -15,16 +15,34 @@ const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 export const keptCourse = (home: Home): string | undefined =>
   existsSync(classFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
 
-/** Replaces the copy. */
-export const keepCourse = async (home: Home, source: string): Promise<void> => {
-  const folder = folderOf(home)
+/** Copies a course, lets `change` work on the copy, and then replaces the folder. */
+export const copyCourse = async (
+  source: string,
+  folder: string,
+  change: (copy: string) => Promise<void>
+): Promise<void> => {
   const aside = `${folder}.new`
   await rm(aside, { recursive: true, force: true })
   const filter = (path: string): boolean => ![recordingsFolder, '.git'].includes(relative(source, path))
   await cp(source, aside, { recursive: true, dereference: true, filter })
+  await change(aside)
   await rm(folder, { recursive: true, force: true })
   await rename(aside, folder)
 }
+
+/** Replaces the class's copy. It names the time zone that its dates were read in here, because desks have UTC. */
+export const keepCourse = (
+  home: Home,
+  { folder, assumedZone }: Pick<Course, 'folder' | 'assumedZone'>
+): Promise<void> =>
+  copyCourse(folder, folderOf(home), async (copy) => {
+    if (assumedZone === undefined) return
+    const { parseDocument } = await import('yaml')
+    const file = join(copy, 'course.yaml')
+    const document = parseDocument(await readFile(file, 'utf8'))
+    document.setIn(['grading', 'timeZone'], assumedZone)
+    await writeFile(file, document.toString())
+  })
 
 /** What learners would notice of another course. */
 export interface CourseChange {
@@ -33,6 +51,8 @@ export interface CourseChange {
   /** Labs that have other points. */
   readonly reweighted: readonly string[]
   readonly exam: 'begins' | 'ends' | 'changes' | undefined
+  /** Those of `grading.exams`. */
+  readonly hasOtherExams: boolean
   /** Deadlines, or the cost of hints. */
   readonly hasOtherRules: boolean
 }
@@ -41,15 +61,21 @@ export interface CourseChange {
 export const changeOf = (before: Course, after: Course): CourseChange | undefined => {
   const pointsIn = ({ labs }: Course) => new Map(labs.map(({ id, points }) => [id, points]))
   const [old, now] = [pointsIn(before), pointsIn(after)]
-  const { exam: oldExam, ...oldRules } = { hintCost: 0, ...before.file.grading }
-  const { exam: newExam, ...newRules } = { hintCost: 0, ...after.file.grading }
+  const rulesOf = ({ file }: Course) => {
+    const { exam, exams, timeZone: _, ...rules } = { hintCost: 0, ...file.grading }
+    return [exam, exams, rules] as const
+  }
+  const [[oldExam, oldExams, oldRules], [newExam, newExams, newRules]] = [rulesOf(before), rulesOf(after)]
   const change: CourseChange = {
     added: [...now.keys()].filter((id) => !old.has(id)),
     removed: [...old.keys()].filter((id) => !now.has(id)),
     reweighted: [...now].flatMap(([id, points]) => (old.has(id) && old.get(id) !== points ? id : [])),
     exam: isDeepStrictEqual(oldExam, newExam) ? undefined : !oldExam ? 'begins' : !newExam ? 'ends' : 'changes',
+    hasOtherExams: !isDeepStrictEqual(oldExams, newExams),
     hasOtherRules: !isDeepStrictEqual(oldRules, newRules)
   }
-  const { added, removed, reweighted, exam, hasOtherRules } = change
-  return [...added, ...removed, ...reweighted].length > 0 || exam !== undefined || hasOtherRules ? change : undefined
+  const { added, removed, reweighted, exam, hasOtherExams, hasOtherRules } = change
+  return [...added, ...removed, ...reweighted].length > 0 || exam !== undefined || hasOtherExams || hasOtherRules
+    ? change
+    : undefined
 }

@@ -19,7 +19,7 @@ export const newCredentials = () => makeCertificate('127.0.0.1', 'client')
 /** Without letters and digits that look alike. Four groups of four have 79 bits. */
 const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 
-const newPassword = (): string =>
+export const newPassword = (): string =>
   Array.from({ length: 4 }, () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')).join(
     '-'
   )
@@ -60,7 +60,7 @@ export const newSeat = async ({ server, member, host }: Site, port: number, netw
   return { id, networks: networks ?? id, ...place, ...(await newCredentials()), isReady: false }
 }
 
-/** Adds those to the class who are not in it yet: all of them, or none if they do not fit. */
+/** Adds those to the class who are not in it yet: all of them, or none if they do not fit. The others get their new addresses and keys. */
 export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
   const { learners, abandoned, firstPort } = work.open.record
   const known = new Set(learners.map(({ student }) => comparable(student)))
@@ -75,5 +75,13 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
     ports.add(port)
     added.push({ id: newId(), student, ...names, seed, password: newPassword(), seat: await newSeat(site, port) })
   }
-  await work.open.change({ learners: [...learners, ...added] })
+  const updated = learners.map((learner) => {
+    const {
+      student: _,
+      seed: __,
+      ...given
+    } = students.find(({ student }) => comparable(student) === comparable(learner.student)) ?? {}
+    return { ...learner, ...given }
+  })
+  await work.open.change({ learners: [...updated, ...added] })
 }

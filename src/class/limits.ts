@@ -23,3 +23,6 @@ export const diskSpeed = { 'limits.read': '200MB', 'limits.write': '50MB' } as c
  * on sending needs a module that not every kernel has.
  */
 export const cardSpeed = { 'limits.ingress': '500Mbit' } as const
+
+/** More than a busy server needs. A learner can change the record and slow the controllers, and every time limit grows with that. */
+export const mostSlowness = 4

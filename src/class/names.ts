@@ -38,6 +38,7 @@ export const programVolume = 'program'
 export const inside = {
   programs: '/opt/quorate',
   program: '/opt/quorate/current',
+  command: '/usr/local/bin/quorate',
   gateFolder: '/srv/gate',
   gateSocket: '/srv/gate/socket',
   gateSettings: '/etc/quorate-gate.json',

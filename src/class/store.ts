@@ -50,6 +50,10 @@ const learnerSchema = z.object({
   username: z.string().optional(),
   seed: z.string(),
   password: z.string(),
+  /** The public ssh key from the roster. */
+  sshKey: z.string().optional(),
+  /** The private ssh key of the desk in base64, which a new desk gets again. */
+  hostSecret: z.string().optional(),
   seat: seatSchema,
   fetchedAt: z.string().optional(),
   gradedAt: z.string().optional()
@@ -66,6 +70,8 @@ const classSchema = z.object({
   firstPort: z.int(),
   /** The folder that its course is copied from, unless that is Quorate's own. */
   course: z.string().optional(),
+  /** The exam that is being held. Desks have the course without its solutions meanwhile. */
+  exam: z.string().optional(),
   /** The instructor's, with full rights on the servers. */
   certificate: z.string(),
   key: z.string(),
@@ -106,6 +112,11 @@ export class OpenClass {
 
   get record(): ClassRecord {
     return this.#record
+  }
+
+  /** For a command that runs for hours without the lock, while others change the class. */
+  async reload(): Promise<void> {
+    this.#record = await requireClass(this.home)
   }
 
   change(changes: Partial<ClassRecord>): Promise<void> {

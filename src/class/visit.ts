@@ -11,7 +11,9 @@ import { isRollbackDue } from '../lab/snapshots/rollback.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { mostSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
+import { tellTerminals } from './seats/briefing.ts'
 import { fetchHome, putFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { fetchedHome, type Learner } from './store.ts'
@@ -28,10 +30,8 @@ export interface Visit {
 /** Tells the learner that the instructor is there, until the returned function is called. */
 const announce = async ({ seat, announcement }: Visit): Promise<() => Promise<unknown>> => {
   const note = `mkdir -p ${deskHome.folder}; touch ${deskHome.watched}`
-  const tell = `read -r text; [ -e ${deskHome.uiLock} ] || for terminal in /dev/pts/[0-9]*; do
-  [ ! -c "$terminal" ] || printf '\\r\\n%s\\r\\n' "$text" | timeout 1 tee "$terminal" >/dev/null || true
-done`
-  await seat.run(`${note}; ${tell}`, { stdin: `${announcement}\n` })
+  await seat.run(note)
+  await tellTerminals(seat, announcement)
   const timer = setInterval(() => seat.run(note).catch(() => undefined), watchedFor / 2)
   return () => {
     clearInterval(timer)
@@ -40,9 +40,6 @@ done`
       .catch(() => undefined)
   }
 }
-
-/** More than a busy server needs. A learner can change the record and slow the controllers, and every time limit grows with that. */
-const mostSlowness = 4
 
 /** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
 export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Promise<T>): Promise<T> => {

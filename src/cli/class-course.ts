@@ -1,6 +1,8 @@
 import { changeOf, keepCourse, keptCourse } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
+import { findExam } from '../course/exam.ts'
 import { loadCourse } from '../course/loader.ts'
+import { callError } from '../errors.ts'
 import { confirm } from './confirm.ts'
 import type { CliContext } from './context.ts'
 
@@ -22,12 +24,15 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   const texts = context.messages.class.course
   const source = context.isCourseNamed ? context.courseFolder : (open.record.course ?? context.courseFolder)
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
+  const { exam } = open.record
+  if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
+  if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
   const change = kept !== undefined && open.record.learners.length > 0 && changeOf(await loadCourse(kept), course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
     if (context.interactive && !(await confirm(context, texts.question))) return false
   }
-  await keepCourse(context.home, source)
+  await keepCourse(context.home, course)
   if (context.isCourseNamed) await open.change({ course: source })
   return true
 }

@@ -202,6 +202,12 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/drill/recorder.ts')).run
   },
   {
+    syntax: 'exam',
+    help: 'exam',
+    load: async () => (await import('./commands/exam.ts')).run,
+    subcommands: [{ syntax: 'end', help: 'examEnd', load: async () => (await import('./commands/exam.ts')).end }]
+  },
+  {
     syntax: 'grade [lab...]',
     help: 'grade',
     options: [
@@ -253,6 +259,7 @@ export const commands: readonly CommandDefinition[] = [
     options: [{ flags: '--done', help: 'askDone' }],
     load: async () => (await import('./commands/ask.ts')).run
   },
+  { syntax: 'messages', help: 'messages', load: async () => (await import('./commands/messages.ts')).run },
   {
     syntax: 'vm',
     help: 'vm',

@@ -22,7 +22,12 @@ export const withQuestions = (labs: readonly CourseLab[], study: Study, report?:
   )
 
 /** The learner's progress in a lab of questions, task by task. */
-export const standingText = (context: CliContext, { progress, values }: Study, lab: CourseLab): string => {
+export const standingText = (
+  context: CliContext,
+  { progress, values, exam }: Study,
+  lab: CourseLab,
+  isOwn = true
+): string => {
   const { messages, paint } = context
   const localization = new Localization({ ...context, values })
   const texts = messages.cli.questions
@@ -36,12 +41,14 @@ export const standingText = (context: CliContext, { progress, values }: Study, l
     return `  ${paint(right === of ? 'good' : 'quiet', `${right}/${of}`)}  ${localization.text(title)}`
   })
   const [right, of] = countOf(lab.quiz)
-  const sum = texts.standing({ right, of, points: at?.points ?? 0, possible: lab.points })
+  const sum = exam
+    ? messages.exam.answered(right, of)
+    : texts.standing({ right, of, points: at?.points ?? 0, possible: lab.points })
   return [
     `${paint('strong', lab.id)}  ${localization.text(lab.title)}`,
     '',
     ...tasks,
     '',
-    right === of ? paint('good', sum) : messages.cli.sentences([sum, texts.left(lab.id)])
+    right === of ? paint('good', sum) : messages.cli.sentences([sum, ...(isOwn ? [texts.left(lab.id)] : [])])
   ].join('\n')
 }

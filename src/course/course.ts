@@ -22,6 +22,8 @@ export interface Course {
   readonly file: CourseFile
   readonly labs: readonly CourseLab[]
   readonly diagnoses: readonly DiagnosisDefinition[]
+  /** The time zone of this machine, if a date of the course had to be read in it. */
+  readonly assumedZone?: string
 }
 
 export const isBehaviour = (check: CheckDefinition): check is BehaviourCheck => check.tier === 'behaviour'

@@ -1,9 +1,76 @@
-import type { Course } from './course.ts'
+// Exams: `grading.exams` are held at set times during a course, and `grading.exam` makes the whole course one.
 
-/** The labs that count for the grade: all, or in an exam the listed ones. */
-export const gradedLabs = ({ file, labs }: Course): Course['labs'] => {
-  const { exam } = file.grading ?? {}
-  return exam === undefined ? labs : labs.filter(({ id }) => exam.labs.includes(id))
+import { type Course, type CourseLab, neededFor } from './course.ts'
+import type { ScheduledExam } from './schema.ts'
+
+export const examsOf = ({ file }: Pick<Course, 'file'>): readonly ScheduledExam[] => file.grading?.exams ?? []
+
+export const findExam = (course: Pick<Course, 'file'>, id: string | undefined): ScheduledExam | undefined =>
+  examsOf(course).find((exam) => exam.id === id)
+
+const labsOf = ({ labs }: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] =>
+  labs.filter(({ id }) => exam.labs.includes(id))
+
+/** The labs that are solved at the start of an exam. */
+export const startingLabs = (course: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] => {
+  const needed = new Set(labsOf(course, exam).flatMap((lab) => neededFor(course, lab)))
+  return course.labs.filter((lab) => needed.has(lab) && !exam.labs.includes(lab.id))
+}
+
+/** The course as a learner has it during an exam: only its labs, all of them open, without help and without drills. */
+export const courseInExam = (course: Course, exam: ScheduledExam): Course => {
+  const { labs, minutes } = exam
+  const grading = { hintCost: 0, timeZone: course.file.grading?.timeZone, exams: [exam], exam: { labs, minutes } }
+  return {
+    ...course,
+    file: { ...course.file, drills: [], grading },
+    labs: labsOf(course, exam).map((lab) => ({ ...lab, needs: [] }))
+  }
+}
+
+/** An exam as one lab, which grades and gradebooks treat like any other. Each name in it begins with its lab: `galera-running`. */
+export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
+  const labs = labsOf(course, exam)
+  const title = exam.title ?? { en: exam.id, 'zh-CN': exam.id }
+  const all = <T extends { readonly id: string }>(
+    itemsOf: (lab: CourseLab, named: (id: string) => string) => T[]
+  ): T[] =>
+    labs.flatMap((lab) => {
+      const named = (id: string): string => `${lab.id}-${id}`
+      return itemsOf(lab, named).map((item) => ({ ...item, id: named(item.id) }))
+    })
+  return {
+    id: exam.id,
+    folder: course.folder,
+    title,
+    summary: title,
+    minutes: exam.minutes,
+    points: labs.reduce((sum, { points }) => sum + points, 0),
+    tasks: all(({ tasks }) => tasks),
+    checks: all(({ checks }, named) =>
+      checks.map((one) => ({ ...one, task: named(one.task), needs: one.needs.map(named) }))
+    ),
+    quiz: all(({ quiz }, named) => quiz.map((one) => ({ ...one, task: one.task && named(one.task) }))),
+    needs: [],
+    packages: [],
+    mistakes: [],
+    routes: []
+  }
+}
+
+/** When the time of a learner ends, in milliseconds since 1970. Extra time goes beyond the closing of the exam. */
+export const endOfExam = ({ minutes, closes }: ScheduledExam, begunAt: number, extraMinutes = 0): number =>
+  Math.min(begunAt + minutes * 60_000, Date.parse(closes)) + extraMinutes * 60_000
+
+/** The labs that count for the grade, followed by the exams. Where the whole course is an exam, the listed labs. */
+export const gradedLabs = (course: Course): Course['labs'] => {
+  const { exam } = course.file.grading ?? {}
+  if (exam !== undefined) return course.labs.filter(({ id }) => exam.labs.includes(id))
+  const untaught = examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
+  return [
+    ...course.labs.filter(({ id }) => !untaught.includes(id)),
+    ...examsOf(course).map((one) => examAsLab(course, one))
+  ]
 }
 
 /** Whether a lab is part of an exam, in which there are no hints and no reference solutions. */

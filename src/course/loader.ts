@@ -53,7 +53,8 @@ export const courseDigest = async (folder: string): Promise<string> => {
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 const digestOf = (sources: CourseSources, version: string | undefined): string =>
-  sha256(JSON.stringify([version, sources]))
+  // Dates without an offset depend on the time zone.
+  sha256(JSON.stringify([version, sources, new Date().getTimezoneOffset()]))
 
 const readCache = async (file: string): Promise<CachedCourse | undefined> => {
   try {

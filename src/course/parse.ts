@@ -1,5 +1,7 @@
 import type { Problem } from '../problem.ts'
 import type { Course, CourseLab } from './course.ts'
+import { withOffsets } from './due.ts'
+import { scheduleProblems } from './schedule-problems.ts'
 import { type CourseFile, courseSchema, type DiagnosisDefinition, diagnosesSchema, labSchema } from './schema.ts'
 import type { CourseSources, LabSource } from './sources.ts'
 import { placesOf, readYaml, type SourceFile } from './yaml.ts'
@@ -55,16 +57,27 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 
   const order = content?.labs ?? []
   const inOrder = order.flatMap((id) => labs.filter(({ source }) => source.id === id))
+  if (file !== undefined && problems.length === 0)
+    problems.push(
+      ...scheduleProblems(
+        file.content,
+        file.source,
+        inOrder.map(({ lab }) => lab)
+      )
+    )
   return { folder: sources.folder, file, labs: inOrder, diagnoses, problems }
 }
 
 /** The course, or undefined where it has any problem. */
-export const courseOf = (parsed: ParsedCourse): Course | undefined =>
-  parsed.file === undefined || parsed.problems.length > 0
-    ? undefined
-    : {
-        folder: parsed.folder,
-        file: parsed.file.content,
-        labs: parsed.labs.map(({ lab }) => lab),
-        diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions)
-      }
+export const courseOf = (parsed: ParsedCourse): Course | undefined => {
+  if (parsed.file === undefined || parsed.problems.length > 0) return undefined
+  const { content } = parsed.file
+  const { grading, assumedZone } = content.grading ? withOffsets(content.grading) : {}
+  return {
+    folder: parsed.folder,
+    file: { ...content, ...(grading && { grading }) },
+    labs: parsed.labs.map(({ lab }) => lab),
+    diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions),
+    ...(assumedZone && { assumedZone })
+  }
+}

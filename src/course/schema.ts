@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { Form } from '../problem.ts'
 import { releases } from '../release.ts'
 import { nodeNames } from '../topology.ts'
+import { isTimeZone, momentOf } from './moment.ts'
 
 /**
  * The schemas of a course's YAML files: `course.yaml`, `commands.yaml`, `NN-<id>/lab.yaml` and
@@ -326,36 +327,60 @@ const variable = z.discriminatedUnion(
   form('variable-kind')
 )
 
-const moment = z.iso
-  .datetime({ offset: true, error: form('moment') })
-  .describe('A date and time with its offset from UTC, such as 2026-03-01T23:59:00+01:00')
+const moment = z
+  .string(form('moment'))
+  .refine((typed) => momentOf(typed) !== undefined, form('moment'))
+  .describe('A date with the year first, such as 2026-03-01, 2026-03-01 14:30 or 2026-03-01T14:30:00+01:00')
+
+const scheduledExam = z.strictObject({
+  id: id.describe('Names the exam in commands, and its column in gradebooks'),
+  title: text.optional(),
+  labs: z.array(id).min(1).describe('The labs to do in it. Labs that they need are solved at its start'),
+  opens: moment,
+  closes: moment,
+  minutes: z.int().min(1).describe('The time of each learner from their start, at most until the exam closes'),
+  taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework'),
+  withheld: z.literal(true).optional().describe('Quorate sets this in the copy for desks that has no right answers')
+})
 
 const percent = z.number().min(0).max(100)
 
-const grading = z.strictObject({
-  hintCost: percent
-    .default(0)
-    .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
-  drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
-  late: z
-    .strictObject({
-      due: moment,
-      labs: z.record(id, moment).default({}).describe('Labs that are due at another time'),
-      perDay: percent.describe('The deduction for each day that has begun after the deadline, in percent'),
-      most: percent.default(100).describe('The largest deduction, in percent')
-    })
-    .optional()
-    .describe('Points reached after the deadline count less'),
-  exam: z
-    .strictObject({
-      labs: z.array(id).default([]).describe('The labs that count; they give no hints and no solutions'),
-      drills: z.array(id).optional().describe('The drills that count, each with its first run'),
-      minutes: z.int().min(1).describe('The time from opening the first of them')
-    })
-    .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
-    .optional()
-    .describe('An exam: only these labs and drills count, and only points reached in time')
-})
+const grading = z
+  .strictObject({
+    timeZone: z
+      .string()
+      .refine(isTimeZone, form('time-zone'))
+      .optional()
+      .describe('For dates without an offset from UTC, such as Europe/Berlin; by default that of the machine'),
+    opens: z.record(id, moment).optional().describe('Labs that cannot be opened before a date'),
+    exams: z
+      .array(scheduledExam)
+      .optional()
+      .describe('Exams at set times, each with a grade of its own beside the labs'),
+    hintCost: percent
+      .default(0)
+      .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
+    drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
+    late: z
+      .strictObject({
+        due: moment,
+        labs: z.record(id, moment).default({}).describe('Labs that are due at another time'),
+        perDay: percent.describe('The deduction for each day that has begun after the deadline, in percent'),
+        most: percent.default(100).describe('The largest deduction, in percent')
+      })
+      .optional()
+      .describe('Points reached after the deadline count less'),
+    exam: z
+      .strictObject({
+        labs: z.array(id).default([]).describe('The labs that count; they give no hints and no solutions'),
+        drills: z.array(id).optional().describe('The drills that count, each with its first run'),
+        minutes: z.int().min(1).describe('The time from opening the first of them')
+      })
+      .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
+      .optional()
+      .describe('An exam: only these labs and drills count, and only points reached in time')
+  })
+  .refine(({ exam, exams }) => exam === undefined || exams === undefined, form('one-kind-of-exam'))
 
 /** `labs/course.yaml` */
 export const courseSchema = z.strictObject({
@@ -413,6 +438,7 @@ export const diagnosesSchema = z.array(diagnosis)
 
 export type CourseFile = z.infer<typeof courseSchema>
 export type Grading = z.infer<typeof grading>
+export type ScheduledExam = z.infer<typeof scheduledExam>
 export type LabFile = z.infer<typeof labSchema>
 export type CheckDefinition = z.infer<typeof check>
 export type FactCheck = z.infer<typeof factCheck>

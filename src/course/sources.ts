@@ -27,11 +27,14 @@ export const recordingsFolder = 'recordings'
 
 const labFolder = /^\d\d-(?<id>.+)$/
 
+/** Mends what editors and web pages leave behind: lines that end in CR alone, and a no-break space after a key. */
+const asTyped = (text: string): string => text.replace(/\r(?!\n)/g, '\n').replace(/^([ -]*[\w-]+:)\u00a0/gm, '$1 ')
+
 export const readSources = async (folder: string): Promise<CourseSources> => {
   const problems: Problem[] = []
   const read = async (file: string): Promise<SourceFile | undefined> => {
     try {
-      return { file, text: await readFile(file, 'utf8') }
+      return { file, text: asTyped(await readFile(file, 'utf8')) }
     } catch (error) {
       problems.push({ code: 'unreadable', reason: codeOf(error), place: { file } })
       return undefined

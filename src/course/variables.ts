@@ -33,11 +33,31 @@ export const builtInVariables = (topology: Topology): readonly string[] => [
   ...Object.keys(serviceVariables)
 ]
 
-/** The values of one learner. The same seed gives the same values on every machine. */
-export const valuesOf = (definitions: CourseFile['variables'], seed: string, topology: Topology): Values => {
+/**
+ * The values of one learner. The same seed gives the same values on every machine.
+ * @param exam the id of an exam, in which each variable of the course has another value than in the homework
+ */
+export const valuesOf = (
+  definitions: CourseFile['variables'],
+  seed: string,
+  topology: Topology,
+  exam?: string
+): Values => {
   const all = Object.entries({ ...definitions, ...serviceVariables })
+  const drawFor = (name: string, definition: Drawn): string | number => {
+    const usual = draw(definition, randomFrom(seed, name))
+    // The services of the lab host keep running through an exam.
+    if (exam === undefined || name in serviceVariables) return usual
+    const random = randomFrom(seed, `${exam}:${name}`)
+    // A variable may have only one possible value.
+    for (let tries = 0; tries < 100; tries += 1) {
+      const other = draw(definition, random)
+      if (other !== usual) return other
+    }
+    return usual
+  }
   const drawn = Object.fromEntries(
-    all.flatMap(([name, one]) => (one.kind === 'mysql-hash' ? [] : [[name, draw(one, randomFrom(seed, name))]]))
+    all.flatMap(([name, one]) => (one.kind === 'mysql-hash' ? [] : [[name, drawFor(name, one)]]))
   )
   const derived = Object.fromEntries(
     all.flatMap(([name, one]) => (one.kind === 'mysql-hash' ? [[name, mysqlHash(String(drawn[one.of]))]] : []))
@@ -81,7 +101,9 @@ const randomFrom = (seed: string, name: string): Random => {
 const passwordLetters = [...'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ']
 const passwordCharacters = [...passwordLetters, ...'23456789']
 
-const draw = (definition: Exclude<VariableDefinition, { kind: 'mysql-hash' }>, random: Random): string | number => {
+type Drawn = Exclude<VariableDefinition, { kind: 'mysql-hash' }>
+
+const draw = (definition: Drawn, random: Random): string | number => {
   switch (definition.kind) {
     case 'integer': {
       const steps = Math.floor((definition.max - definition.min) / definition.step) + 1

@@ -208,6 +208,9 @@ const describe = (value: unknown): FoundValue => {
   if (value === undefined || value === null || value === '') return { kind: 'nothing' }
   if (Array.isArray(value)) return { kind: 'list' }
   if (typeof value === 'object') return { kind: 'mapping' }
+  // A number in quotation marks is a text, and would look right without them.
+  if (typeof value === 'string' && /^(?:[\d.]+|true|false)$/.test(value))
+    return { kind: 'text', text: bounded(`"${value}"`) }
   return { kind: 'text', text: bounded(String(value)) }
 }
 

@@ -18,29 +18,38 @@ const yes = z.stringbool().pipe(z.literal(true))
 const common = { student: text, reason: text }
 
 /** Each value is read as text first, so that an id such as 00418822 keeps its zeros. */
-const entrySchema: z.ZodType<Adjustment> = z.union([
-  z
-    .strictObject({ ...common, lab: text, due: z.string().transform(momentOf).pipe(z.string()) })
-    .transform((entry) => ({ ...entry, kind: 'due' as const })),
-  z
-    .strictObject({ ...common, extraMinutes: number })
-    .transform(({ extraMinutes: minutes, ...entry }) => ({ ...entry, kind: 'extraMinutes' as const, minutes })),
-  z
-    .strictObject({ ...common, lab: text, credit: number })
-    .transform((entry) => ({ ...entry, kind: 'credit' as const })),
-  z
-    .strictObject({ ...common, lab: text, excused: yes })
-    .transform(({ excused: _, ...entry }) => ({ ...entry, kind: 'excused' as const })),
-  z
-    .strictObject({ ...common, lab: text, countSolved: yes })
-    .transform(({ countSolved: _, ...entry }) => ({ ...entry, kind: 'countSolved' as const }))
-])
+const entrySchema = (timeZone: string | undefined): z.ZodType<Adjustment> =>
+  z.union([
+    z
+      .strictObject({
+        ...common,
+        lab: text,
+        due: z
+          .string()
+          .transform((typed) => momentOf(typed, { timeZone }))
+          .pipe(z.string())
+      })
+      .transform((entry) => ({ ...entry, kind: 'due' as const })),
+    z
+      .strictObject({ ...common, extraMinutes: number })
+      .transform(({ extraMinutes: minutes, ...entry }) => ({ ...entry, kind: 'extraMinutes' as const, minutes })),
+    z
+      .strictObject({ ...common, lab: text, credit: number })
+      .transform((entry) => ({ ...entry, kind: 'credit' as const })),
+    z
+      .strictObject({ ...common, lab: text, excused: yes })
+      .transform(({ excused: _, ...entry }) => ({ ...entry, kind: 'excused' as const })),
+    z
+      .strictObject({ ...common, lab: text, countSolved: yes })
+      .transform(({ countSolved: _, ...entry }) => ({ ...entry, kind: 'countSolved' as const }))
+  ])
 
 /** @throws call errors that name the line */
 export const parseAdjustments = (
   path: string,
   content: string,
-  parts: readonly GradedPart[]
+  parts: readonly GradedPart[],
+  timeZone?: string
 ): readonly Adjustment[] => {
   const lineCounter = new LineCounter()
   const document = parseDocument(content.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'), {
@@ -54,7 +63,7 @@ export const parseAdjustments = (
     throw callError('adjustment-form', { path, line: broken?.linePos?.[0].line ?? 1 })
   return contents.items.map((item) => {
     const { line } = lineCounter.linePos(item.range[0])
-    const entry = entrySchema.safeParse(item.toJSON()).data
+    const entry = entrySchema(timeZone).safeParse(item.toJSON()).data
     if (entry === undefined) throw callError('adjustment-form', { path, line })
     if (!('lab' in entry)) return entry
     const part = parts.find(({ id }) => id === entry.lab)
@@ -66,11 +75,15 @@ export const parseAdjustments = (
   })
 }
 
-export const readAdjustments = async (path: string, parts: readonly GradedPart[]): Promise<readonly Adjustment[]> => {
+export const readAdjustments = async (
+  path: string,
+  parts: readonly GradedPart[],
+  timeZone?: string
+): Promise<readonly Adjustment[]> => {
   const content = await readFile(path, 'utf8').catch((error: unknown) => {
     throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
   })
-  return parseAdjustments(path, content, parts)
+  return parseAdjustments(path, content, parts, timeZone)
 }
 
 /** Of the adjustments of one student, those that change how points count. Undefined where there are none. */

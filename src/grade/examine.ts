@@ -3,7 +3,9 @@ import { reportLabs } from '../check/report.ts'
 import { type CourseLab, isBehaviour, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { loadDrills } from '../course/drills/read.ts'
-import { gradedDrills, gradedLabs } from '../course/exam.ts'
+import { examsOf, findExam, gradedDrills, gradedLabs } from '../course/exam.ts'
+import { valuesOf } from '../course/variables.ts'
+import { isInDesk } from '../desk.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
 import type { Job } from '../engine/engine.ts'
 import { callError } from '../errors.ts'
@@ -12,17 +14,21 @@ import { configurationOf } from '../lab/look/configuration.ts'
 import { runExperiment } from '../lab/look/experiment.ts'
 import { FactsReader, type RecordedLook } from '../lab/look/facts-reader.ts'
 import { withRollback } from '../lab/snapshots/rollback.ts'
+import { endOf, findSnapshot } from '../lab/snapshots/snapshot-names.ts'
+import { restoreSnapshot } from '../lab/snapshots/snapshots.ts'
+import type { Home } from '../lab/store/home.ts'
 import { readJournal } from '../lab/store/journal.ts'
 import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
-import { forEachNode } from '../lab/store/record.ts'
+import { forEachNode, readRecord } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
 import { noteChecked } from '../lab/study/results.ts'
-import { labOf, type Study } from '../lab/study/study.ts'
+import { examRunning, labOf, type Study } from '../lab/study/study.ts'
 import { probesOf } from '../probe/registry.ts'
+import { defaultPrefix, topologyOf } from '../topology.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
 import { factsToGrade, machineFacts } from './evidence.ts'
-import { type Grade, gradeOf } from './score.ts'
+import { type Allowance, type Grade, gradeOf } from './score.ts'
 import type { Submission } from './submission.ts'
 
 /** The results of the checks for a grade, with their evidence. */
@@ -42,19 +48,41 @@ export interface ExamineOptions {
 }
 
 /**
- * The labs to grade: the named ones, or all that count.
- * @throws call error `exam-other-lab` where a named lab is not part of the exam
+ * The labs to grade: the named ones, or all that count but the exams.
+ * @throws call error `exam-other-lab` where a named lab does not count
  */
 export const labsToGrade = ({ course }: Pick<Study, 'course'>, ids: readonly string[]): readonly CourseLab[] => {
   const counting = gradedLabs(course)
   const other = ids
     .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)
-    .map((id) => labOf(course, id))
+    .map((id) => labOf({ ...course, labs: [...counting, ...course.labs] }, id))
     .find((lab) => !counting.includes(lab))
   if (other !== undefined) {
     throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
   }
-  return ids.length === 0 ? counting : counting.filter(({ id }) => ids.includes(id))
+  return counting.filter(({ id }) => (ids.length === 0 ? findExam(course, id) === undefined : ids.includes(id)))
+}
+
+/**
+ * The study in which to grade these labs: an exam has values of its own.
+ * @throws call errors where an exam runs, or a named one cannot be graded
+ */
+export const studyToGrade = async (home: Home, study: Study, ids: readonly string[]): Promise<Study> => {
+  const { course, seed, attempts } = study
+  if (study.exam !== undefined) throw examRunning(study.exam)
+  const exam = ids.find((id) => findExam(course, id) !== undefined)
+  if (exam === undefined) {
+    // A desk has no right answers of the labs of an exam that is being held.
+    const held = examsOf(course).find(({ withheld }) => withheld)
+    const lab = held?.labs.find((id) => ids.length === 0 || ids.includes(id))
+    if (held && lab) throw callError('lab-in-exam', { lab, exam: held.id })
+    return study
+  }
+  if (ids.length > 1) throw callError('exam-alone', { exam })
+  if (isInDesk()) throw callError('exam-graded-by-instructor', {})
+  if (!attempts.has(exam)) throw callError('exam-not-taken', { exam })
+  const topology = topologyOf((await readRecord(home))?.prefix ?? defaultPrefix)
+  return { ...study, values: valuesOf(course.file.variables, seed, topology, exam) }
 }
 
 /** The drills of the course if they are to be graded: without names, or where `drills` is named. */
@@ -73,11 +101,16 @@ export const unexamined = (): Examined => ({
 
 /**
  * Runs all checks of labs, with experiments. Because these disturb the cluster, the state of the controllers is saved
- * before and restored afterwards, also after an interruption.
+ * before and restored afterwards, also after an interruption. An exam is graded in the state that was saved at its end.
  */
 export const examine = async (open: OpenLab, options: ExamineOptions): Promise<Examined> => {
   const labs = options.labs.filter((lab) => !isOfQuestions(lab))
   const look = (lab: OpenLab): Promise<Examined> => examineNow(lab, { ...options, labs })
+  const exam = findExam(options.study.course, labs[0]?.id)
+  if (exam !== undefined) {
+    const saved = findSnapshot(open.record, endOf(exam))
+    return withRollback(open, options.job, async (lab) => look((await restoreSnapshot(lab, saved, options.job)).lab))
+  }
   return labs.some(({ checks }) => checks.some(isBehaviour)) ? withRollback(open, options.job, look) : look(open)
 }
 
@@ -146,11 +179,12 @@ export const gradeExamined = async (
   study: Study,
   labs: readonly CourseLab[],
   { report, at }: Examined,
-  drills: readonly Drill[] = []
+  drills: readonly Drill[] = [],
+  allowance?: Allowance
 ): Promise<Grade> => {
   const { course, seed, values } = study
   const journal = await readJournal(open.home)
   const recordings = (await readRecordings(open.home)).filter(isOfDrill)
   const graded = drills.length === 0 ? [] : gradeDrills({ course, drills, seed, journal, recordings }).graded
-  return gradeOf({ labs, drills: graded, grading: course.file.grading, values, journal, report, at })
+  return gradeOf({ labs, drills: graded, grading: course.file.grading, values, journal, report, at, allowance })
 }

@@ -1,4 +1,5 @@
 import type { Course } from '../course/course.ts'
+import { gradedLabs } from '../course/exam.ts'
 import { callError } from '../errors.ts'
 import { locales } from '../i18n/messages.ts'
 import { csvOf } from './csv.ts'
@@ -46,14 +47,17 @@ const scaled = ({ credit, possible }: Score, maximum: string | undefined, path: 
   return hasComma ? text.replace('.', ',') : text
 }
 
-const scaleOf = (maximum: string | undefined, path: string) => {
+/** @param place the column or student that the maximum is for */
+const scaleOf = (maximum: string | undefined, path: string, place = '') => {
   const scale = maximumIn(maximum)
-  if (scale === undefined) throw callError('table-maximum', { path, found: (maximum ?? '').slice(0, 40) })
+  if (scale === undefined)
+    throw callError('table-maximum', { path, found: (maximum ?? '').slice(0, 40), place: place.trim().slice(0, 80) })
   return scale
 }
 
 /** The lab that a column or assignment is named after, or the whole course, by id or title. */
-const namedAfter = ({ file, labs }: Course, name: string): { readonly lab: string | undefined } | undefined => {
+const namedAfter = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
+  const [{ file }, labs] = [course, [...course.labs, ...gradedLabs(course)]]
   const same = (id: string, title: Course['file']['title']): boolean =>
     [id, ...locales.map((locale) => title[locale])].some((known) => comparable(known) === comparable(name))
   const lab = labs.find(({ id, title }) => same(id, title))
@@ -176,7 +180,7 @@ export const fillCanvas = (
   const maxima =
     table.rows.find((cells) => cells.some((cell) => comparable(cell) === 'points possible')) ??
     table.rows.find((cells) => !isOfStudent(cells) && targets.every(({ column }) => maximumIn(cells[column])))
-  for (const { column } of targets) scaleOf(maxima?.[column], table.path)
+  for (const { column } of targets) scaleOf(maxima?.[column], table.path, table.header[column])
   return fillByStudent(table, gradebook, students, (row, cells) => {
     if (cells === maxima) return nothing
     const scores = targets.flatMap(({ column, lab }) => {
@@ -206,7 +210,7 @@ export const fillMoodleWorksheet = (file: TableFile, gradebook: Gradebook): Fill
   if (maximum < 0) throw callError('moodle-scale', { path })
   const students = columnsOf(header, 'number', 'idNumber', 'username', 'email').filter((at) => at !== identifier)
   if (students.length === 0) throw callError('moodle-students', { path })
-  for (const cells of table.rows) scaleOf(cells[maximum], path)
+  for (const cells of table.rows) scaleOf(cells[maximum], path, cells[identifier])
   return fillByStudent(table, gradebook, [students], (row, cells) => {
     const score = scoreOf(row, undefined)
     if (score === undefined) return nothing

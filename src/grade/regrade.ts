@@ -9,10 +9,11 @@ import { probesOfCheck, withDifferences } from '../compare/explain.ts'
 import { linesOf } from '../compare/lines.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
-import { gradedLabs } from '../course/exam.ts'
+import { findExam, gradedLabs } from '../course/exam.ts'
 import { Localization } from '../course/localization.ts'
 import { type Values, valuesOf } from '../course/variables.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
+import { withExamsAsLabs } from '../lab/store/attempts.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../lab/store/journal.ts'
 import { type NodeName, nodeNames, type Topology, topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
@@ -77,10 +78,14 @@ export const regrade = async (
   const { course } = grading
   const findings: Finding[] = isSigned ? [] : [{ code: 'signature' }]
   const topology = topologyOf(submission.lab.prefix)
-  const values = valuesOf(course.file.variables, submission.seed, topology)
+  // An exam is handed in alone, because it has values of its own.
+  const exam = findExam(course, submission.labs[0])
+  const values = valuesOf(course.file.variables, submission.seed, topology, exam?.id)
   const chained = journalOf(submission, findings)
   const labs = gradedLabs(course)
-  const submitted = labs.filter(({ id }) => submission.labs.includes(id))
+  const handedIn = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
+  const submitted = labs.filter(({ id }) => handedIn.includes(id))
+  const journal = withExamsAsLabs(chained.lines)
   const facts = factsOf(submission.looks, submitted, topology, submission.quorate)
   const machines = machinesIn(facts)
   const judged = await judgeAgain(submission.experiments, facts, submitted, values, grading, findings)
@@ -103,7 +108,7 @@ export const regrade = async (
     grading: course.file.grading,
     values,
     // The journal has the answers of all labs.
-    journal: chained.lines.filter((line) => line.event !== 'answered' || submission.labs.includes(line.lab)),
+    journal: journal.filter((line) => line.event !== 'answered' || handedIn.includes(line.lab)),
     allowance: grading.allowance,
     report,
     at
@@ -123,7 +128,7 @@ export const regrade = async (
     machines: machines.map(({ id }) => id),
     journal: JSON.stringify(chained.lines[0] ?? '')
   }
-  return { student, createdAt, handedIn: submission.labs, at, values, fingerprints, report, grade, findings }
+  return { student, createdAt, handedIn, at, values, fingerprints, report, grade, findings }
 }
 
 /** The configuration files that were handed in. */

@@ -8,12 +8,14 @@ import { type TableFile, underHeader } from './table/table-file.ts'
 export interface Enrolled {
   /** The id that the learner passes to `submit --student`. */
   readonly student: string
-  readonly name?: string
-  readonly email?: string
+  readonly name?: string | undefined
+  readonly email?: string | undefined
   /** Login name on the learning platform. */
-  readonly username?: string
+  readonly username?: string | undefined
   /** The seed that was assigned to this learner. */
   readonly seed?: string
+  /** A public ssh key, for the desk of a class. */
+  readonly sshKey?: string | undefined
 }
 
 /** The students of a class, and the column whose ids they have. */
@@ -149,7 +151,7 @@ const isTestStudent = (cells: readonly string[], name: string): boolean =>
 /** The students, and a text for each line that has somebody or something else. */
 const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrolled | string)[] => {
   const nameOf = nameIn(header, column)
-  const [email, username, seed] = (['email', 'username', 'seed'] as const).map(
+  const [email, username, seed, sshKey] = (['email', 'username', 'seed', 'sshKey'] as const).map(
     (meaning) => columnsOf(header, meaning)[0]
   )
   const others = columnsOf(header, 'username', 'email')
@@ -172,7 +174,8 @@ const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrol
       name,
       email: cellIn(cells, email),
       username: withoutHash(cellIn(cells, username)),
-      seed: cellIn(cells, seed)
+      seed: cellIn(cells, seed),
+      sshKey: cellIn(cells, sshKey)
     }
     return [{ student, ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== '')) }]
   })

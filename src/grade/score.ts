@@ -1,9 +1,11 @@
 import type { CheckReport, CheckResult, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import { dueOf } from '../course/due.ts'
+import { endOfExam } from '../course/exam.ts'
 import { judge, readAnswer } from '../course/quiz.ts'
 import type { Grading, Question } from '../course/schema.ts'
 import type { Values } from '../course/variables.ts'
+import { attemptsOf } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 
@@ -188,6 +190,9 @@ const answerReached = (lab: CourseLab, question: Question, own: readonly Journal
 const dayLength = 86_400_000
 const minuteLength = 60_000
 
+/** How long after the end of an exam its controllers may be saved. A busy server saves many at once. */
+export const savingTime = 2 * minuteLength
+
 /** The reductions of reached points. One that takes all points stands alone. */
 const reductionsOf = (
   { grading, journal, allowance }: GradeInput,
@@ -197,6 +202,16 @@ const reductionsOf = (
   if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
   const { late, exam, hintCost = 0 } = grading ?? {}
   const reached = Date.parse(at)
+  const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
+  if (scheduled !== undefined) {
+    const { begunAt = scheduled.opens, stoppedAt = at } = attemptsOf(journal).get(lab.id) ?? {}
+    const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
+    // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
+    const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
+    return isInTime
+      ? []
+      : [{ why: 'overtime', minutes: Math.ceil((Math.min(reached, Date.parse(stoppedAt)) - end) / minuteLength) }]
+  }
   if (exam !== undefined) {
     const begun = journal.find(
       (line) =>

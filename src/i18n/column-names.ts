@@ -73,6 +73,7 @@ export const columnNames = {
   /** The whole name, or the part of it that has no column of its own. */
   name: `Name | Names | Nom | Nombre | Nome | Naam | Izena | Όνομα | Nume | Namn | Navn | Nimi | 이름 | Nama`,
   seed: `Seed | 种子`,
+  sshKey: `SSH key | SSH public key | Public key | Public SSH key | SSH 公钥 | 公钥`,
   role: `
     Role | Roles | Rolle | Rollen | Rôle | Rôles | Rol | Ruolo | Ruoli | Papel | Função | Roll | Roller | Роль | Роли |
     Rola | Rol(es) | 角色 | 身份 | ロール | 역할 | الدور`,

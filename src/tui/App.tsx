@@ -16,7 +16,9 @@ import type { CommandHandlers } from './frame/keys.ts'
 import { isTooSmall, type Size } from './frame/layout.ts'
 import { noticeRows, textOf } from './frame/notice.ts'
 import { TooSmall } from './frame/TooSmall.tsx'
+import { toExam } from './frame/to-exam.ts'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
+import { useExam } from './frame/useExam.ts'
 import { useKeys } from './frame/useKeys.ts'
 import { labToOpen } from './lab/lab-state.ts'
 import { useHighlight } from './lab/useHighlight.ts'
@@ -84,6 +86,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }, [home, courseFolder])
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
   const { isHandedOver, handOver } = useHandOver(services.signal, sayProblem)
+  const exam = useExam(home, study, isHandedOver)
 
   const switchLanguage = (): void => {
     const locale = language.locale === 'en' ? 'zh-CN' : 'en'
@@ -127,6 +130,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     },
     fullShell: () => void visitShell(state.node),
     ask: () => void (isInDesk() && toggleHand(home).catch(sayProblem)),
+    messages: () => void (isInDesk() && setOverlay('messages')),
+    exam: () => void ((exam?.kind === 'open' || exam?.kind === 'running') && leaveWith(toExam)),
     drills: () => dispatch({ type: 'drills', isOpen: true }),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
     setup: () => dispatch({ type: 'machine-screen', screen: 'setup' })
@@ -139,6 +144,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       language,
       size,
       study,
+      exam,
       highlight,
       keyTarget,
       overlay,
@@ -147,7 +153,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       sayProblem,
       refreshProgress
     }),
-    [services, language, size, study, highlight, keyTarget, overlay, say, sayProblem, refreshProgress]
+    [services, language, size, study, exam, highlight, keyTarget, overlay, say, sayProblem, refreshProgress]
   )
 
   const onMachinesReplaced = (): void => setMachinesVersion((before) => before + 1)

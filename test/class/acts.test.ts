@@ -40,7 +40,7 @@ sync() { :; }`
       execFileSync('sh', ['-c', here(`${program}\n${script}`)], { input: here(stdin), encoding: 'utf8' }),
     deskState: async () => 'running',
     controllers: async () => [],
-    build: async () => 'host key',
+    build: async () => ({ hostKey: 'host key' }),
     removeDesk: async () => rmSync(desk.folder, { recursive: true }),
     removeControllers: async () => undefined,
     stop: async () => void calls.push('stop')
@@ -74,7 +74,10 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
   it('comes back on a new seat with seed and drills, and the solutions that lead to the next lab cost no credit', async () => {
     const { desk, seat, learner, work } = await classOfOne()
     await fetchWork(work, seat, learner)
-    expect(await recoverSeat(work, seat, learner, { hash: '', lowLevel: 'block', course })).toBe('ntp')
+    expect(await recoverSeat(work, seat, learner, { hash: '', lowLevel: 'block', course })).toEqual({
+      isKept: false,
+      lab: 'ntp'
+    })
     const { lines, brokenAt } = parseJournal(readFileSync(desk.journal, 'utf8'))
     expect(lines.map(({ event }) => event)).toEqual(['answered', 'passed', 'lab-created', 'opened'])
     expect(brokenAt).toBeUndefined()

@@ -68,3 +68,38 @@ it('in a desk, a hand keeps its place in the queue when the question changes', a
   )
   expect(document.hand).toEqual({ ...hand, question: 'why not' })
 })
+
+describe('an assistant', () => {
+  const key = `ssh-ed25519 AAAA${'x'.repeat(64)}`
+
+  it('gets a key that runs one command, without the options that the file had', async () => {
+    const record = {
+      version: 1,
+      id: 'aaaaaaaa',
+      release: 13,
+      memory: 1,
+      disk: 1,
+      firstPort: 2201,
+      certificate: '',
+      key: ''
+    }
+    const files = {
+      'class/class.json': JSON.stringify({ ...record, servers: [], learners: [], abandoned: [] }),
+      'ta.pub': `command="sh" ${key} ta\n${key}\n`
+    }
+    expect((await run(['class', 'assistant', 'ta.pub'], files)).document.line).toMatch(
+      new RegExp(`^restrict,pty,command="env [^"]+ class assist" ${key} quorate-assistant$`)
+    )
+  })
+
+  it.each(['list --out /dev/stdout', 'remove --yes', 'sh', '--help'])('cannot run `%s`', async (command) => {
+    expect((await run(['class', 'assist'], {}, { SSH_ORIGINAL_COMMAND: command })).document.error.code).toBe(
+      'class-assist'
+    )
+  })
+})
+
+it('a roster with something else than a public key is refused', async () => {
+  const { document } = await run(['class', 'create', '--roster', 'r.csv'], { 'r.csv': 'Student,SSH key\ns1,my key\n' })
+  expect(document.error).toMatchObject({ code: 'class-ssh-key', message: expect.stringContaining('s1') })
+})

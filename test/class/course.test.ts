@@ -4,18 +4,26 @@ import { describe, expect, it } from 'vitest'
 import { changeOf, keepCourse, keptCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { courseWith } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the course of a class', () => {
   it('is a copy that outlasts its folder, and is replaced as a whole', async () => {
     const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
     expect(keptCourse(home)).toBeUndefined()
-    await keepCourse(home, folderWith({ 'old/lab.yaml': '' }))
+    await keepCourse(home, { folder: folderWith({ 'old/lab.yaml': '' }) })
     const source = folderWith({ 'new/lab.yaml': '', '.git/HEAD': '' })
-    await keepCourse(home, source)
+    await keepCourse(home, { folder: source })
     rmSync(join(source, 'new'), { recursive: true })
     const kept = keptCourse(home) ?? ''
     expect([readdirSync(kept), existsSync(join(kept, 'new/lab.yaml'))]).toEqual([['new'], true])
+  })
+
+  it('names the time zone in which its dates were read, which desks do not have', async () => {
+    const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
+    const folder = courseWith('{ opens: { ntp: 2027-03-01 } }')
+    await keepCourse(home, { folder, assumedZone: 'Asia/Shanghai' })
+    expect((await loadCourse(keptCourse(home) ?? '')).file.grading?.opens).toEqual({ ntp: '2027-03-01T00:00:00+08:00' })
   })
 
   it('is compared with the next one by what learners would notice', async () => {
@@ -33,6 +41,7 @@ describe('the course of a class', () => {
       removed: ['galera'],
       reweighted: ['ntp'],
       exam: 'begins',
+      hasOtherExams: false,
       hasOtherRules: false
     })
   })

@@ -32,8 +32,8 @@ describe('the rules for grading of a course', () => {
 
   it.each([
     ['{ hintCost: 200 }', 'at most 100'],
-    ['{ late: { due: tomorrow, perDay: 10 } }', 'with its offset from UTC'],
-    ['{ late: { due: 2026-03-01T23:59:00, perDay: 10 } }', 'with its offset from UTC'],
+    ['{ late: { due: tomorrow, perDay: 10 } }', 'with the year first'],
+    ['{ late: { due: 2026-02-30, perDay: 10 } }', 'with the year first'],
     ['{ exam: { labs: [frist], minutes: 60 } }', 'Did you mean «first»?'],
     [
       '{ late: { due: 2026-03-01T23:59:00Z, perDay: 1, labs: { secnd: 2026-03-01T23:59:00Z } } }',

@@ -18,6 +18,16 @@ describe('a date as people type it', () => {
     expect(momentOf(text)).toBe(moment)
   })
 
+  it.each([
+    ['2027-03-28 01:30', 'Europe/Berlin', '2027-03-28T01:30:00+01:00'],
+    ['2027-03-28 03:30', 'Europe/Berlin', '2027-03-28T03:30:00+02:00'],
+    ['2027-03-14 03:30', 'America/New_York', '2027-03-14T03:30:00-04:00'],
+    ['2027-03-01', 'Asia/Kolkata', '2027-03-01T00:00:00+05:30'],
+    ['2027-03-01', 'UTC', '2027-03-01T00:00:00+00:00']
+  ])('%s begins in %s at %s', (text, timeZone, moment) => {
+    expect(momentOf(text, { timeZone, day: 'start' })).toBe(moment)
+  })
+
   it('in the form of ISO 8601 is that second', () => {
     fc.assert(
       fc.property(fc.nat(4_000_000_000), (seconds) => {

@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { appendFileSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -14,6 +14,7 @@ import {
   newInstructor,
   newToken
 } from '../class/instructor.ts'
+import { inMinutes } from '../course/with-grading.ts'
 
 let instructor: Instructor
 let desk: Desk
@@ -132,17 +133,62 @@ describe('a learner of a class, with nothing but ssh', () => {
   })
 
   it('gets a new desk with the same progress and controllers after wiping the old one', async () => {
+    const hostKey = async () => (await instructor.json('class', 'list')).learners[0].hostKey
+    const before = await hostKey()
     await desk('rm -rf /root /usr/local')
+    expect((await instructor.json('class')).learners).toMatchObject([{ desk: 'damaged' }])
     expect(await instructor.json('class', 'fetch')).toMatchObject({
       learners: [{ error: { code: 'class-journal-lost' } }]
     })
     await instructor.succeed('class', 'recover', 'ada', '--yes')
     expect((await desk('quorate labs; quorate snapshot list')).stdout).toMatch(/first .* passed.*good/s)
     expect(await desk('quorate check first')).toMatchObject({ code: 0 })
+    expect(await hostKey()).toBe(before)
+  })
+
+  it('takes an exam on that lab without its solution, and is graded on the state at the end of the time', async () => {
+    const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
+    appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
+    await instructor.succeed('class', 'add')
+    const holding = instructor.start('class', 'exam', 'midterm')
+    const until = (isSo: () => Promise<unknown>) => vi.waitFor(isSo, { timeout: 300_000, interval: 2000 })
+    await until(async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running'))
+    expect((await desk('ls -d /opt/quorate/*/labs/*first/solution')).stdout).toBe('')
+    expect(await desk('quorate check first')).toMatchObject({ code: 1 })
+    await desk(installMemcached)
+    await until(async () =>
+      expect((await instructor.json('class')).learners).toMatchObject([{ exam: { id: 'midterm' } }])
+    )
+    await desk('quorate exam end --yes')
+    expect(await holding.done).toMatchObject({ code: 0, stderr: expect.stringContaining('controllers are saved') })
+
+    const { id } = JSON.parse((await desk('cat .local/share/quorate/lab.json')).stdout)
+    const snapshots = `/1.0/instances/q-${id}-g1-controller1/snapshots`
+    const [saved] =
+      /Exam-\w+/.exec((await desk(`curl -s --unix-socket /srv/gate/socket http://engine${snapshots}`)).stdout) ?? []
+    expect([saved, await call('DELETE', `${snapshots}/${saved}`)]).toEqual([expect.any(String), '403'])
+    expect((await desk('quorate snapshot list')).stdout).toContain('good')
+    await desk('quorate exec all -- systemctl disable --now memcached')
+    const out = join(instructor.folder, 'submissions')
+    await instructor.succeed('class', 'grade', '--lab', 'midterm', 'ada', '--out', out, '--feedback')
+    expect((await instructor.json('gradebook', out)).students).toMatchObject([
+      { standing: 'graded', labs: [{ id: 'first', credit: 2 }, { graded: false }, { id: 'midterm', credit: 2 }] }
+    ])
+    expect((await desk('quorate messages')).stdout).toContain('2 of 3')
   })
 })
 
 describe('an instructor', () => {
+  it('replies to a raised hand, and gives a new password', async () => {
+    await desk('quorate ask why')
+    await instructor.succeed('class', 'say', 'look at $(the log)', '--to', 'ada')
+    expect((await instructor.json('class')).learners[0].hand).toBeUndefined()
+    await instructor.succeed('class', 'password', 'ada')
+    expect(await desk('true')).toMatchObject({ code: 255 })
+    desk = await instructor.deskOf('ada')
+    expect((await desk('quorate messages')).stdout).toContain('look at $(the log)')
+  })
+
   it('adds nobody where not all fit', async () => {
     const many = Array.from({ length: 5000 }, (_, index) => `s${index}`)
     expect(await instructor.json('class', 'add', ...many)).toMatchObject({ error: { code: 'class-full' } })

@@ -2,19 +2,24 @@
 
 import { z } from 'zod'
 import type { Course } from '../../course/course.ts'
+import { endOfExam, findExam } from '../../course/exam.ts'
 import { channelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
+import { allowanceOf } from '../../grade/adjustments.ts'
+import { currentView, runningAttempt } from '../../lab/store/attempts.ts'
 import { type Hand, handSchema } from '../../lab/store/classroom.ts'
 import { type JournalLine, parseJournal, readJournal } from '../../lab/store/journal.ts'
 import { stripControl } from '../../text.ts'
-import { deskHome } from '../names.ts'
+import type { AdjustmentsOf } from '../adjustments.ts'
+import { readClassAttempt } from '../exam/attempt.ts'
+import { deskHome, inside } from '../names.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { type Standing, standingOf } from './standing.ts'
 
-/** `silent`: the desk runs, and does not answer. `unreachable`: its machine does not. */
-export type DeskState = 'running' | 'stopped' | 'absent' | 'silent' | 'unreachable'
+/** `silent`: the desk runs, and does not answer. `damaged`: files of Quorate are missing in it. `unreachable`: its machine does not. */
+export type DeskState = 'running' | 'stopped' | 'absent' | 'damaged' | 'silent' | 'unreachable'
 
 export interface RoomRow extends Standing {
   readonly student: string
@@ -22,17 +27,20 @@ export interface RoomRow extends Standing {
   readonly desk: DeskState
   readonly drill?: string | undefined
   readonly hand?: Hand | undefined
+  /** From the start of an exam until the homework is back; by the instructor's clock. */
+  readonly exam?: { readonly id: string; readonly endsAt: string; readonly isSaved: boolean } | undefined
 }
 
 /** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
 const most = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
 const patience = 5000
 
-/** Prints hand, drill and the size of the journal on a line each, and then the journal from a byte on. */
+/** Prints hand, drill and the size of the journal on a line each, and then the journal from a byte on. A damaged desk has the size -1. */
 const question = (offset: number): string => `for file in ${deskHome.hand} ${deskHome.drill}; do
   [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo
 done
-size=$(stat -c %s ${deskHome.journal}) || size=0; echo "$size"
+size=$(stat -c %s ${deskHome.journal}) || size=0
+[ -f ${deskHome.learner} ] && [ -x ${inside.command} ] || size=-1; echo "$size"
 [ "$size" -le ${offset} ] || tail -c +${offset + 1} ${deskHome.journal} | head -c ${most.atOnce}`
 
 const parsed = <T>(schema: z.ZodType<T>, text = ''): T | undefined => {
@@ -80,6 +88,8 @@ export const hear = (before: Heard, answer: string): Heard => {
 }
 
 export class Room {
+  /** For extra time, which the instructor may give while the room is open. */
+  adjustmentsOf: AdjustmentsOf = () => []
   readonly #work: ClassWork
   readonly #course: Course
   readonly #channels = new Map<string, Channel>()
@@ -100,11 +110,26 @@ export class Room {
         })
         const { journal, hand, drill } = this.#heard.get(learner.id) ?? (await this.#fetched(learner))
         const now = desk === 'running' && { hand, drill }
-        return { student: learner.student, name: learner.name, desk, ...standingOf(this.#course, journal), ...now }
+        const standing = standingOf(this.#course, currentView(journal))
+        const exam = await this.#examOf(learner, journal)
+        return { student: learner.student, name: learner.name, desk, ...standing, ...now, exam }
       })
     )
     if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.campus.forget()
     return rows
+  }
+
+  /** The journal of a learner, as far as it was heard. */
+  journalOf({ id }: Learner): readonly JournalLine[] {
+    return this.#heard.get(id)?.journal ?? []
+  }
+
+  async #examOf(learner: Learner, journal: readonly JournalLine[]): Promise<RoomRow['exam']> {
+    const exam = findExam(this.#course, runningAttempt(journal)?.exam)
+    const attempt = exam && (await readClassAttempt(this.#work.open.home, learner, exam.id))
+    if (exam === undefined || attempt === undefined) return undefined
+    const end = endOfExam(exam, Date.parse(attempt.begunAt), allowanceOf(this.adjustmentsOf(learner))?.extraMinutes)
+    return { id: exam.id, endsAt: new Date(end).toISOString(), isSaved: attempt.savedAt !== undefined }
   }
 
   async #fetched(learner: Learner): Promise<Heard> {
@@ -130,6 +155,7 @@ export class Room {
       this.#channels.delete(id)
       return 'silent'
     }
+    if (answer.text.split('\n')[2] === '-1') return 'damaged'
     this.#heard.set(id, hear(before, answer.text))
     return 'running'
   }

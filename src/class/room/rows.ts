@@ -10,9 +10,10 @@ const stuckAfter = 10
 
 const minutesSince = (at: string, now: number): number => Math.max(0, Math.floor((now - Date.parse(at)) / 60_000))
 
-/** Raised hands come first, the oldest first; then those who have been stuck longest; then the order of the roster. */
+/** Damaged desks and raised hands come first, the oldest first; then those who have been stuck longest; then the order of the roster. */
 export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
   const keyOf = ({ hand, red, desk }: RoomRow): string => {
+    if (desk === 'damaged') return '0'
     if (hand !== undefined) return `0${hand.at}`
     return desk === 'running' && red !== undefined && minutesSince(red.since, now) >= stuckAfter ? `1${red.since}` : '2'
   }
@@ -22,12 +23,15 @@ export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomR
 type Cell = readonly [text: string, tone?: Tone]
 
 const cellsOf = (row: RoomRow, now: number, words: Messages['class']['room']): readonly Cell[] => {
-  const { student, name, desk, lab, task, isPassed, green, red, hints, drill, hand } = row
+  const { student, name, desk, lab, task, isPassed, green, red, hints, drill, hand, exam } = row
   const ago = (at: string): string => words.minutes(minutesSince(at, now))
   const state = (): Cell => {
-    if (hand !== undefined) return [`${words.hand(ago(hand.at))} ${hand.question}`.trim(), 'warning']
-    if (desk !== 'running') return [words.desks[desk], desk === 'stopped' ? 'quiet' : 'bad']
-    return [drill === undefined ? '' : words.drill(drill), 'accent']
+    const left = exam && Math.max(0, Math.ceil((Date.parse(exam.endsAt) - now) / 60_000))
+    const clock = left === undefined ? undefined : exam?.isSaved ? words.examSaved : words.exam(words.minutes(left))
+    const withClock = (text: string): string => [clock, text].filter(Boolean).join(', ')
+    if (hand !== undefined) return [withClock(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
+    if (desk !== 'running') return [withClock(words.desks[desk]), desk === 'stopped' ? 'quiet' : 'bad']
+    return [withClock(drill === undefined ? '' : words.drill(drill)), 'accent']
   }
   return [
     [name === undefined ? student : `${student} ${name}`],

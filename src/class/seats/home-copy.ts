@@ -111,14 +111,15 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
   return now !== before
 }
 
-/** Writes files into the home of a desk, by their paths there. */
+/** Writes files into the home of a desk, by their paths there. One that is the same keeps its time. */
 export const putFiles = async (
   desk: Desk,
   files: readonly (readonly [path: string, content: Buffer])[]
 ): Promise<void> => {
   const script = `umask 077
 while read -r file content; do
-  mkdir -p "\${file%/*}"; printf %s "$content" | base64 -d >"$file.new"; mv "$file.new" "$file"
+  mkdir -p "\${file%/*}"; printf %s "$content" | base64 -d >"$file.new"
+  if cmp -s "$file.new" "$file"; then rm "$file.new"; else mv "$file.new" "$file"; fi
 done; sync`
   await desk.run(script, { stdin: files.map(([path, content]) => `${path} ${content.toString('base64')}\n`).join('') })
 }

@@ -3,7 +3,7 @@
 // Not through `loadMessages`, which would write commands as they are typed on the instructor's machine.
 import { classes as en } from '../../i18n/en/class.ts'
 import { classes as zhCN } from '../../i18n/zh-CN/class.ts'
-import { inside } from '../names.ts'
+import { deskHome, inside } from '../names.ts'
 import { untilBooted } from '../servers/containers.ts'
 
 const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
@@ -30,30 +30,43 @@ if ! cmp -s ${inside.gateSettings}.new ${inside.gateSettings} || ! systemctl is-
 fi
 rm -f ${inside.gateSettings}.new; sync`
 
-/** Reads the learner's password from standard input, and prints the fingerprint of the desk's ssh key. */
+/**
+ * Reads three lines: the learner's password, the learner's public key, and the private key that the desk had before. Prints the
+ * desk's private key and its fingerprint.
+ */
 export const deskScript = `read -r password; echo "root:$password" | chpasswd
-cat >/usr/local/bin/quorate <<'COMMAND'
+read -r public; read -r secret
+printf '%s\\n' "$public" >/etc/ssh/roster_keys
+cat >${inside.command} <<'COMMAND'
 #!/bin/sh
 QUORATE_GATE=${inside.gateSocket} exec ${quorate} "$@"
 COMMAND
-chmod 755 /usr/local/bin/quorate
-echo 'export LANG="\${LANG:-C.UTF-8}"' >/etc/profile.d/quorate-desk.sh
+chmod 755 ${inside.command}
+cat >/etc/profile.d/quorate-desk.sh <<'PROFILE'
+export LANG="\${LANG:-C.UTF-8}" PROMPT_COMMAND='history -a'
+[ ! ${deskHome.messages} -nt ${deskHome.messagesRead} ] || printf '%s\\n' '${en.desk.unread}' '${zhCN.desk.unread}'
+PROFILE
 cat >/etc/motd <<'TEXT'
 ${en.desk.welcome}
 ${zhCN.desk.welcome}
 TEXT
 key=/etc/ssh/ssh_host_ed25519_key
+if [ -n "$secret" ]; then
+  (umask 077; printf %s "$secret" | base64 -d >$key.new)
+  if ssh-keygen -y -P '' -f $key.new >$key.new.pub; then mv $key.new $key; mv $key.new.pub $key.pub; fi
+fi
 [ -s $key ] || ssh-keygen -q -t ed25519 -N '' -C desk -f $key
 settings=/etc/ssh/sshd_config.d/00-desk.conf
 # A connection that is lost ends within a minute, and with it the terminal UI, which can then be opened again.
 printf '%s\\n' 'PasswordAuthentication yes' 'PermitRootLogin yes' 'ClientAliveInterval 15' >$settings
+echo 'AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/roster_keys' >>$settings
 # All connections come from the engine's proxy: a penalty for one would lock out the learner. Debian 12 has none.
 mkdir -p /run/sshd
 ! /usr/sbin/sshd -t -o PerSourcePenalties=no 2>/dev/null || echo 'PerSourcePenalties no' >>$settings
 ${untilBooted}
 # A reload fails where systemd holds the socket. Open sessions outlive a restart.
 systemctl try-restart ssh
-sync; ssh-keygen -l -f $key.pub`
+sync; base64 -w 0 $key; echo; ssh-keygen -l -f $key.pub`
 
 /** Shell text that waits until the gate of a desk listens. */
 export const untilGateListens = `until socat -u /dev/null UNIX-CONNECT:${inside.gateSocket} 2>/dev/null; do sleep 0.3; done`

@@ -89,12 +89,33 @@ export class SeatOnSite {
       .map(({ name, config, status }) => ({ name, lab: config[keys.lab] ?? '', isOn: status !== 'Stopped' }))
   }
 
+  /** The last lines that bash has saved, on the desk and on each controller that is on. */
+  async histories(): Promise<readonly { readonly machine: string; readonly text: string }[]> {
+    const script = 'tail -n 40 /root/.bash_history 2>/dev/null | cut -c 1-500'
+    const options = { signal: this.#signal, seconds: 20 }
+    const running = (await this.controllers())
+      .filter(({ isOn }) => isOn)
+      .map(({ name }) => name)
+      .sort()
+    return Promise.all([
+      this.run(script, options).then((text) => ({ machine: 'desk', text })),
+      ...running.map(async (name) => ({
+        machine: name.replace(/.*-/, ''),
+        text: await runIn(this.#own, name, script, options)
+      }))
+    ])
+  }
+
   /**
    * Creates what is missing, and leaves desk and gate running.
    * @param hash of the recipe of the machine's template
-   * @returns the fingerprint of the desk's ssh key
+   * @returns the fingerprint of the desk's ssh key, and that key
    */
-  async build(learner: Learner, hash: string, lowLevel: LowLevel): Promise<string> {
+  async build(
+    learner: Learner,
+    hash: string,
+    lowLevel: LowLevel
+  ): Promise<{ readonly hostKey: string; readonly hostSecret: string | undefined }> {
     const signal = this.#signal
     const template = await this.#buildProject(learner, hash, lowLevel)
     await this.#trustGate()
@@ -107,8 +128,12 @@ export class SeatOnSite {
     const remote = { address: inside.engine, pinned: this.site.server.pinned, certificate, key }
     const settings: GateSettings = { remote, project: this.#names.project, member, template, networks }
     await runIn(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
-    const printed = await this.run(`${deskScript}\n${untilGateListens}`, { stdin: `${learner.password}\n` })
-    return /SHA256:[\w+/]{43}/.exec(printed)?.[0] ?? ''
+    const stdin = `${learner.password}\n${learner.sshKey ?? ''}\n${learner.hostSecret ?? ''}\n`
+    const printed = await this.run(`${deskScript}\n${untilGateListens}`, { stdin })
+    return {
+      hostKey: /SHA256:[\w+/]{43}/.exec(printed)?.[0] ?? '',
+      hostSecret: /^[A-Za-z0-9+/=]{300,2000}$/m.exec(printed)?.[0]
+    }
   }
 
   /** @returns the hash of the project's template. A project keeps the one that it has got first. */

@@ -17,6 +17,7 @@ import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
 import { releases } from '../../release.ts'
+import { courseForDesks } from '../exam/withheld.ts'
 import { classFilter, classProject, templateProject } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
 import type { Campus } from './campus.ts'
@@ -31,12 +32,13 @@ import { findLowLevel, type LowLevel } from './restore-trial.ts'
 const mark = { 'user.quorate': 'true' }
 
 /** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
-export const shipmentOf = async (home: Home, { release }: ClassRecord, courseFolder: string): Promise<Shipment> => {
+export const shipmentOf = async (home: Home, { release, exam }: ClassRecord, source: string): Promise<Shipment> => {
   const architecture = architectureOf(process.arch)
   if (architecture === undefined || process.platform !== 'linux')
     throw environmentError('platform-unsupported', { platform: `${process.platform} ${process.arch}` })
   const target = { architecture, release }
   await mkdir(home.cache, { recursive: true, mode: 0o700 })
+  const courseFolder = await courseForDesks(home, await loadCourse(source), exam)
   const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
   return { course, courseFolder, target, hash, cache: home.cache }
 }

@@ -123,6 +123,8 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   }
   await run(`cd ${inside.programs}; ${folder}/node ${folder}/dist/bin.js --version
 before=$(readlink current || true); ln -sfn ${digest} current
+# A program that still runs must not keep the solutions of an exam.
+[ -z "$before" ] || [ "$before" = ${digest} ] || { rm -rf "$before/labs"; ln -s ../current/labs "$before/labs"; }
 for one in *; do case $one in current|${digest}|"$before") ;; *) rm -rf "$one" ;; esac; done; sync`)
   await removeInstance(client, name, signal)
   await client.change('PATCH', volume, { config: { [marked]: digest } }, signal)

@@ -11,10 +11,11 @@ import { type Checker, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { noteResults, owesExperiments } from '../../lab/study/results.ts'
-import { labOf, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../pause.ts'
 import { checkText } from '../check-text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { remarkOnExam } from '../exam-text.ts'
 import { remarkOnInterruption } from '../interruptions.ts'
 import { writeOut } from '../out.ts'
 import { standingText, withQuestions } from '../questions.ts'
@@ -51,6 +52,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   }
   await refuseDuringDrill(context.home)
   await remarkOnInterruption(context)
+  remarkOnExam(context, study)
   return withLab(context.lab, 'to-look', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const checker = openChecker(open, study, context.locale)
@@ -74,8 +76,8 @@ interface CheckSession {
 
 const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] => {
   // Labs of questions have no checks.
-  if (all) return study.course.labs.filter((lab) => !isOfQuestions(lab))
-  return labIds.length === 0 ? [study.current] : labIds.map((id) => labOf(study.course, id))
+  if (all) return study.course.labs.filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
+  return (labIds.length === 0 ? [study.current.id] : labIds).map((id) => labToWorkOn(study, id))
 }
 
 /** Records the results, and names the labs that are passed now. */

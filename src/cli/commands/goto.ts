@@ -3,7 +3,7 @@ import { Localization } from '../../course/localization.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { goTo, labsToSolve, type OnSolve } from '../../lab/study/catch-up.ts'
-import { labOf, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { sayForfeit } from '../forfeit.ts'
@@ -11,7 +11,7 @@ import { sayForfeit } from '../forfeit.ts'
 /** `quorate goto LAB`: brings the controllers to where a lab starts. */
 export const run: CommandHandler<[string]> = async (context, labId) => {
   const study = await openStudy(context.home, context.courseFolder)
-  return bringTo(context, study, labOf(study.course, labId))
+  return bringTo(context, study, labToWorkOn(study, labId))
 }
 
 /** Asks, then brings the controllers to where a lab starts. A lab of questions leaves them as they are. */

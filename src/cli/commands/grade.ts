@@ -1,4 +1,4 @@
-import { drillsToGrade, gradeExamined, labsToGrade } from '../../grade/examine.ts'
+import { drillsToGrade, gradeExamined, labsToGrade, studyToGrade } from '../../grade/examine.ts'
 import { documentOf, type GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
 import { openStudy } from '../../lab/study/study.ts'
@@ -18,7 +18,7 @@ interface Options {
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, { out, format }) => {
   const { home, locale, messages } = context
-  const study = await openStudy(home, context.courseFolder)
+  const study = await studyToGrade(home, await openStudy(home, context.courseFolder), labIds)
   const labs = labsToGrade(study, labIds)
   const drills = await drillsToGrade(study, labIds)
   // Before grading, which takes minutes: the ending of the file may be wrong.

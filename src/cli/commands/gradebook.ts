@@ -1,3 +1,5 @@
+import { adjustmentsFile } from '../../class/adjustments.ts'
+import { readClass } from '../../class/store.ts'
 import { gradedLabs } from '../../course/exam.ts'
 import { readAdjustments } from '../../grade/adjustments.ts'
 import { labsToGrade } from '../../grade/examine.ts'
@@ -53,8 +55,9 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const only = options.lab
   if (only !== undefined) labsToGrade({ course }, only)
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)
-  const path = options.adjustments ?? ''
-  const adjustments = options.adjustments === undefined ? [] : await readAdjustments(path, all)
+  if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
+  const path = options.adjustments ?? adjustmentsFile(home)
+  const adjustments = path === undefined ? [] : await readAdjustments(path, all, course.file.grading?.timeZone)
   // Reads and tries all named files first: their faults should show before minutes are spent on grading.
   const [lists, canvas, brightspace, worksheet] = await Promise.all([
     options.roster === undefined ? undefined : readTables(options.roster),
@@ -82,9 +85,15 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const others = Object.values(files)
   const find = roster && findStudentIn(roster.students)
   const judged = await gradeFiles(context, paths, { others, isBrief: true, ...(find === undefined ? {} : { find }) })
-  const gradebook = gradebookOf(await withAllowances(judged, { path, adjustments }, grading, find), roster?.students, {
+  const inClass = findStudentIn((await readClass(home))?.learners ?? [])
+  const exceptions = {
+    path: path ?? '',
+    adjustments: adjustments.map((one) => ({ ...one, student: inClass(one.student)?.student ?? one.student })),
+    isKnown: inClass
+  }
+  const gradebook = gradebookOf(await withAllowances(judged, exceptions, grading, find), roster?.students, {
     parts,
-    adjustments
+    adjustments: exceptions.adjustments
   })
   const written: string[] = []
   const write = async (file: string | undefined, content: () => string): Promise<void> => {

@@ -5,14 +5,14 @@ import { Localization } from '../../course/localization.ts'
 import { callError } from '../../errors.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
-import { labOf, openStudy, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, openStudy, taskOf } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate hint LAB [TASK]`: gives the next hint; without a task, for the first one that is not done. */
 export const run: CommandHandler<[string, string | undefined]> = async (context, labId, taskId) => {
   const { messages, locale, paint } = context
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labOf(study.course, labId)
+  const lab = labToWorkOn(study, labId)
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   const at = study.progress.get(lab.id)
   const task = taskOf(lab, taskId ?? firstOpen(lab, at))

@@ -1,6 +1,9 @@
 import type { CourseLab } from '../../course/course.ts'
-import { dueOf, shownDue } from '../../course/due.ts'
+import { shownDate } from '../../course/due.ts'
+import { examsOf } from '../../course/exam.ts'
 import { Localization } from '../../course/localization.ts'
+import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
+import { stateOfExam } from '../../lab/study/schedule.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../study.ts'
 import { table } from '../table.ts'
@@ -8,9 +11,11 @@ import { table } from '../table.ts'
 /** `quorate labs`: lists the labs with the learner's progress. */
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, paint } = context
-  const { course, progress, current, values } = await openStudyToRead(context)
+  const study = await openStudyToRead(context)
+  const { course, progress, current, values } = study
+  const exams = examsOf(course).map((exam) => stateOfExam(study, exam, Date.now()))
   const localization = new Localization({ ...context, values })
-  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: dueOf(course.file.grading, lab.id) }))
+  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: ownDue(study, lab.id) }))
   if (context.json) {
     context.printJson({
       labs: rows.map(({ lab, at, due }) => ({
@@ -20,8 +25,19 @@ export const run: CommandHandler<[]> = async (context) => {
         state: at?.state ?? 'locked',
         points: at?.points ?? 0,
         possible: lab.points,
-        due
-      }))
+        due,
+        opens: course.file.grading?.opens?.[lab.id]
+      })),
+      ...(exams.length > 0 && {
+        exams: exams.map(({ exam: { id, labs, opens, closes }, kind, ...rest }) => ({
+          id,
+          labs,
+          opens,
+          closes,
+          state: kind,
+          ...rest
+        }))
+      })
     })
     return 0
   }
@@ -29,7 +45,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const tones = { locked: 'quiet', open: 'accent', passed: 'good' } as const
   const here = (lab: CourseLab): string => (lab.id === current.id ? paint('accent', texts.here) : ' ')
   const lines = table(
-    rows.map(({ lab, at, due }) => {
+    rows.map(({ lab, at }) => {
       const state = at?.state ?? 'locked'
       return [
         here(lab),
@@ -38,10 +54,19 @@ export const run: CommandHandler<[]> = async (context) => {
         paint(tones[state], texts.states[state]),
         texts.points(at?.points ?? 0, lab.points),
         paint('quiet', texts.minutes(lab.minutes)),
-        ...(due === undefined ? [] : [texts.due(shownDue(due, context.locale))])
+        dateOfLab(study, lab.id, context) ?? ''
       ]
     })
   )
-  context.print([paint('strong', localization.text(course.file.title)), ...lines].join('\n'))
+  const examLines = exams.map((state) => {
+    const { id, labs, opens, closes } = state.exam
+    const [from = '', to = ''] = [opens, closes].map((date) => shownDate(date, course.file.grading, context.locale))
+    const at = progress.get(id)
+    const standing =
+      state.kind === 'running' ? messages.exam.minutesLeft(state.minutesLeft) : messages.exam.states[state.kind]
+    const points = state.kind === 'done' && at ? texts.points(at.points, at.possible) : undefined
+    return messages.exam.listed({ id, labs: labs.join(', '), from, to, standing, points })
+  })
+  context.print([paint('strong', localization.text(course.file.title)), ...lines, ...examLines].join('\n'))
   return 0
 }

@@ -3,9 +3,10 @@ import { readLiveDrill } from '../../lab/store/drill.ts'
 import { acquire } from '../../lab/store/lock.ts'
 import { readPlaces } from '../../lab/store/places.ts'
 import { readRecord } from '../../lab/store/record.ts'
-import { labOf, openStudy } from '../../lab/study/study.ts'
+import { labToWorkOn, openStudy } from '../../lab/study/study.ts'
 import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
 import { type Paint, paintFor } from '../../terminal/paint.ts'
+import { toExam } from '../../tui/frame/to-exam.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
@@ -24,55 +25,64 @@ interface Opening {
   readonly mouse?: boolean | undefined
 }
 
-/** Opens the terminal UI. */
-export const showUi = async (
+/** Opens the terminal UI. It is left and opened again at the start and at the end of an exam. */
+export const showUi = async (context: CliContext, first: Opening): Promise<number> => {
+  const lock = await acquire(context.home.uiLock, context.lab.command)
+  try {
+    for (let opening = first; ; ) {
+      const code = await showOnce(context, opening)
+      if (code !== toExam) return code
+      const lab = await (await import('./exam.ts')).betweenUis(context)
+      opening = { ...first, lab, beginsWithSetup: false, drills: undefined }
+    }
+  } finally {
+    await lock.release()
+  }
+}
+
+const showOnce = async (
   context: CliContext,
   { lab: labId, beginsWithSetup, drills, screenReader, mouse = false }: Opening
 ): Promise<number> => {
   const { home, courseFolder, locale, messages } = context
   const { signal } = context.job
-  const lock = await acquire(home.uiLock, context.lab.command)
-  try {
-    // Ink reads this variable, too.
-    const spoken = screenReader === true || process.env['INK_SCREEN_READER'] === 'true'
-    const [{ openUi }, study, background, places] = await Promise.all([
-      import('../../tui/open.tsx'),
-      openStudy(home, courseFolder),
-      backgroundFor(context.paint),
-      readPlaces(home)
-    ])
-    const { color, unicode, links } = context.paint
-    const lab = labId === undefined ? undefined : labOf(study.course, labId).id
-    const setup = beginsWithSetup ? (context.yes ? 'agreed' : 'ask') : undefined
-    return await openUi({
-      home,
-      courseFolder,
-      paint: paintFor(color, unicode, { links, spoken, background }),
-      start: { study, language: { locale, messages }, lab, setup, places, drills },
-      // Loaded after the first frame: the code for engines is half of the program.
-      openMachines: async (report) =>
-        (await import('../../lab/connection/connection.ts')).connectLab(context.lab, courseFolder, { report, signal }),
-      actOnSnapshot: async (act, job) =>
-        (await import('../../lab/machines/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
-      setup: {
-        survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
-        asRoot: async ({ engine }, shown, show) =>
-          (await import('../../lab/machines/as-root.ts')).fixAsRoot(
-            { ...context.lab, engine, locale: shown, canAsk: true },
-            show
-          ),
-        perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).setUp(context.lab, survey, job)
-      },
-      drills: {
-        begin: async (options, job) => (await import('../../drill/run/begin.ts')).beginDrill(context.lab, options, job),
-        end: async (options, job) => (await import('../../drill/run/end.ts')).endDrill(context.lab, options, job)
-      },
-      signal,
-      mouse
-    })
-  } finally {
-    await lock.release()
-  }
+  // Ink reads this variable, too.
+  const spoken = screenReader === true || process.env['INK_SCREEN_READER'] === 'true'
+  const [{ openUi }, study, background, places] = await Promise.all([
+    import('../../tui/open.tsx'),
+    openStudy(home, courseFolder),
+    backgroundFor(context.paint),
+    readPlaces(home)
+  ])
+  const { color, unicode, links } = context.paint
+  const lab = labId === undefined ? undefined : labToWorkOn(study, labId).id
+  const setup = beginsWithSetup ? (context.yes ? 'agreed' : 'ask') : undefined
+  return await openUi({
+    home,
+    courseFolder,
+    paint: paintFor(color, unicode, { links, spoken, background }),
+    start: { study, language: { locale, messages }, lab, setup, places, drills },
+    // Loaded after the first frame: the code for engines is half of the program.
+    openMachines: async (report) =>
+      (await import('../../lab/connection/connection.ts')).connectLab(context.lab, courseFolder, { report, signal }),
+    actOnSnapshot: async (act, job) =>
+      (await import('../../lab/machines/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
+    setup: {
+      survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
+      asRoot: async ({ engine }, shown, show) =>
+        (await import('../../lab/machines/as-root.ts')).fixAsRoot(
+          { ...context.lab, engine, locale: shown, canAsk: true },
+          show
+        ),
+      perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).setUp(context.lab, survey, job)
+    },
+    drills: {
+      begin: async (options, job) => (await import('../../drill/run/begin.ts')).beginDrill(context.lab, options, job),
+      end: async (options, job) => (await import('../../drill/run/end.ts')).endDrill(context.lab, options, job)
+    },
+    signal,
+    mouse
+  })
 }
 
 /** Asks the terminal for its background. The answer comes while the UI still loads, so it costs no time. */

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
 import { lintCourse } from '../../check/lint.ts'
 import { adviseOnWords } from '../../course/glossary.ts'
+import { loadCourse } from '../../course/loader.ts'
 import { callError } from '../../errors.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { rootFolder } from '../../root.ts'
@@ -18,6 +19,8 @@ export const run: CommandHandler<[string | undefined, { new?: string }?]> = asyn
   const problems = await lintCourse(folder)
   const advice = await adviseOnWords(folder)
   const lines = problems.map((problem) => messages.course.problem(problem))
+  const zone = problems.length === 0 && (await loadCourse(folder)).assumedZone
+  if (zone) context.remark(messages.exam.assumedZone(zone))
   if (context.json) {
     context.printJson({
       problems: problems.map(({ place, code }, index) => ({ ...place, code, message: lines[index] ?? '' })),

@@ -4,7 +4,7 @@ import { choiceLetter, inOwnOrder, questionsOf, readAnswer, type Verdict } from 
 import type { Question } from '../../course/schema.ts'
 import { callError } from '../../errors.ts'
 import { type Given, giveAnswer, isAnswered } from '../../lab/study/answers.ts'
-import { labOf, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
 import { nearest } from '../../nearest.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { askLine } from '../confirm.ts'
@@ -21,7 +21,7 @@ export const run: CommandHandler<[string, string | undefined, { answer?: string[
   { answer }
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labOf(study.course, labId)
+  const lab = labToWorkOn(study, labId)
   const questions = askedOf(lab, taskId)
   if (answer === undefined && (context.json || !context.interactive)) {
     return listQuestions(context, study, lab, questions)
@@ -66,7 +66,8 @@ const questionText = (context: CliContext, { values }: Study, lab: CourseLab, qu
   ].join('\n')
 }
 
-const verdictText = ({ messages, locale, paint, columns }: CliContext, verdict: Verdict): string => {
+const verdictText = ({ messages, locale, paint, columns }: CliContext, { exam }: Study, verdict: Verdict): string => {
+  if (exam !== undefined) return messages.exam.noted
   const texts = messages.cli.quiz
   const mark = verdict.right ? texts.right : verdict.isPartial === true ? texts.partly : texts.wrong
   const text = messages.cli.sentences([mark, ...verdict.explanations.map((explanation) => explanation[locale])])
@@ -104,7 +105,9 @@ const listQuestions = async (
         // `right` is about the first answer, which earns the points; `understood` about any answer.
         ...(answers[question.id] === undefined
           ? {}
-          : { right: answers[question.id], understood: understood.includes(question.id) })
+          : study.exam
+            ? { answered: true }
+            : { right: answers[question.id], understood: understood.includes(question.id) })
       }))
     })
     return 0
@@ -140,7 +143,7 @@ const takeAnswers = async (
     const verdict = await give(context, study, lab, question, typed)
     results.push({ question, verdict })
     if (!context.json) {
-      context.print(`${question.id}: ${verdictText(context, verdict)}`)
+      context.print(`${question.id}: ${verdictText(context, study, verdict)}`)
       if (!verdict.counts) context.print(context.messages.cli.quiz.again)
       if (verdict.passesLab) context.print(passedText(context, lab))
     }
@@ -150,15 +153,14 @@ const takeAnswers = async (
       lab: lab.id,
       answers: results.map(({ question, verdict }) => ({
         id: question.id,
-        right: verdict.right,
+        ...(study.exam === undefined && { right: verdict.right, points: verdict.counts ? verdict.points : 0 }),
         counted: verdict.counts,
-        points: verdict.counts ? verdict.points : 0,
         possible: question.points,
         explanations: verdict.explanations.map((explanation) => explanation[context.locale])
       }))
     })
   }
-  return results.every(({ verdict }) => verdict.right) ? 0 : 1
+  return study.exam !== undefined || results.every(({ verdict }) => verdict.right) ? 0 : 1
 }
 
 const passedText = ({ messages, paint }: CliContext, lab: CourseLab): string =>
@@ -176,18 +178,20 @@ const askAll = async (
   const { understood = [] } = study.progress.get(lab.id) ?? {}
   const open = questions.filter(({ id }) => !understood.includes(id))
   const asked = (open.length > 0 ? open : questions).map((question) => inOwnOrder(question, study.seed))
-  if (open.length === 0) print(paint('quiet', texts.practice))
+  if (study.exam !== undefined) print(paint('quiet', context.messages.exam.lastCounts))
+  else if (open.length === 0) print(paint('quiet', texts.practice))
   else if (open.length < questions.length) print(paint('quiet', texts.left(open.length, questions.length)))
   let right = 0
   let isPassedNow = false
   for (const question of asked) {
     print(questionText(context, study, lab, question))
-    print(paint('quiet', isAnswered(study, lab, question) ? texts.again : texts.first))
+    if (study.exam === undefined) print(paint('quiet', isAnswered(study, lab, question) ? texts.again : texts.first))
     const verdict = await askUntilUnderstood(context, study, lab, question)
     if (verdict.right) right += 1
     isPassedNow ||= verdict.passesLab
-    print(`${verdictText(context, verdict)}\n`)
+    print(`${verdictText(context, study, verdict)}\n`)
   }
+  if (study.exam !== undefined) return 0
   print(texts.sum(right, asked.length))
   if (right < asked.length) print(texts.onceMore)
   if (isPassedNow) print(passedText(context, lab))

@@ -1,7 +1,9 @@
+import { keptCourse } from '../../class/course.ts'
 import { readLesson } from '../../course/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { fill } from '../../course/variables.ts'
-import { labOf } from '../../lab/study/study.ts'
+import { deskPrefix } from '../../desk.ts'
+import { labToWorkOn } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../study.ts'
@@ -9,8 +11,9 @@ import { openStudyToRead } from '../study.ts'
 /** `quorate read LAB`: prints the lesson, laid out for a terminal, or as Markdown for a file or a pipe. */
 export const run: CommandHandler<[string]> = async (context, labId) => {
   const { locale, columns, paint } = context
-  const { course, values } = await openStudyToRead(context)
-  const lab = labOf(course, labId)
+  const study = await openStudyToRead(context)
+  const [lab, { values }] = [labToWorkOn(study, labId), study]
+  if (keptCourse(context.home) !== undefined) context.remark(context.messages.class.ownValues(deskPrefix))
   const sections = (await readLesson(lab, locale)).map((section) => ({
     ...section,
     heading: fill(section.heading, values),

@@ -1,9 +1,9 @@
-import { labOf, openStudy } from '../../lab/study/study.ts'
+import { labToWorkOn, openStudy } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 import { bringTo } from './goto.ts'
 
 /** `quorate reset [LAB]`: rolls the controllers back to where a lab started; without a name, the lab opened last. */
 export const run: CommandHandler<[string | undefined]> = async (context, labId) => {
   const study = await openStudy(context.home, context.courseFolder)
-  return bringTo(context, study, labId === undefined ? study.current : labOf(study.course, labId))
+  return bringTo(context, study, labToWorkOn(study, labId ?? study.current.id))
 }

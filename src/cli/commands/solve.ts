@@ -5,7 +5,7 @@ import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { solveForLearner } from '../../lab/study/solve.ts'
-import { labOf, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
 import { sayForfeit } from '../forfeit.ts'
@@ -14,7 +14,7 @@ import { sayForfeit } from '../forfeit.ts'
 export const run: CommandHandler<[string, string | undefined]> = async (context, labId, task) => {
   const texts = context.messages.cli.solve
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labOf(study.course, labId)
+  const lab = labToWorkOn(study, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   const only = task && taskOf(lab, task).id

@@ -1,5 +1,5 @@
 import { callError } from '../../errors.ts'
-import { drillsToGrade, gradeExamined, labsToGrade, needsControllers } from '../../grade/examine.ts'
+import { drillsToGrade, gradeExamined, labsToGrade, needsControllers, studyToGrade } from '../../grade/examine.ts'
 import { signingKeyOf } from '../../grade/key.ts'
 import { seal } from '../../grade/seal.ts'
 import { longestJournal, studentId } from '../../grade/submission.ts'
@@ -31,7 +31,7 @@ export const writeSubmission = async (
   file: string
 ) => {
   const { home } = context
-  const study = await openStudy(home, context.courseFolder)
+  const study = await studyToGrade(home, await openStudy(home, context.courseFolder), labIds)
   const { course, values } = study
   const labs = labsToGrade(study, labIds)
   const drills = await drillsToGrade(study, labIds)
@@ -41,7 +41,7 @@ export const writeSubmission = async (
   const grade = await gradeExamined(context, study, labs, examined, drills)
   const submission = await submissionOf({ home, student, course, values, labs, examined, grade })
   await writeOut(file, seal(submission, await signingKeyOf(home)))
-  return { grade, submission }
+  return { grade, submission, study, labs, drills, examined }
 }
 
 /**

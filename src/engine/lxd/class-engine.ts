@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { callError, environmentError, QuorateError } from '../../errors.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
-import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity } from '../engine.ts'
+import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity, Shell } from '../engine.ts'
 import { type EngineTarget, LxdClient } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
@@ -27,6 +27,12 @@ class ClassControllers extends LxdControllers {
         const detail = error.cause instanceof Error ? error.cause.message : ''
         throw environmentError('class-restore-refused', { node, detail }, error)
       })
+  }
+
+  /** Bash saves each command at once, for `class history`. */
+  override openShell(...[node, size, environment = {}]: Parameters<Controllers['openShell']>): Promise<Shell> {
+    const PROMPT_COMMAND = `${environment['PROMPT_COMMAND'] ?? ':'}; history -a`
+    return super.openShell(node, size, { ...environment, PROMPT_COMMAND })
   }
 
   override withIdentity(identity: LabIdentity): Controllers {

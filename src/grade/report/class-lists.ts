@@ -39,7 +39,7 @@ export const lineOf = (
 `
 
 /** A text of the course, with `…` for values that differ per learner, and with its code as code. */
-const textOf = (text: string): Markup =>
+export const textOf = (text: string): Markup =>
   html`${text
     .replace(/\{\{[^{}]*\}\}/g, '…')
     .split('`')

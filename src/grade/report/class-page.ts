@@ -3,7 +3,7 @@ import type { Locale, Messages } from '../../i18n/messages.ts'
 import { weightOf } from '../finding.ts'
 import { type Gradebook, type GradebookRow, labGradeOf } from '../gradebook.ts'
 import type { GradedPart } from '../parts.ts'
-import { lineOf, nameOf, namesOf, stuckList } from './class-lists.ts'
+import { lineOf, nameOf, namesOf, stuckList, textOf } from './class-lists.ts'
 import { html, type Markup, page } from './markup.ts'
 import { signs, signsOf } from './signs.ts'
 
@@ -88,8 +88,18 @@ const gradeIn = (row: GradebookRow, lab: GradedPart) => labGradeOf(row, lab.id)
 const possibleIn = (made: ClassPage): number => made.parts.reduce((sum, { points }) => sum + points, 0)
 
 /** The first check of the course that a student fails. */
-const stuckAt = ({ grade }: GradebookRow): string =>
-  grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id ?? ''
+const stuckAt = ({ labs, locale }: ClassPage, { grade }: GradebookRow): Markup | undefined => {
+  const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
+  const [lab, name] = failed?.split('.') ?? []
+  const check = labs.find(({ id }) => id === lab)?.checks.find(({ id }) => id === name)
+  return failed === undefined ? undefined : html`${lab}: ${textOf(check?.title[locale] ?? failed)}`
+}
+
+/** Whether a student was graded without having done anything. */
+const hasNotBegun = ({ standing, grade }: GradebookRow): boolean =>
+  standing === 'graded' &&
+  grade?.credit === 0 &&
+  grade.labs.every(({ openedAt, points }) => openedAt === undefined && points === 0)
 
 const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup => {
   const words = made.messages.grade
@@ -99,7 +109,7 @@ const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup =
   if (lowest.length === 0) return html``
   return html`<h2>${words.class.lowest}</h2>
 <div class="scroll"><table><thead><tr><th>${words.student}<th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}</thead><tbody>${lowest.map(
-    (row) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}<td>${stuckAt(row)}
+    (row) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}<td>${stuckAt(made, row)}
 `
   )}</tbody></table></div>`
 }
@@ -155,9 +165,9 @@ const studentTable = (made: ClassPage): Markup => {
   )}</thead><tbody>${gradebook.rows.map(
     (
       row
-    ) => html`<tr><td>${nameOf(row)}<td class="${tones[row.standing]}">${words.class.standings[row.standing]}<td>${rounded(
+    ) => html`<tr><td>${nameOf(row)}<td class="${hasNotBegun(row) ? 'quiet' : tones[row.standing]}">${hasNotBegun(row) ? words.class.notBegun : words.class.standings[row.standing]}<td>${rounded(
       row.grade?.credit
-    )}<td>${stuckAt(row)}${labs.map((lab) => html`<td>${rounded(gradeIn(row, lab)?.credit)}`)}
+    )}<td>${stuckAt(made, row)}${labs.map((lab) => html`<td>${rounded(gradeIn(row, lab)?.credit)}`)}
 `
   )}</tbody></table></div>`
 }

@@ -1,6 +1,7 @@
 import type { CheckReport, CheckResult, Diagnosis, Difference, Evidence, OwnWords } from '../../check/outcome.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
+import { gradedLabs } from '../../course/exam.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text.ts'
@@ -76,7 +77,7 @@ export const documentOf = ({
   credit: grade.credit,
   durationMs: report.durationMs,
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
-    const lab = course.labs.find(({ id }) => id === graded.id)
+    const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
     if (lab === undefined)
       return graded.id === drillsPart && drills !== undefined ? [drillsOf(graded, drills, locale)] : []
     const results = report.labs.find(({ id }) => id === lab.id)?.checks ?? []

@@ -39,6 +39,7 @@ const style = `
 @media (prefers-color-scheme: dark) { :root { --good: #57c46f; --bad: #ff7b72; --warning: #e3b341; --quiet: #9aa4b2; } }
 * { box-sizing: border-box; }
 body { font: 16px/1.5 system-ui, "Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif; margin: 0 auto; max-width: 60rem; padding: 1rem; overflow-wrap: anywhere; }
+body:has(.credits) { max-width: 110rem; }
 h1 { font-size: 1.5rem; line-height: 1.25; margin: 0 0 .5rem; }
 h2 { font-size: 1.15rem; margin: 2rem 0 .5rem; padding-top: .5rem; border-top: 1px solid var(--line); }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: 0 1rem; margin: 0 0 1rem; }

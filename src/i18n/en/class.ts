@@ -17,6 +17,7 @@ export const classes = {
       removed: readonly string[]
       reweighted: readonly string[]
       exam: 'begins' | 'ends' | 'changes' | undefined
+      hasOtherExams: boolean
       hasOtherRules: boolean
     }) =>
       [
@@ -25,6 +26,7 @@ export const classes = {
         p.removed.length > 0 && `labs that go: ${p.removed.join(', ')}`,
         p.reweighted.length > 0 && `labs with other points: ${p.reweighted.join(', ')}`,
         p.exam && { begins: 'an exam begins', ends: 'the exam ends', changes: 'the exam changes' }[p.exam],
+        p.hasOtherExams && 'the planned exams change',
         p.hasOtherRules && 'deadlines or the rules of grading change'
       ]
         .filter(Boolean)
@@ -44,6 +46,37 @@ export const classes = {
   nextAdd: 'Add learners: quorate class add --roster FILE',
   nextOpen: 'Write their logins with quorate class list --out logins.csv, and start the seats with quorate class open.',
   nextGradebook: (folder: string) => `Make a table of the grades: quorate gradebook ${folder}`,
+  sameReason: 'failed for the same reason',
+  sent: 'sent',
+  sentLater: 'will get it when the desk is opened',
+  newPassword: (password: string) => `the new password is ${password}`,
+  ownValues: (prefix: string) =>
+    `The learners of your class have other addresses (${prefix}.x.x) and values of their own. Tell them not to copy from your screen.`,
+  assistant:
+    'Add this line to ~/.ssh/authorized_keys on this machine; delete it to end the access. The assistant opens the room with: ssh -t YOU@THIS-MACHINE',
+  closing: {
+    present: (p: { names: string; minutes: number }) =>
+      `Logged in: ${p.names}. They are warned now, and the desks close ${p.minutes} min later.`,
+    question: 'Close?',
+    warning: (minutes: number) =>
+      `Your desk closes in ${minutes} min. Save the files that you are editing; the rest of your work is kept.`
+  },
+  exam: {
+    withholding: 'Taking the solutions, hints and right answers of the exam off the desks',
+    ready: 'ready for the exam',
+    watching: (p: { opens: string; closes: string }) =>
+      `Learners can begin from ${p.opens} until ${p.closes}. Keep this command running and this machine awake. See the room in another terminal: quorate class`,
+    begun: (end: string) => `has begun, and has until ${end}`,
+    saved: 'the controllers are saved',
+    savedLate: (minutes: number) =>
+      `the controllers are saved ${minutes} min late, so only checks count that the journal shows as passed in time`,
+    interrupted: (id: string) =>
+      `The exam goes on, but nobody is saved at the end until you run again: quorate class exam ${id}`,
+    restoring: 'The exam is over. Giving the desks the whole course again',
+    restored: 'has the whole course',
+    notTaken: 'did not take the exam',
+    next: (id: string) => `Grade it: quorate class grade --lab ${id} --out DIR`
+  },
   list: {
     columns: ['learner', 'name', 'login', 'fetched'] as readonly string[],
     unfinished: 'not finished',
@@ -54,10 +87,11 @@ export const classes = {
     nobody: 'All servers answer. To replace a desk, name its learner: quorate class recover LEARNER',
     plan: (p: { name: string; isLost: boolean; at: string | undefined }) =>
       `${p.name} gets ${p.isLost ? 'a seat on another machine' : 'a new desk'}, with ${p.at === undefined ? 'no earlier work' : `the progress of ${p.at}`}.`,
-    question: 'Other files in these desks are lost. Go on?',
+    question: 'Other files in these desks are lost, such as notes and ssh keys that learners have added. Go on?',
     kept: 'has a new desk, and the same controllers',
-    moved: (p: { lab: string; server: string }) => `is on ${p.server}, at the start of the lab ${p.lab}`,
-    next: 'Passwords stay. Addresses and host keys are in: quorate class list --out logins.csv'
+    moved: (p: { lab: string | undefined; server: string }) =>
+      `is on ${p.server}, with new controllers${p.lab ? ` at the start of the lab ${p.lab}` : ''}`,
+    next: 'Passwords and host keys stay. New addresses are in: quorate class list --out logins.csv'
   },
   remove: {
     fetching: 'Fetching the latest work',
@@ -74,19 +108,35 @@ export const classes = {
     title: (p: { learners: number; running: number; hands: number }) =>
       `Class: ${learners(p.learners)}, desks running: ${p.running}, hands up: ${p.hands}`,
     columns: ['learner', 'lab/task', 'last green', 'red since', 'hints', 'now'] as readonly string[],
-    desks: { stopped: 'stopped', absent: 'desk is gone', silent: 'desk is silent', unreachable: 'server is silent' },
+    desks: {
+      stopped: 'stopped',
+      absent: 'desk is gone',
+      damaged: 'desk is damaged',
+      silent: 'desk is silent',
+      unreachable: 'server is silent'
+    },
     minutes: (count: number) =>
       count < 120 ? `${count} min` : count < 2880 ? `${Math.floor(count / 60)} h` : `${Math.floor(count / 1440)} d`,
     hand: (since: string) => `HAND ${since}`,
     drill: (name: string) => `drill ${name}`,
+    exam: (left: string) => `exam: ${left} left`,
+    examSaved: 'exam is saved',
+    draft: (to: string | undefined) => `To ${to ?? 'all'} (Enter sends, Esc cancels): `,
+    sent: 'Sent.',
     passed: 'passed',
     asking: 'Asking…',
     watching: (name: string) => `The lab of ${name}, read-only. The learner is told that you look.`,
-    keys: '↑↓ choose  Enter look at the lab  h lower the hand  q quit',
-    keysInLab: '↑↓ scroll  h lower the hand  q back'
+    keys: '↑↓ choose  Enter look  r reply  a say to all  h lower the hand  q quit',
+    keysInLab: '↑↓ scroll  r reply  h lower the hand  q back'
   },
   desk: {
-    welcome: 'This is your desk. Begin with: quorate. Raise your hand with: quorate ask',
+    welcome:
+      'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers, and can give you a new desk if this one breaks.',
+    unread: 'Your instructor has sent you a message. Read it with: quorate messages',
+    message: (text: string) => `From your instructor: ${text}`,
+    newMessage: 'New message: press m',
+    noMessages: 'There are no messages from an instructor.',
+    historyRead: 'Your instructor has read the last commands that you typed on your desk and your controllers.',
     raised: 'Your hand is up: your instructor sees it in the list of the class. Lower it with: quorate ask --done',
     lowered: 'Your hand is down.',
     handUp: 'Your hand is up',
@@ -181,7 +231,7 @@ export const classErrors = {
   }),
   'class-desk-stopped': (p: { name: string }) => ({
     message: `The desk of ${p.name} does not run.`,
-    fix: 'Start it: quorate class open LEARNER'
+    fix: `Start it: quorate class open ${p.name}`
   }),
   'class-script-failed': (p: { name: string; why: 'failed' | 'too-long' | 'too-much'; detail: string }) => ({
     message: `A command in ${p.name} ${{ failed: `failed: ${p.detail.replace(/\.?$/, '.')}`, 'too-long': 'did not end in time.', 'too-much': 'printed far more than it should.' }[p.why]}`,
@@ -213,6 +263,30 @@ export const classErrors = {
     fix: p.detail.includes('is forbidden')
       ? 'The engine has been updated. Your instructor mends that with `class add`; then repeat the command. Nothing is lost.'
       : 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB.'
+  }),
+  'desk-damaged': (_: object) => ({
+    message: 'This desk is damaged: files of Quorate have been deleted.',
+    fix: 'Ask your instructor to recover it. Your controllers and your fetched progress are kept.'
+  }),
+  'class-ssh-key': (p: { owner: string }) => ({
+    message: `The ssh key of ${p.owner} is not a public key.`,
+    fix: 'Use the one line of a file such as ~/.ssh/id_ed25519.pub. It begins with ssh-ed25519 or ssh-rsa.'
+  }),
+  'class-message': (p: { most: number }) => ({
+    message: `A message has 1 to ${p.most} characters.`,
+    fix: 'Write the text before --to, such as: quorate class say Five minutes left'
+  }),
+  'class-assist': (_: object) => ({
+    message: 'An assistant cannot run this command.',
+    fix: 'Give none to see the room, or one of: look LEARNER, history LEARNER, reply LEARNER TEXT, say TEXT, grade [LAB…], gradebook [LAB…]'
+  }),
+  'class-adjustment-student': (p: { path: string; student: string }) => ({
+    message: `${p.path} names ${p.student}, who is not in the class.`,
+    fix: 'Correct or remove that line. See the learners: quorate class list'
+  }),
+  'class-exam-lost': (p: { exam: string }) => ({
+    message: `The controllers that were saved at the end of the exam ${p.exam} do not exist any more.`,
+    fix: 'Give the grade by hand, with credit in the adjustments.'
   }),
   'desk-absent': (_: object) => ({
     message: 'This is not the desk of a class, so no instructor would see your hand.',

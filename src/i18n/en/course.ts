@@ -37,8 +37,10 @@ const forms: Record<Form, string> = {
   'correct-choice': 'at least one choice with correct: true',
   'package-name': 'the name of a Debian package, such as memcached',
   'command-name': 'the name of a command or an absolute path, such as chronyc',
-  moment: 'a date and time with its offset from UTC, such as 2026-03-01T23:59:00+01:00',
+  moment: 'a date with the year first, such as 2026-03-01 or 2026-03-01 14:30',
+  'time-zone': 'the name of a time zone, such as Europe/Berlin',
   exam: 'labs or drills, with at least one entry',
+  'one-kind-of-exam': 'either exam or exams',
   'drill-step': 'a step with one of run, script, power or bmc'
 }
 
@@ -109,6 +111,8 @@ const problems = {
   unknown: (p) => `There is no ${referents[p.of]} «${p.id}».${meant(p.nearest)}`,
   circular: (p) => `These need each other in a circle: ${p.ids.join(' -> ')}.`,
   'later-lab': (p) => `The lab «${p.lab}» is needed here but comes later in the course.`,
+  'exam-times': () => 'The exam has to close after it opens.',
+  'exam-gap': (p) => `The exam has to include «${p.lab}»: that lab needs one of its labs, and another one needs it.`,
   points: (p) => `The lab says ${p.found} points; its checks and questions add up to ${p.expected}.`,
   'same-text': () => 'The English and the Chinese text are the same: it was not translated.',
   'one-language-variable': (p) => `Only the ${p.locale} text uses {{${p.name}}}.`,

@@ -179,6 +179,7 @@ export const grade = {
     wrong: 'Questions answered wrong',
     /** Of those who got there. */
     stuckShare: (p: { count: number; of: number }) => `${p.count} of ${p.of}`,
+    notBegun: 'not begun',
     stuckAt: 'Stuck at',
     creditOf: (possible: number) => `Credit of ${possible}`,
     matrix: 'Students by checks',
@@ -289,8 +290,8 @@ export const gradeErrors = {
     message: `${p.path} has the names of its columns, but no student below them.`,
     fix: 'Export the list again, with the students of the class.'
   }),
-  'table-maximum': (p: { path: string; found: string }) => ({
-    message: `${p.path} does not state the maximum of its grades: «${p.found}» is no number above 0.`,
+  'table-maximum': (p: { path: string; found: string; place: string }) => ({
+    message: `${p.path} does not state the maximum of its grades${p.place && ` for ${p.place}`}: «${p.found}» is no number above 0.`,
     fix: 'Set a maximum for the assignment on the learning platform, and export the file again.'
   }),
   'moodle-columns': (p: { path: string }) => ({

@@ -5,6 +5,7 @@ import { course, courseErrors } from './course.ts'
 import { doctor, doctorErrors } from './doctor.ts'
 import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
+import { exam, examErrors } from './exam.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
@@ -21,6 +22,7 @@ export const en = {
   doctor,
   drill,
   engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
+  exam,
   grade,
   lab,
   live,
@@ -35,6 +37,7 @@ export const en = {
     ...doctorErrors,
     ...drillErrors,
     ...engineErrors,
+    ...examErrors,
     ...gradeErrors,
     ...labErrors,
     ...recordingsErrors,

@@ -346,6 +346,8 @@ export const tui = {
     experiment: { brief: 'experiment', long: 'show an experiment; again runs it, then stops it' },
     palette: { brief: 'actions', long: 'find an action by its name' },
     ask: { brief: 'hand', long: 'raise your hand for the instructor, or lower it' },
+    messages: { brief: 'messages', long: 'read the messages of your instructor' },
+    exam: { brief: 'exam', long: 'begin or end the exam' },
     language: { brief: '中文', long: '切换到中文' },
     help: { brief: 'all keys', long: 'all keys' },
     leave: { brief: 'quit', long: 'quit Quorate' },

@@ -18,6 +18,7 @@ export const classes: Messages['class'] = {
         p.removed.length > 0 && `去掉的实验：${p.removed.join('、')}`,
         p.reweighted.length > 0 && `分值改变的实验：${p.reweighted.join('、')}`,
         p.exam && { begins: '考试开始', ends: '考试结束', changes: '考试有变动' }[p.exam],
+        p.hasOtherExams && '考试安排有变动',
         p.hasOtherRules && '截止时间或评分规则有变动'
       ]
         .filter(Boolean)
@@ -36,6 +37,32 @@ export const classes: Messages['class'] = {
   nextAdd: '添加学生：quorate class add --roster 文件',
   nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
   nextGradebook: (folder) => `生成成绩表：quorate gradebook ${folder}`,
+  sameReason: '因同样的原因失败',
+  sent: '已发送',
+  sentLater: '课桌下次启动时会收到',
+  newPassword: (password) => `新密码是 ${password}`,
+  ownValues: (prefix) => `班级里的学生使用其他地址（${prefix}.x.x）和各自的参数值。请提醒他们不要照抄你的屏幕。`,
+  assistant:
+    '请把这一行加到本机的 ~/.ssh/authorized_keys；删除这一行即可收回权限。助教查看班级的命令：ssh -t 你的用户名@本机',
+  closing: {
+    present: (p) => `已登录的学生：${p.names}。他们现在会收到提醒，课桌在 ${p.minutes} 分钟后关闭。`,
+    question: '关闭吗？',
+    warning: (minutes) => `你的课桌将在 ${minutes} 分钟后关闭。请保存正在编辑的文件；其余的作业都会保留。`
+  },
+  exam: {
+    withholding: '正在从课桌上撤下考试的参考解答、提示和正确答案',
+    ready: '已可以参加考试',
+    watching: (p) =>
+      `学生可以在 ${p.opens} 至 ${p.closes} 之间开始考试。请让这条命令一直运行，不要让本机休眠。在另一个终端查看班级：quorate class`,
+    begun: (end) => `已开始，${end} 结束`,
+    saved: '控制节点已保存',
+    savedLate: (minutes) => `控制节点晚了 ${minutes} 分钟才保存，因此只有日志里按时通过的检查才计分`,
+    interrupted: (id) => `考试仍在进行，但到时间后不会保存任何人的控制节点，直到你再次运行：quorate class exam ${id}`,
+    restoring: '考试已结束。正在把完整的课程放回课桌',
+    restored: '已恢复完整的课程',
+    notTaken: '没有参加考试',
+    next: (id) => `评分：quorate class grade --lab ${id} --out 目录`
+  },
   list: {
     columns: ['学生', '姓名', '登录', '取回时间'],
     unfinished: '尚未建完',
@@ -46,10 +73,10 @@ export const classes: Messages['class'] = {
     nobody: '所有服务器都有应答。要更换某张课桌，请指明学生：quorate class recover 学生',
     plan: (p) =>
       `${p.name} 将得到${p.isLost ? '另一台机器上的座位' : '一张新课桌'}，${p.at === undefined ? '没有此前的进度' : `进度恢复到 ${p.at}`}。`,
-    question: '这些课桌里的其他文件会丢失。继续吗？',
+    question: '这些课桌里的其他文件会丢失，例如笔记和学生自己添加的 ssh 公钥。继续吗？',
     kept: '已换上新课桌，控制节点不变',
-    moved: (p) => `已在 ${p.server} 上，从实验 ${p.lab} 的起点继续`,
-    next: '密码不变。地址和主机密钥见：quorate class list --out logins.csv'
+    moved: (p) => `已在 ${p.server} 上，控制节点是新的${p.lab ? `，从实验 ${p.lab} 的起点继续` : ''}`,
+    next: '密码和主机密钥不变。新的地址见：quorate class list --out logins.csv'
   },
   remove: {
     fetching: '正在取回最新进度',
@@ -64,7 +91,13 @@ export const classes: Messages['class'] = {
   room: {
     title: (p) => `班级：${p.learners} 名学生，${p.running} 张课桌在运行，${p.hands} 人举手`,
     columns: ['学生', '实验/任务', '最近通过', '持续未通过', '提示', '当前'],
-    desks: { stopped: '已停止', absent: '课桌已不存在', silent: '课桌无应答', unreachable: '服务器无应答' },
+    desks: {
+      stopped: '已停止',
+      absent: '课桌已不存在',
+      damaged: '课桌已损坏',
+      silent: '课桌无应答',
+      unreachable: '服务器无应答'
+    },
     minutes: (count) =>
       count < 120
         ? `${count} 分钟`
@@ -73,14 +106,24 @@ export const classes: Messages['class'] = {
           : `${Math.floor(count / 1440)} 天`,
     hand: (since) => `举手 ${since}`,
     drill: (name) => `演习 ${name}`,
+    exam: (left) => `考试还剩 ${left}`,
+    examSaved: '考试已保存',
+    draft: (to) => `发给${to === undefined ? '全体' : ` ${to}`}（Enter 发送，Esc 取消）：`,
+    sent: '已发送。',
     passed: '已通过',
     asking: '正在询问…',
     watching: (name) => `${name} 的实验（只读）。学生会看到你正在查看。`,
-    keys: '↑↓ 选择  Enter 查看实验  h 放下举手  q 退出',
-    keysInLab: '↑↓ 滚动  h 放下举手  q 返回'
+    keys: '↑↓ 选择  Enter 查看实验  r 回复  a 通知全体  h 放下举手  q 退出',
+    keysInLab: '↑↓ 滚动  r 回复  h 放下举手  q 返回'
   },
   desk: {
-    welcome: '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask',
+    welcome:
+      '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令；课桌损坏时，教师可以给你换一张新的。',
+    unread: '教师给你发了消息。阅读消息：quorate messages',
+    message: (text) => `来自教师：${text}`,
+    newMessage: '有新消息：按 m',
+    noMessages: '没有来自教师的消息。',
+    historyRead: '教师查看了你最近在课桌和控制节点上输入的命令。',
     raised: '你已举手，教师会在班级列表里看到。要放下，请运行：quorate ask --done',
     lowered: '你的手已放下。',
     handUp: '你已举手',
@@ -165,7 +208,7 @@ export const classErrors = {
     message: '课桌已经不存在了。',
     fix: '用最近取回的进度新建一张：quorate class recover 学生'
   }),
-  'class-desk-stopped': (p) => ({ message: `${p.name} 的课桌没有运行。`, fix: '启动它：quorate class open 学生' }),
+  'class-desk-stopped': (p) => ({ message: `${p.name} 的课桌没有运行。`, fix: `启动它：quorate class open ${p.name}` }),
   'class-script-failed': (p) => ({
     message: `${p.name} 里的一条命令${{ failed: `失败了：${p.detail}。`, 'too-long': '没有按时结束。', 'too-much': '输出的内容远超预期。' }[p.why]}`,
     fix: '请再运行一次。如果学生弄坏了课桌，请更换：quorate class recover 学生'
@@ -192,6 +235,30 @@ export const classErrors = {
     fix: p.detail.includes('is forbidden')
       ? '引擎更新过了。请教师运行 `class add` 修复，然后再运行一次。不会丢失任何内容。'
       : '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验。'
+  }),
+  'desk-damaged': (_) => ({
+    message: '这张课桌已损坏：Quorate 的文件被删除了。',
+    fix: '请让教师恢复它。你的控制节点和已取回的进度都会保留。'
+  }),
+  'class-ssh-key': (p) => ({
+    message: `${p.owner} 的 ssh 密钥不是公钥。`,
+    fix: '请使用 ~/.ssh/id_ed25519.pub 这类文件里的那一行，它以 ssh-ed25519 或 ssh-rsa 开头。'
+  }),
+  'class-message': (p) => ({
+    message: `消息的长度应为 1 到 ${p.most} 个字符。`,
+    fix: '请把内容写在 --to 之前，例如：quorate class say 还剩五分钟'
+  }),
+  'class-assist': (_) => ({
+    message: '助教不能运行这条命令。',
+    fix: '不带命令可查看班级，也可以使用：look 学生、history 学生、reply 学生 内容、say 内容、grade [实验…]、gradebook [实验…]'
+  }),
+  'class-adjustment-student': (p) => ({
+    message: `${p.path} 里的 ${p.student} 不在班级中。`,
+    fix: '请改正或删除那一行。查看学生名单：quorate class list'
+  }),
+  'class-exam-lost': (p) => ({
+    message: `考试 ${p.exam} 结束时保存的控制节点已经不存在了。`,
+    fix: '请在调整文件里用 credit 手动给分。'
   }),
   'desk-absent': (_) => ({
     message: '这里不是班级的课桌，没有教师会看到你举手。',

@@ -37,8 +37,10 @@ const forms: Record<Form, string> = {
   'correct-choice': '至少有一个选项写着 correct: true',
   'package-name': 'Debian 软件包的名称，例如 memcached',
   'command-name': '命令名或绝对路径，例如 chronyc',
-  moment: '带 UTC 偏移的日期和时间，例如 2026-03-01T23:59:00+08:00',
+  moment: '年份在前的日期，例如 2026-03-01 或 2026-03-01 14:30',
+  'time-zone': '时区的名称，例如 Asia/Shanghai',
   exam: 'labs 或 drills，其中至少有一项',
+  'one-kind-of-exam': 'exam 和 exams 中的一个',
   'drill-step': '带有 run、script、power、bmc 之一的步骤'
 }
 
@@ -109,6 +111,8 @@ const problems = {
   unknown: (p) => `没有${referents[p.of]}“${p.id}”。${meant(p.nearest)}`,
   circular: (p) => `它们循环依赖：${p.ids.join(' -> ')}。`,
   'later-lab': (p) => `这里依赖实验“${p.lab}”，它在课程中却排在后面。`,
+  'exam-times': () => '考试的结束时间必须晚于开放时间。',
+  'exam-gap': (p) => `考试必须包含“${p.lab}”：它依赖考试中的一个实验，而考试中的另一个实验又依赖它。`,
   points: (p) => `实验写的是 ${p.found} 分，检查与题目的分数合计为 ${p.expected} 分。`,
   'same-text': () => '英文与中文完全相同：没有翻译。',
   'one-language-variable': (p) => `{{${p.name}}} 只出现在 ${p.locale} 的文字里。`,

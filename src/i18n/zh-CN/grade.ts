@@ -170,6 +170,7 @@ export const grade = {
     wrong: '答错的题目',
     /** Of those who got there. */
     stuckShare: (p: { count: number; of: number }) => `${p.of} 人中 ${p.count} 人`,
+    notBegun: '尚未开始',
     stuckAt: '卡在',
     creditOf: (possible: number) => `得分（满分 ${possible}）`,
     matrix: '学生与检查对照',
@@ -280,8 +281,8 @@ export const gradeErrors = {
     message: `${p.path} 只有列名，下面没有任何学生。`,
     fix: '请重新导出名单，并包含班里的学生。'
   }),
-  'table-maximum': (p: { path: string; found: string }) => ({
-    message: `${p.path} 没有写明满分是多少：“${p.found}”不是大于 0 的数。`,
+  'table-maximum': (p: { path: string; found: string; place: string }) => ({
+    message: `${p.path} 没有写明${p.place && `“${p.place}”的`}满分是多少：“${p.found}”不是大于 0 的数。`,
     fix: '请在教学平台上为这项作业设置满分，再重新导出文件。'
   }),
   'moodle-columns': (p: { path: string }) => ({

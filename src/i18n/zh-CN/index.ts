@@ -6,6 +6,7 @@ import { course, courseErrors } from './course.ts'
 import { doctor, doctorErrors } from './doctor.ts'
 import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
+import { exam, examErrors } from './exam.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
@@ -22,6 +23,7 @@ export const zhCN = {
   doctor,
   drill,
   engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
+  exam,
   grade,
   lab,
   live,
@@ -36,6 +38,7 @@ export const zhCN = {
     ...doctorErrors,
     ...drillErrors,
     ...engineErrors,
+    ...examErrors,
     ...gradeErrors,
     ...labErrors,
     ...recordingsErrors,

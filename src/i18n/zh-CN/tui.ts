@@ -327,6 +327,8 @@ export const tui = {
     experiment: { brief: '演练', long: '查看一次演练；再按一次开始，再按一次停止' },
     palette: { brief: '操作', long: '按名称查找操作' },
     ask: { brief: '举手', long: '向教师举手，或把手放下' },
+    messages: { brief: '消息', long: '阅读教师的消息' },
+    exam: { brief: '考试', long: '开始或结束考试' },
     language: { brief: 'English', long: 'switch to English' },
     help: { brief: '全部按键', long: '全部按键' },
     leave: { brief: '退出', long: '退出 Quorate' },

@@ -1,3 +1,4 @@
+import { isInDesk } from '../../desk.ts'
 import type { Engine, Job } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { callError, environmentError } from '../../errors.ts'
@@ -8,6 +9,7 @@ import { isRollbackDue, rollBack } from '../snapshots/rollback.ts'
 import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
+import { ensureLearner } from '../store/learner.ts'
 import { acquire, type Lock } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
@@ -39,6 +41,7 @@ export interface LabHandle extends OpenLab {
 /** The record of the lab. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another `--engine` */
 export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRecord> => {
   const record = await readRecord(home)
+  if (record === undefined && isInDesk()) await ensureLearner(home)
   if (record === undefined) throw environmentError('lab-absent', {})
   if (engine !== undefined && engine !== record.engine) {
     throw callError('lab-elsewhere', { engine: record.engine, asked: engine })

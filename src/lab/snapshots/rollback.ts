@@ -8,11 +8,12 @@ import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } fro
 /** The names of the snapshots to which the controllers are rolled back. They exist only until then. */
 const gradePoint = 'grade/before'
 export const drillPoint = 'drill/before'
+export const examPoint = 'exam/before'
 
 const findRollbackPoint = (record: LabRecord): SnapshotRecord | undefined =>
-  record.snapshots.find(({ name }) => name === gradePoint || name === drillPoint)
+  record.snapshots.find(({ name }) => [gradePoint, drillPoint, examPoint].includes(name))
 
-/** Whether a grade or a drill has yet to roll the controllers back: it was killed, or still runs. */
+/** Whether a grade, a drill or an exam has yet to roll the controllers back: it was killed, or still runs. */
 export const isRollbackDue = (record: LabRecord): boolean => findRollbackPoint(record) !== undefined
 
 /** Restores and deletes the snapshot. With the intent `replace`, it only deletes it. */

@@ -27,7 +27,7 @@ export const saveSnapshot = async (
   lab: OpenLab,
   name: string,
   job: Job,
-  options: { readonly lab?: string } = {}
+  options: { readonly lab?: string; readonly key?: string | undefined } = {}
 ): Promise<LabRecord> => {
   const { home, controllers } = lab
   if (lab.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
@@ -45,7 +45,7 @@ export const saveSnapshot = async (
     }
     return { vitalsOf, health: await readHealth(readers.facts, (node) => vitalsOf(node).services) }
   })
-  const pending: Pending = { action: 'save', name, key: `s-${randomBytes(5).toString('hex')}` }
+  const pending: Pending = { action: 'save', name, key: options.key ?? `s-${randomBytes(5).toString('hex')}` }
   const snapshot: SnapshotRecord = {
     name,
     key: pending.key,

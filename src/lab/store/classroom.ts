@@ -1,4 +1,4 @@
-// Signals between a learner's desk and the instructor: a raised hand, and that the instructor is looking.
+// Signals between a learner's desk and the instructor: a raised hand, that the instructor is looking, rules and messages.
 
 import { stat } from 'node:fs/promises'
 import { z } from 'zod'
@@ -28,12 +28,42 @@ export const toggleHand = async (home: Home): Promise<unknown> =>
 /** The instructor's program writes its note again within this time as long as it looks, in milliseconds. */
 export const watchedFor = 15_000
 
+const briefingSchema = z.object({
+  /** The exam that the instructor holds, until this learner's controllers are saved. */
+  exam: z.string().optional(),
+  extraMinutes: z.number().default(0),
+  /** The learner's own deadlines, by lab. */
+  due: z.record(z.string(), z.string()).default({})
+})
+export type Briefing = z.infer<typeof briefingSchema>
+
+/** It only informs: grades go by the instructor's own files. */
+export const readBriefing = async (home: Home): Promise<Briefing> =>
+  (await readJson(home.briefing, briefingSchema).catch(() => undefined)) ?? briefingSchema.parse({})
+
+const messagesSchema = z.array(z.object({ at: z.iso.datetime(), text: z.string() }))
+export type InstructorMessage = z.infer<typeof messagesSchema>[number]
+
+/** Oldest first. */
+export const readMessages = async (home: Home): Promise<readonly InstructorMessage[]> =>
+  (await readJson(home.messages, messagesSchema).catch(() => undefined)) ?? []
+
+export const noteMessagesRead = (home: Home): Promise<void> => writeJson(home.messagesRead, new Date())
+
 export interface Classroom {
   readonly isHandUp: boolean
   readonly isWatched: boolean
+  readonly hasNewMessage: boolean
 }
 
+const writtenAt = async (path: string): Promise<number> => (await stat(path).catch(() => undefined))?.mtimeMs ?? 0
+
 export const readClassroom = async (home: Home): Promise<Classroom> => {
-  const [hand, note] = await Promise.all([readHand(home), stat(home.watched).catch(() => undefined)])
-  return { isHandUp: hand !== undefined, isWatched: note !== undefined && Date.now() - note.mtimeMs < watchedFor }
+  const [hand, watched, sent, read] = await Promise.all([
+    readHand(home),
+    writtenAt(home.watched),
+    writtenAt(home.messages),
+    writtenAt(home.messagesRead)
+  ])
+  return { isHandUp: hand !== undefined, isWatched: Date.now() - watched < watchedFor, hasNewMessage: sent > read }
 }

@@ -47,6 +47,10 @@ export interface Home {
   /** In a desk: the learner's raised hand, and the instructor's note while looking at the lab. */
   readonly hand: string
   readonly watched: string
+  /** In a desk: the instructor's rules and messages for this learner, and a file that is written when the messages are read. */
+  readonly briefing: string
+  readonly messages: string
+  readonly messagesRead: string
   /** Files that can be created again, such as images. */
   readonly cache: string
   /** A folder for each lab, for engines that have no storage of their own. */
@@ -82,6 +86,9 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     recordings: file('drills/recordings'),
     hand: file('hand.json'),
     watched: file('watched'),
+    briefing: file('briefing.json'),
+    messages: file('messages.json'),
+    messagesRead: file('messages-read'),
     cache: file('cache'),
     machines: file('machines')
   }

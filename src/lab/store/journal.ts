@@ -1,54 +1,13 @@
 import { createHash } from 'node:crypto'
 import { open, readFile } from 'node:fs/promises'
-import { z } from 'zod'
 import { environmentError } from '../../errors.ts'
+import { currentView } from './attempts.ts'
 import { isMissing, writingState } from './files.ts'
 import type { Home } from './home.ts'
+import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
 import { waitForLock } from './lock.ts'
 
-const outcome = z.enum(['pass', 'fail', 'not-yet', 'blocked', 'error'])
-
-const eventSchema = z.discriminatedUnion('event', [
-  z.object({ event: z.literal('lab-created'), id: z.string(), engine: z.string(), prefix: z.string() }),
-  z.object({ event: z.literal('lab-destroyed'), id: z.string() }),
-  z.object({ event: z.literal('opened'), lab: z.string() }),
-  z.object({
-    event: z.literal('checked'),
-    lab: z.string(),
-    outcome,
-    points: z.number(),
-    possible: z.number(),
-    checks: z.record(z.string(), outcome)
-  }),
-  z.object({ event: z.literal('passed'), lab: z.string() }),
-  z.object({ event: z.literal('hint'), lab: z.string(), task: z.string(), rung: z.int().min(1).max(3) }),
-  z.object({
-    event: z.literal('answered'),
-    lab: z.string(),
-    question: z.string(),
-    answer: z.string(),
-    right: z.boolean()
-  }),
-  z.object({ event: z.literal('solved'), lab: z.string(), task: z.string() }),
-  z.object({ event: z.literal('went-to'), lab: z.string() }),
-  z.object({ event: z.literal('drill-begun'), drill: z.string(), run: z.string(), isPractice: z.boolean() }),
-  z.object({
-    event: z.literal('drill-ended'),
-    drill: z.string(),
-    run: z.string(),
-    score: z.number(),
-    /** Of the recording, without the learner's notes. */
-    digest: z.string()
-  }),
-  z.object({ event: z.literal('snapshot-saved'), name: z.string() }),
-  z.object({ event: z.literal('snapshot-restored'), name: z.string() }),
-  z.object({ event: z.literal('snapshot-deleted'), name: z.string() })
-])
-export type JournalEvent = z.infer<typeof eventSchema>
-
-/** An event with its time and the hash of the line before it. */
-const lineSchema = z.intersection(z.object({ at: z.string(), previous: z.string() }), eventSchema)
-export type JournalLine = z.infer<typeof lineSchema>
+export type { JournalEvent, JournalLine }
 
 export interface SubmittedJournal {
   readonly lines: readonly JournalLine[]
@@ -96,13 +55,13 @@ const readText = async (home: Home): Promise<string> => {
   }
 }
 
-/** All events, oldest first. */
+/** The events that count now, oldest first: see `currentView`. */
 export const readJournal = async (home: Home): Promise<readonly JournalLine[]> => {
   const lines = wholeLines(await readText(home))
     .split('\n')
     .filter((line) => line !== '')
   try {
-    return lines.map((line) => lineSchema.parse(JSON.parse(line)))
+    return currentView(lines.map((line) => lineSchema.parse(JSON.parse(line))))
   } catch (error) {
     throw environmentError('file-damaged', { path: home.journal }, error)
   }

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { defect, QuorateError } from '../../errors.ts'
+import { isInDesk } from '../../desk.ts'
+import { defect, environmentError, QuorateError } from '../../errors.ts'
 import { createJson, readJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
@@ -16,11 +17,13 @@ export const writeLearner = (home: Home, learner: Learner): Promise<void> => wri
 /**
  * The learner of this home. The first call creates the seed. The process of a new lab's services may call this at the same time
  * as the program: both get the same seed, or the password in the lesson would not be that of the virtual BMC.
- * @throws environment error `state-unwritable`
+ * @throws environment error `state-unwritable`, or `desk-damaged`
  */
 export const ensureLearner = async (home: Home): Promise<Learner> => {
   const known = await readJson(home.learner, learnerSchema)
   if (known !== undefined) return known
+  // The instructor has written it, and another seed would give other values.
+  if (isInDesk()) throw environmentError('desk-damaged', {})
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
   if (await createJson(home.learner, drawn)) return drawn
   const first = await readJson(home.learner, learnerSchema)

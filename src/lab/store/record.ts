@@ -48,7 +48,9 @@ const recordSchema = z.object({
   generations: perNode(z.int().positive()),
   /** How much slower the processor of a controller was than the reference at the last `up`. The budgets of drills grow with it. */
   slowness: z.number().min(1),
-  snapshots: z.array(snapshotSchema)
+  snapshots: z.array(snapshotSchema),
+  /** During an exam: the snapshots from before it, which the learner cannot use meanwhile. */
+  homework: z.array(snapshotSchema).optional()
 })
 /** The lab of this home: `lab.json`. */
 export type LabRecord = z.infer<typeof recordSchema>

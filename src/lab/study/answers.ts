@@ -1,9 +1,12 @@
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { type Answer, choiceLetter, judge, readAnswer, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema.ts'
+import { callError } from '../../errors.ts'
+import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readJournal } from '../store/journal.ts'
 import { progressOf } from './progress.ts'
+import { stateOfExam } from './schedule.ts'
 import type { Study } from './study.ts'
 
 /** An answer as it was typed. */
@@ -28,7 +31,7 @@ export const noteAnswer = async (home: Home, lab: CourseLab, given: GivenAnswer)
   return true
 }
 
-/** The verdict on a recorded answer. */
+/** The verdict on a recorded answer. In an exam there is none, and `right` is false. */
 export interface Given extends Verdict {
   /** Only the first answer counts, because the explanation after it reveals the right one. */
   readonly counts: boolean
@@ -68,8 +71,14 @@ export const giveAnswer = async (
 ): Promise<Given | undefined> => {
   const answer = readAnswer(question, typed)
   if (answer === undefined) return undefined
-  const verdict = judge(question, answer, study.values)
-  const counts = !isAnswered(study, lab, question)
+  const { exam } = study
+  if (exam !== undefined) {
+    const briefing = study.briefing && (await readBriefing(home))
+    if (stateOfExam({ ...study, briefing }, exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
+  }
+  const verdict: Verdict =
+    exam === undefined ? judge(question, answer, study.values) : { right: false, points: 0, explanations: [] }
+  const counts = exam !== undefined || !isAnswered(study, lab, question)
   const given = { question: question.id, answer: asInCourse(lab, question, answer, typed), right: verdict.right }
   return { ...verdict, counts, passesLab: await noteAnswer(home, lab, given) }
 }

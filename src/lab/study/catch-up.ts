@@ -10,7 +10,7 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { type LabRecord, readRecord } from '../store/record.ts'
 import { providePackages } from './packages.ts'
 import { solveForLearner } from './solve.ts'
-import { noteOpened, type Study } from './study.ts'
+import { closureError, noteOpened, type Study } from './study.ts'
 
 const has = ({ record }: OpenLab, name: string): boolean => record.snapshots.some((snapshot) => snapshot.name === name)
 
@@ -105,6 +105,8 @@ const solveUpTo = async (open: OpenLab, study: Study, lab: CourseLab, job: Job, 
   const { snapshot, between } = nearestBefore(lab, study.course, open.record, await readJournal(open.home))
   const asked = between.find(({ id }) => isInExam(study.course, id))
   if (asked !== undefined) throw callError('exam-no-help', { lab: asked.id })
+  const [closed] = between.flatMap(({ id }) => closureError(study, id) ?? [])
+  if (closed !== undefined) throw closed
   const back = await restoreByName(open, snapshot, job)
   for (const candidate of between) {
     await solveForLearner(back, candidate, study.values, job, {

@@ -1,24 +1,34 @@
 import type { Course, CourseLab } from '../../course/course.ts'
+import { courseInExam, examAsLab, examsOf, findExam } from '../../course/exam.ts'
 import { loadCourse } from '../../course/loader.ts'
-import type { TaskDefinition } from '../../course/schema.ts'
+import { judge, readAnswer } from '../../course/quiz.ts'
+import type { ScheduledExam, TaskDefinition } from '../../course/schema.ts'
 import { type Values, valuesOf } from '../../course/variables.ts'
-import { callError } from '../../errors.ts'
+import { isInDesk } from '../../desk.ts'
+import { callError, type QuorateError } from '../../errors.ts'
 import { nearest } from '../../nearest.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
 import { version } from '../../version.ts'
+import { attemptsOf, runningAttempt } from '../store/attempts.ts'
+import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
 import { type LabProgress, progressOf } from './progress.ts'
+import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 
 /** A course with the values and progress of one learner. */
-export interface Study {
+export interface Study extends Calendar {
+  /** During an exam it has only the labs of that exam. Values, progress and journal are then the exam's, too. */
   readonly course: Course
+  readonly exam: ScheduledExam | undefined
+  /** Labs that are no homework now, by id. */
+  readonly closed: ReadonlyMap<string, Closure>
   readonly values: Values
   /** Determines what differs between learners: the values, and the order of choices. */
   readonly seed: string
-  /** By lab id. */
+  /** By the id of a lab or an exam. */
   readonly progress: ReadonlyMap<string, LabProgress>
   readonly journal: readonly JournalLine[]
   /** The lab that was opened last, else the first one. */
@@ -27,20 +37,79 @@ export interface Study {
 
 /** Reads a course, and the learner's values and progress. It needs no machines. */
 export const openStudy = async (home: Home, courseFolder: string): Promise<Study> => {
-  const [course, learner, record, journal] = await Promise.all([
+  const [whole, { seed }, record, journal, briefing] = await Promise.all([
     loadCourse(courseFolder, { folder: home.cache, version }),
     readLearner(home),
     readRecord(home),
-    readJournal(home)
+    readJournal(home),
+    isInDesk() ? readBriefing(home) : undefined
   ])
-  const values = valuesOf(course.file.variables, learner.seed, topologyOf(record?.prefix ?? defaultPrefix))
+  const attempt = runningAttempt(journal)
+  const exam = findExam(whole, attempt?.exam)
+  if (attempt !== undefined && exam === undefined)
+    throw callError('exam-not-in-course', { exam: attempt.exam.slice(0, 80) })
+  const course = exam === undefined ? whole : courseInExam(whole, exam)
+  const valuesIn = (of: ScheduledExam | undefined): Values =>
+    valuesOf(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), of?.id)
   const opened = journal.findLast((line) => line.event === 'opened' && course.labs.some(({ id }) => id === line.lab))
-  const first = course.labs[0]
-  const last = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab)
-  const current = last ?? first
+  const current = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0]
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
-  return { course, values, seed: learner.seed, progress: progressOf(course.labs, journal), journal, current }
+  const closed = exam === undefined ? closedLabs(course, Date.now()) : new Map<string, Closure>()
+  const progress = new Map(progressOf(course.labs, journal))
+  for (const [id, at] of progress) {
+    if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })
+    // Right answers are not told, so each answered question is done.
+    if (exam !== undefined) progress.set(id, { ...at, understood: Object.keys(at.answers) })
+  }
+  for (const one of exam === undefined ? examsOf(course) : []) {
+    const lab = examAsLab(course, one)
+    const isSecret = one.withheld || Date.now() < Date.parse(one.closes)
+    for (const entry of progressOf([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one))))
+      progress.set(...entry)
+  }
+  return {
+    course,
+    exam,
+    closed,
+    values: valuesIn(exam),
+    seed,
+    progress,
+    journal,
+    current,
+    attempts: attemptsOf(journal),
+    briefing
+  }
 }
+
+/** Judges the answers of an exam, which the journal has without a verdict. */
+const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
+  journal.map((line) => {
+    if (line.event !== 'answered' || line.lab !== lab.id) return line
+    const question = lab.quiz.find(({ id }) => id === line.question)
+    const answer = question && readAnswer(question, line.answer)
+    return question && answer ? { ...line, right: judge(question, answer, values).right } : line
+  })
+
+/** The error for a lab that is closed now. */
+export const closureError = ({ closed, course }: Study, lab: string): QuorateError | undefined => {
+  const closure = closed.get(lab)
+  if (closure === undefined) return undefined
+  return closure.why === 'not-yet'
+    ? callError('lab-not-open', { lab, until: closure.until, timeZone: course.file.grading?.timeZone })
+    : callError('lab-in-exam', { lab, exam: closure.exam })
+}
+
+/** A lab to work on. @throws call errors where it is unknown, closed, or not part of the exam that runs */
+export const labToWorkOn = (study: Study, id: string): CourseLab => {
+  const { exam } = study
+  if (exam !== undefined && !exam.labs.includes(id)) throw examRunning(exam)
+  const error = closureError(study, id)
+  if (error !== undefined) throw error
+  return labOf(study.course, id)
+}
+
+export const examRunning = ({ id, labs }: ScheduledExam): QuorateError =>
+  callError('exam-running', { exam: id, labs: labs.join(', ') })
 
 /** Makes a lab the current one. */
 export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {

@@ -7,12 +7,15 @@ import { pause } from '../../pause.ts'
 import { fit } from '../../terminal/cells.ts'
 import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
+import { stripControl } from '../../text.ts'
 import { keysIn } from '../frame/keys.ts'
 import { textOf } from '../frame/notice.ts'
 
 export interface RoomAccess {
   look(): Promise<readonly RoomRow[]>
   lowerHand(student: string): Promise<void>
+  /** Sends a message to one learner, or to all. */
+  say(text: string, student: string | undefined): Promise<void>
   /** Shows the checks of a learner's lab, again and again until the signal aborts. */
   watch(student: string, signal: AbortSignal, show: (text: string) => void): Promise<void>
 }
@@ -58,6 +61,12 @@ const useLab = ({ access, messages }: RoomProps, student: string | undefined, co
   return text
 }
 
+/** A message that is being typed; without a learner, to all. */
+interface Draft {
+  readonly to: string | undefined
+  readonly text: string
+}
+
 /** The room of a class, or the lab of one of its learners. */
 const RoomScreen = (props: RoomProps): ReactElement => {
   const { access, messages, paint } = props
@@ -70,6 +79,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const [watched, setWatched] = useState<string>()
   const [scrolled, setScrolled] = useState(0)
   const [problem, setProblem] = useState<string>()
+  const [draft, setDraft] = useState<Draft>()
   const lab = useLab(props, watched, columns)?.split('\n') ?? [words.asking]
   const index = Math.max(0, rows?.findIndex(({ student }) => student === chosen) ?? 0)
   const row = rows?.[index]
@@ -84,13 +94,31 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     pageDown: room,
     ' ': room
   }
+  const type = ({ to, text: before }: Draft, keys: readonly string[]): void => {
+    const letters = Array.from(before)
+    for (const name of keys) {
+      if (name === 'backspace') letters.pop()
+      else if (Array.from(name).length === 1) letters.push(name)
+    }
+    const text = stripControl(letters.join(''))
+    const isDone = keys.some((name) => ['return', 'escape', 'ctrl+c'].includes(name))
+    setDraft(isDone ? undefined : { to, text })
+    if (keys.includes('return') && text.trim() !== '')
+      access.say(text, to).then(
+        () => setProblem(words.sent),
+        (error) => setProblem(textOf(error, messages))
+      )
+  }
   useInput((input, key) => {
     const keys = keysIn(input, key)
+    if (draft !== undefined) return type(draft, keys)
     const step = keys.reduce((sum, name) => sum + (steps[name] ?? 0), 0)
     const isBack = keys.includes('q') || keys.includes('escape')
     setProblem(undefined)
     if (keys.includes('ctrl+c') || (isBack && watched === undefined)) exit()
     else if (isBack) setWatched(undefined)
+    else if (input === 'a') setDraft({ to: undefined, text: '' })
+    else if (input === 'r' && row !== undefined) setDraft({ to: watched ?? row.student, text: '' })
     else if (keys.includes('h') && row !== undefined)
       access.lowerHand(watched ?? row.student).catch((error) => setProblem(textOf(error, messages)))
     else if (watched !== undefined) setScrolled(Math.max(0, Math.min(scrolled + step, lab.length - room - 1)))
@@ -122,7 +150,9 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     paint('strong', fit(title, columns)),
     ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
     paint('warning', fit(problem ?? row?.hand?.question ?? '', columns)),
-    paint('quiet', fit(watched === undefined ? words.keys : words.keysInLab, columns))
+    draft === undefined
+      ? paint('quiet', fit(watched === undefined ? words.keys : words.keysInLab, columns))
+      : (wrapText(`${words.draft(draft.to)}${draft.text}_`, columns).at(-1) ?? '')
   ].join('\n')
   return (
     <Box width={columns} height={height}>

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
+import { closureError } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { type Size, windowStart } from '../frame/layout.ts'
@@ -33,7 +34,7 @@ const stateRows = { most: 13, least: 3 } as const
 
 /** The home of the learner: where to go on, the labs with their progress, the machines and the snapshots. */
 export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseScreenProps): ReactElement => {
-  const { paint, language, size, study, say } = useUi()
+  const { paint, language, size, study, say, sayProblem } = useUi()
   const { locale, messages } = language
   const { labs, file } = study.course
   const lab = labs[chosen]
@@ -42,6 +43,11 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   const open = (): void => {
     if (lab === undefined) return
     const stateOf = (id: string) => study.progress.get(id)?.state
+    const closure = closureError(study, lab.id)
+    if (closure !== undefined) {
+      sayProblem(closure)
+      return
+    }
     if (stateOf(lab.id) !== 'locked') {
       dispatch({ type: 'open-lab', lab: labToOpen(lab, paint) })
       return

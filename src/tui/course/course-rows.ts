@@ -1,6 +1,6 @@
 import type { CourseLab } from '../../course/course.ts'
-import { dueOf, shownDue } from '../../course/due.ts'
 import type { Language } from '../../i18n/messages.ts'
+import { dateOfLab } from '../../lab/study/dates.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -8,12 +8,12 @@ import { type ListRows, spokenList } from '../frame/spoken-list.ts'
 import { cursorSign, labIcons } from '../frame/theme.ts'
 
 /** State, time and points of a lab. The time is its deadline, where it has one. */
-const factsOf = (lab: CourseLab, { course, progress }: Study, { locale, messages }: Language): readonly string[] => {
-  const { labs: texts } = messages.cli
-  const [at, due] = [progress.get(lab.id), dueOf(course.file.grading, lab.id)]
+const factsOf = (lab: CourseLab, study: Study, language: Language): readonly string[] => {
+  const { labs: texts } = language.messages.cli
+  const at = study.progress.get(lab.id)
   return [
     texts.states[at?.state ?? 'locked'],
-    due === undefined ? texts.minutes(lab.minutes) : texts.due(shownDue(due, locale)),
+    dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
     texts.points(at?.points ?? 0, lab.points)
   ]
 }
@@ -42,7 +42,8 @@ export const labRows = (
   const widths = [0, 1, 2].map((column) => Math.max(...facts.map((cells) => widthOf(cells[column] ?? ''))))
   const asides = facts.map((cells) => cells.map((cell, column) => fitExactly(cell, widths[column] ?? 0)).join('  '))
   // Deadlines take the room that the titles would need beside a bar.
-  const hasBars = columns >= barsFrom + (study.course.file.grading?.late ? (widths[1] ?? 0) : 0)
+  const hasBars =
+    columns >= barsFrom + (study.course.file.grading?.late || study.closed.size > 0 ? (widths[1] ?? 0) : 0)
   const room = columns - widthOf(asides[0] ?? '') - 6 - (hasBars ? barWidth + 2 : 0)
   return labs.map((lab, index) => {
     const { sign, tone } = labIcons[study.progress.get(lab.id)?.state ?? 'locked']

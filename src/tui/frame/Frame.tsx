@@ -37,11 +37,13 @@ export const Frame = ({
   keys,
   children
 }: FrameProps): ReactElement => {
-  const { paint, language, size } = useUi()
+  const { paint, language, size, exam } = useUi()
   const { columns } = size
   const line = isHeaded === true || paint.spoken ? [] : [paint('quiet', horizontal.repeat(columns))]
-  const classroom = useClassroom()
-  const head = [titleRow(title, classroom ?? aside, columns, paint, classroom ? 'warning' : 'quiet'), ...line]
+  const { exam: words } = language.messages
+  const clock = exam?.kind === 'running' ? words.clock(exam.minutesLeft) : exam?.kind === 'open' && words.isOpen
+  const urgent = [useClassroom(), clock].filter(Boolean).join(' · ')
+  const head = [titleRow(title, urgent || aside, columns, paint, urgent ? 'warning' : 'quiet'), ...line]
   return (
     <Box width={columns} height={size.rows} flexDirection="column" overflowY="hidden">
       <Rows size={{ columns, rows: head.length }} rows={head} />

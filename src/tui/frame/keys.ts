@@ -50,6 +50,8 @@ export type UiCommand =
   | 'finishDrill'
   | 'abortDrill'
   | 'ask'
+  | 'messages'
+  | 'exam'
   | 'suspend'
   | 'quit'
 
@@ -130,6 +132,8 @@ export const bindings: readonly Binding[] = [
   { command: 'snapshots', keys: { s: 0 }, shown: 's', scopes: [...outsideQuiz, 'drill'] },
   { command: 'setup', keys: { u: 0 }, shown: 'u', scopes: [...outsideQuiz, 'drill'] },
   { command: 'ask', keys: { '!': 0 }, shown: '!', scopes: [...outsideQuiz, 'drill'] },
+  { command: 'messages', keys: { m: 0 }, shown: 'm', scopes: [...outsideQuiz, 'drill'] },
+  { command: 'exam', keys: { E: 0 }, shown: 'E', scopes: outsideQuiz },
   { command: 'leaveShell', keys: { 'ctrl+]': 0 }, shown: 'Ctrl-]', scopes: inShell },
   { command: 'shellPage', keys: { 'shift+pageUp': -1, 'shift+pageDown': 1 }, shown: 'Shift-PgUp', scopes: inShell },
   { command: 'suspend', keys: { 'ctrl+z': 0 }, shown: 'Ctrl-Z', scopes: allScreens },
@@ -147,7 +151,9 @@ export const bindingsShown = (
   bindings.filter(
     ({ command, scopes }) =>
       scopes.includes(scope) &&
-      (command !== 'ask' || isInDesk()) &&
+      (!['ask', 'messages'].includes(command) || isInDesk()) &&
+      // The title names its key when there is an exam.
+      command !== 'exam' &&
       (unicode || command !== 'language') &&
       !(spoken && onlyWithPanes.includes(command))
   )

@@ -10,6 +10,7 @@ import type { Survey } from '../../lab/machines/setup-plan.ts'
 import type { SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../../lab/store/home.ts'
 import type { Places } from '../../lab/store/places.ts'
+import type { ExamState } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { Highlight } from '../../markdown/piece.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -94,8 +95,8 @@ export interface KeyTarget {
   shared: CommandHandlers
 }
 
-/** Shows instead of a screen: its keys, or its commands by name. */
-export type Overlay = 'help' | 'palette'
+/** Shows instead of a screen: its keys, its commands by name, or the messages of the instructor. */
+export type Overlay = 'help' | 'palette' | 'messages'
 
 /**
  * The React context of all components. It holds only values that seldom change, because each change redraws the whole UI.
@@ -105,6 +106,8 @@ export interface Ui extends UiServices {
   /** Of the window. */
   readonly size: Size
   readonly study: Study
+  /** The exam that is open or runs. It changes once a minute. */
+  readonly exam: ExamState | undefined
   /** Colours code, once it is loaded. */
   readonly highlight: Highlight | undefined
   readonly keyTarget: RefObject<KeyTarget>

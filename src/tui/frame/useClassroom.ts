@@ -6,15 +6,15 @@ import { useUi } from './ui.ts'
 /** In milliseconds. */
 const period = 2000
 
-/** In a desk: says that the instructor is looking, or that the learner's hand is up. */
+/** In a desk: says that the instructor is looking or has written, or that the learner's hand is up. */
 export const useClassroom = (): string | undefined => {
   const { home, language } = useUi()
-  const [state, setState] = useState<'watched' | 'handUp'>()
+  const [state, setState] = useState<'newMessage' | 'watched' | 'handUp'>()
   useEffect(() => {
     if (!isInDesk()) return undefined
     const update = async (): Promise<void> => {
-      const { isWatched, isHandUp } = await readClassroom(home)
-      setState(isWatched ? 'watched' : isHandUp ? 'handUp' : undefined)
+      const { isWatched, isHandUp, hasNewMessage } = await readClassroom(home)
+      setState(isWatched ? 'watched' : hasNewMessage ? 'newMessage' : isHandUp ? 'handUp' : undefined)
     }
     void update()
     const timer = setInterval(update, period)

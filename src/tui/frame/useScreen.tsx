@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react'
 import { Help } from './Help.tsx'
 import type { CommandHandlers, KeyScope } from './keys.ts'
+import { MessageList } from './MessageList.tsx'
 import { Palette } from './Palette.tsx'
 import { useUi } from './ui.ts'
 import { useCommands } from './useKeys.ts'
@@ -19,6 +20,7 @@ export const useScreen = (
   const { overlay, keyTarget } = useUi()
   useCommands(scope, overlay === undefined ? commands : undefined, takeFirst)
   if (overlay === undefined || commands === undefined) return undefined
+  if (overlay === 'messages') return <MessageList />
   return overlay === 'help' ? (
     <Help scope={scope} />
   ) : (

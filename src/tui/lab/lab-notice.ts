@@ -46,6 +46,8 @@ const experimentNotice = ({ now, begun, isStopping }: RunningExperiment, { langu
 const questionsNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const words = language.messages.tui.lab
   const progress = study.progress.get(lab.id)
+  if (study.exam !== undefined)
+    return { text: language.messages.exam.answered(progress?.understood.length ?? 0, lab.quiz.length), tone: 'quiet' }
   if (progress?.state !== 'passed') {
     return { text: words.questions({ right: progress?.understood.length ?? 0, of: lab.quiz.length }), tone: 'quiet' }
   }

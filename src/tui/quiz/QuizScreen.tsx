@@ -63,7 +63,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     }
   }
   const goOn = (): void => {
-    const next = nextQuestion(questions, quiz, understood)
+    const next = nextQuestion(questions, quiz, study.exam ? [...understood, quiz.question] : understood)
     if (next !== undefined) {
       change({ type: 'go', question: next.id })
       return
@@ -71,7 +71,11 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     dispatch({ type: 'close-quiz' })
     const right = lab.quiz.filter(({ id }) => understood.includes(id)).length
     const points = { points: progress?.points ?? 0, possible: lab.points }
-    say(messages.cli.questions.standing({ right, of: lab.quiz.length, ...points }))
+    say(
+      study.exam
+        ? messages.exam.answered(right, lab.quiz.length)
+        : messages.cli.questions.standing({ right, of: lab.quiz.length, ...points })
+    )
   }
   const move = (by: number): void => {
     const cursor = Math.max(0, Math.min(quiz.cursor + by, choices - 1))
@@ -111,7 +115,10 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       scope="quiz"
       title={messages.tui.quiz.title(lab.title[locale])}
       aside={[
-        messages.tui.quiz.count(lab.quiz.filter(({ id }) => understood.includes(id)).length, lab.quiz.length),
+        (study.exam ? messages.exam.answered : messages.tui.quiz.count)(
+          lab.quiz.filter(({ id }) => understood.includes(id)).length,
+          lab.quiz.length
+        ),
         messages.cli.labs.points(progress?.points ?? 0, lab.points),
         ...(limit > 0 ? [messages.tui.lab.position(scroll + 1, scroll + place.rows, limit + place.rows)] : [])
       ].join(' · ')}

@@ -89,6 +89,7 @@ const headRows = (
 }
 
 const iconOf = (question: Question, lab: CourseLab, study: Study) => {
+  if (study.exam !== undefined && isAnswered(study, lab, question)) return { sign: '●', tone: 'accent' } as const
   if (study.progress.get(lab.id)?.understood.includes(question.id) === true) return outcomeIcons.pass
   return isAnswered(study, lab, question) ? outcomeIcons.fail : outcomeIcons['not-yet']
 }
@@ -123,7 +124,14 @@ const remarkRows = (
   page: MarkdownPage
 ): readonly string[] => [
   ...(question.kind === 'choice' ? quiet(messages.tui.quiz.choose, page) : []),
-  ...quiet(isPractice || isAnswered(study, lab, question) ? messages.cli.quiz.again : messages.cli.quiz.first, page)
+  ...quiet(
+    study.exam
+      ? messages.exam.lastCounts
+      : isPractice || isAnswered(study, lab, question)
+        ? messages.cli.quiz.again
+        : messages.cli.quiz.first,
+    page
+  )
 ]
 
 /** Whether the answer was right, why, and what comes next. Each marked choice has an explanation of its own. */
@@ -143,10 +151,12 @@ const verdictRows = (
     const choice = marked.length > 1 ? marked[index] : undefined
     return hanging(choice === undefined ? '' : `${choiceLetter(choice)}) `, explanation[locale], page)
   })
-  const understood = study.progress.get(lab.id)?.understood ?? []
+  const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(study.exam ? [quiz.question] : [])]
   const next = nextQuestion(questionsOf(lab.quiz, quiz.task), quiz, understood)
   return [
-    ...hanging(page.paint.spoken ? '' : `${page.paint(tone, sign)} `, mark, page),
+    ...(study.exam
+      ? renderInline(messages.exam.noted, page)
+      : hanging(page.paint.spoken ? '' : `${page.paint(tone, sign)} `, mark, page)),
     ...reasons,
     ...(given.counts ? [] : quiet(words.again, page)),
     ...(given.passesLab ? renderInline(messages.tui.quiz.passed, page).map((row) => page.paint('good', row)) : []),

@@ -2,6 +2,7 @@ import { buildSeat } from '../../../class/acts.ts'
 import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
 import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
+import { publicKeyIn } from '../../../class/ssh-key.ts'
 import { type ClassRecord, OpenClass, readClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { callError } from '../../../errors.ts'
 import { comparable } from '../../../grade/names.ts'
@@ -52,7 +53,11 @@ const studentsOf = async (
     if (seen.has(comparable(student))) throw callError('class-twice', { name: student })
     seen.add(comparable(student))
   }
-  return all.map(({ name, ...rest }) => ({ ...rest, ...(name && { name: stripControl(name).replace(/\s+/g, ' ') }) }))
+  return all.map(({ name, sshKey, ...rest }) => ({
+    ...rest,
+    ...(sshKey && { sshKey: publicKeyIn(sshKey, rest.student) }),
+    ...(name && { name: stripControl(name).replace(/\s+/g, ' ') })
+  }))
 }
 
 const numberOf = (name: string, typed: string | undefined, usual: number, least: number, most: number): number => {
@@ -116,7 +121,7 @@ const build = async (
       )
       const prepare = await sitePreparer(context, work)
       const results = await eachLearner(context, work, learners, async (seat, learner) => {
-        await buildSeat(work, seat, learner, { ...(await prepare(seat)), isDeskOnly: options.desksOnly })
+        await buildSeat(work, seat, learner, { ...(await prepare(seat, learner)), isDeskOnly: options.desksOnly })
         return context.messages.class.ready(seat.site.name)
       })
       const { class: texts } = context.messages

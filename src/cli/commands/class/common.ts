@@ -1,15 +1,19 @@
 // Shared parts of the commands of `quorate class`.
 
+import type { Building } from '../../../class/acts.ts'
+import { type AdjustmentsOf, readClassAdjustments } from '../../../class/adjustments.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { Campus } from '../../../class/servers/campus.ts'
 import { prepareSite, shipmentOf } from '../../../class/servers/prepare-site.ts'
-import type { Shipment } from '../../../class/servers/program.ts'
 import type { LowLevel } from '../../../class/servers/restore-trial.ts'
-import { type Learner, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
+import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
+import type { Course } from '../../../course/course.ts'
+import { loadCourse } from '../../../course/loader.ts'
 import { isInDesk } from '../../../desk.ts'
-import { callError, exitCodeOf, type QuorateError } from '../../../errors.ts'
+import { callError, defect, exitCodeOf, type QuorateError } from '../../../errors.ts'
 import { stripControl } from '../../../text.ts'
+import { version } from '../../../version.ts'
 import { withDesksCourse } from '../../class-course.ts'
 import type { CliContext } from '../../context.ts'
 
@@ -32,9 +36,30 @@ export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWo
 export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
   withClassLock(context.home, context.lab.command, () => lookingAtClass(context, use))
 
-export const errorText = ({ messages }: CliContext, error: QuorateError): string => {
+/** The course of the desks, and the instructor's exceptions. */
+export const rulesOf = async (
+  context: CliContext,
+  { open }: ClassWork
+): Promise<{ readonly course: Course; readonly adjustmentsOf: AdjustmentsOf }> => {
+  const course = await loadCourse(withDesksCourse(context).courseFolder, { folder: context.home.cache, version })
+  return { course, adjustmentsOf: await readClassAdjustments(open, course, context) }
+}
+
+/** @param learner stands in the commands that the text advises */
+export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: Learner): string => {
   const { message, fix } = error.render(messages)
-  return stripControl(messages.cli.sentences([message, fix]))
+  const advice =
+    learner === undefined ? fix : fix.replace(/(?<=class \w+ )(?:LEARNER|学生)/, () => shellWord(learner.student))
+  return stripControl(messages.cli.sentences([message, advice]))
+}
+
+export const shellWord = (text: string): string =>
+  /^[\p{L}\p{N}@._/=-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
+
+export const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
+  const [learner] = learnersNamed(open.record, [name])
+  if (learner === undefined) throw defect('a name without a learner')
+  return learner
 }
 
 /** Does a task for each learner, and says how each ended as soon as it has. The task returns its own words. */
@@ -45,9 +70,14 @@ export const eachLearner = (
   task: (seat: SeatOnSite, learner: Learner) => Promise<string>
 ): Promise<readonly Done<string>[]> => {
   let count = 0
+  const told = new Set<QuorateError>()
   return forLearners(work, learners, task, (done) => {
     count += 1
-    const text = 'error' in done ? context.paint('bad', errorText(context, done.error)) : done.result
+    const failure = (error: QuorateError): string =>
+      // All learners of a server that cannot be prepared have the same error.
+      told.has(error) ? context.messages.class.sameReason : errorText(context, error, done.learner)
+    const text = 'error' in done ? context.paint('bad', failure(done.error)) : done.result
+    if ('error' in done) told.add(done.error)
     context.remark(`${count}/${learners.length} ${done.learner.student}: ${text}`)
   })
 }
@@ -73,13 +103,15 @@ export const conclude = (context: CliContext, results: readonly Done<string>[], 
 /** Prepares each machine once, when its first learner needs it. @returns what prepares the machine of a seat */
 export const sitePreparer = async (
   context: CliContext,
-  { open, campus, job }: ClassWork
-): Promise<(seat: SeatOnSite) => Promise<Shipment & { readonly lowLevel: LowLevel }>> => {
+  work: ClassWork
+): Promise<(seat: SeatOnSite, learner: Learner) => Promise<Building>> => {
+  const { open, campus, job } = work
+  const { adjustmentsOf } = await rulesOf(context, work)
   const shipment = await shipmentOf(context.home, open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<LowLevel>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   let last: Promise<unknown> = Promise.resolve()
-  return async ({ site }) => {
+  return async ({ site }, learner) => {
     const key = `${site.server.fingerprint} ${site.member}`
     let preparing = prepared.get(key)
     if (preparing === undefined) {
@@ -92,6 +124,6 @@ export const sitePreparer = async (
       prepared.set(key, preparing)
       last = preparing.catch(() => undefined)
     }
-    return { ...shipment, lowLevel: await preparing }
+    return { ...shipment, lowLevel: await preparing, adjustments: adjustmentsOf(learner) }
   }
 }

@@ -1,40 +1,93 @@
 // The commands of a day of teaching.
 
-import { closeSeat, fetchWork, openSeat } from '../../../class/acts.ts'
+import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
+import { newPassword } from '../../../class/enrol.ts'
+import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
-import type { ClassWork } from '../../../class/work.ts'
-import { environmentError } from '../../../errors.ts'
-import type { Messages } from '../../../i18n/messages.ts'
-import type { CommandHandler } from '../../context.ts'
-import { changingClass, conclude, eachLearner } from './common.ts'
+import { type ClassWork, forLearners } from '../../../class/work.ts'
+import { callError, environmentError } from '../../../errors.ts'
+import { pause } from '../../../pause.ts'
+import { confirm } from '../../confirm.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { changingClass, conclude, eachLearner, rulesOf } from './common.ts'
 
-const forNamed =
-  (
-    task: (work: ClassWork, seat: SeatOnSite, learner: Learner, texts: Messages['class']) => Promise<string>
-  ): CommandHandler<[string[]]> =>
-  (context, names) =>
-    changingClass(context, async (work) => {
-      const results = await eachLearner(context, work, learnersNamed(work.open.record, names), (seat, learner) => {
-        if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
-        return task(work, seat, learner, context.messages.class)
-      })
-      return conclude(context, results)
-    })
+const forNamed = async (
+  context: CliContext,
+  work: ClassWork,
+  names: readonly string[],
+  task: (seat: SeatOnSite, learner: Learner) => Promise<string>
+): Promise<number> => {
+  const results = await eachLearner(context, work, learnersNamed(work.open.record, names), (seat, learner) => {
+    if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
+    return task(seat, learner)
+  })
+  return conclude(context, results)
+}
 
 /** `quorate class open [LEARNER…]`: starts desks and controllers. */
-export const open = forNamed(async (_work, seat, _learner, texts) => {
-  await openSeat(seat)
-  return texts.opened
-})
+export const open: CommandHandler<[string[]]> = (context, names) =>
+  changingClass(context, async (work) => {
+    const { adjustmentsOf } = await rulesOf(context, work)
+    return forNamed(context, work, names, async (seat, learner) => {
+      await openSeat(seat)
+      await briefDesk(work.open, seat, learner, adjustmentsOf(learner))
+      return context.messages.class.opened
+    })
+  })
 
-/** `quorate class close [LEARNER…]`: fetches the work, and stops everything. */
-export const close = forNamed(async (work, seat, learner, texts) => {
-  await closeSeat(work, seat, learner)
-  return texts.closed
-})
+/** Gives learners who are logged in some minutes. @returns false where the instructor declines */
+const warn = async (
+  context: CliContext,
+  work: ClassWork,
+  learners: readonly Learner[],
+  minutes: number
+): Promise<boolean> => {
+  const texts = context.messages.class.closing
+  const asked = await forLearners(
+    work,
+    learners,
+    async (seat) => (await seat.deskState()) === 'running' && isLoggedIn(seat)
+  )
+  const present = asked.flatMap((done) => ('result' in done && done.result ? done.learner : []))
+  if (present.length === 0) return true
+  context.remark(texts.present({ names: present.map(({ student }) => student).join(', '), minutes }))
+  if (context.interactive && !(await confirm(context, texts.question))) return false
+  await forLearners(work, present, (seat, learner) => sendMessage(work.open, seat, learner, texts.warning(minutes)))
+  await pause(minutes * 60_000, context.job.signal)
+  return true
+}
+
+/** `quorate class close [LEARNER…]`: warns those at work, fetches the work, and stops everything. */
+export const close: CommandHandler<[string[], { readonly in?: string }]> = (context, names, options) =>
+  changingClass(context, async (work) => {
+    const minutes = Number(options.in ?? 2)
+    if (!(minutes >= 0 && minutes <= 120)) throw callError('class-number', { name: '--in', least: 0, most: 120 })
+    const { record } = work.open
+    // A job that closes the class each evening must not end an exam.
+    if (record.exam !== undefined && names.length === 0) throw callError('exam-other-held', { exam: record.exam })
+    if (minutes > 0 && !(await warn(context, work, learnersNamed(record, names), minutes))) return 1
+    return forNamed(context, work, names, async (seat, learner) => {
+      await closeSeat(work, seat, learner)
+      return context.messages.class.closed
+    })
+  })
 
 /** `quorate class fetch [LEARNER…]`: copies the learners' progress to this machine. */
-export const fetch = forNamed(async (work, seat, learner, texts) =>
-  (await fetchWork(work, seat, learner)) ? texts.fetched : texts.nothingNew
-)
+export const fetch: CommandHandler<[string[]]> = (context, names) =>
+  changingClass(context, (work) =>
+    forNamed(context, work, names, async (seat, learner) =>
+      (await fetchWork(work, seat, learner)) ? context.messages.class.fetched : context.messages.class.nothingNew
+    )
+  )
+
+/** `quorate class password LEARNER…`: gives learners new passwords. */
+export const password: CommandHandler<[string[]]> = (context, names) =>
+  changingClass(context, (work) =>
+    forNamed(context, work, names, async (seat, learner) => {
+      const password = newPassword()
+      await withDesk(seat, () => seat.run('chpasswd; sync', { stdin: `root:${password}\n` }))
+      await work.open.changeLearner(learner, () => ({ password }))
+      return context.messages.class.newPassword(password)
+    })
+  )

@@ -34,13 +34,33 @@ export const classCommand: CommandDefinition = {
     { syntax: 'open [learner...]', help: 'classOpen', load: async () => (await import('./day.ts')).open },
     { syntax: 'look <learner>', help: 'classLook', load: async () => (await import('./room.ts')).look },
     { syntax: 'fetch [learner...]', help: 'classFetch', load: async () => (await import('./day.ts')).fetch },
-    { syntax: 'close [learner...]', help: 'classClose', load: async () => (await import('./day.ts')).close },
+    {
+      syntax: 'close [learner...]',
+      help: 'classClose',
+      options: [{ flags: '--in <minutes>', help: 'closeIn' }],
+      load: async () => (await import('./day.ts')).close
+    },
+    {
+      syntax: 'say [text...]',
+      help: 'classSay',
+      options: [
+        { flags: '--to <learner...>', help: 'sayTo' },
+        { flags: '--file <file>', help: 'sayFile' }
+      ],
+      load: async () => (await import('./talk.ts')).say
+    },
+    { syntax: 'history <learner>', help: 'classHistory', load: async () => (await import('./talk.ts')).history },
+    { syntax: 'password <learner...>', help: 'classPassword', load: async () => (await import('./day.ts')).password },
+    { syntax: 'assistant <file>', help: 'classAssistant', load: async () => (await import('./assistant.ts')).add },
+    { syntax: 'assist', help: 'classAssist', hidden: true, load: async () => (await import('./assistant.ts')).assist },
+    { syntax: 'exam <exam>', help: 'classExam', load: async () => (await import('./exam.ts')).run },
     {
       syntax: 'grade [learner...]',
       help: 'classGrade',
       options: [
         { flags: '--out <dir>', help: 'outSubmissions', required: true },
-        { flags: '--lab <lab...>', help: 'gradedLabs' }
+        { flags: '--lab <lab...>', help: 'gradedLabs' },
+        { flags: '--feedback', help: 'feedback' }
       ],
       load: async () => (await import('./grade.ts')).run
     },

@@ -1,6 +1,7 @@
+import { stat } from 'node:fs/promises'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, newSeat } from '../../../class/enrol.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { fetchedHome, type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { QuorateError } from '../../../errors.ts'
 import { confirm } from '../../confirm.ts'
@@ -52,18 +53,18 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
       const fetching = canFetch
         ? atSeat(work, learner.seat, (seat) => fetchWork(work, seat, learner))
         : Promise.reject()
-      const at = await fetching.then(() => new Date().toISOString()).catch(() => learner.fetchedAt)
-      context.remark(
-        texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(new Date(at)) })
-      )
+      await fetching.catch(() => undefined)
+      // An exam fetches all the time, and does not note that in the record of the class.
+      const at = (await stat(fetchedHome(context.home, learner).journal).catch(() => undefined))?.mtime
+      context.remark(texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(at) }))
     }
     if (!(await confirm(context, texts.question))) return 1
     await move(work, lost)
     const learners = work.open.record.learners.filter(({ id }) => chosen.some((one) => one.id === id))
     const prepare = await sitePreparer(context, work)
     const results = await eachLearner(context, work, learners, async (seat, learner) => {
-      const lab = await recoverSeat(work, seat, learner, await prepare(seat))
-      return lab === undefined ? texts.kept : texts.moved({ lab, server: seat.site.name })
+      const { isKept, lab } = await recoverSeat(work, seat, learner, await prepare(seat, learner))
+      return isKept ? texts.kept : texts.moved({ lab, server: seat.site.name })
     })
     return conclude(context, results, texts.next)
   })

@@ -1,12 +1,12 @@
 import type { CheckReport } from '../../../check/outcome.ts'
-import { Room } from '../../../class/room/room.ts'
+import { Room, type RoomRow } from '../../../class/room/room.ts'
 import { byUrgency, roomLines } from '../../../class/room/rows.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import type { Learner } from '../../../class/store.ts'
 import { visit } from '../../../class/visit.ts'
-import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { atSeat, type ClassWork, forLearners } from '../../../class/work.ts'
 import { isOfQuestions } from '../../../course/course.ts'
 import { loadCourse } from '../../../course/loader.ts'
-import { defect, environmentError } from '../../../errors.ts'
+import { environmentError } from '../../../errors.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { identityOf } from '../../../lab/store/record.ts'
 import { openChecker } from '../../../lab/study/checker.ts'
@@ -20,13 +20,8 @@ import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { standingText } from '../../questions.ts'
 import { canShowUi } from '../learn.ts'
-import { lookingAtClass } from './common.ts'
-
-const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
-  const [learner] = learnersNamed(open.record, [name])
-  if (learner === undefined) throw defect('a name without a learner')
-  return learner
-}
+import { learnerNamed, lookingAtClass, rulesOf } from './common.ts'
+import { tell } from './talk.ts'
 
 /** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
 const watchPause = 10_000
@@ -49,7 +44,7 @@ const watchLab = (
       async (lab) => {
         const [study, record] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireRecord(lab)])
         const labs = [study.current]
-        if (isOfQuestions(study.current)) return void show(standingText(context, study, study.current))
+        if (isOfQuestions(study.current)) return void show(standingText(context, study, study.current, false))
         const open = {
           home: lab.home,
           record,
@@ -91,6 +86,11 @@ export const run: CommandHandler<[]> = (context) =>
       work,
       await loadCourse(withClassCourse(context).courseFolder, { folder: context.home.cache, version })
     )
+    const rowsNow = async (): Promise<readonly RoomRow[]> => {
+      // `class exam` and `class open` name a mistake in that file.
+      room.adjustmentsOf = (await rulesOf(context, work).catch(() => room)).adjustmentsOf
+      return room.look()
+    }
     const visits: Promise<unknown>[] = []
     try {
       if (canShowUi(context)) {
@@ -109,11 +109,19 @@ export const run: CommandHandler<[]> = (context) =>
           return visiting
         }
         const lowerHand = (student: string) => room.lowerHand(learnerNamed(work, student))
-        await openRoom({ access: { look: () => room.look(), lowerHand, watch }, messages, paint }, job.signal)
-      } else if (context.json) context.printJson({ learners: await room.look() })
+        const say = async (text: string, student: string | undefined): Promise<void> => {
+          const learners = student === undefined ? work.open.record.learners : [learnerNamed(work, student)]
+          const message = { text, isReply: student !== undefined }
+          const results = await forLearners(work, learners, (seat, learner) =>
+            tell(context, work, seat, learner, message)
+          )
+          for (const done of results) if ('error' in done) throw done.error
+        }
+        await openRoom({ access: { look: rowsNow, lowerHand, watch, say }, messages, paint }, job.signal)
+      } else if (context.json) context.printJson({ learners: await rowsNow() })
       else {
         const columns = context.interactive ? context.columns : 200
-        const rows = byUrgency(await room.look(), Date.now())
+        const rows = byUrgency(await rowsNow(), Date.now())
         context.print(roomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
       }
       return 0

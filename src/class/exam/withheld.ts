@@ -1,0 +1,65 @@
+// The copy of a course that desks get. Learners are root there, so what they must not read is in none of its files.
+
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { parse, stringify } from 'yaml'
+import type { Course, CourseLab } from '../../course/course.ts'
+import { examsOf } from '../../course/exam.ts'
+import type { Question } from '../../course/schema.ts'
+import type { Home } from '../../lab/store/home.ts'
+import { copyCourse } from '../course.ts'
+
+const nothing = { en: '-', 'zh-CN': '-' }
+
+/** A question needs a correct choice to load. Where all are marked, the marks tell nothing. */
+const withoutAnswer = (question: Question): Question =>
+  question.kind === 'choice'
+    ? { ...question, choices: question.choices.map(({ text }) => ({ text, correct: true, explain: nothing })) }
+    : { ...question, answer: 0, tolerance: 0, explain: nothing, misconceptions: [] }
+
+/** Writes a file anew, which also drops its comments. */
+const rewrite = async (file: string, changes: object): Promise<void> =>
+  writeFile(file, stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false }))
+
+const withhold = async (folder: string, { tasks, quiz }: CourseLab, hasAnswers: boolean): Promise<void> => {
+  for (const name of ['solution', 'routes', 'mistakes']) await rm(join(folder, name), { recursive: true, force: true })
+  await rewrite(join(folder, 'lab.yaml'), {
+    tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
+    quiz: hasAnswers ? quiz : quiz.map(withoutAnswer),
+    mistakes: [],
+    routes: []
+  })
+}
+
+/**
+ * The labs of the exam that is held lose their solutions, hints and right answers. Labs that exist only in another exam are left
+ * out with it. A course that is an exam as a whole keeps the right answers, because it tells them after the first try.
+ * @returns the folder of the course for desks
+ */
+export const courseForDesks = async (home: Home, course: Course, held: string | undefined): Promise<string> => {
+  const { grading } = course.file
+  const exams = examsOf(course).filter(({ id, taught }) => taught || id === held)
+  const inExam = grading?.exam?.labs ?? exams.find(({ id }) => id === held)?.labs ?? []
+  const absent = examsOf(course)
+    .flatMap((exam) => (exams.includes(exam) ? [] : exam.labs))
+    .filter((id) => !inExam.includes(id))
+  if (inExam.length + absent.length === 0) return course.folder
+  const folder = join(home.folder, 'class', 'course-for-desks')
+  await copyCourse(course.folder, folder, async (copy) => {
+    for (const lab of course.labs) {
+      const own = join(copy, basename(lab.folder))
+      if (absent.includes(lab.id)) await rm(own, { recursive: true })
+      if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined)
+    }
+    if (grading?.exams === undefined) return
+    await rewrite(join(copy, 'course.yaml'), {
+      labs: course.file.labs.filter((id) => !absent.includes(id)),
+      grading: {
+        ...grading,
+        opens: Object.fromEntries(Object.entries(grading.opens ?? {}).filter(([id]) => !absent.includes(id))),
+        exams: exams.map((exam) => (exam.id === held ? { ...exam, withheld: true } : exam))
+      }
+    })
+  })
+  return folder
+}

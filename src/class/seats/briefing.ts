@@ -1,0 +1,73 @@
+// Tells a desk what the instructor has decided and said. All of it is kept on the instructor's machine, too.
+
+import { readFile } from 'node:fs/promises'
+import { allowanceOf } from '../../grade/adjustments.ts'
+import type { Adjustment } from '../../grade/finding.ts'
+import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
+import { writeJson } from '../../lab/store/files.ts'
+import type { Home } from '../../lab/store/home.ts'
+import { stripControl } from '../../text.ts'
+import { readClassAttempt } from '../exam/attempt.ts'
+import { deskHome } from '../names.ts'
+import { fetchedHome, type Learner, type OpenClass } from '../store.ts'
+import { putFiles } from './home-copy.ts'
+import type { SeatOnSite } from './seat.ts'
+
+type Desk = Pick<SeatOnSite, 'run'>
+
+/** Writes a text to the learner's terminals, unless the terminal UI is open: it would be drawn over. */
+export const tellTerminals = (desk: Desk, text: string): Promise<unknown> =>
+  desk.run(
+    `text=$(sed 's/$/\r/'); [ -e ${deskHome.uiLock} ] || for terminal in /dev/pts/[0-9]*; do
+  [ ! -c "$terminal" ] || printf '\r\n%s\n' "$text" | timeout 1 tee "$terminal" >/dev/null || true
+done`,
+    { stdin: `${stripControl(text)}\n` }
+  )
+
+export const isLoggedIn = async (desk: Desk): Promise<boolean> =>
+  (await desk.run('ls /dev/pts', { seconds: 20 })).split('\n').some((name) => /^\d+$/.test(name))
+
+const putMessages = async (desk: Desk, copy: Home): Promise<void> => {
+  const content = await readFile(copy.messages).catch(() => undefined)
+  if (content !== undefined) await putFiles(desk, [[deskHome.messages, content]])
+}
+
+/** @returns whether the desk has it. One that is stopped gets it when it is opened. */
+export const sendMessage = async (
+  open: OpenClass,
+  seat: SeatOnSite,
+  learner: Learner,
+  text: string,
+  shown = text
+): Promise<boolean> => {
+  const copy = fetchedHome(open.home, learner)
+  await writeJson(copy.messages, [...(await readMessages(copy)), { at: new Date().toISOString(), text }])
+  if ((await seat.deskState()) !== 'running') return false
+  await putMessages(seat, copy)
+  await tellTerminals(seat, shown)
+  return true
+}
+
+export const briefingOf = async (
+  { home, record }: OpenClass,
+  learner: Learner,
+  own: readonly Adjustment[]
+): Promise<Briefing> => {
+  const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
+  const isSaved =
+    record.exam !== undefined && (await readClassAttempt(home, learner, record.exam))?.savedAt !== undefined
+  return { exam: isSaved ? undefined : record.exam, extraMinutes, due: Object.fromEntries(due) }
+}
+
+/** Gives a desk that runs its rules and its messages. @param own the adjustments of this learner */
+export const briefDesk = async (
+  open: OpenClass,
+  desk: Desk,
+  learner: Learner,
+  own: readonly Adjustment[]
+): Promise<void> => {
+  // The cache may still have the hints and right answers of an exam.
+  await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
+  await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await briefingOf(open, learner, own)))]])
+  await putMessages(desk, fetchedHome(open.home, learner))
+}

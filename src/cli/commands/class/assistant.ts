@@ -1,0 +1,53 @@
+// An assistant logs in to the instructor's account with a key that can run only the commands of this file.
+
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { publicKeyIn } from '../../../class/ssh-key.ts'
+import { requireClass } from '../../../class/store.ts'
+import { callError, messageOf } from '../../../errors.ts'
+import type { CommandHandler } from '../../context.ts'
+import { run as gradebook } from '../gradebook.ts'
+import { shellWord } from './common.ts'
+import { run as grade } from './grade.ts'
+import { look, run as room } from './room.ts'
+import { history, say } from './talk.ts'
+
+/** `quorate class assistant FILE`: prints the line of `authorized_keys` for an assistant's public key. */
+export const add: CommandHandler<[string]> = async (context, path) => {
+  await requireClass(context.home)
+  const content = await readFile(path, 'utf8').catch((error: unknown) => {
+    throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+  })
+  const { home, lab, locale } = context
+  const words = [
+    'env',
+    `QUORATE_HOME=${home.folder}`,
+    process.execPath,
+    lab.program,
+    '--lang',
+    locale,
+    'class',
+    'assist'
+  ]
+  const command = words.map(shellWord).join(' ').replaceAll('"', '\\"')
+  const line = `restrict,pty,command="${command}" ${publicKeyIn(content, path)} quorate-assistant`
+  if (context.json) context.printJson({ line })
+  else context.print(line)
+  context.remark(context.messages.class.assistant)
+  return 0
+}
+
+/** `quorate class assist`: runs what an assistant has asked ssh for. Its words are never options, paths or shell text. */
+export const assist: CommandHandler<[]> = async (context) => {
+  const [command = '', ...words] = (process.env['SSH_ORIGINAL_COMMAND'] ?? '').trim().split(/\s+/)
+  const [name, ...rest] = words
+  const out = join(context.home.folder, 'class', 'grades')
+  if (command === '') return room(context)
+  if (command === 'look' && name !== undefined) return look(context, words.join(' '))
+  if (command === 'history' && name !== undefined) return history(context, words.join(' '))
+  if (command === 'say') return say(context, words, {})
+  if (command === 'reply' && name !== undefined) return say(context, rest, { to: [name] })
+  if (command === 'grade') return grade(context, [], { out, lab: words, feedback: true })
+  if (command === 'gradebook') return gradebook(context, [out], name === undefined ? {} : { lab: words })
+  throw callError('class-assist', {})
+}

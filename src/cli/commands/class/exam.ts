@@ -1,0 +1,95 @@
+import { join } from 'node:path'
+import { openSeat } from '../../../class/acts.ts'
+import { type ExamEvent, Proctor } from '../../../class/exam/proctor.ts'
+import { Room } from '../../../class/room/room.ts'
+import { briefDesk } from '../../../class/seats/briefing.ts'
+import { type Learner, withClassLock } from '../../../class/store.ts'
+import type { ClassWork } from '../../../class/work.ts'
+import { shownDate } from '../../../course/due.ts'
+import { examsOf, findExam } from '../../../course/exam.ts'
+import type { ScheduledExam } from '../../../course/schema.ts'
+import { callError, QuorateError } from '../../../errors.ts'
+import { savingTime } from '../../../grade/score.ts'
+import { acquire } from '../../../lab/store/lock.ts'
+import { pause } from '../../../pause.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { conclude, eachLearner, errorText, lookingAtClass, rulesOf, sitePreparer } from './common.ts'
+
+/** Pause between two rounds of questions to the desks, in milliseconds. */
+const period = 3000
+
+/** Gives the desks the course with or without the solutions of an exam. Its start also opens the seats. */
+const switchTo = (context: CliContext, work: ClassWork, exam: string | undefined) =>
+  withClassLock(context.home, context.lab.command, async () => {
+    const { open } = work
+    const texts = context.messages.class.exam
+    await open.reload()
+    await open.change({ exam })
+    context.remark(exam === undefined ? texts.restoring : texts.withholding)
+    const prepare = await sitePreparer(context, work)
+    const learners = open.record.learners.filter(({ seat }) => seat.isReady)
+    return eachLearner(context, work, learners, async (seat, learner) => {
+      const { adjustments = [] } = await prepare(seat, learner)
+      if (exam !== undefined) await openSeat(seat)
+      if ((await seat.deskState()) === 'running') await briefDesk(open, seat, learner, adjustments)
+      return exam === undefined ? texts.restored : texts.ready
+    })
+  })
+
+const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam): Promise<void> => {
+  const texts = context.messages.class.exam
+  let rules = await rulesOf(context, work)
+  const shown = (date: string | number): string => shownDate(date, rules.course.file.grading, context.locale)
+  const said = new Map<string, string>()
+  /** A failure is tried again in each round, and said once. */
+  const say = (who: string, text: string): void => {
+    if (said.get(who) !== text) context.remark(`${shown(Date.now())} ${who}: ${text}`)
+    said.set(who, text)
+  }
+  const report = (learner: Learner, event: ExamEvent): void => {
+    if (event.kind === 'failed') say(learner.student, context.paint('bad', errorText(context, event.error, learner)))
+    else if (event.kind === 'begun') say(learner.student, texts.begun(shown(event.endsAt)))
+    else
+      say(learner.student, event.lateMs > savingTime ? texts.savedLate(Math.ceil(event.lateMs / 60_000)) : texts.saved)
+  }
+  context.remark(texts.watching({ opens: shown(first.opens), closes: shown(first.closes) }))
+  const room = new Room(work, rules.course)
+  const proctor = new Proctor(work, room, report)
+  try {
+    while (!(await proctor.round(findExam(rules.course, first.id) ?? first, rules.adjustmentsOf))) {
+      await pause(period, context.job.signal)
+      try {
+        await work.open.reload()
+        rules = await rulesOf(context, work)
+      } catch (error) {
+        // A mistake in a file that the instructor edits meanwhile must not stop the clock.
+        if (!(error instanceof QuorateError)) throw error
+        say(first.id, context.paint('bad', errorText(context, error)))
+      }
+    }
+  } finally {
+    if (context.job.signal.aborted) context.remark(texts.interrupted(first.id))
+    await proctor.settle()
+    room.close()
+  }
+}
+
+/** `quorate class exam EXAM`: holds an exam. It runs until the exam is over for everybody, and can be repeated. */
+export const run: CommandHandler<[string]> = (context, id) =>
+  lookingAtClass(context, async (work) => {
+    const { course } = await rulesOf(context, work)
+    const [exam, held] = [findExam(course, id), work.open.record.exam]
+    const known = examsOf(course)
+      .map((one) => one.id)
+      .join(', ')
+    if (exam === undefined) throw callError('exam-unknown', { id: id.slice(0, 80), known })
+    if (held !== undefined && held !== id) throw callError('exam-other-held', { exam: held })
+    const lock = await acquire(join(context.home.folder, 'class-exam.lock'), context.lab.command)
+    try {
+      if (Date.now() < Date.parse(exam.closes)) await switchTo(context, work, id)
+      await watch(context, work, exam)
+      return conclude(context, await switchTo(context, work, undefined), context.messages.class.exam.next(id))
+    } finally {
+      await lock.release()
+    }
+  })

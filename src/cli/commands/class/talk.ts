@@ -1,0 +1,70 @@
+// The instructor's words to learners, and a look at what they have typed.
+
+import { readFile } from 'node:fs/promises'
+import { deskHome } from '../../../class/names.ts'
+import { sendMessage } from '../../../class/seats/briefing.ts'
+import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { callError, environmentError, messageOf } from '../../../errors.ts'
+import { stripControl } from '../../../text.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
+
+/** Characters. */
+const longestMessage = 20_000
+
+/** Sends a message. One to a single learner is a reply, and lowers the hand. @returns whether the desk has it already */
+export const tell = async (
+  { messages }: CliContext,
+  { open }: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  { text, isReply }: { readonly text: string; readonly isReply: boolean }
+): Promise<boolean> => {
+  const isThere = await sendMessage(open, seat, learner, text, messages.class.desk.message(text))
+  if (isThere && isReply) await seat.run(`rm -f ${deskHome.hand}`, { seconds: 10 })
+  return isThere
+}
+
+interface SayOptions {
+  readonly to?: readonly string[]
+  readonly file?: string
+}
+
+/** `quorate class say TEXT… [--to LEARNER…]`: sends a message to some learners, or to all. */
+export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
+  lookingAtClass(context, async (work) => {
+    const read = (path: string): Promise<string> =>
+      readFile(path, 'utf8').catch((error: unknown) => {
+        throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+      })
+    const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
+    if (text === '' || text.length > longestMessage) throw callError('class-message', { most: longestMessage })
+    const texts = context.messages.class
+    const results = await eachLearner(context, work, learnersNamed(work.open.record, to), async (seat, learner) =>
+      (await tell(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater
+    )
+    return conclude(context, results)
+  })
+
+/** `quorate class history LEARNER`: the last commands in the shells of the desk and the controllers. The learner is told. */
+export const history: CommandHandler<[string]> = (context, name) =>
+  lookingAtClass(context, (work) => {
+    const learner = learnerNamed(work, name)
+    return atSeat(work, learner.seat, async (seat) => {
+      const { desk: texts } = context.messages.class
+      if ((await seat.deskState()) !== 'running')
+        throw environmentError('class-desk-stopped', { name: learner.student })
+      await sendMessage(work.open, seat, learner, texts.historyRead)
+      const shells = (await seat.histories()).map(({ machine, text }) => ({
+        machine,
+        commands: stripControl(text).split('\n').filter(Boolean)
+      }))
+      if (context.json) context.printJson({ student: learner.student, shells })
+      else
+        for (const { machine, commands } of shells)
+          context.print([context.paint('strong', machine), ...commands.map((line) => `  ${line}`)].join('\n'))
+      return 0
+    })
+  })

@@ -1,0 +1,125 @@
+import { shownDate } from '../../course/due.ts'
+import { loadCourse } from '../../course/loader.ts'
+import type { ScheduledExam } from '../../course/schema.ts'
+import { isInDesk } from '../../desk.ts'
+import { callError } from '../../errors.ts'
+import { requireRecord, withLab } from '../../lab/machines/session.ts'
+import { readBriefing } from '../../lab/store/classroom.ts'
+import { appendJournal } from '../../lab/store/journal.ts'
+import { acquire } from '../../lab/store/lock.ts'
+import { beginExam, endExam, saveExam } from '../../lab/study/exam.ts'
+import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
+import { openStudy, type Study } from '../../lab/study/study.ts'
+import { pause } from '../../pause.ts'
+import { askLine, confirm } from '../confirm.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
+
+const prepare = async (context: CliContext, exam: ScheduledExam): Promise<void> => {
+  const { job, messages } = context
+  const course = await loadCourse(context.courseFolder)
+  context.remark(messages.exam.preparing)
+  await withLab(context.lab, 'exclusively', job, (open) =>
+    beginExam(open, course, exam, job, (lab, task) => context.remark(messages.cli.goto.solving(lab.id, task)))
+  )
+}
+
+const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledExam): Promise<void> => {
+  const { home, job, messages } = context
+  const stop = async (): Promise<void> => {
+    if (attempts.get(exam.id)?.stoppedAt === undefined)
+      await appendJournal(home, { event: 'exam-stopped', exam: exam.id })
+  }
+  if (isInDesk()) {
+    await stop()
+    if ((await readBriefing(home)).exam === exam.id) context.remark(messages.exam.waiting)
+    while ((await readBriefing(home)).exam === exam.id) await pause(1000, job.signal)
+  }
+  await withLab(context.lab, isInDesk() ? 'to-replace' : 'exclusively', job, async (open) => {
+    const saved = isInDesk() || open.record.homework === undefined ? open : await saveExam(open, exam, job)
+    if (!isInDesk()) await stop()
+    context.remark(messages.exam.returning)
+    await endExam(saved, exam, job)
+  })
+}
+
+const show = (context: CliContext, { course }: Study, state: ExamState | undefined): void => {
+  const texts = context.messages.exam
+  if (context.json) {
+    const { exam, kind, ...rest } = state ?? {}
+    const { id, labs, opens, closes } = exam ?? {}
+    context.printJson({ exam: state ? { id, labs, opens, closes, state: kind, ...rest } : null })
+  } else if (state === undefined) context.print(texts.none)
+  else if (state.kind === 'running') context.print(texts.running({ ...state.exam, minutesLeft: state.minutesLeft }))
+  else if (state.kind === 'done') context.print(isInDesk() ? texts.saved : texts.handIn(state.exam.id))
+  else if (Date.now() >= Date.parse(state.exam.opens)) context.print(texts.notHeld(state.exam.id))
+  else
+    context.print(
+      texts.planned({ id: state.exam.id, opens: shownDate(state.exam.opens, course.file.grading, context.locale) })
+    )
+}
+
+/**
+ * Does the next step of the exam, if there is one: begins it, builds its starting point again, or ends it. The caller holds the lock
+ * of the terminal UI, which would not notice that the controllers have other values.
+ * @returns false where the learner declines
+ */
+const stepOfExam = async (context: CliContext, wantsEnd: boolean): Promise<boolean> => {
+  const texts = context.messages.exam
+  const read = async () => {
+    const study = await openStudy(context.home, context.courseFolder)
+    return { study, state: presentExam(study, Date.now()) }
+  }
+  const { study, state } = await read()
+  if (wantsEnd && (state === undefined || study.exam === undefined)) throw callError('exam-none-running', {})
+  if (state?.kind === 'over' || (state?.kind === 'running' && wantsEnd)) {
+    if (state.kind === 'running' && !(await confirm(context, texts.endQuestion(state.minutesLeft)))) return false
+    await finish(context, study, state.exam)
+    show(context, study, { exam: state.exam, kind: 'done' })
+    return true
+  }
+  if (state?.kind === 'open') {
+    await requireRecord(context.lab)
+    context.remark(texts.rules(state.exam.labs.join(', ')))
+    if (!(await confirm(context, texts.question(state.minutesLeft)))) return false
+    await prepare(context, state.exam)
+  } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)
+    await prepare(context, state.exam)
+  show(context, study, (await read()).state)
+  return true
+}
+
+/** Begins or ends the exam for the terminal UI, which has been left for that. @returns the lab to open next */
+export const betweenUis = async (called: CliContext): Promise<string | undefined> => {
+  // `--yes` was for the set-up: it must not start or end an exam.
+  const context = { ...called, yes: false }
+  const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
+  const hasAgreed = await stepOfExam(context, (await examNow()) !== undefined)
+  const exam = await examNow()
+  // The clock of an exam runs already.
+  if (hasAgreed && exam === undefined) await askLine(context, context.messages.exam.goOn)
+  return exam?.labs[0]
+}
+
+const command =
+  (wantsEnd: boolean): CommandHandler<[]> =>
+  async (context) => {
+    const study = await openStudy(context.home, context.courseFolder)
+    const state = presentExam(study, Date.now())
+    const isPrepared = state?.kind === 'running' && (await requireRecord(context.lab)).homework !== undefined
+    if (!wantsEnd && (state === undefined || state.kind === 'planned' || isPrepared)) {
+      show(context, study, state)
+      return 0
+    }
+    const lock = await acquire(context.home.uiLock, context.lab.command)
+    try {
+      return (await stepOfExam(context, wantsEnd)) ? 0 : 1
+    } finally {
+      await lock.release()
+    }
+  }
+
+/** `quorate exam`: begins the exam that is open, or shows the time left. */
+export const run = command(false)
+
+/** `quorate exam end`: saves the controllers for the grade, and brings the homework back. */
+export const end = command(true)

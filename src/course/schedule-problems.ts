@@ -1,0 +1,35 @@
+import type { Problem } from '../problem.ts'
+import { type CourseLab, neededFor } from './course.ts'
+import { withOffsets } from './due.ts'
+import { startingLabs } from './exam.ts'
+import { unknownOf } from './report-problem.ts'
+import type { CourseFile } from './schema.ts'
+import { placesOf, type SourceFile } from './yaml.ts'
+
+/** Mistakes in exams and opening dates. A course with one does not load: a mistyped lab would stay open, with its solution. */
+export const scheduleProblems = (
+  file: CourseFile,
+  source: SourceFile,
+  labs: readonly CourseLab[]
+): readonly Problem[] => {
+  if (file.grading === undefined) return []
+  const { opens = {}, exams = [] } = withOffsets(file.grading).grading
+  const places = placesOf(source)
+  const problems: Problem[] = Object.keys(opens)
+    .filter((id) => !file.labs.includes(id))
+    .map((id) => ({ ...unknownOf('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
+  for (const [index, exam] of exams.entries()) {
+    const placeOf = (...path: readonly PropertyKey[]) => places.of(['grading', 'exams', index, ...path])
+    // Labs, drills and exams share the columns of a gradebook.
+    if ([...file.labs, 'drills', ...exams.slice(0, index).map(({ id }) => id)].includes(exam.id))
+      problems.push({ code: 'duplicate', of: 'lab', id: exam.id, place: placeOf('id') })
+    if (Date.parse(exam.closes) <= Date.parse(exam.opens))
+      problems.push({ code: 'exam-times', place: placeOf('closes') })
+    for (const [at, id] of exam.labs.entries())
+      if (!file.labs.includes(id)) problems.push({ ...unknownOf('lab', id, file.labs), place: placeOf('labs', at) })
+    for (const lab of startingLabs({ labs }, exam))
+      if (neededFor({ labs }, lab).some(({ id }) => exam.labs.includes(id)))
+        problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
+  }
+  return problems
+}

@@ -1,0 +1,85 @@
+const minutes = (count: number): string => (count === 1 ? '1 minute' : `${count} minutes`)
+
+export const exam = {
+  none: 'No exam is open or planned.',
+  planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
+  notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
+  rules: (labs: string) =>
+    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions.
+Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
+  question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,
+  preparing: 'Saving your work, and preparing the controllers for the exam',
+  running: (p: { id: string; labs: readonly string[]; minutesLeft: number }) =>
+    `The exam ${p.id} is running: ${minutes(p.minutesLeft)} left. Open it with: quorate learn ${p.labs[0]}
+When you are done: quorate exam end`,
+  minutesLeft: (left: number) => `${left} min left`,
+  left: (left: number) => `Exam: ${left} min left`,
+  clock: (left: number) => `Exam: ${left} min left, E ends it`,
+  isOpen: 'An exam is open: press E',
+  isOver: 'The time of the exam is over. Go back to your earlier work: quorate exam end',
+  endQuestion: (left: number) => `You have ${minutes(left)} left, and cannot begin again. End the exam?`,
+  waiting: "Waiting for your instructor's machine to save your controllers",
+  returning: 'The exam has ended. Bringing your earlier work back',
+  saved: 'Your exam is saved for your instructor, and your earlier work is back.',
+  handIn: (id: string) =>
+    `Your exam is saved, and your earlier work is back. Hand it in: quorate submit ${id} --student ID --out ${id}.quorate`,
+  goOn: 'Press Enter to go on. ',
+  noted: 'Your answer is saved.',
+  lastCounts: 'In the exam, your last answer counts. You are not told whether it is right.',
+  answered: (count: number, of: number) => `${count}/${of} answered`,
+  states: {
+    planned: 'not open yet',
+    open: 'open, begin with: quorate exam',
+    over: 'the time is over',
+    done: 'done',
+    missed: 'missed'
+  },
+  listed: (p: { id: string; labs: string; from: string; to: string; standing: string; points: string | undefined }) =>
+    `Exam ${p.id} (${p.labs}), ${p.from} to ${p.to}: ${p.standing}${p.points ? `, ${p.points}` : ''}`,
+  assumedZone: (zone: string) =>
+    `Dates without an offset from UTC are read in the time zone of this machine, ${zone}. To fix it for all machines, add to grading in course.yaml: timeZone: ${zone}`
+} as const
+
+export const examErrors = {
+  'lab-not-open': (p: { lab: string; until: string; timeZone: string | undefined }) => ({
+    message: `The lab ${p.lab} opens on ${new Date(p.until).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })}.`,
+    fix: 'See the labs that are open: quorate labs'
+  }),
+  'lab-in-exam': (p: { lab: string; exam: string }) => ({
+    message: `The lab ${p.lab} is closed, because it is part of the exam ${p.exam}.`,
+    fix: 'Begin the exam, or see when it opens: quorate exam'
+  }),
+  'exam-running': (p: { exam: string; labs: string }) => ({
+    message: `That is not possible during the exam ${p.exam}, which is on: ${p.labs}.`,
+    fix: 'Repeat the command after the exam has ended: quorate exam end'
+  }),
+  'exam-over': (_: object) => ({
+    message: 'The time of the exam is over, so this answer was not saved.',
+    fix: 'Go back to your earlier work: quorate exam end'
+  }),
+  'exam-none-running': (_: object) => ({ message: 'You are not in an exam.', fix: 'See the next one: quorate exam' }),
+  'exam-not-in-course': (p: { exam: string }) => ({
+    message: `You are in the exam ${p.exam}, which this course does not have.`,
+    fix: 'Name the course that has it with --course, or ask your instructor.'
+  }),
+  'exam-alone': (p: { exam: string }) => ({
+    message: `The exam ${p.exam} has controllers and values of its own, so it cannot be graded together with labs.`,
+    fix: 'Name only the exam, and grade the labs with another command.'
+  }),
+  'exam-not-taken': (p: { exam: string }) => ({
+    message: `The exam ${p.exam} was not taken, so there is nothing to grade.`,
+    fix: 'Its cell in a gradebook stays empty, unless the instructor gives credit in the adjustments.'
+  }),
+  'exam-graded-by-instructor': (_: object) => ({
+    message: 'In a class, the instructor saves and grades your exam.',
+    fix: 'You need not hand it in. Feedback will be in: quorate messages'
+  }),
+  'exam-unknown': (p: { id: string; known: string }) => ({
+    message: `The course of the class has no exam ${p.id}.${p.known && ` It has: ${p.known}.`}`,
+    fix: 'Write it under grading.exams in course.yaml, and give the class that course: quorate class add'
+  }),
+  'exam-other-held': (p: { exam: string }) => ({
+    message: `The class is in the exam ${p.exam}.`,
+    fix: `Hold it to its end first: quorate class exam ${p.exam}`
+  })
+} as const

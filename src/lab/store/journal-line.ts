@@ -1,0 +1,50 @@
+import { z } from 'zod'
+
+const outcome = z.enum(['pass', 'fail', 'not-yet', 'blocked', 'error'])
+
+const eventSchema = z.discriminatedUnion('event', [
+  z.object({ event: z.literal('lab-created'), id: z.string(), engine: z.string(), prefix: z.string() }),
+  z.object({ event: z.literal('lab-destroyed'), id: z.string() }),
+  z.object({ event: z.literal('opened'), lab: z.string() }),
+  z.object({
+    event: z.literal('checked'),
+    lab: z.string(),
+    outcome,
+    points: z.number(),
+    possible: z.number(),
+    checks: z.record(z.string(), outcome)
+  }),
+  z.object({ event: z.literal('passed'), lab: z.string() }),
+  z.object({ event: z.literal('hint'), lab: z.string(), task: z.string(), rung: z.int().min(1).max(3) }),
+  z.object({
+    event: z.literal('answered'),
+    lab: z.string(),
+    question: z.string(),
+    answer: z.string(),
+    right: z.boolean()
+  }),
+  z.object({ event: z.literal('solved'), lab: z.string(), task: z.string() }),
+  z.object({ event: z.literal('went-to'), lab: z.string() }),
+  z.object({ event: z.literal('drill-begun'), drill: z.string(), run: z.string(), isPractice: z.boolean() }),
+  z.object({
+    event: z.literal('drill-ended'),
+    drill: z.string(),
+    run: z.string(),
+    score: z.number(),
+    /** Of the recording, without the learner's notes. */
+    digest: z.string()
+  }),
+  z.object({ event: z.literal('exam-begun'), exam: z.string() }),
+  /** The controllers are saved for the grade. In a class, the instructor's copy has the start by the instructor's clock. */
+  z.object({ event: z.literal('exam-stopped'), exam: z.string(), begunAt: z.iso.datetime().optional() }),
+  /** The learner is back at the homework. */
+  z.object({ event: z.literal('exam-ended'), exam: z.string() }),
+  z.object({ event: z.literal('snapshot-saved'), name: z.string() }),
+  z.object({ event: z.literal('snapshot-restored'), name: z.string() }),
+  z.object({ event: z.literal('snapshot-deleted'), name: z.string() })
+])
+export type JournalEvent = z.infer<typeof eventSchema>
+
+/** An event with its time and the hash of the line before it. */
+export const lineSchema = z.intersection(z.object({ at: z.string(), previous: z.string() }), eventSchema)
+export type JournalLine = z.infer<typeof lineSchema>

@@ -1,0 +1,17 @@
+import { dueOf, shownDate } from '../../course/due.ts'
+import type { Language } from '../../i18n/messages.ts'
+import type { Study } from './study.ts'
+
+/** The deadline of a lab for this learner. A desk knows of extensions. */
+export const ownDue = ({ course, briefing }: Study, lab: string): string | undefined => {
+  const usual = dueOf(course.file.grading, lab)
+  return usual && briefing && Object.hasOwn(briefing.due, lab) ? briefing.due[lab] : usual
+}
+
+/** The words beside a lab in a list: why it is closed, or its deadline. */
+export const dateOfLab = (study: Study, lab: string, { messages, locale }: Language): string | undefined => {
+  const [closure, due] = [study.closed.get(lab), ownDue(study, lab)]
+  const shown = (date: string): string => shownDate(date, study.course.file.grading, locale)
+  if (closure?.why === 'exam') return messages.cli.labs.inExam
+  return closure ? messages.cli.labs.opens(shown(closure.until)) : due && messages.cli.labs.due(shown(due))
+}

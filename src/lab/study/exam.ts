@@ -1,0 +1,109 @@
+// Takes the controllers into an exam, and back to the homework. Each step can be interrupted and repeated.
+
+import { rename } from 'node:fs/promises'
+import type { Course } from '../../course/course.ts'
+import { startingLabs } from '../../course/exam.ts'
+import type { ScheduledExam } from '../../course/schema.ts'
+import { valuesOf } from '../../course/variables.ts'
+import type { Job } from '../../engine/engine.ts'
+import { nodeNames, topologyOf } from '../../topology.ts'
+import { waitUntilUp } from '../snapshots/readiness.ts'
+import { examPoint, rollBack } from '../snapshots/rollback.ts'
+import { endOf, findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
+import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
+import { runningAttempt } from '../store/attempts.ts'
+import { removeFile } from '../store/files.ts'
+import { appendJournal, readJournal } from '../store/journal.ts'
+import { readLearner } from '../store/learner.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { type LabRecord, writeRecord } from '../store/record.ts'
+import type { OnSolve } from './catch-up.ts'
+import { providePackages } from './packages.ts'
+import { applySolution } from './solve.ts'
+
+const startPoint = 'exam/start'
+
+const withRecord = async (open: OpenLab, record: LabRecord): Promise<OpenLab> => {
+  await writeRecord(open.home, record)
+  return { ...open, record }
+}
+
+const withSnapshot = async (open: OpenLab, name: string, job: Job): Promise<OpenLab> => {
+  const stale = open.record.snapshots.find((one) => one.name === name)
+  const record = stale === undefined ? open.record : await deleteSnapshot(open, stale, job)
+  return { ...open, record: await saveSnapshot({ ...open, record }, name, job) }
+}
+
+/** Controllers can only be saved while all run. A learner may have switched one off. */
+const startAll = async (open: OpenLab, job: Job): Promise<void> => {
+  if ((await open.controllers.inspect()).every(({ state }) => state === 'running')) return
+  job.report({ step: 'start-controllers' })
+  await open.controllers.thaw(nodeNames)
+  await open.controllers.start(nodeNames)
+  await waitUntilUp(open, job)
+}
+
+/** The set-ups of the homework would be shown as differences in the exam, with the right lines in them. */
+const asideOf = ({ home }: OpenLab): string => `${home.earlier}.homework`
+
+/**
+ * Saves the homework, builds the starting point with the values of the exam, and starts the clock. If it is interrupted, the next
+ * command rolls back to the homework. For a learner who has got new controllers during the exam, the clock keeps running.
+ * @param course the whole course
+ */
+export const beginExam = async (
+  before: OpenLab,
+  course: Course,
+  exam: ScheduledExam,
+  job: Job,
+  onSolve: OnSolve
+): Promise<void> => {
+  const { home } = before
+  if (before.record.homework === undefined) {
+    const values = valuesOf(
+      course.file.variables,
+      (await readLearner(home)).seed,
+      topologyOf(before.record.prefix),
+      exam.id
+    )
+    await startAll(before, job)
+    const saved = await withSnapshot(before, examPoint, job)
+    const fresh = requireAllServices(await restoreSnapshot(saved, findSnapshot(saved.record, untouched), job))
+    for (const lab of startingLabs(course, exam))
+      await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
+    for (const lab of course.labs.filter(({ id }) => exam.labs.includes(id))) await providePackages(fresh, lab, job)
+    const { record } = await withSnapshot(fresh, startPoint, job)
+    await rename(home.earlier, asideOf(before)).catch(() => undefined)
+    // In the exam, its starting point takes the place of the untouched controllers.
+    await writeRecord(home, {
+      ...record,
+      snapshots: [{ ...findSnapshot(record, startPoint), name: untouched }],
+      homework: record.snapshots.filter(({ name }) => name !== startPoint)
+    })
+  }
+  if (runningAttempt(await readJournal(home)) === undefined)
+    await appendJournal(home, { event: 'exam-begun', exam: exam.id })
+}
+
+/** Saves the controllers for the grade, unless that is done. @param key the engine's name for the snapshot */
+export const saveExam = async (open: OpenLab, exam: ScheduledExam, job: Job, key?: string): Promise<OpenLab> => {
+  if (open.record.snapshots.some(({ name }) => name === endOf(exam))) return open
+  await startAll(open, job)
+  return { ...open, record: await saveSnapshot(open, endOf(exam), job, { key }) }
+}
+
+/** Deletes the snapshots of the exam except that of its end, and brings the homework back. */
+export const endExam = async (before: OpenLab, exam: ScheduledExam, job: Job): Promise<void> => {
+  const { home } = before
+  let open = before
+  if (open.record.homework !== undefined) {
+    for (const snapshot of open.record.snapshots.filter(({ name }) => name !== endOf(exam)))
+      open = { ...open, record: await deleteSnapshot(open, snapshot, job) }
+    const { homework = [], ...record } = open.record
+    open = await withRecord(open, { ...record, snapshots: [...homework, ...record.snapshots] })
+    await removeFile(home.earlier)
+    await rename(asideOf(open), home.earlier).catch(() => undefined)
+  }
+  await appendJournal(home, { event: 'exam-ended', exam: exam.id })
+  await rollBack(open, 'keep', job)
+}

@@ -1,0 +1,22 @@
+import type { Locale } from '../i18n/messages.ts'
+import { stripControl } from '../text.ts'
+import type { Paint } from './paint.ts'
+import { wrapText } from './wrap.ts'
+
+/** Messages as rows, each below its time. Lines keep their indentation. */
+export const messageRows = (
+  messages: readonly { readonly at: string; readonly text: string }[],
+  { locale, paint, columns }: { readonly locale: Locale; readonly paint: Paint; readonly columns: number }
+): readonly string[] =>
+  messages.flatMap(({ at, text }) => [
+    paint('accent', new Date(at).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'long' })),
+    ...stripControl(text)
+      .split('\n')
+      .flatMap((line) => {
+        const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, columns >> 1))
+        return line.trim() === ''
+          ? ['']
+          : wrapText(line.trimStart(), columns - indent.length).map((row) => indent + row)
+      }),
+    ''
+  ])

@@ -1,0 +1,29 @@
+import { type ReactElement, useEffect, useState } from 'react'
+import { type InstructorMessage, noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
+import { fit } from '../../terminal/cells.ts'
+import { messageRows } from '../../terminal/message-rows.ts'
+import { Rows } from './Rows.tsx'
+import { useUi } from './ui.ts'
+import { useOverlayScroll } from './useOverlayScroll.ts'
+
+/** The messages of the instructor, newest first. */
+export const MessageList = (): ReactElement => {
+  const { home, paint, language, size, sayProblem } = useUi()
+  const { locale, messages } = language
+  const [all, setAll] = useState<readonly InstructorMessage[]>()
+  useEffect(() => {
+    readMessages(home)
+      .then(setAll)
+      .then(() => noteMessagesRead(home))
+      .catch(sayProblem)
+  }, [home, sayProblem])
+  const list =
+    all?.length === 0
+      ? [messages.class.desk.noMessages]
+      : messageRows(all?.toReversed() ?? [], { locale, paint, ...size })
+  const room = size.rows - 1
+  const { first, last } = useOverlayScroll(list.length, room)
+  const { keys } = messages.tui
+  const foot = paint('quiet', fit(last > 0 ? keys.more(last - first) : keys.close, size.columns))
+  return <Rows size={size} rows={[...list.slice(first, first + room), foot]} />
+}

@@ -1,0 +1,79 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { gradedLabs, startingLabs } from '../../src/course/exam.ts'
+import { loadCourse } from '../../src/course/loader.ts'
+import { parseCourse } from '../../src/course/parse.ts'
+import { readSources } from '../../src/course/sources.ts'
+import { valuesOf } from '../../src/course/variables.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { topologyOf } from '../../src/topology.ts'
+import { courseWith, openExam } from './with-grading.ts'
+
+const problemsIn = async (folder: string) => parseCourse(await readSources(folder)).problems.map(en.course.problem)
+
+describe('an exam', () => {
+  it('is graded beside the labs, with the points of its own labs', async () => {
+    const course = await loadCourse(courseWith(openExam('ntp, memcached')))
+    const graded = gradedLabs(course)
+    const pointsOf = (id: string) => graded.find((lab) => lab.id === id)?.points ?? 0
+    expect(graded.map(({ id }) => id)).toEqual([...course.file.labs, 'midterm'])
+    expect(pointsOf('midterm')).toBe(pointsOf('ntp') + pointsOf('memcached'))
+    const { checks = [] } = graded.at(-1) ?? {}
+    expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(checks.flatMap(({ needs }) => needs)))
+  })
+
+  it('on labs that are not taught leaves them out of the homework', async () => {
+    const course = await loadCourse(courseWith(openExam('monitoring', 'taught: false')))
+    expect(gradedLabs(course).map(({ id }) => id)).not.toContain('monitoring')
+  })
+
+  it('starts with the labs solved that its own need', async () => {
+    const course = await loadCourse(courseWith(openExam('haproxy, pacemaker')))
+    const [exam] = course.file.grading?.exams ?? []
+    const solved = exam && startingLabs(course, exam).map(({ id }) => id)
+    expect(solved).toContain('galera')
+    expect(solved).not.toContain('pacemaker')
+  })
+
+  it('has another value for each variable of the course, and the same password of the BMC', async () => {
+    const { variables } = (await loadCourse('labs')).file
+    const topology = topologyOf('10.77')
+    fc.assert(
+      fc.property(fc.string({ minLength: 1 }), (seed) => {
+        const [homework, exam] = [undefined, 'midterm'].map((id) => valuesOf(variables, seed, topology, id))
+        expect(Object.keys(variables).filter((name) => homework?.[name] === exam?.[name])).toEqual([])
+        expect(exam?.['bmcPassword']).toBe(homework?.['bmcPassword'])
+      })
+    )
+  })
+})
+
+describe('a mistake in the dates of a course', () => {
+  it.each([
+    [openExam('memcahced'), 'Did you mean «memcached»'],
+    [openExam('galera, keystone'), 'has to include «haproxy»'],
+    [openExam('ntp').replace('midterm', 'ntp'), 'more than one lab «ntp»'],
+    ['{ exams: [{ id: a, labs: [ntp], opens: 2027-03-02, closes: 2027-03-01, minutes: 5 }] }', 'close after it opens'],
+    ['{ opens: { galra: 2027-03-01 } }', 'Did you mean «galera»'],
+    ['{ opens: { galera: 01.03.2027 } }', 'a date with the year first'],
+    ['{ timeZone: Berlin }', 'such as Europe/Berlin'],
+    ['{ exam: { labs: [ntp], minutes: "20" } }', 'found «"20"», expected a number']
+  ])('%s gives one problem', async (grading, text) => {
+    expect(await problemsIn(courseWith(grading))).toEqual([expect.stringContaining(text)])
+  })
+})
+
+it('a course names the time zone that it assumes, unless it has one or needs none', async () => {
+  const zoneOf = async (grading: string) => (await loadCourse(courseWith(grading))).assumedZone
+  expect(await zoneOf('{ late: { due: 2027-03-01 23:59, perDay: 1 } }')).toEqual(expect.any(String))
+  expect(await zoneOf('{ late: { due: 2027-03-01T23:59+01:00, perDay: 1 } }')).toBeUndefined()
+  expect(await zoneOf('{ timeZone: Asia/Tokyo, late: { due: 2027-03-01, perDay: 1 } }')).toBeUndefined()
+})
+
+it('course.yaml is read with lines that end in CR, and with a no-break space after a key', async () => {
+  const file = join(courseWith('{}'), 'course.yaml')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('id: ', 'id:\u00a0').replaceAll('\n', '\r'))
+  expect(await problemsIn(join(file, '..'))).toEqual([])
+})

@@ -1,0 +1,42 @@
+import { join } from 'node:path'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { courseWith, openExam } from '../course/with-grading.ts'
+import { folderWith } from '../dev/folder.ts'
+import { quorate, upUntouched } from '../dev/program.ts'
+
+beforeAll(upUntouched)
+
+describe("an exam on a learner's own machine", () => {
+  it('starts on fresh controllers, is graded as it was at its end, and gives the homework back', async () => {
+    // The journal of the tests' home remembers the exams of earlier runs.
+    const id = `exam-${Date.now()}`
+    const [course, folder] = [courseWith(openExam('memcached').replace('midterm', id)), folderWith({})]
+    const run = (...args: readonly string[]) => quorate(['--course', course, ...args])
+    const succeed = async (...args: readonly string[]) => {
+      const ran = await run(...args)
+      expect(ran, args.join(' ')).toMatchObject({ code: 0 })
+      return ran.stdout
+    }
+    await succeed('exec', 'all', '--', 'touch', '/root/homework')
+    await succeed('snapshot', 'save', 'homework')
+    const lesson = (await quorate(['read', 'memcached'])).stdout
+
+    expect(await succeed('exam', '--yes')).toContain('60 minutes left')
+    expect(await run('exec', 'all', '--', 'test', '-e', '/root/homework')).toMatchObject({ code: 1 })
+    expect(await run('snapshot', 'restore', 'homework', '--yes')).toMatchObject({ code: 2 })
+    expect(await succeed('read', 'memcached')).not.toBe(lesson)
+    const install = 'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached'
+    await succeed('exec', 'all', '--', 'sh', '-c', install)
+
+    expect(await succeed('exam', 'end', '--yes')).toContain(`submit ${id}`)
+    await succeed('exec', 'all', '--', 'sh', '-c', 'test -e /root/homework && ! command -v memcached')
+    expect(await succeed('snapshot', 'list')).toMatch(/homework.*exam-\d+\/end/s)
+    await succeed('submit', id, '--student', 'ada', '--out', join(folder, 'ada.quorate'))
+    const [ada] = JSON.parse(await succeed('gradebook', folder, '--lab', id, '--json')).students
+    expect(ada).toMatchObject({ standing: 'graded', possible: 32 })
+    expect(ada.credit).toBeGreaterThan(0)
+    await succeed('exec', 'all', '--', 'test', '-e', '/root/homework')
+    await succeed('snapshot', 'delete', 'homework', '--yes')
+    await succeed('snapshot', 'delete', `${id}/end`, '--yes')
+  })
+})
