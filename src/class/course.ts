@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { parseDocument } from 'yaml'
 import type { Course } from '../course/course.ts'
 import { recordingsFolder } from '../course/sources.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -37,7 +38,6 @@ export const keepCourse = (
 ): Promise<void> =>
   copyCourse(folder, folderOf(home), async (copy) => {
     if (assumedZone === undefined) return
-    const { parseDocument } = await import('yaml')
     const file = join(copy, 'course.yaml')
     const document = parseDocument(await readFile(file, 'utf8'))
     document.setIn(['grading', 'timeZone'], assumedZone)

@@ -4,6 +4,8 @@ import type { CliContext } from './context.ts'
 
 /** Prompts for one line at the terminal. @throws Interrupted at Ctrl-C or at the end of input */
 export const askLine = async (context: CliContext, question: string): Promise<string> => {
+  // After the terminal UI, waiting for input would not keep the process alive.
+  process.stdin.ref()
   const lines = createInterface({ input: process.stdin, output: process.stderr })
   try {
     const ended = new Promise<never>((_resolve, reject) => lines.once('close', () => reject(new Interrupted())))

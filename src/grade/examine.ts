@@ -23,6 +23,7 @@ import { forEachNode, readRecord } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
 import { noteChecked } from '../lab/study/results.ts'
+import { closedLabs } from '../lab/study/schedule.ts'
 import { examRunning, labOf, type Study } from '../lab/study/study.ts'
 import { probesOf } from '../probe/registry.ts'
 import { defaultPrefix, topologyOf } from '../topology.ts'
@@ -48,7 +49,7 @@ export interface ExamineOptions {
 }
 
 /**
- * The labs to grade: the named ones, or all that count but the exams.
+ * The labs to grade: the named ones, or all that count, without exams and labs that have not opened yet.
  * @throws call error `exam-other-lab` where a named lab does not count
  */
 export const labsToGrade = ({ course }: Pick<Study, 'course'>, ids: readonly string[]): readonly CourseLab[] => {
@@ -60,7 +61,9 @@ export const labsToGrade = ({ course }: Pick<Study, 'course'>, ids: readonly str
   if (other !== undefined) {
     throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
   }
-  return counting.filter(({ id }) => (ids.length === 0 ? findExam(course, id) === undefined : ids.includes(id)))
+  const closed = closedLabs(course, Date.now())
+  const isDue = (id: string): boolean => findExam(course, id) === undefined && closed.get(id)?.why !== 'not-yet'
+  return counting.filter(({ id }) => (ids.length === 0 ? isDue(id) : ids.includes(id)))
 }
 
 /**

@@ -6,10 +6,11 @@ import { wrapText } from './wrap.ts'
 /** Messages as rows, each below its time. Lines keep their indentation. */
 export const messageRows = (
   messages: readonly { readonly at: string; readonly text: string }[],
-  { locale, paint, columns }: { readonly locale: Locale; readonly paint: Paint; readonly columns: number }
+  { locale, paint, columns }: { readonly locale: Locale; readonly paint: Paint; readonly columns: number },
+  timeZone: string | undefined
 ): readonly string[] =>
   messages.flatMap(({ at, text }) => [
-    paint('accent', new Date(at).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'long' })),
+    paint('accent', new Date(at).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'long', timeZone })),
     ...stripControl(text)
       .split('\n')
       .flatMap((line) => {

@@ -24,8 +24,9 @@ done`,
     { stdin: `${stripControl(text)}\n` }
   )
 
+/** sshd names the terminal of a login in the title of its process. A desk also has a terminal for its console. */
 export const isLoggedIn = async (desk: Desk): Promise<boolean> =>
-  (await desk.run('ls /dev/pts', { seconds: 20 })).split('\n').some((name) => /^\d+$/.test(name))
+  (await desk.run("grep -lsa '^sshd.*@pts/' /proc/[0-9]*/cmdline || true", { seconds: 20 })) !== ''
 
 const putMessages = async (desk: Desk, copy: Home): Promise<void> => {
   const content = await readFile(copy.messages).catch(() => undefined)
@@ -56,7 +57,12 @@ export const briefingOf = async (
   const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
   const isSaved =
     record.exam !== undefined && (await readClassAttempt(home, learner, record.exam))?.savedAt !== undefined
-  return { exam: isSaved ? undefined : record.exam, extraMinutes, due: Object.fromEntries(due) }
+  return {
+    exam: isSaved ? undefined : record.exam,
+    extraMinutes,
+    due: Object.fromEntries(due),
+    excused: own.flatMap((one) => (one.kind === 'excused' ? one.lab : []))
+  }
 }
 
 /** Gives a desk that runs its rules and its messages. @param own the adjustments of this learner */

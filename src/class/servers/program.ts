@@ -34,16 +34,14 @@ export interface Shipment {
 
 const programFiles = ['package.json', 'dist', slowMachineFile]
 
-/** Changes with the program and the course. */
-const digestOf = async ({ courseFolder, hash }: Shipment): Promise<string> => {
-  const digest = createHash('sha256').update(`${process.version} ${hash}`)
-  for (const cwd of [join(rootFolder, 'dist'), courseFolder]) {
-    const isShipped = (name: string): boolean => !name.endsWith('.map') && !name.startsWith(recordingsFolder)
-    for (const name of globSync('**', { cwd }).filter(isShipped).sort()) {
-      if (!(await stat(join(cwd, name))).isFile()) continue
-      digest.update(name)
-      for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
-    }
+/** Changes with the files of a folder, and with `more`. */
+const digestOf = async (cwd: string, more: unknown = ''): Promise<string> => {
+  const digest = createHash('sha256').update(JSON.stringify(more))
+  const isShipped = (name: string): boolean => !name.endsWith('.map') && !name.startsWith(recordingsFolder)
+  for (const name of globSync('**', { cwd }).filter(isShipped).sort()) {
+    if (!(await stat(join(cwd, name))).isFile()) continue
+    digest.update(name)
+    for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
   }
   return digest.digest('hex').slice(0, 12)
 }
@@ -86,32 +84,14 @@ const nodeForDesks = async (cache: string): Promise<string> => {
 const marked = 'user.quorate.program'
 const volumeSchema = z.object({ config: z.record(z.string(), z.string()) })
 
-/**
- * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
- * is removed.
- */
-export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
-  const { signal } = job
-  const { course, courseFolder, target, hash, cache } = shipment
-  const digest = await digestOf(shipment)
-  const volume = `${volumesPath}/${programVolume}`
-  await ensure(client, volumesPath, { name: programVolume }, signal)
-  if (volumeSchema.parse(await client.get(volume)).config[marked] === digest) return
-  job.report({ step: 'copy-program' })
-  const name = `loader-${site.members.indexOf(site.member ?? '') + 1}`
-  const devices = { program: volumeDevice(programVolume, inside.programs, 'write') }
-  await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
-  await switchTo(client, name, 'Running')
-  const run = (script: string, file?: string) =>
-    runIn(client, name, script, { signal, seconds: 1800, stdin: file === undefined ? '' : createReadStream(file) })
-  const folder = `${inside.programs}/${digest}`
-  await run(`chmod 755 ${inside.programs}; [ ${folder} -ef ${inside.program} ] || rm -rf ${folder}`)
+type Run = (script: string, file?: string) => Promise<string>
+
+/** Copies the program, its Node and the packages of the labs into a folder. */
+const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Job): Promise<void> => {
+  const { course, target, cache } = shipment
+  await run(`rm -rf ${folder}`)
   await send(run, shipment, [rootFolder, ...programFiles], folder)
-  await send(run, shipment, [courseFolder, '.'], `${folder}/labs`)
-  await run(
-    `cat >${folder}/node.new; chmod 755 ${folder}/node.new; mv ${folder}/node.new ${folder}/node`,
-    await nodeForDesks(cache)
-  )
+  await run(`cat >${folder}/node; chmod 755 ${folder}/node`, await nodeForDesks(cache))
   // Desks have no network. A new controller has the least installed, so these packages are enough for any other.
   const installed = await run('cat /var/lib/dpkg/status')
   for (const { id, packages } of course.labs.filter((lab) => lab.packages.length > 0)) {
@@ -121,11 +101,45 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
     await run(`mkdir -p ${folder}/packages; cat >${folder}/packages/${id}.tar`, archive)
     await rm(archive)
   }
-  await run(`cd ${inside.programs}; ${folder}/node ${folder}/dist/bin.js --version
-before=$(readlink current || true); ln -sfn ${digest} current
-# A program that still runs must not keep the solutions of an exam.
-[ -z "$before" ] || [ "$before" = ${digest} ] || { rm -rf "$before/labs"; ln -s ../current/labs "$before/labs"; }
-for one in *; do case $one in current|${digest}|"$before") ;; *) rm -rf "$one" ;; esac; done; sync`)
+}
+
+/**
+ * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
+ * is removed. There is only one course, so that none of them keeps the solutions of an exam.
+ */
+export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
+  const { signal } = job
+  const { course, courseFolder, hash } = shipment
+  const packages = course.labs.flatMap((lab) => (lab.packages.length > 0 ? [[lab.id, lab.packages]] : []))
+  const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages])
+  const labs = `labs-${await digestOf(courseFolder)}`
+  const volume = `${volumesPath}/${programVolume}`
+  await ensure(client, volumesPath, { name: programVolume }, signal)
+  if (volumeSchema.parse(await client.get(volume)).config[marked] === `${program} ${labs}`) return
+  job.report({ step: 'copy-program' })
+  const name = `loader-${site.members.indexOf(site.member ?? '') + 1}`
+  const devices = { program: volumeDevice(programVolume, inside.programs, 'write') }
+  await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
+  await switchTo(client, name, 'Running')
+  const run: Run = (script, file) =>
+    runIn(client, name, script, { signal, seconds: 1800, stdin: file === undefined ? '' : createReadStream(file) })
+  // An interrupted copy is made again, also if the next course is the one that the volume was marked with.
+  await client.change('PATCH', volume, { config: { [marked]: 'incomplete' } }, signal)
+  const before = (await run(`chmod 755 ${inside.programs}; readlink ${inside.program} || true`)).trim()
+  if (before !== program) await sendProgram(run, shipment, `${inside.programs}/${program}`, job)
+  await send(run, shipment, [courseFolder, '.'], `${inside.programs}/${labs}`)
+  await run(`cd ${inside.programs}; ${program}/node ${program}/dist/bin.js --version
+before=$(readlink current || true); ln -sfn ${program} next
+for one in *; do
+  case $one in
+    current|next|${labs}) ;;
+    labs-*) old="\${old:-} $one" ;;
+    *) if [ "$before" = ${program} ] || [ "$one" = ${program} ] || [ "$one" = "$before" ]; then
+        [ -L "$one/labs" ] || rm -rf "$one/labs"; ln -sfn ../${labs} "$one/labs"
+      else rm -rf "$one"; fi ;;
+  esac
+done
+mv -T next current; rm -rf \${old:-}; sync`)
   await removeInstance(client, name, signal)
-  await client.change('PATCH', volume, { config: { [marked]: digest } }, signal)
+  await client.change('PATCH', volume, { config: { [marked]: `${program} ${labs}` } }, signal)
 }

@@ -11,6 +11,7 @@ import { beginExam, endExam, saveExam } from '../../lab/study/exam.ts'
 import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../pause.ts'
+import { wrapText } from '../../terminal/wrap.ts'
 import { askLine, confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
@@ -79,7 +80,7 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean): Promise<boole
   }
   if (state?.kind === 'open') {
     await requireRecord(context.lab)
-    context.remark(texts.rules(state.exam.labs.join(', ')))
+    context.remark(wrapText(texts.rules(state.exam.labs.join(', ')), context.columns).join('\n'))
     if (!(await confirm(context, texts.question(state.minutesLeft)))) return false
     await prepare(context, state.exam)
   } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)

@@ -61,11 +61,9 @@ export const run: CommandHandler<[]> = async (context) => {
   const examLines = exams.map((state) => {
     const { id, labs, opens, closes } = state.exam
     const [from = '', to = ''] = [opens, closes].map((date) => shownDate(date, course.file.grading, context.locale))
-    const at = progress.get(id)
     const standing =
       state.kind === 'running' ? messages.exam.minutesLeft(state.minutesLeft) : messages.exam.states[state.kind]
-    const points = state.kind === 'done' && at ? texts.points(at.points, at.possible) : undefined
-    return messages.exam.listed({ id, labs: labs.join(', '), from, to, standing, points })
+    return messages.exam.listed({ id, labs: labs.join(', '), from, to, standing })
   })
   context.print([paint('strong', localization.text(course.file.title)), ...lines, ...examLines].join('\n'))
   return 0

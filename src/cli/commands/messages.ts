@@ -1,12 +1,20 @@
+import { loadCourse } from '../../course/loader.ts'
 import { noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
 import { messageRows } from '../../terminal/message-rows.ts'
+import { version } from '../../version.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate messages`: replies, announcements and feedback of the instructor, oldest first. */
 export const run: CommandHandler<[]> = async (context) => {
+  const { file } = await loadCourse(context.courseFolder, { folder: context.home.cache, version })
   const all = await readMessages(context.home)
   if (context.json) context.printJson({ messages: all })
-  else context.print(all.length === 0 ? context.messages.class.desk.noMessages : messageRows(all, context).join('\n'))
+  else
+    context.print(
+      all.length === 0
+        ? context.messages.class.desk.noMessages
+        : messageRows(all, context, file.grading?.timeZone).join('\n')
+    )
   if (all.length > 0) await noteMessagesRead(context.home)
   return 0
 }

@@ -1,4 +1,5 @@
-import { keptCourse } from '../../class/course.ts'
+import { existsSync } from 'node:fs'
+import { classFile } from '../../class/store.ts'
 import { readLesson } from '../../course/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { fill } from '../../course/variables.ts'
@@ -13,7 +14,7 @@ export const run: CommandHandler<[string]> = async (context, labId) => {
   const { locale, columns, paint } = context
   const study = await openStudyToRead(context)
   const [lab, { values }] = [labToWorkOn(study, labId), study]
-  if (keptCourse(context.home) !== undefined) context.remark(context.messages.class.ownValues(deskPrefix))
+  if (existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const sections = (await readLesson(lab, locale)).map((section) => ({
     ...section,
     heading: fill(section.heading, values),

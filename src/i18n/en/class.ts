@@ -131,7 +131,7 @@ export const classes = {
   },
   desk: {
     welcome:
-      'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers, and can give you a new desk if this one breaks.',
+      'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers.\nIf this desk breaks, ask your instructor for a new one.',
     unread: 'Your instructor has sent you a message. Read it with: quorate messages',
     message: (text: string) => `From your instructor: ${text}`,
     newMessage: 'New message: press m',

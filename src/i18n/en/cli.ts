@@ -255,6 +255,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     states: { locked: 'locked', open: 'open', passed: 'passed' },
     points: (points: number, possible: number) => `${points}/${possible} points`,
     minutes: (minutes: number) => `${minutes} min`,
+    excused: 'excused',
     inExam: 'in an exam',
     opens: (time: string) => `opens ${time}`,
     due: (time: string) => `due ${time}`

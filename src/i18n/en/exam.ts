@@ -5,8 +5,7 @@ export const exam = {
   planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
-    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions.
-Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
+    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
   question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,
   preparing: 'Saving your work, and preparing the controllers for the exam',
   running: (p: { id: string; labs: readonly string[]; minutesLeft: number }) =>
@@ -34,8 +33,8 @@ When you are done: quorate exam end`,
     done: 'done',
     missed: 'missed'
   },
-  listed: (p: { id: string; labs: string; from: string; to: string; standing: string; points: string | undefined }) =>
-    `Exam ${p.id} (${p.labs}), ${p.from} to ${p.to}: ${p.standing}${p.points ? `, ${p.points}` : ''}`,
+  listed: (p: { id: string; labs: string; from: string; to: string; standing: string }) =>
+    `Exam ${p.id} (${p.labs}), ${p.from} to ${p.to}: ${p.standing}`,
   assumedZone: (zone: string) =>
     `Dates without an offset from UTC are read in the time zone of this machine, ${zone}. To fix it for all machines, add to grading in course.yaml: timeZone: ${zone}`
 } as const

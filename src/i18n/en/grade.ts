@@ -25,7 +25,7 @@ const shared: Record<Extract<Finding, { code: 'shared' }>['what'], string> = {
 }
 
 const adjusted = (one: Adjustment): string => {
-  if (one.kind === 'extraMinutes') return `${one.minutes} more minutes in the exam`
+  if (one.kind === 'extraMinutes') return `${plural(one.minutes, 'more minute', 'more minutes')} in the exam`
   if (one.kind === 'due') return `${one.lab} is due on ${one.due}`
   if (one.kind === 'credit') return `${one.lab} is graded with ${one.credit} points`
   return one.kind === 'excused' ? `excused from ${one.lab}` : `${one.lab} counts although the solution was applied`

@@ -118,7 +118,7 @@ export const classes: Messages['class'] = {
   },
   desk: {
     welcome:
-      '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令；课桌损坏时，教师可以给你换一张新的。',
+      '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令。\n课桌损坏时，请让教师换一张新的。',
     unread: '教师给你发了消息。阅读消息：quorate messages',
     message: (text) => `来自教师：${text}`,
     newMessage: '有新消息：按 m',

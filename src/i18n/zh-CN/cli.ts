@@ -245,6 +245,7 @@ export const cli = {
     states: { locked: '未解锁', open: '可进行', passed: '已通过' },
     points: (points: number, possible: number) => `${points}/${possible} 分`,
     minutes: (minutes: number) => `${minutes} 分钟`,
+    excused: '免做',
     inExam: '用于考试',
     opens: (time: string) => `${time} 开放`,
     due: (time: string) => `${time} 截止`

@@ -5,8 +5,7 @@ export const exam: Messages['exam'] = {
   planned: (p) => `考试 ${p.id} 将于 ${p.opens} 开放。`,
   notHeld: (id) => `教师还没有开始考试 ${id}。`,
   rules: (labs) =>
-    `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。
-你现在的作业会先保存起来，考试结束后恢复。控制节点就绪后才开始计时。`,
+    `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。你现在的作业会先保存起来，考试结束后恢复。控制节点就绪后才开始计时。`,
   question: (left) => `考试时间为从现在起 ${left} 分钟。开始吗？`,
   preparing: '正在保存你的作业，并为考试准备控制节点',
   running: (p) => `考试 ${p.id} 正在进行，还剩 ${p.minutesLeft} 分钟。打开考试：quorate learn ${p.labs[0]}
@@ -32,7 +31,7 @@ export const exam: Messages['exam'] = {
     done: '已完成',
     missed: '缺考'
   },
-  listed: (p) => `考试 ${p.id}（${p.labs}），${p.from} 至 ${p.to}：${p.standing}${p.points ? `，${p.points}` : ''}`,
+  listed: (p) => `考试 ${p.id}（${p.labs}），${p.from} 至 ${p.to}：${p.standing}`,
   assumedZone: (zone) =>
     `不带 UTC 偏移的日期按本机的时区 ${zone} 理解。要让所有机器一致，请在 course.yaml 的 grading 下加上：timeZone: ${zone}`
 }

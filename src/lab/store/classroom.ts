@@ -33,7 +33,8 @@ const briefingSchema = z.object({
   exam: z.string().optional(),
   extraMinutes: z.number().default(0),
   /** The learner's own deadlines, by lab. */
-  due: z.record(z.string(), z.string()).default({})
+  due: z.record(z.string(), z.string()).default({}),
+  excused: z.array(z.string()).default([])
 })
 export type Briefing = z.infer<typeof briefingSchema>
 

@@ -12,6 +12,7 @@ export const ownDue = ({ course, briefing }: Study, lab: string): string | undef
 export const dateOfLab = (study: Study, lab: string, { messages, locale }: Language): string | undefined => {
   const [closure, due] = [study.closed.get(lab), ownDue(study, lab)]
   const shown = (date: string): string => shownDate(date, study.course.file.grading, locale)
+  if (study.briefing?.excused.includes(lab)) return messages.cli.labs.excused
   if (closure?.why === 'exam') return messages.cli.labs.inExam
   return closure ? messages.cli.labs.opens(shown(closure.until)) : due && messages.cli.labs.due(shown(due))
 }

@@ -77,7 +77,7 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least
   const upperSize = { columns, rows: hasState ? upper.length : rows }
-  const total = totalOf(study.course, study.progress, study.journal)
+  const total = totalOf(study.course, study.progress, study.journal, study.briefing?.excused)
   return (
     <Frame
       scope="course"

@@ -13,12 +13,15 @@ interface Total {
 export const totalOf = (
   course: Course,
   progress: ReadonlyMap<string, LabProgress>,
-  journal: readonly JournalLine[]
+  journal: readonly JournalLine[],
+  excused: readonly string[] = []
 ): Total => {
   const [runs, ofDrill] = [runsOf(journal), pointsOfDrill(course)]
   const all: readonly Total[] = [
-    ...gradedLabs(course).map(({ id, points }) => ({ points: progress.get(id)?.points ?? 0, possible: points })),
-    ...gradedDrills(course).map((id) => ({
+    ...gradedLabs(course)
+      .filter(({ id }) => !excused.includes(id))
+      .map(({ id, points }) => ({ points: progress.get(id)?.points ?? 0, possible: points })),
+    ...(excused.includes('drills') ? [] : gradedDrills(course)).map((id) => ({
       points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
       possible: ofDrill
     }))

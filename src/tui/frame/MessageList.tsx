@@ -8,7 +8,7 @@ import { useOverlayScroll } from './useOverlayScroll.ts'
 
 /** The messages of the instructor, newest first. */
 export const MessageList = (): ReactElement => {
-  const { home, paint, language, size, sayProblem } = useUi()
+  const { home, paint, language, size, study, sayProblem } = useUi()
   const { locale, messages } = language
   const [all, setAll] = useState<readonly InstructorMessage[]>()
   useEffect(() => {
@@ -20,7 +20,7 @@ export const MessageList = (): ReactElement => {
   const list =
     all?.length === 0
       ? [messages.class.desk.noMessages]
-      : messageRows(all?.toReversed() ?? [], { locale, paint, ...size })
+      : messageRows(all?.toReversed() ?? [], { locale, paint, ...size }, study.course.file.grading?.timeZone)
   const room = size.rows - 1
   const { first, last } = useOverlayScroll(list.length, room)
   const { keys } = messages.tui

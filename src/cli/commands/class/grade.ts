@@ -9,6 +9,7 @@ import { findExam } from '../../../course/exam.ts'
 import { loadCourse } from '../../../course/loader.ts'
 import { callError, messageOf } from '../../../errors.ts'
 import { allowanceOf } from '../../../grade/adjustments.ts'
+import { drillsPart } from '../../../grade/drills.ts'
 import { gradeExamined, labsToGrade } from '../../../grade/examine.ts'
 import { fileFor } from '../../../grade/file-for.ts'
 import type { Adjustment } from '../../../grade/finding.ts'
@@ -56,14 +57,14 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
     const learners = learnersNamed(work.open.record, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
     // A mistyped lab shows before any seat is started.
-    labsToGrade({ course }, labIds)
+    const graded = labsToGrade({ course }, labIds).map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })
     // Feedback would tell the right answers, and the controllers of learners are those of the exam.
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
     const { adjustmentsOf } = await rulesOf(context, work)
-    const labs = labIds.length > 0 ? labIds : parts.filter((id) => !findExam(course, id))
+    const labs = labIds.length > 0 ? labIds : parts.filter((id) => graded.includes(id) || id === drillsPart)
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
     })
