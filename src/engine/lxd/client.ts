@@ -257,10 +257,10 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       ...('remote' in target && { agent: this.#fresh }),
       headers: { Host: 'engine' },
       perMessageDeflate: false,
-      // The daemon sends a ping on each stream, and closes it as soon as the command has ended. A pong that fails then makes
-      // Node drop the connection together with the output that waits in it. LXD and Incus do not wait for pongs: their pings
-      // only keep proxies from closing an idle stream.
-      autoPong: false,
+      // The daemon sends a ping on each stream of a command, and closes it as soon as the command has ended. A pong that fails
+      // then makes Node drop the connection together with the output that waits in it. LXD and Incus need no pongs there, but
+      // they stop sending events to a client that sends none.
+      autoPong: path.startsWith('/1.0/events'),
       handshakeTimeout: responseLimit()
     })
   }

@@ -162,9 +162,11 @@ export class LxdControllers implements Controllers {
         await this.#client.change('PUT', `${this.#path(node)}/state`, { action, timeout: -1, ...options })
         return
       } catch (error) {
-        if (!(error instanceof EngineRefusal) || error.status === 404) throw error
+        if (!(error instanceof EngineRefusal)) throw error
+        // The status 404 is also that of an operation whose result a busy engine has forgotten.
         const state = await this.#state(node)
         if (state === wanted) return
+        if (state === 'absent') throw error
         if (Date.now() > until)
           throw state === 'unknown' ? environmentError('controller-state-unknown', { node }) : error
         await pause(250)

@@ -80,6 +80,9 @@ const drain = (socket: WebSocket, onChunk: (chunk: Buffer) => void): Promise<voi
 
 /** Connects the streams of a command, which then starts. */
 export const connectSession = async (command: PreparedCommand): Promise<ExecSession> => {
+  // Asked before the command can start: the daemon forgets a result after five seconds, which a busy machine may need to ask.
+  const result = command.result()
+  result.catch(() => undefined)
   const { control: controlSecret, ...streamSecrets } = command.secrets
   // LXD 5.0.2 crashes where a socket connects at the moment in which the command ends. The command waits for its streams but
   // not for this one, which therefore comes first.
@@ -121,7 +124,6 @@ export const connectSession = async (command: PreparedCommand): Promise<ExecSess
   const tell = (message: object): void => {
     if (control?.readyState === WebSocket.OPEN) control.send(JSON.stringify(message))
   }
-  const result = command.result()
   const exitCode = async (): Promise<number> => {
     // The operation of a terminal goes on until its stream is closed, which happens at the end mark.
     if (command.hasTerminal) await Promise.all(drained)

@@ -1,5 +1,6 @@
 import type WebSocket from 'ws'
 import { z } from 'zod'
+import { hostSlowness } from '../host-slowness.ts'
 import { type Operation, operationSchema } from './exec-session.ts'
 
 const eventSchema = z.object({ metadata: operationSchema })
@@ -7,7 +8,7 @@ const eventSchema = z.object({ metadata: operationSchema })
 /** Status codes of operations that have ended begin here. */
 const firstFinalStatus = 200
 
-/** Milliseconds that an event may take. */
+/** Milliseconds that an event may take, to be multiplied by the machine's slowness. */
 const eventLimit = 5000
 
 /** The results of operations that end while this is open. */
@@ -40,9 +41,9 @@ export const collectResults = async (events: WebSocket): Promise<OperationResult
         resolve(results.get(id))
       }
       const look = (): void => {
-        if (results.has(id)) finish()
+        if (results.has(id) || events.readyState === events.CLOSED) finish()
       }
-      const timer = setTimeout(finish, eventLimit)
+      const timer = setTimeout(finish, eventLimit * hostSlowness())
       events.on('message', look)
       look()
     })

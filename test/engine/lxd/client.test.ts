@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
+import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
 import { EngineUnreachable } from '../../../src/engine/lxd/errors.ts'
+import { instanceName } from '../../../src/engine/lxd/names.ts'
+import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
 import { FakeEngine } from './fake-engine.ts'
 
 let engine: FakeEngine
@@ -44,6 +47,20 @@ it('a change has its result even if the busy daemon has forgotten the operation'
   expect(engine.instances.get('one')?.status).toBe('Stopped')
   const again = client.change('PUT', '/1.0/instances/one/state', { action: 'stop', force: true, timeout: -1 })
   await expect(again).rejects.toThrow('already Stopped')
+})
+
+it('a change answers the pings among the events, which would otherwise end during a long operation', async () => {
+  await client.change('PUT', '/1.0/instances/one/state', { action: 'stop', force: true, timeout: -1 })
+  await expect.poll(() => engine.eventPongs).toBe(1)
+})
+
+it('a controller counts as started if it runs, also where the result of its start is lost', async () => {
+  Object.assign(engine, { isForgetful: true, isSilent: true })
+  const identity = identityOf(newRecord('lxd', '10.77'))
+  const name = instanceName(identity, 'controller1')
+  engine.instances.set(name, { status: 'Stopped', config: {}, devices: {}, snapshots: new Set() })
+  await new LxdControllers(client, identity, () => Promise.reject()).start(['controller1'])
+  expect(engine.instances.get(name)?.status).toBe('Running')
 })
 
 it('a change is repeated if the card of another container disappeared meanwhile', async () => {

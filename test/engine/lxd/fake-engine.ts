@@ -58,6 +58,10 @@ export class FakeEngine {
   cancelled = 0
   /** The results of operations are forgotten before anybody asks for them, as after some seconds; events report them. */
   isForgetful = false
+  /** It refuses to send events. */
+  isSilent = false
+  /** Answers to the ping on the socket of events. A real daemon closes that socket after 30 seconds without one. */
+  eventPongs = 0
   /** Answers to the pings by which the daemon greets each stream. */
   pongs = 0
   loss: Loss | undefined
@@ -81,9 +85,13 @@ export class FakeEngine {
       socket.on('close', () => this.#sockets.delete(socket))
     })
     this.#http.on('upgrade', (request, socket, head) => {
-      if (request.url?.startsWith('/1.0/events') === true) {
+      if (request.url?.startsWith('/1.0/events') === true && !this.isSilent) {
         this.#websockets.handleUpgrade(request, socket, head, (websocket) => {
           this.#events.add(websocket)
+          websocket.on('pong', () => {
+            this.eventPongs += 1
+          })
+          websocket.ping('keepalive')
           websocket.on('close', () => this.#events.delete(websocket))
         })
         return
