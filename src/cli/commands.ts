@@ -204,6 +204,7 @@ export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'exam',
     help: 'exam',
+    options: [{ flags: '--extra-minutes <minutes>', help: 'extraMinutes' }],
     load: async () => (await import('./commands/exam.ts')).run,
     subcommands: [{ syntax: 'end', help: 'examEnd', load: async () => (await import('./commands/exam.ts')).end }]
   },

@@ -76,9 +76,9 @@ export const newInstructor = async (name: string, isSmall = true) => {
       one
     ])
     const env = { ...process.env, SSH_ASKPASS: askPassword, SSH_ASKPASS_REQUIRE: 'force', PASSWORD: password }
-    return (script: string): Promise<Ran> =>
+    return (script: string, more: readonly string[] = []): Promise<Ran> =>
       new Promise((resolve) => {
-        execFile('ssh', [...options, ...ssh.split(' ').slice(1), script], { env }, (error, stdout, stderr) =>
+        execFile('ssh', [...options, ...more, ...ssh.split(' ').slice(1), script], { env }, (error, stdout, stderr) =>
           resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr })
         ).stdin?.end()
       })

@@ -53,6 +53,12 @@ describe('while an exam is open', () => {
     ])
   })
 
+  it("extra time is on the learner's clock", async () => {
+    const { run, home } = learnerOf(openExam('concepts'))
+    await appendJournal(home, { ...begun, extraMinutes: 30 })
+    expect((await run('labs')).stdout).toContain('90 min left')
+  })
+
   it('no answer is taken after the time', async () => {
     const { errorOf, home } = learnerOf(openExam('concepts'))
     writeFileSync(home.journal, `${JSON.stringify({ at: inMinutes(-61), previous: '', ...begun })}\n`)

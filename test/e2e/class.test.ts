@@ -189,6 +189,16 @@ describe('an instructor', () => {
     expect((await desk('quorate messages')).stdout).toContain('look at $(the log)')
   })
 
+  it('warns a learner who is logged in before the desk closes, and no other', async () => {
+    const login = desk('touch logged-in; tail -f /dev/null', ['-tt'])
+    await vi.waitFor(async () => expect(await desk('rm logged-in')).toMatchObject({ code: 0 }), { timeout: 30_000 })
+    expect((await instructor.succeed('class', 'close', '--in', '0.01')).stderr).toContain('Logged in: ada')
+    expect((await login).stdout).toContain('Your desk closes in')
+    await instructor.succeed('class', 'open')
+    expect((await instructor.succeed('class', 'close')).stderr).not.toContain('Logged in')
+    await instructor.succeed('class', 'open')
+  })
+
   it('adds nobody where not all fit', async () => {
     const many = Array.from({ length: 5000 }, (_, index) => `s${index}`)
     expect(await instructor.json('class', 'add', ...many)).toMatchObject({ error: { code: 'class-full' } })

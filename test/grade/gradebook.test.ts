@@ -362,6 +362,23 @@ describe('the page of a class', () => {
       [`memcached.${first?.id}`, '2 of 3', 'a  c']
     ])
   })
+
+  it('does not take a failed check for a wrong answer to a question of the same name', () => {
+    const item: Credit = {
+      id: 'ntp.orphan',
+      kind: 'check',
+      outcome: 'fail',
+      points: 0,
+      possible: 2,
+      credit: 0,
+      reductions: []
+    }
+    const labs = one.grade.labs.map((lab) => ({ ...lab, items: lab.id === 'ntp' ? [item] : [] }))
+    const files = compare([graded('a.quorate', 'a', 0, { grade: { ...one.grade, labs } })])
+    const gradebook = gradebookIn(files, undefined, { parts, adjustments: [] })
+    const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at: one.at })
+    expect(page.match(/· ntp\.orphan/g)).toHaveLength(1)
+  })
 })
 
 describe('the page of a large class', () => {

@@ -15,12 +15,15 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { askLine, confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
-const prepare = async (context: CliContext, exam: ScheduledExam): Promise<void> => {
+const prepare = async (context: CliContext, exam: ScheduledExam, extraMinutes?: number): Promise<void> => {
   const { job, messages } = context
   const course = await loadCourse(context.courseFolder)
   context.remark(messages.exam.preparing)
   await withLab(context.lab, 'exclusively', job, (open) =>
-    beginExam(open, course, exam, job, (lab, task) => context.remark(messages.cli.goto.solving(lab.id, task)))
+    beginExam(open, course, exam, job, {
+      extraMinutes,
+      onSolve: (lab, task) => context.remark(messages.cli.goto.solving(lab.id, task))
+    })
   )
 }
 
@@ -64,7 +67,7 @@ const show = (context: CliContext, { course }: Study, state: ExamState | undefin
  * of the terminal UI, which would not notice that the controllers have other values.
  * @returns false where the learner declines
  */
-const stepOfExam = async (context: CliContext, wantsEnd: boolean): Promise<boolean> => {
+const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
   const texts = context.messages.exam
   const read = async () => {
     const study = await openStudy(context.home, context.courseFolder)
@@ -81,8 +84,8 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean): Promise<boole
   if (state?.kind === 'open') {
     await requireRecord(context.lab)
     context.remark(wrapText(texts.rules(state.exam.labs.join(', ')), context.columns).join('\n'))
-    if (!(await confirm(context, texts.question(state.minutesLeft)))) return false
-    await prepare(context, state.exam)
+    if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
+    await prepare(context, state.exam, extraMinutes)
   } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)
     await prepare(context, state.exam)
   show(context, study, (await read()).state)
@@ -102,8 +105,12 @@ export const betweenUis = async (called: CliContext): Promise<string | undefined
 }
 
 const command =
-  (wantsEnd: boolean): CommandHandler<[]> =>
-  async (context) => {
+  (wantsEnd: boolean): CommandHandler<[{ readonly extraMinutes?: string }?]> =>
+  async (context, options) => {
+    const extra = options?.extraMinutes === undefined ? undefined : Number(options.extraMinutes)
+    if (extra !== undefined && isInDesk()) throw callError('desk-option', { option: '--extra-minutes' })
+    if (extra !== undefined && !(extra >= 0 && extra <= 1440))
+      throw callError('class-number', { name: '--extra-minutes', least: 0, most: 1440 })
     const study = await openStudy(context.home, context.courseFolder)
     const state = presentExam(study, Date.now())
     const isPrepared = state?.kind === 'running' && (await requireRecord(context.lab)).homework !== undefined
@@ -113,7 +120,7 @@ const command =
     }
     const lock = await acquire(context.home.uiLock, context.lab.command)
     try {
-      return (await stepOfExam(context, wantsEnd)) ? 0 : 1
+      return (await stepOfExam(context, wantsEnd, extra)) ? 0 : 1
     } finally {
       await lock.release()
     }

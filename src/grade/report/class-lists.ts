@@ -45,11 +45,13 @@ export const textOf = (text: string): Markup =>
     .split('`')
     .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`
 
-const itemIn = (row: GradebookRow, lab: string, id: string): Credit | undefined =>
-  row.grade?.labs.find((one) => one.id === lab)?.items.find((item) => item.id === id)
+/** A check and a question may have the same name. */
+const itemIn = (row: GradebookRow, lab: string, id: string, kind: Credit['kind']): Credit | undefined =>
+  row.grade?.labs.find((one) => one.id === lab)?.items.find((item) => item.id === id && item.kind === kind)
 
 interface Item {
   readonly id: string
+  readonly kind: Credit['kind']
   readonly title: string
 }
 
@@ -70,7 +72,7 @@ export const stuckList = (
     .flatMap((lab) =>
       itemsOf(lab).map((item) => {
         const id = `${lab.id}.${item.id}`
-        const reached = present.map((row) => ({ row, outcome: itemIn(row, lab.id, id)?.outcome }))
+        const reached = present.map((row) => ({ row, outcome: itemIn(row, lab.id, id, item.kind)?.outcome }))
         const rows = reached.flatMap(({ row, outcome }) => (outcome === 'fail' || outcome === 'wrong' ? [row] : []))
         const past = reached.filter(({ outcome }) => outcome === 'pass' || outcome === 'right')
         return { lab, id, title: item.title, rows, of: rows.length + past.length }

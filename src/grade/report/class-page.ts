@@ -41,7 +41,7 @@ ${(['graded', 'withheld', 'missing'] as const).map((standing) => standingOf(made
 ${stuckList(
   words.stuck,
   labs,
-  (lab) => lab.checks.map((check) => ({ id: check.id, title: check.title[locale] })),
+  (lab) => lab.checks.map((check) => ({ id: check.id, kind: 'check', title: check.title[locale] })),
   present,
   messages,
   locale
@@ -49,7 +49,7 @@ ${stuckList(
 ${stuckList(
   words.wrong,
   labs,
-  (lab) => lab.quiz.map((question) => ({ id: question.id, title: question.question[locale] })),
+  (lab) => lab.quiz.map((question) => ({ id: question.id, kind: 'question', title: question.question[locale] })),
   present,
   messages,
   locale

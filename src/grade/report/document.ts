@@ -84,7 +84,7 @@ export const documentOf = ({
     const items = graded.items.map((item) => ({
       ...item,
       title: titleOf(lab, item, values, locale),
-      ...detailsOf(results.find(({ id }) => id === item.id))
+      ...detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
     }))
     return [{ ...graded, title: fill(lab.title[locale], values), items }]
   })

@@ -155,6 +155,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     sayTo: 'only to these learners, whose hands go down',
     sayFile: 'send the text of this file',
     feedback: 'send each learner the grade with its reasons',
+    extraMinutes: 'begin with the extra time that your instructor has given you',
     askDone: 'lower your hand',
     brief: 'only grades',
     roster: 'the list of the class: CSV or .xlsx, as platforms, registrars and spreadsheets write it',

@@ -153,6 +153,7 @@ export const cli = {
     sayTo: '只发给这些学生，并放下他们举起的手',
     sayFile: '发送这个文件的内容',
     feedback: '把成绩和扣分原因发给每名学生',
+    extraMinutes: '开始考试时加上教师给你延长的时间',
     askDone: '放下举起的手',
     brief: '只输出成绩',
     roster: '学生名单：教学平台、教务系统或电子表格导出的 CSV 或 .xlsx',

@@ -6,6 +6,7 @@ import type { JournalLine } from './journal-line.ts'
 export interface Attempt {
   readonly exam: string
   readonly begunAt: string
+  readonly extraMinutes: number | undefined
   /** When the controllers were saved for the grade. */
   readonly stoppedAt?: string
   /** Whether the learner is back at the homework. */
@@ -17,7 +18,8 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
   const attempts = new Map<string, Attempt>()
   for (const line of journal) {
     if (!('exam' in line)) continue
-    const known = attempts.get(line.exam) ?? { exam: line.exam, begunAt: line.at, isEnded: false }
+    const extraMinutes = line.event === 'exam-begun' ? line.extraMinutes : undefined
+    const known = attempts.get(line.exam) ?? { exam: line.exam, begunAt: line.at, extraMinutes, isEnded: false }
     const stop = line.event === 'exam-stopped' && { stoppedAt: line.at, begunAt: line.begunAt ?? known.begunAt }
     attempts.set(line.exam, { ...known, ...stop, isEnded: line.event === 'exam-ended' || (known.isEnded && !!stop) })
   }

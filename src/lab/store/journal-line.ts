@@ -34,7 +34,8 @@ const eventSchema = z.discriminatedUnion('event', [
     /** Of the recording, without the learner's notes. */
     digest: z.string()
   }),
-  z.object({ event: z.literal('exam-begun'), exam: z.string() }),
+  /** Extra time is only for the learner's clock: the grade goes by the instructor's adjustments. */
+  z.object({ event: z.literal('exam-begun'), exam: z.string(), extraMinutes: z.number().optional() }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the start by the instructor's clock. */
   z.object({ event: z.literal('exam-stopped'), exam: z.string(), begunAt: z.iso.datetime().optional() }),
   /** The learner is back at the homework. */

@@ -56,7 +56,7 @@ export const beginExam = async (
   course: Course,
   exam: ScheduledExam,
   job: Job,
-  onSolve: OnSolve
+  { onSolve, extraMinutes }: { readonly onSolve: OnSolve; readonly extraMinutes: number | undefined }
 ): Promise<void> => {
   const { home } = before
   if (before.record.homework === undefined) {
@@ -82,7 +82,7 @@ export const beginExam = async (
     })
   }
   if (runningAttempt(await readJournal(home)) === undefined)
-    await appendJournal(home, { event: 'exam-begun', exam: exam.id })
+    await appendJournal(home, { event: 'exam-begun', exam: exam.id, extraMinutes })
 }
 
 /** Saves the controllers for the grade, unless that is done. @param key the engine's name for the snapshot */

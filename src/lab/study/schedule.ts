@@ -44,7 +44,11 @@ export interface Calendar {
 export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
   const attempt = attempts.get(exam.id)
   const isHeld = briefing === undefined || briefing.exam === exam.id
-  const end = endOfExam(exam, attempt === undefined ? now : Date.parse(attempt.begunAt), briefing?.extraMinutes)
+  const end = endOfExam(
+    exam,
+    attempt === undefined ? now : Date.parse(attempt.begunAt),
+    (briefing ?? attempt)?.extraMinutes
+  )
   const minutesLeft = Math.ceil((end - now) / 60_000)
   if (attempt?.isEnded) return { exam, kind: 'done' }
   if (attempt !== undefined) {
