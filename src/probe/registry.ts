@@ -13,7 +13,7 @@ import type {
   SectionOutput
 } from './probe.ts'
 import type { LiveSystem } from './pulse/live-system.ts'
-import * as systems from './systems.ts'
+import * as systems from './systems/index.ts'
 
 type Systems = typeof systems
 export type ProbeId = keyof Systems

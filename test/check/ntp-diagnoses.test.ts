@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../src/topology.ts'
-import { factsOf, recorded, topology } from '../probe/chrony/recorded.ts'
 import { edit } from '../probe/recorded.ts'
+import { factsOf, recorded, topology } from '../probe/systems/chrony/recorded.ts'
 import { everywhere, labOf } from './lab.ts'
 
 // The output of solved controllers, edited for faults that no mistake of the lab makes.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clusterWith, recorded } from '../probe/rabbitmq/recorded.ts'
+import { clusterWith, recorded } from '../probe/systems/rabbitmq/recorded.ts'
 import { labOf } from './lab.ts'
 
 const { failed } = await labOf('rabbitmq')

@@ -37,7 +37,7 @@ describe('an import', () => {
     ['src/tui/App.tsx', './frame/ui.ts'],
     ['src/i18n/en/cli.ts', '../../prove/part.ts'],
     ['src/terminal/wrap.ts', '../i18n/messages.ts'],
-    ['src/probe/vip/vip.ts', '../../topology.ts'],
+    ['src/probe/systems/vip/vip.ts', '../../../topology.ts'],
     ['src/errors.ts', './i18n/messages.ts'],
     ['src/launch/run.js', './node-version.js']
   ])('is none in %s of %s', (path, specifier) => {

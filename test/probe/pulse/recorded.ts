@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { buildPulse, type Pulse, readPulse } from '../../../src/probe/pulse/pulse.ts'
 import { type QuestionId, questions } from '../../../src/probe/pulse/systems.ts'
 import type { NodeName } from '../../../src/topology.ts'
-import { recordingOf, solvedCluster } from '../pacemaker/recorded.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
+import { recordingOf, solvedCluster } from '../systems/pacemaker/recorded.ts'
 
 /** The output of one section, and its exit code. */
 export interface Printed {

@@ -1,4 +1,0 @@
-import type { Translated } from '../pulse/live-system.ts'
-import type { en } from './live.en.ts'
-
-export const zhCN: Translated<typeof en> = { name: 'Memcached' }

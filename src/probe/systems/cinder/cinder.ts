@@ -1,0 +1,69 @@
+import { z } from 'zod'
+import { defineProbe, notUnderstood } from '../../probe.ts'
+import { controllers } from '../openstack/api.ts'
+import {
+  querySection,
+  readService,
+  rowsOf,
+  type Service,
+  serviceFacts,
+  serviceFiles,
+  serviceSections
+} from '../openstack/service.ts'
+import { osloList } from '../oslo/configuration.ts'
+import { readTransport } from '../rabbitmq/transport.ts'
+import { en } from './cinder.en.ts'
+import { zhCN } from './cinder.zh-CN.ts'
+
+const service: Service = { project: 'cinder', unit: 'cinder-volume', databaseSection: 'database' }
+
+const findResource = `cibadmin --query --no-children --xpath '//primitive[starts-with(@type, "cinder-volume")]'`
+
+/** cinder-volume. The live view shows it as a resource of Pacemaker. */
+export const cinder = defineProbe({
+  id: 'cinder',
+  words: { en, 'zh-CN': zhCN },
+  files: serviceFiles(service),
+  ownWords: [{ fact: 'errors', explains: ['active', 'reporting'] }],
+  sections: {
+    ...serviceSections(service),
+    resource: { explains: true, command: () => findResource, script: () => `${findResource} 2>&1 | head -c 2000` },
+    // Cinder itself counts a service as down after 60 seconds without a report.
+    reports: querySection(
+      "select 'up', host from cinder.services where not deleted and updated_at > utc_timestamp() - interval 60 second"
+    )
+  },
+  facts: {
+    ...serviceFacts,
+    configuration: {
+      ...serviceFacts.configuration,
+      /** The name under which each backend works when it runs on this controller: `HOST@BACKEND`. */
+      names: z.array(z.string()),
+      brokers: controllers
+    },
+    resource: { managed: z.boolean() },
+    reports: { reporting: z.array(z.string()) }
+  },
+  absentWithout: ['package'],
+  absenceShownBy: 'package',
+  parse: (sections, { node, topology }) => {
+    const common = readService(service, sections, topology)
+    if (common === 'absent') return { kind: 'absent' }
+    if (!common) return notUnderstood
+    const { option, changedSecondsAgo } = common
+    return {
+      kind: 'known',
+      changedSecondsAgo,
+      facts: {
+        ...common.facts,
+        names: osloList(option('DEFAULT', 'enabled_backends') ?? '').map(
+          (backend) =>
+            `${option(backend.toLowerCase(), 'backend_host') || option('DEFAULT', 'host') || node}@${backend}`
+        ),
+        brokers: [...readTransport(sections.configuration.output, topology).controllers],
+        managed: sections.resource.output.includes('<primitive'),
+        reporting: rowsOf(sections.reports, 'up')
+      }
+    }
+  }
+})

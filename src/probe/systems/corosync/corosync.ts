@@ -1,0 +1,472 @@
+import { createHash } from 'node:crypto'
+import { z } from 'zod'
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import type { ProbeContext } from '../../context.ts'
+import { journalSection, readStartErrors } from '../../debian/journal.ts'
+import { packageSection, readPackage } from '../../debian/packages.ts'
+import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
+import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
+import {
+  defineProbe,
+  linesLike,
+  linesOf,
+  notUnderstood,
+  readIfAsked,
+  type SectionOutput,
+  timedOut
+} from '../../probe.ts'
+import {
+  type ConfiguredNode,
+  type CorosyncConfiguration,
+  nodesOf,
+  readCorosyncConfiguration,
+  settingsOf,
+  sharedSettingsOf
+} from './configuration.ts'
+import { en } from './corosync.en.ts'
+import { zhCN } from './corosync.zh-CN.ts'
+import { corosyncLive } from './live.ts'
+import { type LogLine, logClock, readLog } from './log.ts'
+import { type Cmap, nodesIn, numberIn, readCmap, readLinks, readQuorum } from './runtime.ts'
+
+const configurationFile = '/etc/corosync/corosync.conf'
+const keyFile = '/etc/corosync/authkey'
+const logFile = '/var/log/corosync/corosync.log'
+/** Corosync makes it when it starts. */
+const processFile = '/run/corosync.pid'
+
+/** How long a line of the log describes the present, in seconds: corosync repeats its warnings about every second. */
+const recently = 20
+
+const runtimeKeys = [
+  'totem.',
+  'nodelist.',
+  'quorum.',
+  'runtime.members.',
+  'runtime.config.totem.token',
+  'runtime.votequorum.'
+]
+
+export const corosync = defineProbe({
+  id: 'corosync',
+  words: { en, 'zh-CN': zhCN },
+  live: corosyncLive,
+  files: [configurationFile, '/etc/systemd/system/corosync.service.d/*.conf'],
+  ownWords: [
+    {
+      fact: 'configurationErrors',
+      explains: ['active', 'configurationErrors', 'wellFormed', 'onManagement', 'onCluster', 'notLoaded']
+    },
+    { fact: 'startError', explains: ['active'] }
+  ],
+  sections: {
+    package: packageSection('corosync'),
+    unit: unitSection('corosync'),
+    processes: statesSection('ps -C corosync -o stat,comm', 'corosync'),
+    file: {
+      command: () => `grep -v -E '^ *#|^ *$' ${configurationFile}`,
+      // The file may contain a key. It does not leave the controller.
+      needs: { files: { [configurationFile]: 65_536 } },
+      script: () =>
+        `text_of ${configurationFile} || exit 1
+case $text in *key:*) printf %s "$text" | sed 's/^\\([[:space:]]*key:\\).*/\\1 (not shown)/' ;; *) printf %s "$text" ;; esac`,
+      excerpt: linesLike(/^\s*[^#\s]/)
+    },
+    validation: {
+      command: () => 'corosync -t',
+      // A file that corosync started with is valid. The copy has no logs: corosync would write its verdict to them.
+      script: () => `[ -f ${configurationFile} ] || exit 0
+[ ! -e ${processFile} ] || [ ${configurationFile} -nt ${processFile} ] || exit 0
+sed -E 's/^([[:space:]]*to_(logfile|syslog)[[:space:]]*:).*/\\1 no/' ${configurationFile} |
+  timeout 2 corosync -t -c /dev/stdin 2>&1 | head -c 4000; true`,
+      excerpt: (output) =>
+        errorsIn(output)
+          .filter((text) => !isAboutKey(text))
+          .join('\n')
+    },
+    journal: journalSection('corosync'),
+    key: {
+      command: () => `stat -c '%a %U:%G %s bytes' ${keyFile}; sha256sum ${keyFile}`,
+      needs: {
+        perl: {
+          corosync_key: `-f "${keyFile}" or return 1, "${keyFile}: No such file";
+my (undef, undef, $mode, undef, $user, $group, undef, $size) = stat _;
+0, sprintf "%o %s:%s %d bytes", $mode & oct(7777), scalar getpwuid($user) // "UNKNOWN", scalar getgrgid($group) // "UNKNOWN", $size`
+        }
+      },
+      script: () => `result_of corosync_key; code=$?; echo "$result"; [ $code = 0 ] && sha256sum ${keyFile}`
+    },
+    members: {
+      command: () => `corosync-cmapctl ${runtimeKeys.join(' ')}`,
+      script: () => `${unlessStopped('corosync')}corosync-cmapctl ${runtimeKeys.join(' ')}`,
+      excerpt: linesLike(/^runtime\.members\.\d+\.(?:ip|status)|^(?!runtime|totem|nodelist|quorum)/)
+    },
+    quorum: {
+      command: () => 'corosync-quorumtool -s -i',
+      // Without -i it would open one more connection to corosync, for the names of the members.
+      script: () => `${unlessStopped('corosync')}corosync-quorumtool -s -i`,
+      excerpt: linesLike(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
+    },
+    links: {
+      command: () => 'corosync-cfgtool -s',
+      script: () => `${unlessStopped('corosync')}corosync-cfgtool -s`
+    },
+    log: {
+      explains: true,
+      command: () => `tail -n 50 ${logFile} | grep -E 'error|warn'`,
+      script: () => `${logClock}; [ ! -f ${logFile} ] || tail -n 60 ${logFile} | head -c 20000`,
+      excerpt: (output) =>
+        linesOf(linesLike(/ (?:error|warning|alert|emerg) /)(output))
+          .slice(-6)
+          .join('\n')
+    }
+  },
+  /** Parses the output of corosync 3.1.7; `links` also that of 3.0. */
+  facts: {
+    package: {
+      /** The package's version. */
+      version: z.string().optional()
+    },
+    unit: {
+      ...unitFacts
+    },
+    processes: {
+      /** A signal has stopped the process: it does not answer, and the other nodes consider this one lost. */
+      suspended: z.boolean()
+    },
+    file: {
+      /** corosync can parse its file. */
+      wellFormed: z.boolean(),
+      /** The first line that it cannot parse, with its number. */
+      brokenLine: z.string().optional(),
+      /**
+       * The file is still the one of Debian's package: a cluster of one node on the loopback address, which is always
+       * quorate.
+       */
+      stock: z.boolean(),
+      clusterName: z.string().optional(),
+      /** `knet`, `udpu` or `udp`; `knet` is the default. */
+      transport: z.string().optional(),
+      cipher: z.string().optional(),
+      hash: z.string().optional(),
+      /** Cipher and hash are set: packets are encrypted and signed. */
+      encrypted: z.boolean(),
+      /** `corosync_votequorum`, or another value of `quorum.provider`. */
+      provider: z.string().optional(),
+      /** Nodes in the file, each with identifier, name and addresses. */
+      nodeList: z.array(z.string()),
+      /** Controllers whose entry has their management address, or their name, which resolves to it. */
+      onManagement: z.array(z.enum(nodeNames)),
+      /** Controllers whose entry has their cluster address. */
+      onCluster: z.array(z.enum(nodeNames)),
+      /** Entries that are none of the controllers: each of them counts as a vote that is expected. */
+      strangers: z.array(z.string()),
+      /** Entries with the name of one controller and an address of another machine. */
+      misplaced: z.array(z.string()),
+      /** No entry has an address of this controller. */
+      ownEntryMissing: z.boolean(),
+      /** Settings of `totem` that are no defaults and have to be the same on all nodes. */
+      totemSettings: z.array(z.string()),
+      /** The same for `quorum`. */
+      quorumSettings: z.array(z.string()),
+      /** A digest of the settings that all nodes have to share. */
+      digest: z.string().optional(),
+      /** Settings with another value in the running corosync than in the file. */
+      notLoaded: z.array(z.string())
+    },
+    validation: {
+      /** The errors that corosync finds in its file as it is now: it will not load it, nor start with it. */
+      configurationErrors: z.array(z.string())
+    },
+    key: {
+      keyPresent: z.boolean(),
+      /** SHA-256, shortened; the key itself never leaves the controller. */
+      keyHash: z.string().optional(),
+      /** Octal, such as `400`. */
+      keyMode: z.string().optional(),
+      keyOwner: z.string().optional(),
+      keySize: z.number().optional()
+    },
+    members: {
+      /** Members of the cluster, by the name of the controller if the address belongs to one. */
+      members: z.array(z.string()).optional(),
+      /** Identifiers of all nodes in the running corosync's `nodelist`. */
+      nodeIds: z.array(z.number()).optional(),
+      /** The token time-out that corosync computed, in milliseconds: a node that is silent for so long is lost. */
+      token: z.number().optional()
+    },
+    quorum: {
+      /** corosync answers `corosync-cmapctl`. */
+      answers: z.boolean(),
+      /** votequorum is running. */
+      votequorum: z.boolean(),
+      quorate: z.boolean().optional(),
+      votes: z.number().optional(),
+      expectedVotes: z.number().optional(),
+      /** Votes that a partition needs to be quorate. */
+      quorum: z.number().optional(),
+      twoNode: z.boolean().optional(),
+      waitForAll: z.boolean().optional(),
+      lastManStanding: z.boolean().optional(),
+      autoTieBreaker: z.boolean().optional()
+    },
+    links: {
+      runningTransport: z.string().optional(),
+      /** Number of links. */
+      links: z.number().optional(),
+      /** Addresses of this node, one for each link. */
+      boundAddresses: z.array(z.string()).optional(),
+      /**
+       * Those of them that do not belong to this controller. Always empty for `udpu`, for which corosync reports wrong
+       * addresses.
+       */
+      foreignAddresses: z.array(z.string()).optional(),
+      /** Controllers that are connected over the management network, including this one. */
+      managementLink: z.array(z.enum(nodeNames)).optional(),
+      /** Controllers that are connected over the cluster network, including this one. */
+      clusterLink: z.array(z.enum(nodeNames)).optional()
+    },
+    log: {
+      /** The first error since the last start, in the log of a corosync that has exited. */
+      startError: z.string().optional(),
+      /** According to its recent log, it cannot decrypt the packets of other nodes. */
+      rejectsPackets: z.boolean(),
+      /** According to its recent log, the network or a firewall keeps it from forming a cluster. */
+      networkFault: z.boolean()
+    }
+  },
+  absentWithout: ['package'],
+  absenceShownBy: 'package',
+  parse: (sections, context) => {
+    const version = readPackage(sections.package)
+    if (version?.installed === false) return { kind: 'absent' }
+    const unit = readUnit(sections.unit)
+    const states = readStates(sections.processes)
+    const key = readKey(sections.key)
+    const log = readIfAsked(sections.log, readLog, [])
+    if (!version || !unit || !states || !key || !log || sections.file.exitCode > 1) return notUnderstood
+    const suspended = states.some(isStopped)
+    const running = states.length > 0
+    const cmap = readCmap(sections.members)
+    const links = readLinks(sections.links)
+    const quorum = readQuorum(sections.quorum)
+    // A process that runs and is not suspended should have answered: the machine may just be slow.
+    const overdue = [sections.members, sections.quorum, sections.links].some(({ exitCode }) =>
+      timedOut.includes(exitCode)
+    )
+    if (overdue && !suspended) return notUnderstood
+
+    const file = readFile(sections.file)
+    const root = file?.ok ? file.root : undefined
+    const totem = root && settingsOf(root, 'totem')
+    const entries = root ? nodesOf(root) : []
+    const sharedSettings = root ? sharedSettingsOf(root) : []
+    const known = cmap && nodesIn(cmap)
+    const controllerOf = (node: ConfiguredNode): NodeName | undefined =>
+      controllerWith([...node.addresses.values()], context) ?? nodeNames.find((name) => name === node.name)
+    const linkTo = (network: 'management' | 'cluster'): NodeName[] | undefined => {
+      if (links === undefined || known === undefined) return undefined
+      const mine = links.all.filter(({ address }) => address === context.topology.nodes[context.node][network])
+      return nodeNames.filter((name) =>
+        mine.some(({ connected }) =>
+          connected.some((id) => known.some((node) => node.id === id && controllerOf(node) === name))
+        )
+      )
+    }
+    const ownAddresses = Object.values(context.topology.nodes[context.node])
+    const cipher = totem && protection(totem, 'crypto_cipher', 'aes256')
+    const hash = totem && protection(totem, 'crypto_hash', 'sha256')
+    const bound = links?.all.map(({ address }) => address)
+
+    return {
+      kind: 'known',
+      changedSecondsAgo: Math.max(0, Math.min(unit.now - unit.changedAt, membershipSecondsAgo(log))),
+      facts: {
+        version: version.version,
+        ...factsOfUnit(unit),
+        suspended,
+        startError: running
+          ? undefined
+          : (readStartErrors(sections.journal).find((line) => /^parser? error/.test(line)) ?? firstError(log)),
+
+        wellFormed: root !== undefined,
+        brokenLine: file?.ok === false ? file.brokenLine : undefined,
+        stock:
+          root !== undefined &&
+          entries.every(({ addresses }) => [...addresses.values()].every((one) => isLoopback(one))),
+        clusterName: totem?.get('cluster_name'),
+        transport: totem && (totem.get('transport') ?? 'knet'),
+        cipher,
+        hash,
+        encrypted: (cipher ?? 'none') !== 'none' && (hash ?? 'none') !== 'none',
+        provider: root && (settingsOf(root, 'quorum').get('provider') ?? ''),
+        nodeList: entries.map(({ id, name, addresses }) => [id, name, ...addresses.values()].join(' ').trim()),
+        onManagement: nodeNames.filter((name) =>
+          hasEntry(entries, name, [context.topology.nodes[name].management, name])
+        ),
+        onCluster: nodeNames.filter((name) => hasEntry(entries, name, [context.topology.nodes[name].cluster])),
+        strangers: entries
+          .filter((entry) => controllerOf(entry) === undefined)
+          .map(({ name, addresses }) => [name, ...addresses.values()].join(' ').trim()),
+        misplaced: entries
+          .filter((entry) => isMisplaced(entry, context))
+          .map(({ name, addresses }) => [name, ...addresses.values()].join(' ')),
+        ownEntryMissing: !entries.some(({ addresses }) =>
+          [...addresses.values()].some((address) => ownAddresses.includes(address) || address === context.node)
+        ),
+        totemSettings: sharedSettings.flatMap((line) => (line.startsWith('totem.') ? [line.slice(6)] : [])),
+        quorumSettings: sharedSettings.flatMap((line) => (line.startsWith('quorum.') ? [line.slice(7)] : [])),
+        digest: root && createHash('sha256').update(sharedSettings.join('\n')).digest('hex').slice(0, 12),
+        notLoaded: root && cmap ? [...differences(root.sections, entries, cmap)] : [],
+
+        configurationErrors: errorsIn(sections.validation.output).filter((text) => !isAboutKey(text)),
+
+        ...key,
+
+        answers: cmap !== undefined,
+        members: cmap && [...membersIn(cmap, known ?? [], controllerOf, context)],
+        nodeIds: known?.map(({ id }) => Number(id)).filter(Number.isFinite),
+        runningTransport: links?.transport ?? cmap?.get('totem.transport'),
+        token: numberIn(cmap, 'runtime.config.totem.token'),
+
+        votequorum: quorum !== undefined,
+        ...quorum,
+
+        links: links?.all.length,
+        boundAddresses: bound && [...bound],
+        foreignAddresses: bound?.filter((address) => links?.transport === 'knet' && !ownAddresses.includes(address)),
+        managementLink: linkTo('management'),
+        clusterLink: linkTo('cluster'),
+
+        rejectsPackets:
+          running && isRecent(log, /Digest does not match|Unable to decrypt packet|invalid digest|unencrypted packet/i),
+        networkFault: running && isRecent(log, /Totem is unable to form a cluster/)
+      }
+    }
+  }
+})
+
+const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1'
+
+const readFile = ({ output, exitCode }: SectionOutput): CorosyncConfiguration | undefined =>
+  exitCode === 0 ? readCorosyncConfiguration(output) : undefined
+
+const protection = (totem: ReadonlyMap<string, string>, key: string, ofSecauth: string): string =>
+  totem.get(key) ?? (totem.get('secauth') === 'on' ? ofSecauth : 'none')
+
+const readKey = ({ output, exitCode }: SectionOutput) => {
+  const missing = {
+    keyPresent: false,
+    keyHash: undefined,
+    keyMode: undefined,
+    keyOwner: undefined,
+    keySize: undefined
+  }
+  if (exitCode === 1) return missing
+  const { mode, owner, size, hash } =
+    /^(?<mode>[0-7]{1,4}) (?<owner>[^\s:]{1,40}):\S{1,40} (?<size>\d{1,10}) bytes\n(?<hash>[0-9a-f]{64}) /.exec(output)
+      ?.groups ?? {}
+  if (exitCode !== 0 || hash === undefined) return undefined
+  return { keyPresent: true, keyHash: hash.slice(0, 12), keyMode: mode, keyOwner: owner, keySize: Number(size) }
+}
+
+const membersIn = (
+  cmap: Cmap,
+  known: readonly ConfiguredNode[],
+  controllerOf: (node: ConfiguredNode) => NodeName | undefined,
+  context: ProbeContext
+): readonly string[] => {
+  const joined = [...cmap].flatMap(([key, value]) => {
+    const id = /^runtime\.members\.(\d{1,10})\.status$/.exec(key)?.[1]
+    return id === undefined || value !== 'joined' ? [] : [id]
+  })
+  return joined
+    .map((id) => {
+      const addresses = [...(cmap.get(`runtime.members.${id}.ip`) ?? '').matchAll(/ip\(([^)\s]{1,60})\)/g)]
+      const node = known.find((one) => one.id === id)
+      return (
+        controllerWith(
+          addresses.flatMap(([, address]) => address ?? []),
+          context
+        ) ??
+        (node && (controllerOf(node) ?? node.name)) ??
+        `node ${id}`
+      )
+    })
+    .sort()
+}
+
+const controllerWith = (addresses: readonly string[], { topology }: ProbeContext): NodeName | undefined =>
+  nodeNames.find((name) => addresses.some((address) => isOf(name, address, topology.nodes[name])))
+
+const isOf = (name: NodeName, address: string, own: { management: string; cluster: string }): boolean =>
+  address === own.management || address === own.cluster || address === name
+
+/** Whether the entry of a controller, or one without a name, has one of the addresses. */
+const hasEntry = (entries: readonly ConfiguredNode[], controller: NodeName, addresses: readonly string[]): boolean =>
+  entries.some(
+    ({ name, addresses: own }) =>
+      (name === controller || name === '') && [...own.values()].some((address) => addresses.includes(address))
+  )
+
+const isMisplaced = ({ name, addresses }: ConfiguredNode, { topology }: ProbeContext): boolean => {
+  const node = nodeNames.find((known) => known === name)
+  return node !== undefined && [...addresses.values()].some((address) => !isOf(node, address, topology.nodes[node]))
+}
+
+/** Settings with another value in the running corosync than in the file. */
+const differences = (
+  sections: readonly { readonly name: string; readonly settings: ReadonlyMap<string, string> }[],
+  entries: readonly ConfiguredNode[],
+  cmap: Cmap
+): readonly string[] => {
+  const other = (key: string, value: string): boolean => {
+    const current = cmap.get(key)
+    return current !== undefined && current !== value
+  }
+  const plain = sections
+    .filter(({ name }) => name === 'totem' || name === 'quorum')
+    .flatMap(({ name, settings }) => [...settings].map(([key, value]) => [`${name}.${key}`, value] as const))
+    .flatMap(([key, value]) => (other(key, value) ? [key] : []))
+  const ofNodes = entries.flatMap(({ id, addresses }, index) => {
+    const at = `nodelist.node.${index}`
+    const changed = [...addresses].some(([link, address]) => cmap.get(`${at}.ring${link}_addr`) !== address)
+    return changed || other(`${at}.nodeid`, id) ? [`nodelist.node.${id}`] : []
+  })
+  return [...plain, ...ofNodes]
+}
+
+const isRecent = (log: readonly LogLine[], sign: RegExp): boolean =>
+  log.some(({ secondsAgo, text }) => secondsAgo <= recently && sign.test(text))
+
+/** Seconds since the last change of the membership or of a link. */
+const membershipSecondsAgo = (log: readonly LogLine[]): number =>
+  Math.min(
+    Number.POSITIVE_INFINITY,
+    ...log
+      .filter(({ text }) => /new membership|link: \d+ is (?:down|up)|has no active links/i.test(text))
+      .map(({ secondsAgo }) => secondsAgo)
+  )
+
+/** Corosync reads its key as well when it tests its file. A missing or short one is no fault of the file. */
+const isAboutKey = (text: string): boolean => /^Could (?:not open|not read|only read) /.test(text)
+
+/** The first error since the last start; later ones are often its consequences. */
+const firstError = (log: readonly LogLine[]): string | undefined => {
+  const start = log.findLastIndex(({ text }) => / starting up$/.test(text.trimEnd()))
+  return errorsIn(
+    log
+      .slice(start + 1)
+      .map(({ text }) => text)
+      .join('\n')
+  )[0]
+}
+
+/** The errors in the output or log of corosync, without time and process. */
+const errorsIn = (output: string): readonly string[] =>
+  linesOf(output).flatMap((line) => {
+    // The parser of the file says where an error is, and not how serious it is.
+    const parsed = /parser error: (.{1,300})$/.exec(line)?.[1]?.replace('/dev/stdin', configurationFile)
+    const text = parsed ?? / (?:error|emerg|alert|crit) +\[[A-Z]+ *\] +(.{1,300})$/.exec(line)?.[1]
+    return text === undefined || text.includes('exiting with status') ? [] : [text]
+  })

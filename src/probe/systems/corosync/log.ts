@@ -1,0 +1,33 @@
+import { linesOf, type SectionOutput } from '../../probe.ts'
+
+/** A line in the log of corosync or Pacemaker, and its age. */
+export interface LogLine {
+  readonly secondsAgo: number
+  readonly text: string
+}
+
+/** Shell text that prints the current time in the format of the logs. */
+export const logClock = "date '+now %b %d %H:%M:%S'"
+
+const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+
+/** Seconds of a time such as `Nov 22 13:17:19`. The logs name no year, so every time is put into the same leap year. */
+const secondsOf = (text: string): number | undefined => {
+  const [, month = '', day, hours, minutes, seconds] = /^(\w{3}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)/.exec(text) ?? []
+  const at = months.indexOf(month)
+  return at < 0 ? undefined : Date.UTC(2024, at, Number(day), Number(hours), Number(minutes), Number(seconds)) / 1000
+}
+
+/**
+ * Reads the current time and the lines of a log after it; undefined without the time. A line that seems to be from the
+ * future is from last year, and left out.
+ */
+export const readLog = ({ output }: SectionOutput): readonly LogLine[] | undefined => {
+  const [first = '', ...lines] = linesOf(output)
+  const now = first.startsWith('now ') ? secondsOf(first.slice(4)) : undefined
+  if (now === undefined) return undefined
+  return lines.flatMap((text) => {
+    const at = secondsOf(text)
+    return at === undefined || at > now ? [] : [{ secondsAgo: now - at, text }]
+  })
+}

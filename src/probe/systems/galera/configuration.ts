@@ -1,0 +1,277 @@
+import { nearest } from '../../../nearest.ts'
+import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
+import { inPerl, perlText } from '../../ask/needs.ts'
+import { quote } from '../../ask/shell.ts'
+import { linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+
+/** The options that facts are made of. The values of others do not leave the controller: they may be passwords. */
+export const options = [
+  'wsrep_on',
+  'wsrep_provider',
+  'wsrep_provider_options',
+  'wsrep_cluster_name',
+  'wsrep_cluster_address',
+  'wsrep_node_name',
+  'wsrep_node_address',
+  'wsrep_sst_method',
+  'bind_address',
+  'skip_networking',
+  'log_error',
+  'binlog_format',
+  'default_storage_engine',
+  'innodb_autoinc_lock_mode',
+  'innodb_flush_log_at_trx_commit'
+] as const
+
+const anyOption = options.map((name) => name.replaceAll('_', '[-_]')).join('|')
+
+/** The default data directory. */
+const dataDirectory = '/var/lib/mysql'
+const savedFiles = `${dataDirectory}/grastate.dat ${dataDirectory}/gvwstate.dat`
+
+/** The programs that each method of state transfer needs. */
+const toolsOf: Readonly<Record<string, readonly string[]>> = {
+  rsync: ['rsync'],
+  mariabackup: ['mariabackup', 'mbstream', 'socat'],
+  'xtrabackup-v2': ['xtrabackup', 'socat']
+}
+
+/**
+ * Shell text that runs a command which reads option files, and once more if it leaves one out because everybody may write to
+ * it: MariaDB reads such a file where `/etc` is mounted read-only, and systemd mounts it so for the server
+ * (`ProtectSystem=`). The mount is only seen by this command.
+ */
+export const asServer = (command: string): string => `{
+  said=$(${command}); code=$?
+  case $said in *World-writable*)
+    case $(timeout 2 systemctl show mariadb --property=ProtectSystem --value) in full|strict)
+      seen=$(unshare --mount sh -c ${quote(`mount --bind --options ro /etc /etc && ${command}`)}) && said=$seen ;;
+    esac ;;
+  esac
+  printf '%s\n' "$said"; (exit "$code")
+}`
+
+/**
+ * The settings that a server started now would read; the last value of an option counts. The credentials of the state
+ * transfer are printed as a hash, which is enough to compare controllers. Each file with wsrep settings is printed with
+ * its option groups, because some are in places that the server does not read. Options that no fact is made of are
+ * printed without their values, so that a misspelt one is seen.
+ */
+export const configurationSection: ProbeSection = {
+  command: () => 'my_print_defaults --mysqld | grep -v auth',
+  ...inPerl(
+    'server_options',
+    String.raw`my ($text, $code) = said_by("my_print_defaults", "--mysqld");
+($text, $code) = said_by("sh", "-c", ${perlText(asServer('my_print_defaults --mysqld 2>&1'))}) if $text =~ /World-writable/;
+($text, $code) = said_by("my_print_defaults", "mysqld", "server") if $code && $code != 124;
+my ($errors, @lines) = (0, "exit $code");
+my ($authentication) = reverse $text =~ /^--(?:loose[-_])?wsrep[-_]sst[-_]auth=(.*)/mg;
+push @lines, "authentication " . fingerprint($authentication, 16) if length $authentication;
+for my $tool (qw(${[...new Set(Object.values(toolsOf).flat())].join(' ')})) {
+  push @lines, "tool $tool" if grep { -f "$_/$tool" && -x _ } split /:/, $ENV{PATH};
+}
+for (split /\n/, $text) {
+  s/=.*/=…/ if /^--/ && !/^--(?:loose[-_])?(?:${anyOption})(?:=|$)/;
+  push @lines, substr $_, 0, 2000 if /^--|World-writable/ || /^error:/i && !$errors++;
+}
+for my $file (grep { -f } entries("/etc/mysql"), map({ entries($_) } entries("/etc/mysql")), "/etc/my.cnf", entries("/etc/my.cnf.d")) {
+  my ($group, $number, %seen) = ("", 0);
+  for (first_lines($file, 20000)) {
+    $number++;
+    $group = substr $_, 0, 100 if /^[ \t]*\[/;
+    my ($name) = /^[ \t]*(?:loose[-_])?wsrep[-_]([a-z].*)/ or next;
+    push @lines, "provider $file:$number $group" if $name =~ /^provider[-_]options/;
+    push @lines, "written $file $group" if !$seen{$group}++;
+  }
+}
+0, join "", map { "$_\n" } @lines`
+  ),
+  excerpt: (output) =>
+    linesOf(output)
+      .filter((line) => /^(?:error:|warning:|written )/i.test(line) || isAboutCluster(line))
+      .map((line) => line.replace(/^written (\S+) (.*)$/, '# $1 $2'))
+      .join('\n')
+}
+
+const clusterOptions = options.filter((name) => name.startsWith('wsrep') || name === 'bind_address')
+
+/** Whether a line sets what the facts of this section are about, or seems to be meant to. */
+const isAboutCluster = (line: string): boolean => {
+  const name = /^--(?:loose[-_])?([a-z_-]+)/.exec(line)?.[1]?.replaceAll('-', '_')
+  return name !== undefined && (name.includes('wsrep') || nearest(name, clusterOptions) !== undefined)
+}
+
+/** The state that the node has saved on disk, from which the cluster is restarted. */
+export const savedSection: ProbeSection = {
+  explains: true,
+  command: () => `head ${savedFiles}`,
+  script: () => `[ -d ${dataDirectory} ] || exit 1
+head -c 2000 ${savedFiles} 2>/dev/null; true`
+}
+
+/** Option groups that a MariaDB server reads. Those of a version, such as `[mariadb-10.11]`, only that version reads. */
+const serverGroup =
+  /^\[(?:(?:server|galera|client-server)|(?:mysqld|mariadb|mariadbd)(?:-(?<version>\d+(?:\.\d+)?))?)\]/
+
+const isRead = (group: string, version: string | undefined): boolean => {
+  const match = serverGroup.exec(group)
+  const only = match?.groups?.['version']
+  return match !== null && (only === undefined || version === undefined || only === version)
+}
+
+/** Debian's `/etc/mysql/my.cnf` and the files that it includes. */
+const includedFile =
+  /^\/etc\/(?:mysql\/(?:(?:my|mariadb|mysql)\.cnf|(?:conf|mariadb\.conf|mysql\.conf)\.d\/[^/]+\.cnf)|my\.cnf|my\.cnf\.d\/[^/]+\.cnf)$/
+
+/** Requirements of a state transfer that may be missing on a controller. */
+export const lackWords = ['rsync', 'mariabackup', 'mbstream', 'socat', 'xtrabackup', 'credentials'] as const
+export type Lack = (typeof lackWords)[number]
+
+/** The settings in the configuration files. */
+export interface GaleraConfiguration {
+  /** The error of `my_print_defaults`. It skips the rest of that file and continues. */
+  readonly error: string | undefined
+  readonly values: ReadonlyMap<string, string>
+  /** Every value of `bind-address`, in the order in which the files are read. */
+  readonly bindAddresses: readonly string[]
+  /** A hash of `wsrep_sst_auth`. */
+  readonly authentication: string | undefined
+  readonly tools: readonly string[]
+  /** Option groups with wsrep settings that the server does not read, such as `[client]`. */
+  readonly ignoredGroups: readonly string[]
+  /** Files with wsrep settings that the server does not read. */
+  readonly ignoredFiles: readonly string[]
+  /** Files that the server leaves out because everybody may write to them. */
+  readonly writableFiles: readonly string[]
+  /** Each `wsrep_provider_options` that the server reads, as file and line. */
+  readonly providerOptionsAt: readonly string[]
+  /** Options of the provider that are gone because a later `wsrep_provider_options` replaces the earlier one whole. */
+  readonly lostProviderOptions: readonly string[]
+}
+
+const maxLines = 500
+
+/** @param version of the server, such as `10.11`: it decides which groups are read */
+export const readGaleraConfiguration = (
+  { output, exitCode }: SectionOutput,
+  version?: string
+): GaleraConfiguration | undefined => {
+  const lines = linesOf(output)
+  const code = /^exit (\d{1,3})$/.exec(lines[0] ?? '')?.[1]
+  if (exitCode !== 0 || code === undefined || lines.length > maxLines) return undefined
+  // On a busy machine the program may not have ended in time: then nothing is known, which is not the same as no settings.
+  if (timedOut.includes(Number(code))) return undefined
+  const set = lines.flatMap((line) => {
+    const { name, value } = /^--(?:loose[-_])?(?<name>[a-z_-]+)(?:=(?<value>.*))?$/s.exec(line)?.groups ?? {}
+    return name === undefined ? [] : [[name.replaceAll('-', '_'), value ?? 'ON'] as const]
+  })
+  const written = lines.flatMap((line) => {
+    const { kind, file, at, group } =
+      /^(?<kind>written|provider) (?<file>\/[^\s:]+)(?<at>(?::\d+)?) ?(?<group>.*)$/.exec(line)?.groups ?? {}
+    return file === undefined || group === undefined ? [] : [{ kind, file, at, group: group.trim() }]
+  })
+  const groups = written.filter(({ kind }) => kind === 'written')
+  const providerOptions = set.flatMap(([name, value]) => (name === 'wsrep_provider_options' ? [value] : []))
+  const after = (word: string) =>
+    lines.flatMap((line) => (line.startsWith(`${word} `) ? [line.slice(word.length + 1)] : []))
+  const ignoredFiles = groups.map(({ file }) => file).filter((file) => !includedFile.test(file))
+  const kept = namesIn(providerOptions.at(-1))
+  return {
+    error: lines.find((line) => /^error:/i.test(line)),
+    values: new Map(set),
+    bindAddresses: set.flatMap(([name, value]) => (name === 'bind_address' ? [value] : [])),
+    authentication: after('authentication').find((hash) => /^[0-9a-f]{16}$/.test(hash)),
+    tools: after('tool'),
+    ignoredGroups: unique(
+      groups
+        .filter(({ file, group }) => includedFile.test(file) && !isRead(group, version))
+        .map(({ group }) => (group === '' ? '-' : group))
+    ),
+    ignoredFiles: unique(ignoredFiles),
+    writableFiles: unique(lines.flatMap((line) => /World-writable config file '([^']{1,200})'/.exec(line)?.[1] ?? [])),
+    providerOptionsAt: written
+      .filter(({ kind, file, group }) => kind === 'provider' && includedFile.test(file) && isRead(group, version))
+      .map(({ file, at }) => `${file}${at}`),
+    lostProviderOptions: unique(providerOptions.slice(0, -1).flatMap(namesIn)).filter((name) => !kept.includes(name))
+  }
+}
+
+/** The names in a value of `wsrep_provider_options`. */
+const namesIn = (value: string | undefined): readonly string[] =>
+  (value ?? '').split(';').flatMap((part) => /^["'\s]*([a-z_]+\.[a-z_.]+)\s*=/.exec(part)?.[1] ?? [])
+
+/** The requirements of a method of state transfer that are missing on a controller. */
+export const lacksOf = (method: string, { tools, authentication }: GaleraConfiguration): readonly Lack[] => {
+  const wanted = toolsOf[method] ?? []
+  const missing = lackWords.filter((word) => wanted.includes(word) && !tools.includes(word))
+  return method === 'mariabackup' && authentication === undefined ? [...missing, 'credentials'] : missing
+}
+
+/** The hosts in `wsrep_cluster_address`. */
+export interface Members {
+  readonly controllers: readonly NodeName[]
+  /** Hosts that are no controllers. */
+  readonly strangers: readonly string[]
+}
+
+/** Reads `gcomm://10.77.1.11,10.77.1.12:4567?pc.wait_prim=no`; undefined for anything else. */
+export const readMembers = (address: string | undefined, topology: Topology): Members | undefined => {
+  const list = /^["']?gcomm:\/\/(?<list>[^?"']*)/.exec(address ?? '')?.groups?.['list']
+  if (list === undefined) return undefined
+  const hosts = list
+    .split(',')
+    .map((host) => host.trim().replace(/:\d+$/, ''))
+    .filter((host) => host !== '')
+  const found = hosts.map((host) => [host, controllerAt(host, topology)] as const)
+  return {
+    controllers: nodeNames.filter((name) => found.some(([, controller]) => controller === name)),
+    strangers: unique(found.filter(([, controller]) => controller === undefined).map(([host]) => host))
+  }
+}
+
+/** The controller with this name or address. */
+export const controllerAt = (host: string, { nodes }: Topology): NodeName | undefined =>
+  nodeNames.find((name) => host === name || host === nodes[name].management || host === nodes[name].cluster)
+
+/** The state in `grastate.dat`, and whether there is a `gvwstate.dat`. */
+export interface SavedState {
+  readonly uuid: string | undefined
+  /** -1 while the server runs, and after a crash. */
+  readonly position: number | undefined
+  readonly safeToBootstrap: boolean | undefined
+  readonly view: boolean
+}
+
+export const nothingSaved: SavedState = {
+  uuid: undefined,
+  position: undefined,
+  safeToBootstrap: undefined,
+  view: false
+}
+
+/** Exit code 1 means that there is no data directory. */
+export const readSaved = ({ output, exitCode }: SectionOutput): SavedState | undefined => {
+  if (exitCode === 1) return nothingSaved
+  if (exitCode !== 0) return undefined
+  const parts = new Map(output.split(/^==> /m).map((part) => [/^\S*\/(\S+) <==$/m.exec(part)?.[1], part] as const))
+  const state = parts.get('grastate.dat') ?? ''
+  const view = parts.get('gvwstate.dat')
+  const value = (name: string): string | undefined =>
+    new RegExp(`^${name}:[ \\t]*(\\S{1,60})[ \\t]*$`, 'm').exec(state)?.[1]
+  const position = value('seqno')
+  const safe = value('safe_to_bootstrap')
+  return {
+    uuid: uuidOf(value('uuid')),
+    position: position !== undefined && /^-?\d{1,18}$/.test(position) ? Number(position) : undefined,
+    safeToBootstrap: safe === '0' ? false : safe === '1' ? true : undefined,
+    view: view !== undefined && /^view_id: /m.test(view)
+  }
+}
+
+/** A valid uuid. Galera writes only zeros if it has none. */
+export const uuidOf = (text: string | undefined): string | undefined =>
+  text !== undefined && /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text) && /[1-9a-f]/.test(text)
+    ? text
+    : undefined
+
+const unique = (items: readonly string[]): readonly string[] => [...new Set(items)]

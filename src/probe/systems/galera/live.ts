@@ -1,0 +1,69 @@
+import { nodeNames } from '../../../topology.ts'
+import type { SectionOutput } from '../../probe.ts'
+import { limit } from '../../pulse/limits.ts'
+import { bad, defineLive, good, type PhraseOf, warning } from '../../pulse/live-system.ts'
+import { en } from './live.en.ts'
+import { zhCN } from './live.zh-CN.ts'
+import { askGaleraStatus, clusterWords, readGaleraStatus, readState, readValues } from './status.ts'
+
+const read = (section: SectionOutput) => {
+  const { word, values } = readGaleraStatus(section)
+  const server = readValues(values)
+  return {
+    answer: word,
+    /** It is a member, or could be: replication is switched on. */
+    replicates: server.flag('wsrep_on') === true,
+    ready: server.flag('wsrep_ready') === true,
+    status: clusterWords.find((known) => known === values.get('wsrep_cluster_status')),
+    state: readState(values.get('wsrep_local_state_comment')),
+    size: server.number('wsrep_cluster_size'),
+    /** The first digits of the cluster's identifier: two of them are two clusters. */
+    cluster: /^[0-9a-f]{8}(?=-)/.exec(values.get('wsrep_cluster_state_uuid') ?? '')?.[0]
+  }
+}
+
+export const galeraLive = defineLive({
+  words: { en, 'zh-CN': zhCN },
+  row: 3,
+  rank: 3,
+  units: ['mariadb', 'mysql'],
+  processes: ['mariadbd', 'mysqld'],
+  questions: {
+    status: {
+      every: 2,
+      calm: 3,
+      script: askGaleraStatus(
+        [
+          'wsrep_ready',
+          'wsrep_cluster_status',
+          'wsrep_cluster_size',
+          'wsrep_cluster_state_uuid',
+          'wsrep_local_state_comment'
+        ],
+        limit
+      ),
+      read
+    }
+  },
+  answers: ({ status }) => status?.answer === 'answered',
+  cell: ({ status: found }) => {
+    if (found?.answer !== 'answered') return 'refuses'
+    if (!found.replicates) return warning({ key: 'alone' })
+    const { status, size = 0, state } = found
+    if (status === undefined) return 'unclear'
+    if (status !== 'Primary') return bad(status)
+    const text = `${size} ${state ?? status}`
+    return size >= nodeNames.length && state === 'Synced' && found.ready ? good(text) : warning(text)
+  },
+  changes: ({ status: was }, { status: is }) => {
+    if (was?.answer !== 'answered' || is?.answer !== 'answered') return []
+    const changes: PhraseOf<typeof en>[] = []
+    const { status, size, state } = is
+    if (status !== undefined && was.status !== status) changes.push({ key: 'status', status })
+    if (was.size !== undefined && size !== undefined && was.size !== size) {
+      changes.push({ key: 'size', from: was.size, to: size })
+    }
+    if (state !== undefined && was.state !== state) changes.push({ key: 'state', state })
+    return changes
+  }
+})

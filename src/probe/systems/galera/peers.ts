@@ -1,0 +1,93 @@
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import { quote } from '../../ask/shell.ts'
+import type { ProbeContext } from '../../context.ts'
+import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+
+/** The state of the connection to another controller on port 4567. */
+export const peerWords = ['connected', 'open', 'refused', 'silent'] as const
+export type PeerWord = (typeof peerWords)[number]
+
+const port = 4567
+
+const others = ({ node }: ProbeContext): readonly NodeName[] => nodeNames.filter((name) => name !== node)
+
+/** The addresses of the other controllers on both networks. */
+const targetsOf = (context: ProbeContext) =>
+  others(context).flatMap((name) => {
+    const addresses = Object.values(context.topology.nodes[name])
+    return addresses.map((address) => ({ name, address, addresses }))
+  })
+
+/**
+ * The existing connections. Only controllers without one are asked, because each attempt writes a line into their log.
+ */
+export const peersSection: ProbeSection = {
+  command: () => `ss -Htn state established '( sport = :${port} or dport = :${port} )'`,
+  needs: {
+    connections: [port],
+    asks: (context) =>
+      targetsOf(context).map(({ address, addresses }) => ({
+        to: `tcp ${address} ${port}`,
+        seconds: 0.6,
+        bytes: 0,
+        unlessConnected: addresses
+      }))
+  },
+  script: (context) => `[ "$connections_code" = 0 ] || exit "$connections_code"
+printf '%.20000s\\n' "$connections"
+for target in ${targetsOf(context)
+    .map(({ name, address }) => quote(`${name} ${address}`))
+    .join(' ')}; do
+  answer "tcp \${target#* } ${port}"
+  [ $? = 127 ] || echo "asked $target $answer"
+done
+echo done`,
+  excerpt: (output) =>
+    linesOf(output)
+      .filter((line) => /^\d|^asked /.test(line))
+      .join('\n')
+}
+
+/** The connections to the two other controllers. */
+export interface Peers {
+  readonly namesOf: (word: PeerWord) => NodeName[]
+  /** This controller's addresses in these connections. */
+  readonly ownAddresses: readonly string[]
+}
+
+/** Reads the output of `peersSection`; undefined if its end is missing. */
+export const readPeers = ({ output, exitCode }: SectionOutput, context: ProbeContext): Peers | undefined => {
+  const lines = linesOf(output)
+  if (exitCode !== 0 || lines.findLast((line) => line !== '') !== 'done') return undefined
+  const plain = (address: string): string => address.replace(/^\[(?:::ffff:)?(.*)\]$/, '$1')
+  const connections = lines.flatMap((line) => {
+    const { own, other } = /^\d+\s+\d+\s+(?<own>\S{1,60}):\d+\s+(?<other>\S{1,60}):\d+\s*$/.exec(line)?.groups ?? {}
+    return own === undefined || other === undefined ? [] : [{ own: plain(own), other: plain(other) }]
+  })
+  const asked = lines.flatMap((line) => {
+    const { name, answer } = /^asked (?<name>\S+) \S+ (?<answer>.*)$/.exec(line)?.groups ?? {}
+    return name === undefined || answer === undefined ? [] : [{ name, answer }]
+  })
+  const wordFor = (name: NodeName): PeerWord | undefined => {
+    const { management, cluster } = context.topology.nodes[name]
+    if (connections.some(({ other }) => other === management || other === cluster)) return 'connected'
+    const answers = asked.flatMap((one) => (one.name === name ? [one.answer] : []))
+    if (answers.length === 0) return undefined
+    if (answers.includes('open')) return 'open'
+    return answers.some((answer) => /refused/i.test(answer)) ? 'refused' : 'silent'
+  }
+  const words = new Map(others(context).map((name) => [name, wordFor(name)] as const))
+  if ([...words.values()].includes(undefined)) return undefined
+  return {
+    namesOf: (word) => nodeNames.filter((name) => words.get(name) === word),
+    ownAddresses: [
+      ...new Set(
+        connections
+          .filter(({ other }) =>
+            others(context).some((name) => Object.values(context.topology.nodes[name]).includes(other))
+          )
+          .map(({ own }) => own)
+      )
+    ]
+  }
+}

@@ -1,0 +1,38 @@
+import { z } from 'zod'
+import { endpointAt, httpSection, readHttpAnswer } from '../../debian/endpoint.ts'
+import { defineProbe, notUnderstood } from '../../probe.ts'
+import { en } from './api.en.ts'
+import { zhCN } from './api.zh-CN.ts'
+import { apiPort } from './haproxy.ts'
+
+/** The path of OpenStack's health check for load balancers (`healthcheck` of oslo.middleware). */
+const path = '/healthcheck'
+
+const endpoint = endpointAt({ port: apiPort, path, usualUnits: ['lab-api.service'] })
+
+/** The API that all three controllers serve, on this controller and at the VIP. */
+export const api = defineProbe({
+  id: 'api',
+  words: { en, 'zh-CN': zhCN },
+  files: ['/etc/systemd/system/lab-api.service', '/usr/local/bin/lab-api'],
+  sections: {
+    ...endpoint.sections,
+    vip: httpSection(({ topology }) => topology.vip, apiPort, path)
+  },
+  facts: {
+    ...endpoint.facts,
+    vip: {
+      /** The result of the same request to the VIP. */
+      vipAnswer: endpoint.facts.answer.answer,
+      vipStatus: z.number().optional()
+    }
+  },
+  absenceShownBy: 'sockets',
+  parse: (sections, context) => {
+    const read = endpoint.read(sections, context)
+    const vip = readHttpAnswer(sections.vip)
+    if (read === undefined || vip === undefined) return notUnderstood
+    if (read === 'absent') return { kind: 'absent' }
+    return { kind: 'known', facts: { ...read, vipAnswer: vip.answer, vipStatus: vip.status } }
+  }
+})

@@ -1,0 +1,72 @@
+import { z } from 'zod'
+import { endpointAt } from '../../debian/endpoint.ts'
+import { defineProbe, linesOf, notUnderstood, type ProbeSection } from '../../probe.ts'
+import { en } from './clustercheck.en.ts'
+import { zhCN } from './clustercheck.zh-CN.ts'
+
+/** The health check of the database. The packages of Galera, Percona and MariaDB all use this port. */
+const endpoint = endpointAt({
+  port: 9200,
+  path: '/',
+  usualUnits: ['clustercheck.service', 'clustercheck.socket', 'mysqlchk.socket', 'xinetd.service']
+})
+
+/**
+ * The messages of the programs behind the port in the last minute, in which they were asked, and the line that names the
+ * interpreter of the usual script.
+ */
+const wordsSection: ProbeSection = {
+  explains: true,
+  command: () => "journalctl -u 'clustercheck*' -u 'mysqlchk*' -n 20 -o cat",
+  // `cat -v` shows a carriage return as ^M.
+  script: () => `for script in /usr/local/bin/clustercheck /usr/bin/clustercheck; do
+  [ ! -f "$script" ] || { printf 'first '; head -n 1 "$script" | head -c 200 | cat -v; echo; break; }
+done
+timeout 2 journalctl -u 'clustercheck*' -u 'mysqlchk*' --since -1min -n 20 -o short-unix --no-hostname -q --no-pager |
+  grep -v -E '^[0-9.]+ systemd\\[' | cut -c 1-300 | tail -n 5; true`,
+  excerpt: (output) =>
+    linesOf(output)
+      .filter((line) => !line.startsWith('first '))
+      .map(messageOf)
+      .join('\n')
+}
+
+/** A line of the journal without times and the name of the program. */
+const messageOf = (line: string): string =>
+  line.replace(/^\d+\.\d+ [^:]{1,60}: /, '').replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (?:\S+\[\d+\] )?/, '')
+
+export const clustercheck = defineProbe({
+  id: 'clustercheck',
+  words: { en, 'zh-CN': zhCN },
+  files: ['/etc/clustercheck.cnf', '/usr/local/bin/clustercheck', '/etc/xinetd.d/mysqlchk'],
+  sections: { ...endpoint.sections, words: wordsSection },
+  ownWords: [{ fact: 'errors', explains: ['status', 'answer'] }],
+  facts: {
+    ...endpoint.facts,
+    answer: {
+      ...endpoint.facts.answer,
+      /** It reports a failure without the state of the node: it could not query the database. */
+      stateless: z.boolean()
+    },
+    words: {
+      /** The first line of the usual script, which names its interpreter. A carriage return is shown as `^M`. */
+      interpreter: z.string().optional(),
+      /** The last lines that the programs behind the port wrote to the journal. */
+      errors: z.array(z.string())
+    }
+  },
+  absenceShownBy: 'sockets',
+  parse: (sections, context) => {
+    const read = endpoint.read(sections, context)
+    if (read === undefined) return notUnderstood
+    if (read === 'absent') return { kind: 'absent' }
+    const stateless = read.status === 503 && /\(state= status=\)/.test(read.text ?? '')
+    const lines = linesOf(sections.words.output).filter((line) => line !== '')
+    const first = lines.find((line) => line.startsWith('first '))
+    const errors = lines.filter((line) => line !== first).map(messageOf)
+    return {
+      kind: 'known',
+      facts: { ...read, stateless, interpreter: first?.slice('first '.length), errors: [...new Set(errors)].slice(-2) }
+    }
+  }
+})

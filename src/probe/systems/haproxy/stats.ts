@@ -1,0 +1,152 @@
+import { linesOf } from '../../probe.ts'
+
+/** The state of a server in a running HAProxy. */
+export interface ServerState {
+  readonly proxy: string
+  readonly name: string
+  /** `10.77.0.11:3306` */
+  readonly address: string
+  /** As HAProxy prints it: `UP`, `DOWN`, `UP 1/3`, `MAINT`, `no check` … */
+  readonly status: string
+  readonly backup: boolean
+  /** Result of the last health check, such as `L7OK` or `L4CON`; empty without one. */
+  readonly check: string
+  /** Status code of that check, such as `200`; empty without one. */
+  readonly code: string
+  /** Seconds since the last change of the status. */
+  readonly changed: number
+  /** With 0 it gets no new connections. */
+  readonly weight: number
+  /** Connections that wait because the server has as many as it may have. */
+  readonly waiting: number
+  /** Maximum number of connections; undefined: as many as come. */
+  readonly maxConnections: number | undefined
+}
+
+/** The connections of clients, and how many there may be. */
+export interface Load {
+  readonly connections: number
+  readonly maxConnections: number
+}
+
+/** The state of a running HAProxy. */
+export interface HaproxyState {
+  readonly version: string
+  readonly uptime: number
+  /** The start of the process, in seconds since 1970. */
+  readonly startedAt: number | undefined
+  /** The process that answered. After a reload, older ones may still have clients. */
+  readonly process: number | undefined
+  /** Of the whole process. */
+  readonly load: Load | undefined
+  /** Of each frontend, by its name. */
+  readonly frontends: ReadonlyMap<string, Load>
+  readonly servers: readonly ServerState[]
+  /** The status of each backend, `UP` or `DOWN`, by its name. */
+  readonly backends: ReadonlyMap<string, string>
+  /** How each backend chooses a server. A socket of level `user` does not say. */
+  readonly balances: ReadonlyMap<string, string>
+}
+
+const maxRows = 5000
+
+/** Splits a line of CSV. Few lines have quotes. */
+const splitCsv = (line: string): readonly string[] =>
+  line.includes('"')
+    ? [...line.matchAll(/(?:^|,)(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(([, quoted, plain]) =>
+        quoted === undefined ? (plain ?? '') : quoted.replaceAll('""', '"')
+      )
+    : line.split(',')
+
+/** The values of a row, by the name of the column. */
+type CellsOf = (column: string) => string
+
+/**
+ * Reads the answer to `show info; show stat`, which ends with an empty line. Undefined if it is incomplete: the missing
+ * half could be the one with the failed servers.
+ */
+export const readHaproxyState = (output: string): HaproxyState | undefined => {
+  const lines = linesOf(output)
+  const head = lines.findIndex((line) => line.startsWith('# pxname,svname,'))
+  if (head < 0 || lines.length > maxRows || !output.endsWith('\n\n')) return undefined
+  const info = new Map(
+    lines.slice(0, head).flatMap((line) => {
+      const at = line.indexOf(': ')
+      return at < 0 ? [] : [[line.slice(0, at), line.slice(at + 2)] as const]
+    })
+  )
+  const version = /^\d[\w.+~-]{0,60}/.exec(info.get('Version') ?? '')?.[0]
+  const uptime = wholeNumber(info.get('Uptime_sec'))
+  const columns = splitCsv((lines[head] ?? '').slice(2))
+  const rows = lines.slice(head + 1).filter((line) => line !== '')
+  const cells = rows.map((line) => splitCsv(line))
+  if (version === undefined || uptime === undefined) return undefined
+  if (cells.some((row) => row.length !== columns.length)) return undefined
+  const places = new Map(columns.map((column, index) => [column, index]))
+  const tables = cells.map(
+    (row): CellsOf =>
+      (column) =>
+        row[places.get(column) ?? -1] ?? ''
+  )
+  const servers = tables.flatMap((cell) => (cell('type') === '2' ? [serverOf(cell)] : []))
+  if (!servers.every((server) => server !== undefined)) return undefined
+  return {
+    version,
+    uptime,
+    startedAt: wholeNumber(info.get('Start_time_sec')),
+    process: wholeNumber(info.get('Pid')),
+    load: loadOf(info.get('CurrConns'), info.get('Maxconn')),
+    frontends: new Map(
+      tables.flatMap((cell) => {
+        const load = cell('type') === '0' ? loadOf(cell('scur'), cell('slim')) : undefined
+        return load === undefined ? [] : [[cell('pxname'), load] as const]
+      })
+    ),
+    servers,
+    backends: new Map(
+      tables.flatMap((cell) => (cell('type') === '1' ? [[cell('pxname'), cell('status')] as const] : []))
+    ),
+    balances: new Map(
+      tables.flatMap((cell) =>
+        cell('type') === '1' && cell('algo') !== '' ? [[cell('pxname'), cell('algo')] as const] : []
+      )
+    )
+  }
+}
+
+const wholeNumber = (text: string | undefined): number | undefined =>
+  /^\d{1,15}$/.test(text ?? '') ? Number(text) : undefined
+
+const loadOf = (connections: string | undefined, most: string | undefined): Load | undefined => {
+  const [now, maxConnections] = [wholeNumber(connections), wholeNumber(most)]
+  return now === undefined || maxConnections === undefined ? undefined : { connections: now, maxConnections }
+}
+
+const serverOf = (cell: CellsOf): ServerState | undefined => {
+  const changed = wholeNumber(cell('lastchg'))
+  if (changed === undefined || cell('status') === '') return undefined
+  return {
+    proxy: cell('pxname'),
+    name: cell('svname'),
+    address: cell('addr'),
+    status: cell('status'),
+    backup: cell('bck') === '1',
+    // A star means that the next check is running; the rest is the result of the last one.
+    check: cell('check_status').replace(/^\* /, ''),
+    code: cell('check_code') === '0' ? '' : cell('check_code'),
+    changed,
+    weight: wholeNumber(cell('uweight')) ?? wholeNumber(cell('weight')) ?? 1,
+    waiting: wholeNumber(cell('qcur')) ?? 0,
+    maxConnections: wholeNumber(cell('slim')) || undefined
+  }
+}
+
+/** Whether HAProxy may send clients to the server: it is `UP`, about to go down, or has no health check. */
+export const isUp = ({ status }: ServerState): boolean => /^(?:UP|NOLB|no check)\b/.test(status)
+
+/** The servers that get new connections: the active ones that are up, or else the first backup server that is up. */
+export const servingOf = (servers: readonly ServerState[]): readonly ServerState[] => {
+  const up = servers.filter((server) => isUp(server) && !server.status.startsWith('NOLB'))
+  const active = up.filter(({ backup }) => !backup)
+  return active.length > 0 ? active : up.slice(0, 1)
+}

@@ -1,0 +1,277 @@
+import { z } from 'zod'
+import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
+import { inPerl } from '../../ask/needs.ts'
+import { addressesSection } from '../../debian/addresses.ts'
+import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { readFirewall } from './firewall.ts'
+import { en } from './host.en.ts'
+import { zhCN } from './host.zh-CN.ts'
+
+/** The state of the network card with an address of the lab; `absent`: no card has the address. */
+const linkWords = ['up', 'down', 'absent'] as const
+
+/** The machine itself. Parses the output of Debian 12: iproute2 6.1, systemd 252, coreutils 9.1, nftables 1.0.6. */
+export const host = defineProbe({
+  id: 'host',
+  words: { en, 'zh-CN': zhCN },
+  files: ['/etc/hosts', '/etc/hostname'],
+  sections: {
+    identity: {
+      command: () => 'cat /proc/sys/kernel/hostname /etc/machine-id /etc/os-release',
+      ...inPerl(
+        'identity',
+        '0, join "", map { -f $_ ? beginning($_, 4096) : return 1 } qw(/proc/sys/kernel/hostname /etc/machine-id /etc/os-release)'
+      )
+    },
+    addresses: addressesSection,
+    links: {
+      explains: true,
+      command: () => 'ip -oneline link show',
+      script: () => 'ip -oneline link show'
+    },
+    names: {
+      explains: true,
+      command: () => `getent ahostsv4 ${nodeNames.join(' ')}`,
+      // Without a name server the resolver would wait for half a minute.
+      script: () => `export RES_OPTIONS='timeout:1 attempts:1'
+for name in ${nodeNames.join(' ')}; do echo "name $name"; getent ahostsv4 "$name"; done; true`
+    },
+    services: {
+      explains: true,
+      command: () => 'systemctl list-units --type=service --state=running',
+      // A question to systemd would take five times the processor time.
+      ...inPerl(
+        'services',
+        String.raw`0, join "", map { "$_\n" } map {
+  beginning("$_/cgroup", 8192) =~ m,^((?:0|\d+:name=systemd):.*/system\.slice/.*\.service),mg
+} grep { m,/\d+$, } entries("/proc")`
+      )
+    },
+    units: {
+      explains: true,
+      command: () => 'systemctl list-units --state=failed',
+      script: () => `echo "SystemState=$(systemctl is-system-running)"
+systemctl list-units --plain --no-legend --no-pager --full --state=failed`
+    },
+    memory: {
+      explains: true,
+      command: () => 'free --mebi',
+      script: () => 'head -n 5 /proc/meminfo'
+    },
+    disk: {
+      explains: true,
+      command: () => 'df -kP /',
+      script: () => 'df -kP /'
+    },
+    firewall: {
+      explains: true,
+      command: () => 'nft list ruleset',
+      // Empty output means no rules, so a failure must not look like that.
+      script: () => '{ nft list ruleset 2>&1 || echo "nft: failed"; } | head -c 65536'
+    }
+  },
+  facts: {
+    identity: {
+      /** `debian` */
+      distribution: z.string(),
+      /** `12` */
+      release: z.string(),
+      name: z.string(),
+      /** The host name is the one that the lab gives to this controller. */
+      nameRight: z.boolean(),
+      machineId: z.string()
+    },
+    addresses: {
+      /** IPv4 addresses without loopback. */
+      addresses: z.array(z.string())
+    },
+    links: {
+      /** The card with the management address (`ip link`). `up`: enabled, and with a carrier. */
+      managementLink: z.enum(linkWords).optional(),
+      /** The card with the cluster address. */
+      clusterLink: z.enum(linkWords).optional()
+    },
+    names: {
+      /** Controllers whose name resolves to their management address only. */
+      resolves: z.array(z.enum(nodeNames)).optional(),
+      /** Controllers whose name resolves to 127.x, as with the line `127.0.1.1` that installers write. */
+      resolvesToLoopback: z.array(z.enum(nodeNames)).optional(),
+      unresolved: z.array(z.enum(nodeNames)).optional()
+    },
+    services: {
+      /** Services with processes. */
+      runningServices: z.array(z.string()).optional()
+    },
+    units: {
+      /** As systemd calls it: running, degraded, starting … */
+      systemState: z.string().optional(),
+      /** Units in the state `failed`. */
+      failedUnits: z.array(z.string()).optional()
+    },
+    memory: {
+      /** In MiB (`/proc/meminfo`). In a container: its limit, or the host's memory if it has none. */
+      memoryTotal: z.number().optional(),
+      /** Memory that programs can get without swapping, in MiB. */
+      memoryAvailable: z.number().optional(),
+      memoryAvailablePercent: z.number().optional()
+    },
+    disk: {
+      /** Free space of the root file system, in MiB (`df -kP /`). */
+      diskFree: z.number().optional(),
+      diskUsedPercent: z.number().optional()
+    },
+    firewall: {
+      /** Number of rules (`nft list ruleset`), including those of iptables-nft. */
+      firewallRules: z.number().optional(),
+      /** Rules that drop or reject packets, as `chain: rule`; ten at most. */
+      firewallDrops: z.array(z.string()).optional(),
+      /** Those that refuse certain packets of the lab's machines. A firewall that refuses by default has none. */
+      firewallCuts: z.array(z.string()).optional()
+    }
+  },
+  absenceShownBy: 'identity',
+  parse: (sections, { node, topology }) => {
+    const identity = readIdentity(sections.identity)
+    const addresses = readAddresses(sections.addresses)
+    const links = readIfAsked(sections.links, readLinks, 'unasked')
+    const names = readIfAsked(sections.names, readNames, 'unasked')
+    const services = readIfAsked(sections.services, readServices, {})
+    const units = readIfAsked(sections.units, readUnits, {})
+    const memory = readIfAsked(sections.memory, readMemory, {})
+    const disk = readIfAsked(sections.disk, readDisk, {})
+    if (!identity || !addresses || !links || !names || !services || !units || !memory || !disk) return notUnderstood
+    return {
+      kind: 'known',
+      facts: {
+        ...identity,
+        nameRight: identity.name === node,
+        addresses: addresses.map(({ address }) => address).filter((address) => !address.startsWith('127.')),
+        ...(links === 'unasked' ? {} : linksOf(topology.nodes[node], addresses, links)),
+        ...(names === 'unasked' ? {} : resolutionOf(names, topology)),
+        ...units,
+        ...services,
+        ...memory,
+        ...disk,
+        ...readIfAsked(sections.firewall, (section) => readFirewall(section, prefixOf(topology)), {})
+      }
+    }
+  }
+})
+
+/** The first half of the lab's addresses. */
+const prefixOf = ({ labHost }: Topology): string => labHost.split('.').slice(0, 2).join('.')
+
+/** The state of the cards that have the controller's addresses. */
+const linksOf = (
+  { management, cluster }: Topology['nodes'][NodeName],
+  addresses: readonly OwnAddress[],
+  carrying: ReadonlySet<string>
+) => {
+  const linkOf = (address: string): (typeof linkWords)[number] => {
+    const card = addresses.find((own) => own.address === address)?.card
+    return card === undefined ? 'absent' : carrying.has(card) ? 'up' : 'down'
+  }
+  return { managementLink: linkOf(management), clusterLink: linkOf(cluster) }
+}
+
+/** The controllers by the addresses that their names resolve to. */
+const resolutionOf = (names: ReadonlyMap<NodeName, readonly string[]>, { nodes }: Topology) => {
+  const addressesOf = (name: NodeName): readonly string[] => names.get(name) ?? []
+  return {
+    resolves: nodeNames.filter((name) => addressesOf(name).join() === nodes[name].management),
+    resolvesToLoopback: nodeNames.filter((name) => addressesOf(name).some((address) => address.startsWith('127.'))),
+    unresolved: nodeNames.filter((name) => addressesOf(name).length === 0)
+  }
+}
+
+const readIdentity = ({ output, exitCode }: SectionOutput) => {
+  const [name, machineId, ...rest] = linesOf(output)
+  const release = new Map(
+    rest.flatMap((line) => {
+      const { key, value } = /^(?<key>[A-Z_]+)="?(?<value>[^"]*)"?$/.exec(line)?.groups ?? {}
+      return key === undefined || value === undefined ? [] : [[key, value] as const]
+    })
+  )
+  const distribution = release.get('ID')
+  if (exitCode !== 0 || !name || !machineId || !/^[0-9a-f]{32}$/.test(machineId) || !distribution) return undefined
+  return { name, machineId, distribution, release: release.get('VERSION_ID') ?? '' }
+}
+
+interface OwnAddress {
+  readonly card: string
+  readonly address: string
+}
+
+const readAddresses = ({ output, exitCode }: SectionOutput): readonly OwnAddress[] | undefined => {
+  const found = [...output.matchAll(/^\d+:\s+(?<card>\S+)\s+inet (?<address>\d{1,3}(?:\.\d{1,3}){3})(?:\/|\s)/gm)]
+  if (exitCode !== 0 || found.length === 0) return undefined
+  return found.map(({ groups }) => ({ card: groups?.['card'] ?? '', address: groups?.['address'] ?? '' }))
+}
+
+/** The cards that are enabled and have a carrier. */
+const readLinks = ({ output, exitCode }: SectionOutput): ReadonlySet<string> | undefined => {
+  const found = [...output.matchAll(/^\d+:\s+(?<card>[^\s:@]+)\S*\s+<(?<flags>[A-Z0-9_,-]*)>/gm)]
+  if (exitCode !== 0 || found.length === 0) return undefined
+  const carrying = found.filter(({ groups }) => {
+    const flags = groups?.['flags']?.split(',') ?? []
+    return flags.includes('UP') && flags.includes('LOWER_UP')
+  })
+  return new Set(carrying.map(({ groups }) => groups?.['card'] ?? ''))
+}
+
+const readNames = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, readonly string[]> | undefined => {
+  const names = new Map<NodeName, string[]>()
+  let current: string[] | undefined
+  for (const line of linesOf(output)) {
+    const name = nodeNames.find((known) => line === `name ${known}`)
+    if (name !== undefined) {
+      if (names.has(name)) return undefined
+      current = []
+      names.set(name, current)
+    }
+    const address = /^(\d{1,3}(?:\.\d{1,3}){3})\s+(?:STREAM|DGRAM|RAW)\b/.exec(line)?.[1]
+    if (address !== undefined && !current?.includes(address)) current?.push(address)
+  }
+  return exitCode === 0 && names.size === nodeNames.length ? names : undefined
+}
+
+/** Reads the control groups of all processes, on version 1 and 2 of these groups. */
+const readServices = ({ output, exitCode }: SectionOutput) => {
+  const names = linesOf(output).flatMap(
+    (line) => /\/system\.slice\/(?:[^/]+\.slice\/)*([^/]+)\.service(?:\/|$)/.exec(line)?.[1] ?? []
+  )
+  return exitCode === 0 && names.length > 0 ? { runningServices: [...new Set(names)].sort() } : undefined
+}
+
+const readUnits = ({ output, exitCode }: SectionOutput) => {
+  const [first = '', ...lines] = linesOf(output)
+  const systemState = /^SystemState=([a-z]+)$/.exec(first)?.[1]
+  if (exitCode !== 0 || systemState === undefined) return undefined
+  // Only in submissions of Quorate 0.1.0, which had no section `services`.
+  const running = lines.flatMap((line) => /^(\S+)\.service\s+\S+\s+\S+\s+running\s/.exec(line)?.[1] ?? [])
+  return {
+    systemState,
+    ...(running.length > 0 && { runningServices: running }),
+    failedUnits: lines.flatMap((line) => /^(\S+)\s+\S+\s+failed\s/.exec(line)?.[1] ?? [])
+  }
+}
+
+const readMemory = ({ output, exitCode }: SectionOutput) => {
+  const amount = (name: string): number =>
+    Number(new RegExp(`^${name}:\\s+(\\d{1,12}) kB$`, 'm').exec(output)?.[1] ?? Number.NaN)
+  const total = amount('MemTotal')
+  const available = amount('MemAvailable')
+  if (exitCode !== 0 || !(total > 0) || !(available >= 0)) return undefined
+  return {
+    memoryTotal: Math.round(total / 1024),
+    memoryAvailable: Math.round(available / 1024),
+    memoryAvailablePercent: Math.round((100 * available) / total)
+  }
+}
+
+const readDisk = ({ output, exitCode }: SectionOutput) => {
+  const { free, percent } =
+    /^\S+\s+\d+\s+\d+\s+(?<free>\d{1,15})\s+(?<percent>\d{1,3})%\s+\/$/m.exec(output)?.groups ?? {}
+  if (exitCode !== 0 || free === undefined || percent === undefined) return undefined
+  return { diskFree: Math.round(Number(free) / 1024), diskUsedPercent: Number(percent) }
+}

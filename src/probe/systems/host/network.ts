@@ -1,0 +1,98 @@
+import { z } from 'zod'
+import { type NodeAddresses, type NodeName, nodeNames } from '../../../topology.ts'
+import type { ProbeContext } from '../../context.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { ntpAnswerWords, readNtpAnswers, timeSection, timeSource } from '../chrony/ntp.ts'
+import { en } from './network.en.ts'
+import { zhCN } from './network.zh-CN.ts'
+
+const controllers = z.array(z.enum(nodeNames))
+
+/** The addresses of the other controllers on both networks. */
+const targets = ({ node, topology }: ProbeContext): readonly string[] =>
+  nodeNames.filter((name) => name !== node).flatMap((name) => Object.values(topology.nodes[name]))
+
+/**
+ * The networks between the controllers. Separate from `host`, so that only checks about networks wait for machines that
+ * do not answer.
+ */
+export const network = defineProbe({
+  id: 'network',
+  words: { en, 'zh-CN': zhCN },
+  sections: {
+    rounds: {
+      command: (context) => `for a in ${targets(context).join(' ')}; do ping -n -q -c 3 -i 0.002 -w 1 $a; done`,
+      script: (context) => `for address in ${targets(context).join(' ')}; do
+  { answer=$(ping -n -q -c 3 -i 0.002 -w 1 "$address" 2>&1); echo "to $address
+$answer"; } &
+done; wait; true`,
+      excerpt: linesLike(/^(?:to|rtt|\d+ packets) /)
+    },
+    time: timeSection((topology) => [timeSource(topology)])
+  },
+  facts: {
+    rounds: {
+      /** Other controllers that answer a ping at their management address. */
+      managementReached: controllers,
+      managementSilent: controllers,
+      /** The same on the cluster network. */
+      clusterReached: controllers,
+      clusterSilent: controllers,
+      /**
+       * The longest round-trip time to another controller that answers, in milliseconds: the best of three pings, over
+       * both networks. The HA guide asks for at most 2.
+       */
+      slowest: z.number().optional()
+    },
+    time: {
+      /** The answer of the lab host's time source. */
+      timeSource: z.enum(ntpAnswerWords),
+      /** The approximate difference between the clocks of this controller and the time source, in milliseconds. */
+      clockOffset: z.number().optional()
+    }
+  },
+  absenceShownBy: 'rounds',
+  parse: (sections, context) => {
+    const { node, topology } = context
+    const rounds = readRounds(sections.rounds, targets(context))
+    const answer = readNtpAnswers(sections.time, [timeSource(topology)])?.(timeSource(topology))
+    if (!rounds || !answer) return notUnderstood
+    const others = nodeNames.filter((name) => name !== node)
+    const reached = (net: keyof NodeAddresses) => (name: NodeName) => rounds.has(topology.nodes[name][net])
+    const silent = (net: keyof NodeAddresses) => (name: NodeName) => !rounds.has(topology.nodes[name][net])
+    return {
+      kind: 'known',
+      facts: {
+        managementReached: others.filter(reached('management')),
+        managementSilent: others.filter(silent('management')),
+        clusterReached: others.filter(reached('cluster')),
+        clusterSilent: others.filter(silent('cluster')),
+        slowest: rounds.size === 0 ? undefined : Math.max(...rounds.values()),
+        timeSource: answer.word,
+        clockOffset: answer.ahead && Math.abs(answer.ahead)
+      }
+    }
+  }
+})
+
+/**
+ * Round-trip times in milliseconds, by address that answered. Undefined unless the output has one block for each
+ * address.
+ */
+const readRounds = (
+  { output, exitCode }: SectionOutput,
+  wanted: readonly string[]
+): ReadonlyMap<string, number> | undefined => {
+  if (exitCode !== 0) return undefined
+  const blocks = output.split(/^to /m).slice(1).map(linesOf)
+  const addresses = blocks.map(([address = '']) => address)
+  if (addresses.length !== wanted.length || !wanted.every((address) => addresses.includes(address))) return undefined
+  const isPing = blocks.every((lines) => lines.some((line) => /\d+ packets transmitted|unreachable/i.test(line)))
+  if (!isPing) return undefined
+  return new Map(
+    blocks.flatMap(([address = '', ...lines]) => {
+      const best = /^rtt min\/avg\/max\/mdev = (?<best>\d+(?:\.\d+)?)\//m.exec(lines.join('\n'))?.groups?.['best']
+      return best === undefined ? [] : [[address, Number(best)] as const]
+    })
+  )
+}

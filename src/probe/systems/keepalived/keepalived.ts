@@ -1,0 +1,191 @@
+import { z } from 'zod'
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import { packageSection, readPackage } from '../../debian/packages.ts'
+import { readUnit, unitSection } from '../../debian/systemd.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { readVrrpInstances, type VrrpInstance } from './configuration.ts'
+import { en } from './keepalived.en.ts'
+import { zhCN } from './keepalived.zh-CN.ts'
+import { keepalivedLive } from './live.ts'
+
+const file = '/etc/keepalived/keepalived.conf'
+
+/** Maximum length of the configuration; a longer one is not read. */
+const maxFileBytes = 100_000
+
+/**
+ * The configuration, with hashes instead of passwords. keepalived uses only the first eight characters of a password.
+ */
+export const keepalivedFileSection: ProbeSection = {
+  command: () => `grep -v -E '^ *([#!]|$)' ${file}`,
+  script: () => `[ -e ${file} ] || exit 1
+timeout 1 head -c ${maxFileBytes + 1} ${file} | sed -E 's/(auth_pass[[:space:]]+)[^[:space:]}]+/\\1***/'
+echo
+timeout 1 head -c ${maxFileBytes} ${file} | sed -nE 's/^[^#!]*auth_pass[[:space:]]+"?([^"[:space:]}]{1,8}).*/\\1/p' | head -n 20 |
+  while read -r pass; do printf 'auth %s\\n' "$(printf %s "$pass" | sha256sum | cut -c 1-12)"; done`,
+  excerpt: linesLike(/^(?!auth [0-9a-f]{12}$)\s*[^#!\s]/)
+}
+
+/**
+ * Shell command that prints the journal of keepalived, the only place where its state is. Lines that it repeats every few
+ * seconds are left out: they would push out the last change of the state.
+ */
+export const keepalivedJournal = `timeout 2 journalctl -u keepalived -b -n 2000 -o cat --no-pager |
+  grep -v -E "an.?t send advert|skipping run$" | tail -n 200 | cut -c 1-300`
+
+/** The lines since the last start of keepalived. */
+const sinceStart = (output: string): readonly string[] => {
+  const lines = linesOf(output)
+  return lines.slice(
+    Math.max(
+      0,
+      lines.findLastIndex((line) => /^Starting VRRP child process/.test(line))
+    )
+  )
+}
+
+/** Scripts that keepalived refuses to run: root must be the only one who can write them and the directories above. */
+export const disabledScripts = (journal: string): readonly string[] => [
+  ...new Set(sinceStart(journal).flatMap((line) => /^Disabling track script (\S{1,100}) due to/.exec(line)?.[1] ?? []))
+]
+
+/** Reads the output of `keepalivedFileSection`; undefined if there is no file, or it is too long. */
+export const readKeepalivedFile = ({ output, exitCode }: SectionOutput) => {
+  if (exitCode !== 0 || output.length > maxFileBytes) return undefined
+  return {
+    instances: readVrrpInstances(output.replace(/^auth [0-9a-f]{12}$/gm, '')),
+    passwords: [...output.matchAll(/^auth ([0-9a-f]{12})$/gm)].flatMap(([, hash]) => hash ?? [])
+  }
+}
+
+/** The instance with this address, or else the first one. */
+export const instanceWith = (instances: readonly VrrpInstance[], address: string): VrrpInstance | undefined =>
+  instances.find(({ addresses }) => addresses.includes(address)) ?? instances[0]
+
+/** The states of a VRRP instance; `none`: the journal names none. */
+const stateWords = ['MASTER', 'BACKUP', 'FAULT', 'none'] as const
+
+export const keepalived = defineProbe({
+  id: 'keepalived',
+  words: { en, 'zh-CN': zhCN },
+  live: keepalivedLive,
+  files: ['/etc/keepalived/keepalived.conf'],
+  sections: {
+    package: packageSection('keepalived'),
+    unit: unitSection('keepalived'),
+    file: keepalivedFileSection,
+    journal: {
+      command: () => 'journalctl -u keepalived -b -n 200 -o cat',
+      script: () => `[ -e ${file} ] || exit 0; ${keepalivedJournal}`,
+      excerpt: linesLike(/STATE|passwd|now returning|succeeded|failed|timed_out|isabl|Startup complete/)
+    }
+  },
+  facts: {
+    package: {
+      /** The package's version. */
+      version: z.string().optional()
+    },
+    unit: {
+      active: z.boolean(),
+      /** As systemd calls it: active, activating, inactive, failed … */
+      activeState: z.string(),
+      enabled: z.boolean()
+    },
+    file: {
+      /** There is a readable `keepalived.conf`. */
+      configured: z.boolean(),
+      /** The VRRP instance with the VIP, or else the first one. The next facts are about it. */
+      instance: z.string().optional(),
+      /** Its virtual addresses contain the VIP. */
+      hasVip: z.boolean(),
+      virtualAddresses: z.array(z.string()),
+      /** `virtual_router_id`, 1 to 255. It has to be the same on all controllers. */
+      routerId: z.number().optional(),
+      priority: z.number().optional(),
+      interface: z.string().optional(),
+      /** A hash of `auth_pass`; `none` without one. */
+      authHash: z.string().optional(),
+      /** The controllers in `unicast_peer`. If there are no peers, keepalived uses multicast. */
+      peers: z.array(z.enum(nodeNames)),
+      /** `unicast_peer` has at least one address, whether it belongs to a controller or not. */
+      unicast: z.boolean(),
+      /** Tracked scripts, processes and files: if one fails, the instance gives up the VIP. */
+      tracked: z.array(z.string())
+    },
+    journal: {
+      /** Tracked scripts that keepalived refuses to run, because other users than root can change them. */
+      disabledScripts: z.array(z.string()),
+      /** The last state of the instance since keepalived started. */
+      state: z.enum(stateWords),
+      /** It has received VRRP announcements with another password since then. */
+      passwordRefused: z.boolean(),
+      /** A tracked script has failed, or took too long. */
+      trackedFailed: z.boolean()
+    }
+  },
+  absentWithout: ['package'],
+  absenceShownBy: 'package',
+  parse: (sections, { topology }) => {
+    const installed = readPackage(sections.package)
+    if (installed?.installed === false) return { kind: 'absent' }
+    const seen = readUnit(sections.unit)
+    const journal = readJournal(sections.journal)
+    if (!installed || !seen || !journal) return notUnderstood
+    const written = readKeepalivedFile(sections.file)
+    const instance = instanceWith(written?.instances ?? [], topology.vip)
+    const index = instance === undefined ? -1 : (written?.instances ?? []).indexOf(instance)
+    const active = seen.activeState === 'active'
+    const controllerAt = (address: string): NodeName | undefined =>
+      nodeNames.find((name) => Object.values(topology.nodes[name]).includes(address))
+    return {
+      kind: 'known',
+      changedSecondsAgo: Math.max(0, seen.now - seen.changedAt),
+      facts: {
+        version: installed.version,
+        active,
+        activeState: seen.activeState,
+        enabled: seen.enabledState === 'enabled',
+        configured: written !== undefined,
+        instance: instance?.name,
+        hasVip: instance?.addresses.includes(topology.vip) ?? false,
+        virtualAddresses: [...(instance?.addresses ?? [])],
+        routerId: instance?.routerId,
+        priority: instance?.priority,
+        interface: instance?.interface,
+        authHash: instance && (written?.passwords[index] ?? 'none'),
+        peers: (instance?.peers ?? []).flatMap((address) => controllerAt(address) ?? []),
+        unicast: (instance?.peers ?? []).length > 0,
+        tracked: [...(instance?.tracked ?? [])],
+        disabledScripts: [...disabledScripts(sections.journal.output)],
+        state: active ? journal.stateOf(instance?.name ?? '') : 'none',
+        passwordRefused: active && journal.passwordRefused,
+        trackedFailed: active && journal.trackedFailed
+      }
+    }
+  }
+})
+
+const readJournal = ({ output, exitCode }: SectionOutput) => {
+  if (exitCode !== 0) return undefined
+  const lines = sinceStart(output)
+  const changes = lines.flatMap((line) => {
+    const { name, state } = /^\((?<name>[^)]{1,64})\) Entering (?<state>[A-Z]+) STATE/.exec(line)?.groups ?? {}
+    return name === undefined ? [] : [{ name, state }]
+  })
+  // The last result of each script: a successful one must not hide a failed one.
+  const verdicts = new Map(
+    lines.flatMap((line) => {
+      const { script, word } =
+        /^VRRP_Script\((?<script>.*)\) (?<word>succeeded|failed|timed_out)/.exec(line)?.groups ?? {}
+      return script === undefined || word === undefined ? [] : [[script, word] as const]
+    })
+  )
+  return {
+    stateOf: (instance: string) => {
+      const last = changes.findLast(({ name }) => name === instance)?.state
+      return stateWords.find((word) => word === last) ?? 'none'
+    },
+    passwordRefused: lines.some((line) => /received an invalid passwd/.test(line)),
+    trackedFailed: [...verdicts.values()].some((word) => word !== 'succeeded')
+  }
+}

@@ -1,0 +1,4 @@
+import type { Translated } from '../../pulse/live-system.ts'
+import type { en } from './live.en.ts'
+
+export const zhCN: Translated<typeof en> = { name: 'Keepalived' }

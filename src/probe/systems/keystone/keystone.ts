@@ -1,0 +1,116 @@
+import { z } from 'zod'
+import { defineProbe, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { type Api, apiFacts, apiSections, controllers, readApi } from '../openstack/api.ts'
+import {
+  placeOf,
+  querySection,
+  readService,
+  rowsOf,
+  type Service,
+  serviceFacts,
+  serviceFiles,
+  serviceSections
+} from '../openstack/service.ts'
+import { osloBoolean } from '../oslo/configuration.ts'
+import { readServerList } from '../oslo/oslo.ts'
+import { readTransport } from '../rabbitmq/transport.ts'
+import { keysSection, readKeys, readRotation, rotationSection } from './keys.ts'
+import { en } from './keystone.en.ts'
+import { zhCN } from './keystone.zh-CN.ts'
+import { keystoneLive } from './live.ts'
+
+const service: Service = { project: 'keystone', unit: 'keystone', databaseSection: 'database' }
+
+/** Not an unknown user: for that, Keystone sends a notification. */
+const unknownDomain = {
+  auth: { identity: { methods: ['password'], password: { user: { name: 'x', domain: { id: 'none' } } } } }
+}
+
+const api: Api = { port: 5000, path: '/v3', stranger: ['/v3/auth/tokens', `--json '${JSON.stringify(unknownDomain)}'`] }
+
+const schemaWords = ['complete', 'half-made', 'no-tables', 'no-database-server'] as const
+
+/** `db_sync` writes the version after the tables. */
+const schemaOf = (tables: SectionOutput): (typeof schemaWords)[number] => {
+  const [count] = rowsOf(tables, 'tables')
+  if (count === undefined || tables.output.includes('WSREP')) return 'no-database-server'
+  if (count === '0') return 'no-tables'
+  return rowsOf(tables, 'version').length > 0 ? 'complete' : 'half-made'
+}
+
+const texts = z.array(z.string())
+
+export const keystone = defineProbe({
+  id: 'keystone',
+  words: { en, 'zh-CN': zhCN },
+  files: serviceFiles(service),
+  health: { service: service.unit, sign: ['answers', true], same: [] },
+  ownWords: [{ fact: 'errors', explains: ['active', 'answers', 'strangerStatus'] }],
+  live: keystoneLive,
+  sections: {
+    ...serviceSections(service),
+    ...apiSections(api),
+    keys: keysSection,
+    rotation: rotationSection,
+    tables: querySection(
+      "select 'tables', count(*) from information_schema.tables where table_schema = 'keystone'",
+      "select 'version', version_num from keystone.alembic_version",
+      "select 'project', name from keystone.project where not is_domain",
+      "select 'endpoint', url from keystone.endpoint e join keystone.service s on s.id = service_id where type = 'identity' and e.enabled"
+    )
+  },
+  facts: {
+    ...serviceFacts,
+    ...apiFacts,
+    configuration: {
+      ...serviceFacts.configuration,
+      /** `[cache]` is enabled, with a backend for memcached. */
+      cacheShared: z.boolean(),
+      cacheControllers: controllers,
+      /** As written: clients find a key by the order and the spelling of the servers. */
+      cacheServers: texts,
+      notifies: z.boolean(),
+      brokers: controllers,
+      quorumQueues: z.boolean()
+    },
+    keys: { tokenKeys: texts, credentialKeys: texts, foreignKeys: texts, exposedKeys: texts },
+    rotation: { rotates: z.boolean(), timers: texts },
+    tables: { schema: z.enum(schemaWords), projects: texts, endpoints: texts, strayEndpoints: texts }
+  },
+  absentWithout: ['package'],
+  absenceShownBy: 'package',
+  parse: (sections, context) => {
+    const { topology } = context
+    const common = readService(service, sections, topology)
+    if (common === 'absent') return { kind: 'absent' }
+    const served = readApi(api, sections, context)
+    if (!common || !served) return notUnderstood
+    const { option } = common
+    const cache = readServerList(option('cache', 'memcache_servers'), topology)
+    const transport = readTransport(sections.configuration.output, topology)
+    const endpoints = [...new Set(rowsOf(sections.tables, 'endpoint'))]
+    return {
+      kind: 'known',
+      changedSecondsAgo: Math.min(common.changedSecondsAgo, served.changedSecondsAgo),
+      facts: {
+        ...common.facts,
+        ...served.facts,
+        // Unlike other services, Keystone has its cache enabled by default.
+        cacheShared:
+          osloBoolean(option('cache', 'enabled') ?? 'true') === true &&
+          /memcache|pylibmc/.test(option('cache', 'backend') ?? ''),
+        cacheControllers: [...cache.controllers],
+        cacheServers: [...cache.servers],
+        notifies: /^messaging(?:v2)?$/.test(option('oslo_messaging_notifications', 'driver') ?? ''),
+        brokers: [...transport.controllers],
+        quorumQueues: transport.quorum,
+        ...readKeys(sections.keys),
+        ...readRotation(sections.rotation),
+        schema: schemaOf(sections.tables),
+        projects: rowsOf(sections.tables, 'project'),
+        endpoints,
+        strayEndpoints: endpoints.filter((url) => placeOf(url, topology) !== 'vip' || !url.includes(`:${api.port}`))
+      }
+    }
+  }
+})

@@ -1,0 +1,14 @@
+import { defineLive } from '../../pulse/live-system.ts'
+
+const words = { name: 'Keystone' } as const
+
+/** Only its processes: the row of HAProxy shows whether they answer. */
+export const keystoneLive = defineLive({
+  words: { en: words, 'zh-CN': words },
+  row: 9,
+  rank: 7,
+  units: ['keystone'],
+  processes: ['uwsgi_python3', 'uwsgi_python311', 'uwsgi_python313'],
+  argument: '/etc/keystone/keystone-uwsgi.ini',
+  questions: {}
+})

@@ -1,0 +1,291 @@
+import { z } from 'zod'
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import { quote } from '../../ask/shell.ts'
+import type { ProbeContext } from '../../context.ts'
+import { journalSection, readStartErrors } from '../../debian/journal.ts'
+import { packageSection, readPackage } from '../../debian/packages.ts'
+import { isStopped, processesSection, readProcesses } from '../../debian/processes.ts'
+import { boundOf, boundWords, readSockets, socketsSection, spellSocket } from '../../debian/sockets.ts'
+import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../../debian/systemd.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { memcachedLive } from './live.ts'
+import { en } from './memcached.en.ts'
+import { zhCN } from './memcached.zh-CN.ts'
+import { argumentsInFile, readMemcachedOptions, sameOptions } from './options.ts'
+
+/** The port of memcached in the labs. */
+const servicePort = 11211
+
+/** The start command of Debian's unit. With another one `/etc/memcached.conf` is not read. */
+const startScript = 'systemd-memcached-wrapper /etc/memcached.conf'
+
+/** The result of a request to a controller's memcached. */
+const peerWords = ['answered', 'refused', 'timed-out', 'silent', 'unresolved', 'unreachable'] as const
+type PeerWord = (typeof peerWords)[number]
+
+const targetOf = (host: string) => `tcp ${host} ${servicePort}` as const
+
+export const memcached = defineProbe({
+  id: 'memcached',
+  words: { en, 'zh-CN': zhCN },
+  live: memcachedLive,
+  files: ['/etc/memcached.conf', '/etc/systemd/system/memcached.service.d/*.conf'],
+  ownWords: [{ fact: 'startErrors', explains: ['active'] }],
+  sections: {
+    package: packageSection('memcached'),
+    unit: unitSection('memcached', 'DropInPaths', 'Environment'),
+    processes: processesSection('memcached'),
+    file: {
+      command: () => "grep -v -E '^#|^$' /etc/memcached.conf",
+      needs: { files: { '/etc/memcached.conf': 65_536 } },
+      script: () => `text_of /etc/memcached.conf || exit 1; printf %s "$text"`,
+      excerpt: linesLike(/^\s*[^#\s]/)
+    },
+    journal: journalSection('memcached'),
+    listeners: socketsSection([servicePort], 'memcached'),
+    statistics: {
+      command: ({ node, topology }) =>
+        `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc ${topology.nodes[node].management} ${servicePort}`,
+      needs: {
+        asks: ({ node, topology }) => [
+          {
+            to: targetOf(topology.nodes[node].management),
+            say: 'stats settings\r\nstats\r\nquit\r\n',
+            seconds: 1,
+            bytes: 20_000
+          }
+        ]
+      },
+      script: ({ node, topology }) => `answer ${quote(targetOf(topology.nodes[node].management))}; code=$?
+printf '%s' "$answer"; exit "$code"`,
+      excerpt: linesLike(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
+    },
+    peers: {
+      command: () =>
+        `for c in ${nodeNames.join(' ')}; do printf 'version\\r\\nquit\\r\\n' | nc -w 1 $c ${servicePort}; done`,
+      // By name, as OpenStack services connect.
+      needs: {
+        asks: () =>
+          nodeNames.map((name) => ({ to: targetOf(name), say: 'version\r\nquit\r\n', seconds: 1, bytes: 200 }))
+      },
+      script: () => `newline='
+'
+for name in ${nodeNames.join(' ')}; do
+  answer "tcp $name ${servicePort}"
+  case $connected$answer in connected) answer='connected, but no answer within 1 s' ;; esac
+  printf '%s: %s\\n' "$name" "\${answer%%"$newline"*}"
+done`
+    }
+  },
+  facts: {
+    package: {
+      /** The package's version. */
+      version: z.string().optional()
+    },
+    unit: {
+      ...unitFacts,
+      /** Number of automatic restarts by systemd. */
+      restarts: z.number(),
+      /** A unit file has changed and needs `systemctl daemon-reload`. */
+      daemonReloadNeeded: z.boolean(),
+      /** The unit has another start command than Debian's, so `/etc/memcached.conf` is not read. */
+      overridden: z.boolean(),
+      dropIns: z.array(z.string()),
+      /**
+       * `OPTIONS` is set in the unit's environment, as a comment in the unit suggests, but the start command does not
+       * use it.
+       */
+      optionsIgnored: z.boolean()
+    },
+    processes: {
+      running: z.boolean(),
+      /** systemd did not start it. */
+      startedByHand: z.boolean(),
+      /** A signal has stopped the process: it keeps its connections and does not answer. */
+      suspended: z.boolean(),
+      /** The running memcached has other options than the file, which is only read at the start. */
+      restartNeeded: z.boolean()
+    },
+    file: {
+      /** Here and below: the value in `/etc/memcached.conf`, or the default. */
+      fileMemory: z.number().optional(),
+      fileConnections: z.number().optional(),
+      filePort: z.number().optional(),
+      fileUdpPort: z.number().optional(),
+      fileAddresses: z.array(z.string()).optional(),
+      /** Other controllers whose address is in the file, as in a copied one. */
+      fileAddressesOf: z.array(z.enum(nodeNames))
+    },
+    journal: {
+      /** The lines that memcached printed at its last start, if that failed. */
+      startErrors: z.array(z.string())
+    },
+    listeners: {
+      bound: z.enum(boundWords),
+      /** TCP addresses and ports of memcached. */
+      listeners: z.array(z.string()),
+      udpListeners: z.array(z.string()),
+      udp: z.boolean(),
+      /** The TCP port; 11211 if it has several and this is one of them. */
+      port: z.number().optional(),
+      /** Another program that listens on port 11211. */
+      portHolder: z.string().optional()
+    },
+    statistics: {
+      /** The memory limit of the running memcached, in MiB. */
+      memory: z.number().optional(),
+      /** The connection limit of the running memcached. */
+      maxConnections: z.number().optional(),
+      /** memcached answers at this controller's management address. */
+      answers: z.boolean(),
+      items: z.number().optional(),
+      evictions: z.number().optional()
+    },
+    peers: {
+      /**
+       * Controllers whose memcached answers a request by host name. The other lists name those that do not, by the
+       * reason.
+       */
+      answeredBy: z.array(z.enum(nodeNames)),
+      refusedBy: z.array(z.enum(nodeNames)),
+      timedOut: z.array(z.enum(nodeNames)),
+      silent: z.array(z.enum(nodeNames)),
+      unresolved: z.array(z.enum(nodeNames)),
+      unreachable: z.array(z.enum(nodeNames))
+    }
+  },
+  absentWithout: ['package', 'processes'],
+  absenceShownBy: 'package',
+  parse: (sections, context) => {
+    const version = readPackage(sections.package)
+    const processes = readProcesses(sections.processes)
+    if (version?.installed === false && processes?.length === 0) return { kind: 'absent' }
+    const unit = readUnit(sections.unit)
+    const sockets = readSockets(sections.listeners)
+    const peers = readPeers(sections.peers)
+    if (!version || !unit || !processes || !sockets || !peers) return notUnderstood
+
+    const settings = settingsOf(unit)
+    const main = processes.find(({ id }) => id === unit.mainProcess) ?? processes[0]
+    const options = main && readMemcachedOptions(main.words)
+    const own = sockets.filter(({ program }) => program === 'memcached')
+    const tcp = own.filter(({ protocol }) => protocol === 'tcp')
+    const udp = own.filter(({ protocol }) => protocol === 'udp')
+    const ports = tcp.map(({ port }) => port)
+    const file = sections.file.exitCode === 0 ? readMemcachedOptions(argumentsInFile(sections.file.output)) : undefined
+    const statistics = readStatistics(sections.statistics)
+    const namesOf = (word: PeerWord) => nodeNames.filter((name) => peers.get(name) === word)
+
+    return {
+      kind: 'known',
+      changedSecondsAgo: Math.max(0, unit.now - (main?.startedAt ?? unit.changedAt)),
+      facts: {
+        version: version.version,
+        ...factsOfUnit(unit),
+        restarts: unit.restarts,
+        daemonReloadNeeded: unit.daemonReloadNeeded,
+        ...settings,
+        startErrors: readStartErrors(sections.journal),
+
+        running: processes.length > 0,
+        startedByHand: processes.some(({ id }) => id !== unit.mainProcess),
+        suspended: processes.some(isStopped),
+
+        fileMemory: file?.memory,
+        fileConnections: file?.connections,
+        filePort: file?.port,
+        fileUdpPort: file?.udpPort,
+        fileAddresses: file && [...file.addresses],
+        fileAddressesOf: nodeNames.filter(
+          (name) => name !== context.node && file?.addresses.some((address) => isAddressOf(name, address, context))
+        ),
+        restartNeeded:
+          options !== undefined && file !== undefined && !settings.overridden && !sameOptions(options, file),
+
+        bound: boundOf(
+          tcp.map(({ address }) => address),
+          context
+        ),
+        listeners: tcp.map(spellSocket),
+        udpListeners: udp.map(spellSocket),
+        udp: udp.length > 0,
+        port: ports.find((port) => port === servicePort) ?? ports[0],
+        portHolder: sockets.find(
+          ({ protocol, port, program }) => protocol === 'tcp' && port === servicePort && program !== 'memcached'
+        )?.program,
+
+        memory: options && (statistics?.memory ?? options.memory),
+        maxConnections: options && (statistics?.maxConnections ?? options.connections),
+        answers: statistics !== undefined,
+        items: statistics?.items,
+        evictions: statistics?.evictions,
+
+        answeredBy: namesOf('answered'),
+        refusedBy: namesOf('refused'),
+        timedOut: namesOf('timed-out'),
+        silent: namesOf('silent'),
+        unresolved: namesOf('unresolved'),
+        unreachable: namesOf('unreachable')
+      }
+    }
+  }
+})
+
+/** How the unit overrides memcached's own configuration. */
+const settingsOf = ({ properties }: Unit) => {
+  const command = properties.get('ExecStart') ?? startScript
+  return {
+    overridden: !command.includes(startScript),
+    dropIns: (properties.get('DropInPaths') ?? '').split(' ').filter((path) => path !== ''),
+    optionsIgnored: /(?:^|[\s"])OPTIONS=/.test(properties.get('Environment') ?? '') && !/\$\{?OPTIONS\b/.test(command)
+  }
+}
+
+/** Whether an address of `-l`, which may have a port, belongs to a controller. */
+const isAddressOf = (name: NodeName, written: string, { topology }: ProbeContext): boolean => {
+  const host = written.replace(/:\d+$/, '')
+  return host === name || Object.values(topology.nodes[name]).includes(host)
+}
+
+/** Reads the statistics; undefined if there is no answer, or another program answers. */
+const readStatistics = ({ output }: SectionOutput) => {
+  const values = new Map(
+    linesOf(output).flatMap((line) => {
+      const [, name, value] = /^STAT (\S{1,60}) (\d{1,15})$/.exec(line) ?? []
+      return name === undefined ? [] : [[name, Number(value)] as const]
+    })
+  )
+  const maxBytes = values.get('maxbytes')
+  const maxConnections = values.get('maxconns')
+  if (maxBytes === undefined || maxConnections === undefined) return undefined
+  return {
+    memory: maxBytes / 2 ** 20,
+    maxConnections,
+    items: values.get('curr_items'),
+    evictions: values.get('evictions')
+  }
+}
+
+const peerSigns: readonly (readonly [RegExp, PeerWord])[] = [
+  [/^VERSION \d+\.\d+/, 'answered'],
+  [/connection refused/i, 'refused'],
+  [/^no connection|timed out/i, 'timed-out'],
+  [/name or service not known|no address associated|name resolution/i, 'unresolved'],
+  [/unreachable|no route to host/i, 'unreachable']
+]
+
+const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, PeerWord> | undefined => {
+  if (exitCode !== 0) return undefined
+  const peers = new Map<NodeName, PeerWord>()
+  for (const line of linesOf(output)) {
+    const at = line.indexOf(': ')
+    const name = nodeNames.find((known) => known === line.slice(0, at))
+    if (name === undefined) continue
+    // A name that appears twice was forged by an answer.
+    if (peers.has(name)) return undefined
+    const answer = line.slice(at + 2)
+    // Any other text means that the connection worked, but memcached did not answer.
+    peers.set(name, peerSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent')
+  }
+  return peers.size === nodeNames.length ? peers : undefined
+}

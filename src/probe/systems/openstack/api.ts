@@ -1,0 +1,114 @@
+// The parts of a probe for an API that uWSGI serves on each controller, and HAProxy at the VIP.
+
+import { z } from 'zod'
+import { nodeNames } from '../../../topology.ts'
+import { quote } from '../../ask/shell.ts'
+import type { ProbeContext } from '../../context.ts'
+import { httpSection, readHttpAnswer } from '../../debian/endpoint.ts'
+import { boundOf, boundWords, readSockets, socketsSection } from '../../debian/sockets.ts'
+import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { readHaproxyState, servingOf } from '../haproxy/stats.ts'
+
+export interface Api {
+  readonly port: number
+  /** Answers without a token. */
+  readonly path: string
+  /**
+   * A request with false credentials: its path, and the arguments of curl. The API can refuse it with 401 only after it has
+   * asked what it depends on. It needs no password, and changes nothing.
+   */
+  readonly stranger: readonly [path: string, curl: string]
+}
+
+const ownAddress = ({ node, topology }: ProbeContext): string => topology.nodes[node].management
+
+const findSocket = `sed -nE ${quote('s,^\\s*stats\\s+socket\\s+(unix@)?(/[A-Za-z0-9_./-]+).*,\\2,p')} /etc/haproxy/haproxy.cfg | head -n 1`
+
+/** The columns of `show stat` with proxy, server, status, backup, and the result of the last health check. */
+const shownColumns = [1, 2, 18, 20, 37, 38]
+
+export const apiSections = ({ port, path, stranger }: Api) => {
+  const ask = (context: ProbeContext): string =>
+    `curl -sS -m 3 -w '\\n%{http_code}\\n' ${stranger[1]} http://${ownAddress(context)}:${port}${stranger[0]}`
+  return {
+    sockets: socketsSection([port]),
+    answer: httpSection(ownAddress, port, path),
+    vip: { ...httpSection(({ topology }) => topology.vip, port, path), explains: true },
+    stranger: { explains: true, command: ask, script: (context) => `timeout 4 ${ask(context)} 2>&1 | tail -c 600` },
+    balancer: {
+      explains: true,
+      command: () =>
+        `echo 'show stat' | socat - /run/haproxy/admin.sock | grep :${port}, | cut -d, -f ${shownColumns.join()}`,
+      script: () => `socket=/run/haproxy/admin.sock
+[ -S $socket ] || socket=$(${findSocket})
+echo 'show info;show stat' | socat -t 1 - "UNIX-CONNECT:$socket" 2>&1 | grep -E '^(Version|Uptime_sec|# px|$)|:${port},|socat'; true`,
+      excerpt: (output) =>
+        linesOf(output)
+          .filter((line) => line.includes(`:${port},`))
+          .map((line) =>
+            line
+              .split(',')
+              .filter((_, index) => shownColumns.includes(index + 1))
+              .join()
+          )
+          .join('\n')
+    }
+  } satisfies Record<string, ProbeSection>
+}
+
+export const controllers = z.array(z.enum(nodeNames))
+
+export const apiFacts = {
+  sockets: { bound: z.enum(boundWords) },
+  answer: { answers: z.boolean() },
+  vip: { answersAtVip: z.boolean() },
+  stranger: {
+    /** The HTTP status for false credentials; 0 without an answer. */
+    strangerStatus: z.number()
+  },
+  balancer: {
+    /** The controllers that this controller's running HAProxy knows for the port. */
+    servers: controllers,
+    /** Those that get requests, and have passed a health check over HTTP. */
+    balanced: controllers,
+    backups: controllers,
+    unchecked: controllers,
+    /** Servers that are down, each with the result of its last health check. */
+    down: z.array(z.string())
+  }
+} as const
+
+/** Undefined if ss failed. */
+export const readApi = (
+  { port }: Api,
+  sections: Readonly<Record<keyof ReturnType<typeof apiSections>, SectionOutput>>,
+  context: ProbeContext
+) => {
+  const { vip, nodes } = context.topology
+  const sockets = readSockets(sections.sockets)?.filter((one) => one.port === port && one.address !== vip)
+  if (sockets === undefined) return undefined
+  const state = readHaproxyState(sections.balancer.output)
+  const servers = state?.servers ?? []
+  const among = (some: typeof servers) =>
+    nodeNames.filter((name) => some.some(({ address }) => address === `${nodes[name].management}:${port}`))
+  return {
+    /** Seconds since HAProxy was reloaded, or has changed its mind about a server. */
+    changedSecondsAgo: Math.min(state?.uptime ?? Number.POSITIVE_INFINITY, ...servers.map(({ changed }) => changed)),
+    facts: {
+      bound: boundOf(
+        sockets.map(({ address }) => address),
+        context
+      ),
+      answers: readHttpAnswer(sections.answer)?.status === 200,
+      answersAtVip: readHttpAnswer(sections.vip)?.status === 200,
+      strangerStatus: Number(/^(\d{3})\s*$/m.exec(sections.stranger.output)?.[1] ?? 0),
+      servers: among(servers),
+      balanced: among(servingOf(servers).filter(({ check }) => check.startsWith('L7'))),
+      backups: among(servers.filter(({ backup }) => backup)),
+      unchecked: among(servers.filter(({ check }) => check === '' || check === 'L4OK')),
+      down: servers.flatMap(({ name, status, check, code }) =>
+        status.startsWith('DOWN') ? `${name} ${check} ${code}`.trim() : []
+      )
+    }
+  }
+}

@@ -1,0 +1,192 @@
+// The parts of a probe that all OpenStack services have in common: package, unit, configuration and log.
+
+import { z } from 'zod'
+import type { Topology } from '../../../topology.ts'
+import { withUnseen } from '../../../unseen.ts'
+import { packageSection, readPackage } from '../../debian/packages.ts'
+import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
+import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { readOsloConfiguration } from '../oslo/configuration.ts'
+
+export interface Service {
+  /** Names its folders in `/etc` and `/var/log`, its user and its database. */
+  readonly project: string
+  /** The name of both its package and its unit. */
+  readonly unit: string
+  /** The section of its option `connection`. */
+  readonly databaseSection: string
+}
+
+/** Options whose values are evidence. Those of all others stay on the controller: any of them may be a secret. */
+const shownOptions =
+  'connection|transport_url|driver|enabled|enabled_backends|backend|backend_host|host|memcached?_servers|auth_url|rabbit_quorum_queue'
+
+/** Prints the files without comments, which are nearly all of the package's. */
+const configurationSection = ({ project }: Service): ProbeSection => {
+  const files = `/etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf`
+  return {
+    command: () => `grep -v '^#' ${files}`,
+    script: () => `set --
+for file in ${files}; do [ ! -f "$file" ] || set -- "$@" "$file"; done
+awk 'FNR == 1 { printf "\\034%s\\n", FILENAME }
+  /^[#;]|^[ \\t\\r]*$/ { if (open) print ""; open = 0; next }
+  { open = 1 }
+  !/^[ \\t]/ { shown = /^(\\[|(${shownOptions})[ \\t]*[=:])/ }
+  !shown || /^[ \\t]+[a-z_]+[ \\t]*=/ { sub(/[=:].*/, "= ***") || sub(/[ \\t][^ \\t].*/, " ***") }
+  { print }' "$@" /dev/null | sed -E 's#(//|,|^\\s+)([^:,@]*):[^,]*@#\\1\\2:***@#g; s#(password=)[^&]*#\\1***#' | head -c 65536`,
+    excerpt: linesLike(new RegExp(`^(?:.?/etc/|(?:${shownOptions})\\s*[=:])`))
+  }
+}
+
+/** Prints when the main process started, and when the files that it reads were changed. */
+const agesSection = ({ project, unit }: Service): ProbeSection => {
+  const files = `/etc/default/${unit} /etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf`
+  return {
+    explains: true,
+    command: () => `systemctl status ${unit} | grep Active; ls -l ${files}`,
+    script: () =>
+      `systemctl show ${unit} --timestamp=unix -p ExecMainStartTimestamp; stat -c '%Y %n' ${files} 2>/dev/null; true`
+  }
+}
+
+/** Logs in to the database as the service does. Its own log says only that it failed, not why. */
+const loginSection = ({ project, databaseSection }: Service): ProbeSection => ({
+  explains: true,
+  command: () => `mariadb -h HOST -u ${project} -p ${project}`,
+  script:
+    () => `timeout 3 python3 - /etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf <<'PY' 2>/dev/null
+import configparser, sys, pymysql
+from urllib.parse import unquote, urlsplit
+options = configparser.RawConfigParser(strict=False)
+options.read(sys.argv[1:])
+url = urlsplit(options['${databaseSection}']['connection'])
+try:
+    pymysql.connect(host=url.hostname, port=url.port or 3306, user=unquote(url.username), password=unquote(url.password),
+                    database=url.path[1:], connect_timeout=2, ssl_disabled=True).close()
+except pymysql.Error as error:
+    print(error.args[-1])
+PY
+true`
+})
+
+const logSection = ({ project, unit }: Service): ProbeSection => ({
+  explains: true,
+  command: () => `tail -n 100 /var/log/${project}/${unit}.log; journalctl -u ${unit} -n 20`,
+  // uWSGI and oslo.service write these lines when they start.
+  script:
+    () => `errors() { grep -aE 'ERROR|CRITICAL|Error|[Ff]ailed|denied|No such file|does not exist|does not contain|bind\\(\\)|Starting uWSGI|Starting [0-9]+ workers|: Started ' |
+  grep -avE '  |Traceback|Not ?Found|not find domain|not recognize|uthorization failed|Broken pipe|write error|apparmor|aa_change' |
+  sed -E 's#(//[^:/@ ]*):[^ ]*@#\\1:***@#g; s/\\[(None )?req-[^]]*\\] //' | cut -c 1-400 | tail -n 12; }
+tail -c 200000 /var/log/${project}/${unit}.log 2>/dev/null | errors
+echo journal; journalctl -u ${unit} -n 40 -q --no-pager --no-hostname | errors; true`
+})
+
+/** The last errors since the start, each once. */
+export const readErrors = ({ output }: SectionOutput): string[] => {
+  const messages = output.split(/^journal$/m).flatMap((part) => {
+    const lines = linesOf(part)
+    return lines
+      .slice(lines.findLastIndex((line) => /Starting (?:uWSGI|\d+ workers)|: Started /.test(line)) + 1)
+      .filter((line) => !line.includes('systemd[1]'))
+      .map((line) =>
+        line
+          .replace(/^\w{3} [ \d]\d \S+ \S+: /, '')
+          .replace(/^\S+ \S+ \d+ [A-Z]+ \S+(?: \[-\])?/, '')
+          .trim()
+      )
+  })
+  return [...new Set(messages)].filter((line) => /[:)] |does not/.test(line)).slice(-2)
+}
+
+export const serviceSections = (service: Service) => ({
+  package: packageSection(service.unit),
+  unit: unitSection(service.unit),
+  configuration: configurationSection(service),
+  ages: agesSection(service),
+  login: loginSection(service),
+  log: logSection(service)
+})
+
+/** The package's main file is left out: its first pages are comments. */
+export const serviceFiles = ({ project, unit }: Service): readonly string[] => [
+  `/etc/default/${unit}`,
+  `/etc/${project}/${project}.conf.d/*.conf`
+]
+
+export const places = ['vip', 'one-host', 'local-file', 'unset'] as const
+
+export const serviceFacts = {
+  package: { version: z.string().optional() },
+  unit: unitFacts,
+  configuration: {
+    /** The first line that the service cannot parse, with its file. */
+    brokenLine: z.string().optional(),
+    /** The option `connection`, without its password. */
+    connection: z.string().optional(),
+    database: z.enum(places)
+  },
+  ages: {
+    /** Files that were changed after the running service had read them. */
+    notLoaded: z.array(z.string())
+  },
+  login: { databaseError: z.string().optional() },
+  log: { errors: z.array(z.string()) }
+} as const
+
+/** Where a URL leads. `api` is the name of the VIP in `/etc/hosts`. */
+export const placeOf = (url: string | undefined, { vip }: Topology): (typeof places)[number] => {
+  if (!url) return 'unset'
+  if (url.startsWith('sqlite')) return 'local-file'
+  const host = /\/\/(?:[^/]*@)?([^:/?]*)/.exec(url)?.[1]
+  return host === vip || host === 'api' ? 'vip' : 'one-host'
+}
+
+const changedSinceStart = ({ output }: SectionOutput): string[] => {
+  const started = Number(/^ExecMainStartTimestamp=@(\d+)/m.exec(output)?.[1])
+  return [...output.matchAll(/^(\d+) (\/.+)$/gm)].flatMap(([, changed, file = '']) =>
+    Number(changed) > started ? file : []
+  )
+}
+
+/** Reads the common sections. Undefined if dpkg or systemctl failed. */
+export const readService = (
+  { databaseSection }: Service,
+  sections: Readonly<Record<keyof ReturnType<typeof serviceSections>, SectionOutput>>,
+  topology: Topology
+) => {
+  const installed = readPackage(sections.package)
+  if (installed?.installed === false) return 'absent'
+  const unit = readUnit(sections.unit)
+  if (!installed || !unit || sections.configuration.exitCode !== 0) return undefined
+  const configuration = readOsloConfiguration(sections.configuration.output)
+  const option = (section: string, name: string): string | undefined =>
+    configuration.ok ? configuration.sections.get(section)?.get(name) : undefined
+  const connection = option(databaseSection, 'connection')
+  return {
+    option,
+    changedSecondsAgo: Math.max(0, unit.now - unit.changedAt),
+    facts: {
+      version: installed.version,
+      ...factsOfUnit(unit),
+      brokenLine: configuration.ok ? undefined : `${configuration.file}: ${withUnseen(configuration.text)}`,
+      connection,
+      database: placeOf(connection, topology),
+      notLoaded: unit.activeState === 'active' ? changedSinceStart(sections.ages) : [],
+      databaseError: (sections.login.exitCode === 0 && sections.login.output.trim().slice(0, 200)) || undefined,
+      errors: readErrors(sections.log)
+    }
+  }
+}
+
+/** Asks the controller's own MariaDB. The first column of each row names what the others are. */
+export const querySection = (...queries: readonly string[]): ProbeSection => ({
+  explains: true,
+  command: () => `mariadb -e "${queries.join('; ')}"`,
+  // With --force, a missing table costs only its own rows.
+  script: () =>
+    `timeout 2 mariadb -NB --force 2>&1 <<'SQL' | grep -v '^-\\|^select\\|^$' | head -c 32768\n${queries.join(';\n')};\nSQL`
+})
+
+/** The rows of `querySection` with one name. */
+export const rowsOf = ({ output }: SectionOutput, name: string): string[] =>
+  linesOf(output).flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))

@@ -1,0 +1,276 @@
+import { z } from 'zod'
+import { nearest } from '../../../nearest.ts'
+import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../topology.ts'
+import { withUnseen } from '../../../unseen.ts'
+import { inPerl } from '../../ask/needs.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood } from '../../probe.ts'
+import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
+import { commentBehind, findSlips } from './options.ts'
+import { en } from './oslo.en.ts'
+import { zhCN } from './oslo.zh-CN.ts'
+
+/** The configuration of the Compute service, in which learners enter the cache. */
+const serviceConfiguration = '/etc/nova/nova.conf'
+
+/** The files that the service reads after it, in the order of their names. */
+const furtherFiles = `${serviceConfiguration}.d/*.conf`
+
+/** Maximum length of the file, more than the complete sample file has. A longer one is not read. */
+const maxFileBytes = 400_000
+
+/** The port of memcached on the controllers, and the default port of a server. */
+const servicePort = 11211
+
+const separators = ['commas', 'spaces', 'mixed', 'single', 'none'] as const
+const controllers = z.array(z.enum(nodeNames))
+
+/** A list of memcached servers: that of the token cache, or that of oslo.cache. */
+interface ServerList {
+  /** The value as written; undefined if the option is not set. */
+  readonly line: string | undefined
+  /** The separator between the entries. Only commas are valid. */
+  readonly separator: (typeof separators)[number]
+  /** The servers as the service reads them, in order, as `host:port`. */
+  readonly servers: readonly string[]
+  /**
+   * Controllers whose memcached is in the list, in the order of their names. A controller that is listed twice appears
+   * twice.
+   */
+  readonly controllers: readonly NodeName[]
+  readonly missing: readonly NodeName[]
+  readonly duplicates: readonly NodeName[]
+  readonly ports: readonly number[]
+  /** Entries that are no memcached of a controller: another host, or another port. */
+  readonly strangers: readonly string[]
+  /** Controllers that these entries probably mean. */
+  readonly meant: readonly NodeName[]
+}
+
+/** Reads a list of memcached servers as the services do, and finds its mistakes. */
+export const readServerList = (line: string | undefined, topology: Topology): ServerList => {
+  const entries = osloList(line ?? '').map((entry) => readServer(entry, topology))
+  const named = entries.flatMap(({ controller, port }) => (port === servicePort ? (controller ?? []) : []))
+  const strangers = entries.filter(({ controller, port }) => controller === undefined || port !== servicePort)
+  return {
+    line,
+    separator: separatorOf(line ?? ''),
+    servers: entries.map(({ host, port }) => `${host}:${port}`),
+    controllers: nodeNames.flatMap((name) => named.filter((other) => other === name)),
+    missing: nodeNames.filter((name) => !named.includes(name)),
+    duplicates: nodeNames.filter((name) => named.indexOf(name) !== named.lastIndexOf(name)),
+    ports: [...new Set(entries.map(({ port }) => port))],
+    strangers: strangers.map(({ host, port }) => `${host}:${port}`),
+    meant: strangers.flatMap(({ host, controller }) => controller ?? nearest(host, nodeNames) ?? []).filter(isNodeName)
+  }
+}
+
+const separatorOf = (line: string): ServerList['separator'] => {
+  const text = line.replace(commentBehind, '').trim()
+  const commas = text.replace(/,+$/, '').includes(',')
+  const spaces = /[^\s,]\s+[^\s,]/.test(text)
+  if (commas && spaces) return 'mixed'
+  if (commas) return 'commas'
+  if (spaces) return 'spaces'
+  return text === '' ? 'none' : 'single'
+}
+
+const readServer = (entry: string, topology: Topology) => {
+  // python-memcached also knows `inet:HOST:PORT`.
+  const [, host = entry, digits] = /^(?:inet:(?=[^:]))?(.*?)(?::(\d{1,5}))?$/s.exec(entry) ?? []
+  const port = digits === undefined ? servicePort : Number(digits)
+  const controller = nodeNames.find((name) => name === host || topology.nodes[name].management === host)
+  return { host, port, controller }
+}
+
+/** Defaults of keystonemiddleware and oslo.cache: the same in Debian 12 and 13. */
+const defaults = {
+  cacheBackend: 'dogpile.cache.null',
+  cacheDeadRetry: 300,
+  cacheSocketTimeout: 1,
+  tokenDeadRetry: 300,
+  tokenSocketTimeout: 3
+} as const
+
+export const oslo = defineProbe({
+  id: 'oslo',
+  words: { en, 'zh-CN': zhCN },
+  files: [serviceConfiguration, furtherFiles],
+  ownWords: [{ fact: 'readerError', explains: ['wellFormed'] }],
+  sections: {
+    file: {
+      command: () => `grep -E '^\\[|memcache|enabled|backend' ${serviceConfiguration}`,
+      ...inPerl(
+        'oslo_files',
+        String.raw`my $file = "${serviceConfiguration}";
+my @further = grep { /\.conf$/ && -f } entries("$file.d");
+return 1, "$file: No such file or directory\n" if !-e $file && !@further;
+return 2, "$file: not a regular file\n" if -e $file && !-f _;
+0, join "", -f $file ? beginning($file, ${maxFileBytes}) // return(3) : (),
+  map { ("\n\x1c$_\n", beginning($_, 65536) // return 3) } @further`
+      ),
+      excerpt: linesLike(/^\[|memcache|enabled|backend|No such file|not a regular file/)
+    },
+    reader: {
+      explains: true,
+      command: () => `python3 -c "from oslo_config import cfg; cfg.ConfigOpts()([], project='nova')"`,
+      // Only the reader of oslo.config: all of the library takes ten times as long to load.
+      script: () => `timeout 5 python3 - ${serviceConfiguration} ${furtherFiles} <<'PY' 2>/dev/null
+import os, sys
+from oslo_config.iniparser import BaseParser, ParseError
+
+class Reader(BaseParser):
+    section = None
+    def new_section(self, section):
+        self.section = section
+    def assignment(self, key, value):
+        if self.section is None:
+            raise ParseError('Section must be started before assignment', self.lineno, key)
+
+for path in filter(os.path.isfile, sys.argv[1:]):
+    try:
+        with open(path, encoding='utf-8') as lines:
+            Reader().parse(lines)
+    except (ParseError, UnicodeDecodeError) as error:
+        print(f'{path}: {error}')
+PY
+true`
+    }
+  },
+  facts: {
+    file: {
+      /** The service can parse the file. */
+      wellFormed: z.boolean(),
+      /** The first line that it cannot parse, and its file. */
+      brokenLine: z.string().optional(),
+      brokenFile: z.string().optional(),
+      /** That file begins with a byte order mark, which nobody sees and which makes its first line invalid. */
+      byteOrderMark: z.boolean(),
+      /** Settings with which the service does not start, such as `[cache] enabled = true # yes`. */
+      refused: z.array(z.string()),
+      /** `memcache_security_strategy` is set and `memcache_secret_key` is not. */
+      secretKeyMissing: z.boolean(),
+      /** Time-outs of 0 or below: then every connection fails at once. */
+      zeroTimeouts: z.array(z.string()),
+
+      /** `[keystone_authtoken] memcached_servers` */
+      tokenLine: z.string().optional(),
+      tokenSeparator: z.enum(separators),
+      tokenServers: z.array(z.string()),
+      tokenControllers: controllers,
+      tokenMissing: controllers,
+      tokenDuplicates: controllers,
+      tokenPorts: z.array(z.number()),
+      tokenStrangers: z.array(z.string()),
+      tokenMeant: controllers,
+      /** Options with a comment behind the value. It becomes part of the value. */
+      tokenComments: z.array(z.string()),
+      /** The list has a deprecated name that keystonemiddleware still accepts. */
+      tokenDeprecatedName: z.boolean(),
+      /** Time-outs have the names of oslo.cache, which keystonemiddleware ignores. */
+      tokenTimeoutsMisnamed: z.boolean(),
+      tokenDeadRetry: z.number().optional(),
+      tokenSocketTimeout: z.number().optional(),
+
+      /** `[cache] memcache_servers` */
+      cacheLine: z.string().optional(),
+      cacheSeparator: z.enum(separators),
+      cacheServers: z.array(z.string()),
+      cacheControllers: controllers,
+      cacheMissing: controllers,
+      cacheDuplicates: controllers,
+      cachePorts: z.array(z.number()),
+      cacheStrangers: z.array(z.string()),
+      cacheMeant: controllers,
+      /** Options with a comment behind the value. It becomes part of the value. */
+      cacheComments: z.array(z.string()),
+      /** The list has the name `memcached_servers`, with a d, which oslo.cache ignores. */
+      cacheMisnamed: z.boolean(),
+      /** Time-outs have the names of keystonemiddleware, which oslo.cache ignores. */
+      cacheTimeoutsMisnamed: z.boolean(),
+      cacheEnabled: z.boolean(),
+      cacheBackend: z.string(),
+      cacheDeadRetry: z.number().optional(),
+      cacheSocketTimeout: z.number().optional()
+    },
+    reader: {
+      /** Where oslo.config stops reading, in its own words. */
+      readerError: z.string().optional()
+    }
+  },
+  absenceShownBy: 'file',
+  parse: ({ file, reader }, { topology }) => {
+    if (file.exitCode === 1) return { kind: 'absent' }
+    if (file.exitCode !== 0 || Buffer.byteLength(file.output) >= maxFileBytes) return notUnderstood
+    const config = readOsloConfiguration(file.output)
+    const options = (section: string): ReadonlyMap<string, string> =>
+      (config.ok ? config.sections.get(section) : undefined) ?? new Map()
+    const token = options('keystone_authtoken')
+    const cache = options('cache')
+    const tokenList = readServerList(token.get('memcached_servers') ?? token.get('memcache_servers'), topology)
+    const cacheList = readServerList(cache.get('memcache_servers'), topology)
+    const strategy = token.get('memcache_security_strategy')?.toLowerCase() ?? 'none'
+    const secretKeyMissing = ['mac', 'encrypt'].includes(strategy) && !token.get('memcache_secret_key')
+    const tokenSlips = findSlips('keystone_authtoken', token)
+    const cacheSlips = findSlips('cache', cache)
+    // The name is new in oslo.cache 4.1, which still knows the old one.
+    const cacheTimeoutName = cache.has('memcache_socket_timeout') ? 'memcache_socket_timeout' : 'socket_timeout'
+    const number = (
+      section: ReadonlyMap<string, string>,
+      option: string,
+      kind: 'integer' | 'float',
+      otherwise: number
+    ) => {
+      const value = section.get(option)
+      return value === undefined ? otherwise : osloNumber(value, kind)
+    }
+    return {
+      kind: 'known',
+      facts: {
+        wellFormed: config.ok,
+        brokenLine: config.ok ? undefined : `${config.line}: ${withUnseen(config.text)}`,
+        brokenFile: config.ok ? undefined : (config.file ?? serviceConfiguration),
+        byteOrderMark: !config.ok && config.line === 1 && config.text.startsWith('\ufeff'),
+        refused: [
+          ...tokenSlips.refused,
+          ...cacheSlips.refused,
+          ...(secretKeyMissing
+            ? [`[keystone_authtoken] memcache_security_strategy = ${token.get('memcache_security_strategy')}`]
+            : [])
+        ],
+        secretKeyMissing,
+        zeroTimeouts: [...tokenSlips.zeroTimeouts, ...cacheSlips.zeroTimeouts],
+        tokenLine: tokenList.line,
+        tokenSeparator: tokenList.separator,
+        tokenServers: [...tokenList.servers],
+        tokenControllers: [...tokenList.controllers],
+        tokenMissing: [...tokenList.missing],
+        tokenDuplicates: [...tokenList.duplicates],
+        tokenPorts: [...tokenList.ports],
+        tokenStrangers: [...tokenList.strangers],
+        tokenMeant: [...tokenList.meant],
+        tokenComments: tokenSlips.comments,
+        tokenDeprecatedName: !token.has('memcached_servers') && token.has('memcache_servers'),
+        tokenTimeoutsMisnamed: token.has('memcache_dead_retry') || token.has('memcache_socket_timeout'),
+        tokenDeadRetry: number(token, 'memcache_pool_dead_retry', 'integer', defaults.tokenDeadRetry),
+        tokenSocketTimeout: number(token, 'memcache_pool_socket_timeout', 'integer', defaults.tokenSocketTimeout),
+        cacheLine: cacheList.line,
+        cacheSeparator: cacheList.separator,
+        cacheServers: [...cacheList.servers],
+        cacheControllers: [...cacheList.controllers],
+        cacheMissing: [...cacheList.missing],
+        cacheDuplicates: [...cacheList.duplicates],
+        cachePorts: [...cacheList.ports],
+        cacheStrangers: [...cacheList.strangers],
+        cacheMeant: [...cacheList.meant],
+        cacheComments: cacheSlips.comments,
+        cacheMisnamed: !cache.has('memcache_servers') && cache.has('memcached_servers'),
+        cacheTimeoutsMisnamed: cache.has('memcache_pool_dead_retry') || cache.has('memcache_pool_socket_timeout'),
+        cacheEnabled: osloBoolean(cache.get('enabled') ?? 'false') ?? false,
+        cacheBackend: cache.get('backend') ?? defaults.cacheBackend,
+        cacheDeadRetry: number(cache, 'memcache_dead_retry', 'integer', defaults.cacheDeadRetry),
+        cacheSocketTimeout: number(cache, cacheTimeoutName, 'float', defaults.cacheSocketTimeout),
+        readerError: linesOf(reader.output).find((line) => line !== '')
+      }
+    }
+  }
+})

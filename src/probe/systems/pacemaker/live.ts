@@ -1,0 +1,149 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { NodeName } from '../../../topology.ts'
+import type { SectionOutput } from '../../probe.ts'
+import { limit, maxNames, safeName } from '../../pulse/limits.ts'
+import { bad, type ClusterChange, defineLive, good, type PhraseOf, quiet, warning } from '../../pulse/live-system.ts'
+import { en } from './live.en.ts'
+import { zhCN } from './live.zh-CN.ts'
+import { type ClusterStatus, type RunningResource, readCrmMon } from './status.ts'
+
+type MemberState = 'online' | 'standby' | 'maintenance' | 'pending' | 'offline' | 'unclean'
+
+const memberState = (node: ClusterStatus['nodes'][number]): MemberState => {
+  if (node.unclean) return 'unclean'
+  if (node.pending) return 'pending'
+  if (!node.online) return 'offline'
+  return node.standby ? 'standby' : node.maintenance ? 'maintenance' : 'online'
+}
+
+/** A resource with all its copies. */
+interface Resource {
+  readonly name: string
+  /** The members that it runs on. */
+  readonly nodes: readonly string[]
+  /** `wanted`: it should run somewhere and does not, or not yet. */
+  readonly state: 'started' | 'wanted' | 'disabled' | 'failed'
+}
+
+const resourceOf = (name: string, copies: readonly RunningResource[]): Resource => {
+  const nodes = copies.flatMap((copy) => (copy.started ? copy.nodes : []))
+  const state = (): Resource['state'] => {
+    if (copies.some(({ failed, blocked }) => failed || blocked)) return 'failed'
+    if (nodes.length > 0) return 'started'
+    return copies.every(({ disabled }) => disabled) ? 'disabled' : 'wanted'
+  }
+  return { name: safeName(name), nodes: [...new Set(nodes.map(safeName))].sort(), state: state() }
+}
+
+/** Copies of one resource are together; of a group each is on its own, as in its configuration. */
+const resourcesOf = (all: readonly RunningResource[]): readonly Resource[] => {
+  const byName = Map.groupBy(all, ({ name }) => name.replace(/:\d+$/, ''))
+  return [...byName].slice(0, maxNames).map(([name, copies]) => resourceOf(name, copies))
+}
+
+/** `apart`: this controller has no connection with the cluster. */
+const read = ({ output }: SectionOutput) => {
+  const status = readCrmMon(output)
+  if (status?.kind !== 'connected') return status && ({ kind: 'apart' } as const)
+  const { coordinator, quorate, maintenanceMode, nodes, resources } = status.cluster
+  return {
+    kind: 'member',
+    coordinator: coordinator === undefined ? undefined : safeName(coordinator),
+    quorate: quorate === true,
+    maintenance: maintenanceMode,
+    members: nodes.slice(0, maxNames).map((node) => ({ name: safeName(node.name), state: memberState(node) })),
+    resources: resourcesOf(resources)
+  } as const
+}
+type Cluster = Extract<ReturnType<typeof read>, { kind: 'member' }>
+
+/** The state of a member, as the cluster reports it. */
+const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeName) => {
+  const state = members.find(({ name }) => name === node)?.state
+  if (state === undefined) return bad({ key: 'member', state: 'apart' })
+  if (state === 'online' && maintenance) return warning({ key: 'member', state: 'maintenance' })
+  const text = coordinator === node ? ({ key: 'coordinator', state } as const) : ({ key: 'member', state } as const)
+  if (state === 'online') return good(text)
+  return state === 'offline' || state === 'unclean' ? bad(text) : warning(text)
+}
+
+const resourceCell = ({ nodes, state }: Resource, node: NodeName, isSilent: boolean) => {
+  const runs = nodes.includes(node)
+  if (runs && isSilent) return warning({ key: 'resource', state: 'started' })
+  if (state === 'failed') return runs || nodes.length === 0 ? bad({ key: 'resource', state: 'failed' }) : undefined
+  if (runs) return good({ key: 'resource', state: 'started' })
+  if (nodes.length > 0) return undefined
+  return state === 'disabled'
+    ? quiet({ key: 'resource', state: 'disabled' })
+    : bad({ key: 'resource', state: 'wanted' })
+}
+
+const rowOf = ({ name }: Resource): string => `resource ${name}`
+
+type Change = ClusterChange<PhraseOf<typeof en>>
+
+const changesOfResource = (before: Resource | undefined, resource: Resource): readonly Change[] => {
+  const { name, nodes, state } = resource
+  const about = { nodes, row: rowOf(resource) }
+  const changes: Change[] = []
+  const from = before?.nodes ?? []
+  if (from.length > 0 && nodes.length > 0 && !isDeepStrictEqual(from, nodes)) {
+    changes.push({ ...about, namesNodes: true, phrase: { key: 'moved', name, from, to: nodes } })
+  }
+  if (before?.state !== state) changes.push({ ...about, phrase: { key: 'resourceBecame', name, state } })
+  return changes
+}
+
+const changesOfCoordinator = (coordinator: string | undefined): Change =>
+  coordinator === undefined
+    ? { nodes: [], phrase: { key: 'noCoordinator' } }
+    : { nodes: [coordinator], namesNodes: true, phrase: { key: 'coordinates', name: [coordinator] } }
+
+const changesOfCluster = (before: Cluster, after: Cluster): readonly Change[] => {
+  const states = new Map(before.members.map(({ name, state }) => [name, state]))
+  const resources = new Map(before.resources.map((resource) => [resource.name, resource]))
+  const left = new Set(after.resources.map(({ name }) => name))
+  return [
+    ...(before.coordinator === after.coordinator ? [] : [changesOfCoordinator(after.coordinator)]),
+    ...after.members.flatMap(({ name, state }): readonly Change[] =>
+      (states.get(name) ?? state) === state
+        ? []
+        : [{ nodes: [name], namesNodes: true, phrase: { key: 'memberBecame', name: [name], state } }]
+    ),
+    ...after.resources.flatMap((resource) => changesOfResource(resources.get(resource.name), resource)),
+    ...before.resources.flatMap((resource): readonly Change[] =>
+      left.has(resource.name)
+        ? []
+        : [{ nodes: [], row: rowOf(resource), phrase: { key: 'resourceBecame', name: resource.name, state: 'gone' } }]
+    )
+  ]
+}
+
+export const pacemakerLive = defineLive({
+  words: { en, 'zh-CN': zhCN },
+  row: 6,
+  rank: 5,
+  units: ['pacemaker'],
+  processes: ['pacemakerd', 'pacemaker-based'],
+  movesVip: true,
+  // The number of the last saved configuration; it includes which members are on standby.
+  sign: 'read -r version </var/lib/pacemaker/cib/cib.last; printf %s "$version"',
+  questions: { cluster: { every: 4, calm: 5, script: `${limit} crm_mon --output-as=xml`, read } },
+  answers: ({ cluster }) => cluster?.kind === 'member',
+  cell: ({ cluster }, node) =>
+    cluster?.kind === 'member' ? memberCell(cluster, node) : bad({ key: 'member', state: 'apart' }),
+  cluster: {
+    question: 'cluster',
+    view: ({ cluster }) => (cluster?.kind === 'member' ? cluster : undefined),
+    isQuorate: ({ quorate }: Cluster) => quorate,
+    cell: memberCell,
+    rows: ({ resources }) =>
+      resources.map((resource) => ({
+        id: rowOf(resource),
+        title: resource.name,
+        rank: 7,
+        cell: (node, isSilent) => resourceCell(resource, node, isSilent)
+      })),
+    changes: changesOfCluster
+  }
+})

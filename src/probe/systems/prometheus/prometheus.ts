@@ -1,0 +1,99 @@
+import { z } from 'zod'
+import { packageSection, readPackage } from '../../debian/packages.ts'
+import { readUnit, unitSection } from '../../debian/systemd.ts'
+import { readJsonAs } from '../../json.ts'
+import { defineProbe, linesOf, notUnderstood, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { prometheusLive } from './live.ts'
+import { metricsIn } from './metrics.ts'
+import { en } from './prometheus.en.ts'
+import { zhCN } from './prometheus.zh-CN.ts'
+
+/** Asks an API, and keeps of its long answer what a filter of jq selects. */
+const apiSection = (url: string, filter: string): ProbeSection => {
+  const command = `curl -s -m 2 "$(hostname):${url}" | jq -c '${filter}'`
+  return { command: () => command, script: () => `${command} 2>/dev/null | head -c 100000` }
+}
+
+const linesAs = <T>(schema: z.ZodType<T>, { output }: SectionOutput): T[] =>
+  linesOf(output).flatMap((line) => readJsonAs(schema, line) ?? [])
+
+const ruleSchema = z.object({ name: z.string(), query: z.string(), severity: z.string().nullable() })
+
+const texts = z.array(z.string())
+
+const validate =
+  'promtool check config /etc/prometheus/prometheus.yml; amtool check-config /etc/prometheus/alertmanager.yml'
+
+/** Prometheus and its Alertmanager. A learner may monitor without them, so their absence is a fact like any other. */
+export const prometheus = defineProbe({
+  id: 'prometheus',
+  words: { en, 'zh-CN': zhCN },
+  files: ['/etc/prometheus/*.yml', '/etc/prometheus/rules/*.yml', '/etc/default/prometheus*'],
+  live: prometheusLive,
+  sections: {
+    package: packageSection('prometheus'),
+    unit: unitSection('prometheus'),
+    rules: apiSection('9090/api/v1/rules', '.data.groups[].rules[] | {name, query, severity: .labels.severity}'),
+    metrics: apiSection('9090/api/v1/label/__name__/values', '.data'),
+    targets: apiSection(
+      '9090/api/v1/targets',
+      '.data.activeTargets[] | select(.health == "down") | .scrapeUrl + ": " + (.lastError | split(": ") | last)'
+    ),
+    alertmanagers: apiSection('9090/api/v1/alertmanagers', '.data.activeAlertmanagers | length'),
+    receivers: apiSection(
+      '9093/api/v2/status',
+      '.config.original | test("webhook_configs:\\\\s+- send_resolved: true")'
+    ),
+    validation: {
+      explains: true,
+      command: () => validate,
+      script: () =>
+        `{ ${validate}; } 2>&1 | grep -A 2 FAILED | grep -vE '^(--|$)|^Checking \\S+$|SUCCESS|failed to validate' | head -c 600; true`
+    }
+  },
+  facts: {
+    package: { installed: z.boolean() },
+    unit: { failed: z.boolean() },
+    rules: {
+      /** Metrics that rules need and that Prometheus has never seen. */
+      unknownMetrics: texts,
+      hasHeartbeat: z.boolean()
+    },
+    metrics: { metrics: z.number().optional() },
+    targets: { downTargets: texts },
+    alertmanagers: { alertmanagers: z.number().optional() },
+    receivers: { alertmanagerAnswers: z.boolean(), neverResolves: z.boolean() },
+    validation: { errors: texts }
+  },
+  absentWithout: ['package'],
+  absenceShownBy: 'package',
+  parse: (sections) => {
+    const installed = readPackage(sections.package)?.installed
+    const unit = readUnit(sections.unit)
+    if (installed === undefined || (installed && unit === undefined)) return notUnderstood
+    const rules = linesAs(ruleSchema, sections.rules)
+    const metrics = readJsonAs(texts, sections.metrics.output)
+    const known = new Set([...(metrics ?? []), ...rules.map(({ name }) => name), 'ALERTS'])
+    const resolves = readJsonAs(z.boolean(), sections.receivers.output)
+    return {
+      kind: 'known',
+      // A reload or the next scrape may change all of it.
+      changedSecondsAgo: 0,
+      facts: {
+        installed,
+        failed: unit?.activeState === 'failed',
+        unknownMetrics:
+          metrics === undefined
+            ? []
+            : [...new Set(rules.flatMap(({ query }) => metricsIn(query)))].filter((name) => !known.has(name)),
+        hasHeartbeat: rules.some(({ severity }) => severity === 'heartbeat'),
+        metrics: metrics?.length,
+        downTargets: linesAs(z.string(), sections.targets),
+        alertmanagers: readJsonAs(z.number(), sections.alertmanagers.output),
+        alertmanagerAnswers: resolves !== undefined,
+        neverResolves: resolves === false,
+        errors: linesOf(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])
+      }
+    }
+  }
+})

@@ -1,0 +1,108 @@
+import { nodeNames, type Topology } from '../../../topology.ts'
+import { inPerl } from '../../ask/needs.ts'
+import { linesLike, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import type { Login } from './broker.ts'
+import { type Mirroring, serviceQueuesOf, serviceQueueWords } from './queues.ts'
+import { readTransport, type ServiceFile, serviceFiles, type Transport } from './transport.ts'
+
+/**
+ * Prints the files line by line, so that the parser finds what the services refuse. Only options about the message queue
+ * keep their values, and they lose their passwords. A value that continues in indented lines is joined to one line.
+ */
+export const serviceSection: ProbeSection = {
+  command: () => `grep -E '^\\[|^transport_url|^rabbit_|^amqp_' /etc/{nova,cinder,neutron,ceilometer}/*.conf`,
+  ...inPerl(
+    'service_files',
+    String.raw`my @files = grep { -f } qw(${serviceFiles.join(' ')}) or return 1;
+my @lines;
+for my $file (@files) {
+  push @lines, "== $file";
+  my $continued;
+  for (first_lines($file, 20000)) {
+    s/[ \t\r]+$//;
+    if (defined $continued && s/^[ \t]+//) { $lines[$continued] .= $_; push @lines, "#"; next }
+    $continued = /^(?:transport_url|rabbit_|amqp_)/ ? @lines : undef;
+    push @lines, defined $continued || /^\[/ ? $_
+      : /^[#;]/ ? "#"
+      : /[:=]/ ? s/^=/ =/r =~ s/[:=].*/= ***/r
+      : s/[ \t].*/ ***/r;
+  }
+}
+for (@lines) {
+  s#(//|,)([^:,@]*):[^,]*\@#$1$2:***\@#g;
+  s/[=:].*\@/= ***\@/ if !m,://,;
+  s/[=:].*/= ***/ if /^rabbit_pass/;
+}
+0, join "", map { substr($_, 0, 2000) . "\n" } @lines`
+  ),
+  excerpt: linesLike(/^(?:== |\[|transport_url|rabbit_|amqp_)/)
+}
+
+/** The connection of one service to the brokers, and what the broker of its controller says to it. */
+export interface Service extends Transport {
+  readonly file: ServiceFile
+  /** Its servers whose user and password the broker refuses, as `USER at HOST:PORT`. */
+  readonly refused: readonly string[]
+  /** Undefined if it has no servers, or the broker did not say. */
+  readonly accepted: boolean | undefined
+}
+
+/**
+ * Reads the files that exist. Old submissions have that of Nova only, without a headline.
+ * @param logins the answers of the broker for the servers of each file, in the order of `serviceFiles`
+ */
+export const readServices = (
+  { output, exitCode }: SectionOutput,
+  logins: readonly (readonly Login[])[] | boolean | undefined,
+  topology: Topology
+): readonly Service[] => {
+  if (exitCode !== 0) return []
+  const text = output.startsWith('== ') ? output : `== ${serviceFiles[0]}\n${output}`
+  return text.split(/^== /m).flatMap((part) => {
+    const [name, ...lines] = part.split('\n')
+    const file = serviceFiles.find((known) => known === name)
+    if (file === undefined) return []
+    const transport = readTransport(lines.join('\n'), topology)
+    return {
+      ...transport,
+      file,
+      ...judge(transport, typeof logins === 'boolean' ? logins : logins?.[serviceFiles.indexOf(file)])
+    }
+  })
+}
+
+const judge = (
+  { line, servers, users }: Transport,
+  logins: readonly Login[] | boolean | undefined
+): Pick<Service, 'refused' | 'accepted'> => {
+  if (line === undefined || logins === undefined) return { refused: [], accepted: undefined }
+  if (typeof logins === 'boolean') return { refused: [], accepted: logins }
+  const refused = servers.flatMap((server, index) =>
+    logins[index] === 'accepted' ? [] : `${users[index] || 'guest'} at ${server}`
+  )
+  return { refused, accepted: servers.length > 0 && refused.length === 0 }
+}
+
+/**
+ * The service whose connection the facts describe: the first one with the worst mistake, or Nova's. A file that no
+ * service can load is the worst; then servers that are missing or wrong, then refused passwords.
+ */
+export const worstConnection = (services: readonly Service[]): Service | undefined =>
+  worst(services, ({ brokenLine, controllers, strangers, accepted, virtualHost }) => {
+    if (brokenLine !== undefined) return 4
+    if (controllers.length < nodeNames.length || strangers.length > 0) return 3
+    if (accepted === false) return 2
+    return virtualHost === '/' ? 0 : 1
+  })
+
+/** The same for the kind of queue that a service declares. One that cannot load its file declares none. */
+export const worstQueues = (services: readonly Service[], mirrored: Mirroring): Service | undefined =>
+  worst(services, (service) =>
+    service.brokenLine === undefined ? serviceQueueWords.indexOf(serviceQueuesOf(service, mirrored)) : -1
+  )
+
+/** Undefined without the file of Nova, which has to exist. */
+const worst = (services: readonly Service[], badness: (service: Service) => number): Service | undefined =>
+  services[0]?.file === serviceFiles[0]
+    ? services.reduce((found, service) => (badness(service) > badness(found) ? service : found))
+    : undefined

@@ -1,0 +1,282 @@
+import { z } from 'zod'
+import { printAnswer } from '../../ask/asks.ts'
+import { inPerl } from '../../ask/needs.ts'
+import type { ProbeContext } from '../../context.ts'
+import { addressesSection } from '../../debian/addresses.ts'
+import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import {
+  disabledScripts,
+  instanceWith,
+  keepalivedFileSection,
+  keepalivedJournal,
+  readKeepalivedFile
+} from '../keepalived/keepalived.ts'
+import { colocationWords, readVipResource, startOrderWords } from './resource.ts'
+import { en } from './vip.en.ts'
+import { zhCN } from './vip.zh-CN.ts'
+
+/** The network card with the VIP on this controller. */
+const networkWords = ['management', 'cluster', 'loopback', 'elsewhere', 'nowhere'] as const
+
+/** The result of a connection to the VIP, as a database client. */
+const answerWords = [
+  'greeted',
+  'turned-away',
+  'closed',
+  'silent',
+  'refused',
+  'timed-out',
+  'unreachable',
+  'other'
+] as const
+
+/** Programs that can be configured to hold the VIP. */
+const ownerWords = ['pacemaker', 'keepalived'] as const
+
+const port = 3306
+
+/** Maximum length of the CIB that is read. */
+const maxConfigurationBytes = 300_000
+
+const configuration = '/var/lib/pacemaker/cib/cib.xml'
+
+const targetOf = ({ topology }: ProbeContext) => `tcp ${topology.vip} ${port}` as const
+
+/**
+ * The first packet of a database client: a HandshakeResponse41 of the user `quorate-probe` without a password. MariaDB
+ * rejects the unknown user. Without this packet it would count a connection error, and block this host after a hundred
+ * of them.
+ */
+const introduction = `\x2f\0\0\x01\x01\x82\0\0\0\0\0\x01\x21${'\0'.repeat(23)}quorate-probe\0\0`
+
+export const vip = defineProbe({
+  id: 'vip',
+  words: { en, 'zh-CN': zhCN },
+  files: ['/etc/haproxy/haproxy.cfg', '/etc/keepalived/keepalived.conf', '/var/lib/pacemaker/cib/cib.xml'],
+  ownWords: [{ fact: 'remarks', explains: ['holds', 'answers', 'followsHaproxy'] }],
+  sections: {
+    addresses: addressesSection,
+    answer: {
+      // Newer clients end with a TLS error before the server rejects a user without a password.
+      command: ({ topology }) => `mariadb --skip-ssl --connect-timeout=1 -h ${topology.vip} -u quorate-probe`,
+      needs: {
+        asks: (context) => [{ to: targetOf(context), say: introduction, seconds: 1, bytes: 4000, binary: true }]
+      },
+      script: (context) => printAnswer(targetOf(context)),
+      // Without the binary parts, as `cat -v` writes them.
+      excerpt: (output) =>
+        output
+          .replace(/^connected\n/, '')
+          .replace(/\nend \d+\s*$/, '')
+          .replace(/(?:M-\^.|M-.|\^.)+/g, ' ')
+    },
+    resource: {
+      command: () => 'crm configure show type:primitive type:clone type:group type:colocation type:order',
+      // Every member of the cluster has this file, whether Pacemaker is running or not. Lines with passwords do not
+      // leave the controller.
+      ...inPerl(
+        'vip_resource',
+        String.raw`my $clocks = sprintf "up %s\nnow %d\n", beginning("/proc/uptime", 100) =~ /(\S+)/, time;
+-f "${configuration}" or return 0, $clocks;
+0, join "", $clocks, "changed ", (stat _)[9], "\n",
+  map { "$_\n" } grep { !/passw/i } split /\n/, beginning("${configuration}", ${maxConfigurationBytes})`
+      ),
+      excerpt: (output) => shownResource(output)
+    },
+    keepalived: {
+      command: () => 'systemctl is-active keepalived; cat /etc/keepalived/keepalived.conf',
+      script: (context) => `[ -e /etc/keepalived/keepalived.conf ] || exit 0
+systemctl is-active keepalived
+${keepalivedFileSection.script(context)}
+echo 'journal'; ${keepalivedJournal}`,
+      excerpt: (output) => keepalivedFileSection.excerpt?.(output.replace(/^journal\n[\s\S]*$/m, '')) ?? output
+    },
+    remarks: {
+      command: () => 'crm_mon -1 --exclude=all --include=failures; keepalived --config-test',
+      needs: { files: { [configuration]: maxConfigurationBytes } },
+      script: () => `text_of ${configuration} && timeout 2 crm_mon -1 --exclude=all --include=failures
+[ ! -e /etc/keepalived/keepalived.conf ] || timeout 2 keepalived --config-test 2>&1 | head -c 8000; true`,
+      explains: true
+    }
+  },
+  facts: {
+    addresses: {
+      /** The address is configured on this controller. */
+      holds: z.boolean(),
+      network: z.enum(networkWords),
+      prefixLength: z.number().optional(),
+      /** The resource's `nic` is the card with the management address, or not set. */
+      nicFits: z.boolean()
+    },
+    answer: {
+      /** A database answers at port 3306 of the VIP when this controller connects. */
+      answers: z.boolean(),
+      answer: z.enum(answerWords)
+    },
+    resource: {
+      /** The programs that are configured to hold the VIP: Pacemaker by a resource, or a running keepalived. */
+      owners: z.array(z.enum(ownerWords)),
+      /** Pacemaker's resources with the VIP. */
+      resources: z.array(z.string()),
+      /** The parameter `nic` of the resource, which is optional. */
+      nic: z.string().optional(),
+      netmask: z.string().optional(),
+      /** Pacemaker's resource for HAProxy. */
+      balancer: z.string().optional(),
+      /** That resource is a clone, which runs on every controller. */
+      balancerCloned: z.boolean(),
+      colocation: z.enum(colocationWords),
+      startOrder: z.enum(startOrderWords),
+      /** The VIP is only placed where HAProxy runs, and moves away if HAProxy fails. */
+      followsHaproxy: z.boolean()
+    },
+    keepalived: {
+      /** The scripts and processes that keepalived tracks, if it holds the VIP. */
+      tracked: z.array(z.string())
+    },
+    remarks: {
+      /** Failures of the VIP's resource here, in Pacemaker's words, and errors that keepalived finds in its file. */
+      remarks: z.array(z.string()).optional()
+    }
+  },
+  absenceShownBy: 'resource',
+  parse: (sections, context) => {
+    const addresses = readAddresses(sections.addresses)
+    const answer = readAnswer(sections.answer)
+    const pacemaker = readPacemaker(sections.resource, context)
+    const keepalived = readOwner(sections.keepalived, context)
+    if (!addresses || !answer || !pacemaker || !keepalived) return notUnderstood
+
+    const { management, cluster } = context.topology.nodes[context.node]
+    const own = addresses.filter(({ address }) => address === context.topology.vip)
+    const resource = pacemaker.resource
+    const held = resource !== undefined && resource.ids.length > 0
+    if (own.length === 0 && !held && !keepalived.owns) return { kind: 'absent' }
+    const cardOf = (wanted: string) => addresses.find(({ address }) => address === wanted)?.card
+    const networkOf = (card: string): (typeof networkWords)[number] => {
+      if (card === cardOf(management)) return 'management'
+      if (card === cardOf(cluster)) return 'cluster'
+      return card === 'lo' ? 'loopback' : 'elsewhere'
+    }
+    return {
+      kind: 'known',
+      changedSecondsAgo: Math.max(0, pacemaker.changedSecondsAgo),
+      facts: {
+        holds: own.length > 0,
+        network: own[0] === undefined ? 'nowhere' : networkOf(own[0].card),
+        prefixLength: own[0]?.prefixLength,
+        answers: answer === 'greeted',
+        answer,
+        owners: [...(held ? (['pacemaker'] as const) : []), ...(keepalived.owns ? (['keepalived'] as const) : [])],
+        resources: [...(resource?.ids ?? [])],
+        nic: resource?.nic,
+        nicFits: resource?.nic === undefined || resource.nic === cardOf(management),
+        netmask: resource?.netmask,
+        balancer: resource?.balancer,
+        balancerCloned: resource?.balancerCloned ?? false,
+        colocation: resource?.colocation ?? 'none',
+        startOrder: resource?.startOrder ?? 'none',
+        tracked: [...keepalived.tracked],
+        remarks: readIfAsked(
+          sections.remarks,
+          (section) => readRemarks(section, context.node, resource?.ids ?? []),
+          undefined
+        ),
+        followsHaproxy: held ? resource.colocation === 'together' : keepalived.tracked.length > 0
+      }
+    }
+  }
+})
+
+/** Reads `ip -4 -oneline address show`; undefined without any address. */
+export const readAddresses = ({ output, exitCode }: SectionOutput) => {
+  const found = [
+    ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d{1,2}))?(?: peer \S+)?\s/gm)
+  ].map(([, card = '', address = '', length]) => ({
+    card,
+    address,
+    prefixLength: length === undefined ? 32 : Number(length)
+  }))
+  return exitCode !== 0 || found.length === 0 ? undefined : found
+}
+
+/** The start of a first packet of less than 64 KiB, as `cat -v` shows it: three bytes of length and the number 0. */
+const packetStart = String.raw`^(?:(?:M-)?(?:\^[@-_?]|[^])){2}\^@\^@`
+
+/**
+ * The greeting of MariaDB or MySQL: protocol 10, then the server's version, which is any text. MariaDB 10 puts `5.5.5-`
+ * before it, and Debian 13 adds ` from Debian`.
+ */
+const greeting = new RegExp(String.raw`${packetStart}\n[ -~]+?\^@`)
+
+/** Instead of a greeting, an error: too many connections, or this host is locked out. */
+const refusal = new RegExp(String.raw`${packetStart}M-\^\?`)
+
+const answerSigns: readonly (readonly [RegExp, (typeof answerWords)[number]])[] = [
+  [/connection refused/i, 'refused'],
+  [/unreachable|no route to host/i, 'unreachable'],
+  [/timed out/i, 'timed-out']
+]
+
+const readAnswer = ({ output }: SectionOutput): (typeof answerWords)[number] | undefined => {
+  const { said, end } = /^(?<said>[\s\S]*?)\nend (?<end>\d{1,3})\s*$/.exec(output)?.groups ?? {}
+  if (said === undefined || end === undefined) return undefined
+  const tooLate = end === '124' || end === '137'
+  if (!said.startsWith('connected\n')) {
+    return answerSigns.find(([sign]) => sign.test(said))?.[1] ?? (tooLate ? 'timed-out' : undefined)
+  }
+  const heard = said.slice('connected\n'.length)
+  if (greeting.test(heard)) return 'greeted'
+  if (refusal.test(heard)) return 'turned-away'
+  // A connection that was closed in the middle of a packet gave no answer.
+  if (heard.trim() === '' || /reset by peer|broken pipe/i.test(heard)) return tooLate ? 'silent' : 'closed'
+  return 'other'
+}
+
+/** The resources for the VIP, and the seconds since the last change of the CIB or the last boot. */
+const readPacemaker = ({ output }: SectionOutput, { topology }: ProbeContext) => {
+  const { up, now, changed, text } =
+    /^up (?<up>\d{1,10})(?:\.\d+)?\nnow (?<now>\d{1,12})\n(?:changed (?<changed>\d{1,12})\n(?<text>[\s\S]*))?$/.exec(
+      output
+    )?.groups ?? {}
+  if (up === undefined || now === undefined) return undefined
+  if (changed === undefined || text === undefined) {
+    return { resource: undefined, changedSecondsAgo: Number(up) }
+  }
+  const resource = readVipResource(text, topology.vip)
+  return resource && { resource, changedSecondsAgo: Math.min(Number(up), Number(now) - Number(changed)) }
+}
+
+/** Whether a running keepalived is configured to hold the VIP, and the scripts that it tracks. */
+const readOwner = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {
+  if (output.trim() === '') return exitCode === 0 ? { owns: false, tracked: [] } : undefined
+  const [told = '', journal = ''] = output.split(/^journal$/m)
+  const [activeState = '', ...rest] = linesOf(told)
+  const written = readKeepalivedFile({ output: rest.join('\n'), exitCode })
+  const instance = instanceWith(written?.instances ?? [], topology.vip)
+  const owns = activeState === 'active' && (instance?.addresses.includes(topology.vip) ?? false)
+  const disabled = disabledScripts(journal.trimStart())
+  return { owns, tracked: owns ? (instance?.tracked ?? []).filter((name) => !disabled.includes(name)) : [] }
+}
+
+const maxRemarks = 5
+
+const readRemarks = ({ output }: SectionOutput, node: string, resources: readonly string[]): string[] =>
+  linesOf(output)
+    .filter((line) => {
+      const failed = /^\s*\* (?<resource>[\w-]+?)(?:_\w+_\d+)? .*\bon (?<where>\S+) /.exec(line)?.groups
+      return failed === undefined
+        ? /keepalived\.conf: Line \d+\)/.test(line)
+        : failed['where'] === node && resources.includes(failed['resource'] ?? '')
+    })
+    .slice(0, maxRemarks)
+    .map((line) => line.trim().replace(/^\* /, '').slice(0, 300))
+
+/** The elements of the CIB that concern the VIP and HAProxy. */
+const shownResource = (output: string): string =>
+  linesOf(output)
+    .filter((line) =>
+      /IPaddr|haproxy|name="(?:ip|nic|cidr_netmask)"|<(?:clone|group|rsc_(?:colocation|order))\b/.test(line)
+    )
+    .map((line) => line.trim())
+    .join('\n')

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest'
+import type { Policy, Queue } from '../../../../src/probe/systems/rabbitmq/broker.ts'
+import {
+  mirroringOf,
+  readQueues,
+  servicePolicyOf,
+  serviceQueuesOf
+} from '../../../../src/probe/systems/rabbitmq/queues.ts'
+
+const all = ['rabbit@controller1', 'rabbit@controller2', 'rabbit@controller3']
+const [one = '', two = '', three = ''] = all
+
+const queue = (name: string, changes: Partial<Queue> = {}): Queue => ({
+  vhost: '/',
+  name,
+  kind: 'rabbit_classic_queue',
+  durable: true,
+  exclusive: false,
+  leader: one,
+  members: [one],
+  synchronised: [one],
+  ...changes
+})
+const quorum = (name: string, members: string[], leader = one): Queue =>
+  queue(name, { kind: 'rabbit_quorum_queue', members, synchronised: members, leader })
+
+const policy = (changes: Partial<Policy> = {}): Policy => ({
+  vhost: '/',
+  name: 'ha',
+  pattern: '^(?!amq\\.).*',
+  to: 'all',
+  priority: 0,
+  definition: '{"ha-mode":"all"}',
+  ...changes
+})
+
+describe('queues', () => {
+  it('are replicated with a synchronised mirror or a replica on every node', () => {
+    const found = readQueues([queue('mirrored', { members: all, synchronised: all }), quorum('quorum', all)], all, all)
+    expect(found).toMatchObject({
+      queues: ['mirrored', 'quorum'],
+      mirroredQueues: ['mirrored'],
+      quorumQueues: ['quorum'],
+      replicatedQueues: ['mirrored', 'quorum'],
+      singleQueues: [],
+      unsynchronisedQueues: [],
+      incompleteQueues: [],
+      unavailableQueues: [],
+      leaders: [`mirrored on ${one}`, `quorum on ${one}`]
+    })
+  })
+
+  it('on one node are single, and unavailable without that node', () => {
+    expect(readQueues([queue('plain')], all, all)).toMatchObject({ singleQueues: ['plain'], replicatedQueues: [] })
+    expect(readQueues([queue('plain')], all, [two, three]).unavailableQueues).toEqual(['plain'])
+  })
+
+  it('are not replicated with an unsynchronised mirror', () => {
+    expect(readQueues([queue('late', { members: all, synchronised: [one, two] })], all, all)).toMatchObject({
+      replicatedQueues: [],
+      unsynchronisedQueues: ['late'],
+      singleQueues: []
+    })
+  })
+
+  it('are not replicated with mirrors on two of three nodes', () => {
+    expect(readQueues([queue('two', { members: [one, two], synchronised: [one, two] })], all, all)).toMatchObject({
+      replicatedQueues: [],
+      unsynchronisedQueues: [],
+      mirroredQueues: ['two']
+    })
+  })
+
+  it('may lack a replica, or their majority', () => {
+    const two_of_three = quorum('lacking', [one, two])
+    expect(readQueues([two_of_three], all, all)).toMatchObject({ incompleteQueues: ['lacking'], replicatedQueues: [] })
+    expect(readQueues([quorum('whole', all)], all, [three])).toMatchObject({ unavailableQueues: ['whole'] })
+    expect(readQueues([quorum('whole', all)], all, [one, three]).unavailableQueues).toEqual([])
+  })
+
+  it('need no copy if they are not durable, or exclusive', () => {
+    const found = readQueues([queue('fanout', { durable: false }), queue('reply', { exclusive: true })], all, all)
+    expect(found).toMatchObject({ queues: [], singleQueues: [] })
+  })
+
+  it('are never replicated in a cluster of one node', () => {
+    expect(readQueues([quorum('alone', [one])], [one], [one]).replicatedQueues).toEqual([])
+  })
+})
+
+describe("the policy for the services' queues", () => {
+  it('is the matching one in / with the highest priority', () => {
+    const names = (policies: readonly Policy[]) => servicePolicyOf(policies)?.name
+    expect(names([policy()])).toBe('ha')
+    expect(names([policy(), policy({ name: 'over', priority: 2 })])).toBe('over')
+    expect(names([policy({ pattern: '^(?!(amq\\.)|(.*_fanout_)|(reply_)).*' })])).toBe('ha')
+    expect(names([policy({ pattern: '^amq\\.' })])).toBeUndefined()
+    expect(names([policy({ vhost: '/nova' })])).toBeUndefined()
+    expect(names([policy({ to: 'exchanges' })])).toBeUndefined()
+    expect(names([policy({ pattern: '^[' })])).toBeUndefined()
+  })
+
+  it.each([
+    ['{"ha-mode":"all","ha-sync-mode":"automatic"}', 'synchronised'],
+    ['{"ha-mode":"all"}', 'empty'],
+    ['{"ha-mode":"all","ha-sync-mode":"manual"}', 'empty'],
+    ['{"ha-mode":"exactly","ha-params":2,"ha-sync-mode":"automatic"}', 'synchronised'],
+    ['{"ha-mode":"exactly","ha-params":1,"ha-sync-mode":"automatic"}', 'none'],
+    ['{"ha-mode":"nodes","ha-params":["rabbit@a","rabbit@b"]}', 'empty'],
+    ['{"max-length":10}', 'none'],
+    ['{"ha-mode":', 'none'],
+    ['null', 'none']
+  ])('%s gives classic queues these mirrors: %s', (definition, mirrors) => {
+    expect(mirroringOf(policy({ definition }))).toBe(mirrors)
+  })
+
+  it('only matters if the services do not ask for quorum queues', () => {
+    const nothing = { quorum: false, mirrors: false }
+    expect(serviceQueuesOf({ ...nothing, quorum: true }, 'none')).toBe('quorum')
+    expect(serviceQueuesOf({ quorum: true, mirrors: true }, 'synchronised')).toBe('contradictory')
+    expect(serviceQueuesOf({ ...nothing, mirrors: true }, 'none')).toBe('single')
+    expect(serviceQueuesOf(nothing, 'synchronised')).toBe('mirrored')
+    expect(serviceQueuesOf(nothing, 'empty')).toBe('late-mirrors')
+    expect(serviceQueuesOf(nothing, 'none')).toBe('single')
+  })
+})
