@@ -1,4 +1,4 @@
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
 
 /**

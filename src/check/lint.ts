@@ -1,6 +1,7 @@
 import { expectationsOfChecks, isBehaviour } from '../course/course.ts'
 import { lintContent } from '../course/lint.ts'
 import { type ParsedCourse, parseCourse } from '../course/parse.ts'
+import { forDisplay, type Problem, type SourceLocation } from '../course/problem.ts'
 import { type ReportProblem, unknownOf } from '../course/report-problem.ts'
 import type { CourseFile, Expectation, Literal, WrittenMatcher } from '../course/schema.ts'
 import { readSources } from '../course/sources.ts'
@@ -9,7 +10,6 @@ import { type Path, type Places, placesOf } from '../course/yaml.ts'
 import { callError, messageOf } from '../errors.ts'
 import { locales } from '../i18n/messages.ts'
 import { type FactType, facts } from '../probe/registry.ts'
-import { forDisplay, type Problem, type SourceLocation } from '../problem.ts'
 import { defaultPrefix, topologyOf } from '../topology.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 
 interface Bounds {
   readonly lines: number

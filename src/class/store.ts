@@ -7,8 +7,8 @@ import { comparable } from '../grade/names.ts'
 import { readJson, writeJson } from '../lab/store/files.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { acquire } from '../lab/store/lock.ts'
-import { nearest } from '../nearest.ts'
 import { releases } from '../release.ts'
+import { nearest } from '../text/nearest.ts'
 
 const id = z.string().regex(/^[0-9a-f]{8}$/)
 

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { exitCodeOf, QuorateError } from '../errors.ts'
-import { ownInvocation } from '../invocation.ts'
+import { ownInvocation } from '../runtime/invocation.ts'
 import { Launcher } from '../vm/launcher.ts'
 import { changeOptions, placeOf, redirectOutputs } from '../vm/route.ts'
 import type { VmManager } from '../vm/vm.ts'

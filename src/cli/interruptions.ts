@@ -1,5 +1,5 @@
 import { readRecentSleep, wasRestarted } from '../lab/host-services/interruptions.ts'
-import { minutesOf } from '../sleep.ts'
+import { minutesOf } from '../runtime/sleep.ts'
 import type { CliContext } from './context.ts'
 
 /** Says so where a restart or a sleep of this machine may explain what the command is about to show. */

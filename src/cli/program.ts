@@ -1,7 +1,7 @@
 import { Command, type CommanderError, Option } from 'commander'
 import { callError, type QuorateError } from '../errors.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { nearest } from '../nearest.ts'
+import { nearest } from '../text/nearest.ts'
 import { version } from '../version.ts'
 import { commands } from './commands.ts'
 import type { CommandHandler } from './context.ts'

@@ -4,7 +4,7 @@ import { heaviest, weightOf } from '../grade/finding.ts'
 import { filesIn } from '../grade/intake.ts'
 import { gradeInPool } from '../grade/pool.ts'
 import type { FindStudent } from '../grade/roster.ts'
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 import type { CliContext } from './context.ts'
 
 interface Choices {

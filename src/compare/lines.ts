@@ -1,4 +1,4 @@
-import { unseen, withUnseen as visible } from '../unseen.ts'
+import { unseen, withUnseen as visible } from '../text/unseen.ts'
 
 /** Comments, and the lines in which Pacemaker's database counts changes and clean-ups. */
 const isComment = (line: string): boolean =>

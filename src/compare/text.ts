@@ -1,6 +1,6 @@
 import type { Difference } from '../check/outcome.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 import { isPlace } from './description.ts'
 
 export interface DifferenceText {

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { avoidedWords } from '../i18n/zh-CN/glossary.ts'
-import type { WordAdvice } from '../problem.ts'
 import { codeBlocksOf } from './lesson.ts'
+import type { WordAdvice } from './problem.ts'
 import { readSources } from './sources.ts'
 import type { SourceFile } from './yaml.ts'
 

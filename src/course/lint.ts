@@ -1,9 +1,9 @@
-import type { Problem, Referent, SourceLocation } from '../problem.ts'
 import { isBehaviour, isOfQuestions } from './course.ts'
 import { readDrills } from './drills/read.ts'
 import { lintFiles } from './lint-files.ts'
 import { lintTexts } from './lint-texts.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
+import type { Problem, Referent, SourceLocation } from './problem.ts'
 import { type ReportProblem, unknownOf } from './report-problem.ts'
 import { placesOf } from './yaml.ts'
 

@@ -1,6 +1,6 @@
-import type { Problem } from '../problem.ts'
 import type { Course, CourseLab } from './course.ts'
 import { withOffsets } from './due.ts'
+import type { Problem } from './problem.ts'
 import { scheduleProblems } from './schedule-problems.ts'
 import { type CourseFile, courseSchema, type DiagnosisDefinition, diagnosesSchema, labSchema } from './schema.ts'
 import type { CourseSources, LabSource } from './sources.ts'

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { callError } from '../errors.ts'
-import { forDisplay } from '../problem.ts'
 import type { Release } from '../release.ts'
+import { forDisplay } from './problem.ts'
 
 /**
  * The release of Debian that a course fixes for new labs, if any. Only `course.yaml` is read: labs with mistakes do not keep

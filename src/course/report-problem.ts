@@ -1,5 +1,5 @@
-import { nearest } from '../nearest.ts'
-import type { ProblemDetail, Referent, SourceLocation } from '../problem.ts'
+import { nearest } from '../text/nearest.ts'
+import type { ProblemDetail, Referent, SourceLocation } from './problem.ts'
 
 /** Reports a problem in a course. */
 export type ReportProblem = (place: SourceLocation, detail: ProblemDetail) => void

@@ -1,7 +1,7 @@
-import type { Problem } from '../problem.ts'
 import { type CourseLab, neededFor } from './course.ts'
 import { withOffsets } from './due.ts'
 import { startingLabs } from './exam.ts'
+import type { Problem } from './problem.ts'
 import { unknownOf } from './report-problem.ts'
 import type { CourseFile } from './schema.ts'
 import { placesOf, type SourceFile } from './yaml.ts'

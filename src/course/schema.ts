@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import type { Form } from '../problem.ts'
 import { releases } from '../release.ts'
 import { nodeNames } from '../topology.ts'
 import { isTimeZone, momentOf } from './moment.ts'
+import type { Form } from './problem.ts'
 
 /**
  * The schemas of a course's YAML files: `course.yaml`, `commands.yaml`, `NN-<id>/lab.yaml` and

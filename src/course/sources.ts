@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import type { Problem } from '../problem.ts'
+import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
 /** The `lab.yaml` of a folder `NN-<id>`. */

@@ -1,7 +1,7 @@
 import { createHmac, hash } from 'node:crypto'
 import { callError, defect } from '../errors.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
-import { nearest } from '../nearest.ts'
+import { nearest } from '../text/nearest.ts'
 import { hostPorts, nodeNames, type Topology } from '../topology.ts'
 import type { CourseFile, Expectation, Literal, Matcher, VariableDefinition, WrittenMatcher } from './schema.ts'
 

@@ -1,7 +1,7 @@
 import { type Document, isAlias, isMap, isNode, isScalar, LineCounter, type Node, parse, parseDocument } from 'yaml'
 import { z } from 'zod'
 import { messageOf } from '../errors.ts'
-import { nearest } from '../nearest.ts'
+import { nearest } from '../text/nearest.ts'
 import {
   type Expected,
   type Form,
@@ -11,7 +11,7 @@ import {
   type ProblemDetail,
   type SourceLocation,
   type YamlType
-} from '../problem.ts'
+} from './problem.ts'
 
 /** The keys and list positions that lead to a value in a YAML document. */
 export type Path = readonly PropertyKey[]

@@ -3,9 +3,9 @@
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { preventDeadlockAtExit } from '../garbage.ts'
 import { locales } from '../i18n/messages.ts'
 import { rootFolder } from '../root.ts'
+import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { environmentOf, programFile, runProgram } from './program.ts'
 import { frameOf, movingSvgOf, svgOf } from './svg.ts'
 import { openTerminal } from './terminal.ts'

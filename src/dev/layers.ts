@@ -7,14 +7,17 @@ interface Layer {
   /** The folder's job, as in "it …". */
   readonly job: string
   /**
-   * Folders of src with everything below them, or single files. Every folder may also import its own files, `i18n` and
-   * the files in src itself; `launch` only its own.
+   * Folders of src with everything below them, or single files. Every folder may also import its own files and those
+   * of `shared`; `launch` only its own.
    */
   readonly imports: readonly string[]
 }
 
 /** The key for the files in src itself. */
 const common = '*'
+
+/** The folders that all others may import. */
+const shared: readonly (string | undefined)[] = [common, 'i18n', 'text', 'runtime']
 
 /** The rules by folder. A line for an inner folder replaces that of the outer one. */
 export const layers: Readonly<Record<string, Layer>> = {
@@ -162,7 +165,12 @@ export const layers: Readonly<Record<string, Layer>> = {
   probe: { job: 'understands what controllers print, and reaches none', imports: [] },
   markdown: { job: 'shows Markdown in a terminal', imports: ['terminal'] },
   terminal: { job: 'knows what terminals show', imports: [] },
-  i18n: { job: 'has the texts for people', imports: ['grade/finding.ts', 'prove/part.ts', 'prove/recording/fault.ts'] },
+  i18n: {
+    job: 'has the texts for people',
+    imports: ['course/problem.ts', 'grade/finding.ts', 'prove/part.ts', 'prove/recording/fault.ts']
+  },
+  text: { job: 'cleans and compares texts', imports: [] },
+  runtime: { job: 'knows this process: its memory, window, pauses and command', imports: [] },
   [common]: { job: 'is imported everywhere', imports: [] },
   launch: { job: 'runs before there are packages or a Node that reads TypeScript', imports: [] }
 }
@@ -190,7 +198,7 @@ const layerOf = (path: string): string | undefined =>
 const mayImport = (from: string, path: string): boolean => {
   const to = layerOf(path)
   if (to === from) return true
-  if (from !== 'launch' && (to === common || to === 'i18n')) return true
+  if (from !== 'launch' && shared.includes(to)) return true
   return layers[from]?.imports.some((allowed) => isIn(path, allowed)) === true
 }
 

@@ -1,5 +1,5 @@
 import { stringify } from 'csv-stringify/sync'
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 
 export type CsvValue = string | number
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 
 /** A page from its first ring until it is resolved. Times are those of the lab host, in milliseconds since 1970. */
 const pageSchema = z.object({

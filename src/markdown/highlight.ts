@@ -1,6 +1,6 @@
 import Renderer from 'marked-terminal'
-import type { CodeKind } from '../code-kind.ts'
 import type { Tone } from '../terminal/paint.ts'
+import type { CodeKind } from '../text/code-kind.ts'
 import type { Highlight, Piece } from './piece.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { CodeKind } from '../code-kind.ts'
 import type { Tone } from '../terminal/paint.ts'
+import type { CodeKind } from '../text/code-kind.ts'
 
 export interface Piece {
   readonly text: string

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import { windowSizeOf } from '../window-size.ts'
+import { windowSizeOf } from '../runtime/window-size.ts'
 
 export interface AttachableShell {
   onOutput(listener: (chunk: Buffer) => void): void

@@ -1,8 +1,8 @@
 import { type Course, type CourseLab, isBehaviour } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema.ts'
 import { callError } from '../errors.ts'
-import { nearest } from '../nearest.ts'
 import { defaultRelease, type Release } from '../release.ts'
+import { nearest } from '../text/nearest.ts'
 
 /**
  * A state of the controllers in which a proof runs the checks of a lab. `start` has only the labs solved that this one needs;

@@ -1,5 +1,5 @@
 import type { Locale } from '../i18n/messages.ts'
-import { stripControl } from '../text.ts'
+import { stripControl } from '../text/control.ts'
 import type { Paint } from './paint.ts'
 import { wrapText } from './wrap.ts'
 

@@ -1,4 +1,4 @@
-import type { CodeKind } from '../code-kind.ts'
+import type { CodeKind } from '../text/code-kind.ts'
 import type { NodeName } from '../topology.ts'
 import { type Cell, cellsOf, widthOf } from './cells.ts'
 import { type Link, linked } from './link.ts'

@@ -2,7 +2,7 @@
 // printed as soon as it is measured. Rows that need controllers use a separate lab on separate networks, which is
 // removed at the end.
 
-import { preventDeadlockAtExit } from '../../src/garbage.ts'
+import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved } from './bench-commands.ts'
 import { liveRows } from './bench-live.ts'

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { gradedLabs, isInExam } from '../../src/course/exam.ts'
 import { lintContent } from '../../src/course/lint.ts'
 import { courseOf, parseCourse } from '../../src/course/parse.ts'
+import { forDisplay } from '../../src/course/problem.ts'
 import { readSources } from '../../src/course/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { forDisplay } from '../../src/problem.ts'
 
 /** The small course with rules for grading. */
 const withGrading = async (grading: string) => {

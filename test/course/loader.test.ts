@@ -5,11 +5,11 @@ import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { loadCourse } from '../../src/course/loader.ts'
 import { courseOf, parseCourse } from '../../src/course/parse.ts'
+import { forDisplay } from '../../src/course/problem.ts'
 import { type CourseSources, readSources } from '../../src/course/sources.ts'
 import { QuorateError } from '../../src/errors.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { forDisplay } from '../../src/problem.ts'
 
 const small = 'test/fixtures/courses/small'
 

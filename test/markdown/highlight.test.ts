@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { type CodeKind, codeKinds } from '../../src/code-kind.ts'
 import { loadHighlight } from '../../src/markdown/code-colors.ts'
 import { renderMarkdown } from '../../src/markdown/render.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
+import { type CodeKind, codeKinds } from '../../src/text/code-kind.ts'
 import { mixedText } from '../terminal/text.ts'
 
 // Every chalk that is loaded here colours whatever it is asked to: what it colours must be ours.

@@ -9,7 +9,7 @@ import { instanceSchema } from '../../engine/lxd/instance.ts'
 import { madeBy, poolName } from '../../engine/lxd/names.ts'
 import { templateNames } from '../../engine/lxd/template.ts'
 import { environmentError, Interrupted } from '../../errors.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { templateProject } from '../names.ts'
 import type { Site } from './reach.ts'
 

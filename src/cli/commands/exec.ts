@@ -3,7 +3,7 @@ import type { Controllers } from '../../engine/engine.ts'
 import { callError, Interrupted } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
-import { nearest } from '../../nearest.ts'
+import { nearest } from '../../text/nearest.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../topology.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 

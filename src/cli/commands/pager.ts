@@ -2,7 +2,7 @@ import { ensureHostServices, readHostServices } from '../../lab/host-services/ho
 import { isOpen, type Page, readPager } from '../../lab/host-services/pager.ts'
 import { requireRecord } from '../../lab/machines/session.ts'
 import { removeFile } from '../../lab/store/files.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { hostPorts, topologyOf } from '../../topology.ts'
 import type { CommandHandler } from '../context.ts'
 import { table } from '../table.ts'

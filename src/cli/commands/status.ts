@@ -1,6 +1,6 @@
 import type { HostServices } from '../../lab/host-services/host-services.ts'
 import { type LabStatus, readLabStatus, type StatusDocument } from '../../lab/machines/status.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnInterruption } from '../interruptions.ts'
 import { table } from '../table.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { callError } from '../../errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { nearest } from '../../nearest.ts'
+import { nearest } from '../../text/nearest.ts'
 import { type Course, type CourseLab, neededFor } from '../course.ts'
 import type { DrillCommon, DrillFile } from './schema.ts'
 

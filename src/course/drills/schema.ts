@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Form } from '../../problem.ts'
+import type { Form } from '../problem.ts'
 import { duration, step as experimentStep, id, text } from '../schema.ts'
 
 /** The schemas of `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */

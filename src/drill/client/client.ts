@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClientSettings, OperationName } from '../../course/drills/schema.ts'
 import { messageOf } from '../../errors.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { nodeNames, type Topology } from '../../topology.ts'
 import { rowOperation } from './database.ts'
 import { apiOperation, identityOperations } from './http.ts'

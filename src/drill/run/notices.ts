@@ -5,7 +5,7 @@ import type { Change, LiveEvent } from '../../lab/live/change.ts'
 import { eventText } from '../../lab/live/event-words.ts'
 import { LiveCluster } from '../../lab/live/live.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import type { Log } from '../client/operation.ts'
 import { type LogEntry, longestText, noticeSources } from '../judge/log.ts'
 

@@ -10,7 +10,7 @@ import type { RecordedLook } from '../../lab/look/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 
 /** A lab in which a drill takes place. */
 export interface Stage {

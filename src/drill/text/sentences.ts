@@ -1,7 +1,7 @@
 import type { Drill } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { nodeNames } from '../../topology.ts'
 import type { DrillAnswer } from '../judge/log.ts'
 import { countedSpan, firstNotice, outageOf } from '../judge/outage.ts'

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import { z } from 'zod'
 import { environmentError } from '../../errors.ts'
-import { pause } from '../../pause.ts'
+import { pause } from '../../runtime/pause.ts'
 import type { Job } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { hostSlowness } from '../host-slowness.ts'

@@ -1,5 +1,5 @@
 import { environmentError, type QuorateError } from '../../errors.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { errorIn, type VagrantError, type VagrantMessage } from './machine-readable.ts'
 
 /** Errors for the user that stand for failures of Vagrant, a provider or libvirt. */

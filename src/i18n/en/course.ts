@@ -8,7 +8,7 @@ import type {
   Referent,
   WordAdvice,
   YamlType
-} from '../../problem.ts'
+} from '../../course/problem.ts'
 
 const types: Record<YamlType, string> = {
   text: 'a text',

@@ -7,7 +7,7 @@ import { listenForPages, type PagerStore } from '../../host-services/pager-serve
 import { createPower, type LabOperation } from '../../host-services/power.ts'
 import { keepListening, type ServiceState } from '../../host-services/service.ts'
 import { listenForTime } from '../../host-services/time-server.ts'
-import { watchSleep } from '../../sleep.ts'
+import { watchSleep } from '../../runtime/sleep.ts'
 import { hostPorts, nodeNames, type Topology, topologyOf } from '../../topology.ts'
 import { recordFencing } from '../host-services/fencing.ts'
 import { acquireServiceLock, reportState, wantedLab } from '../host-services/host-services.ts'

@@ -1,6 +1,6 @@
 import type { Controllers } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { forEachNode } from '../store/record.ts'
 

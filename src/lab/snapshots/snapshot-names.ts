@@ -1,5 +1,5 @@
 import { callError } from '../../errors.ts'
-import { nearest } from '../../nearest.ts'
+import { nearest } from '../../text/nearest.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
 
 /** The snapshot of the new controllers. It cannot be deleted. */

@@ -1,5 +1,5 @@
 import { Interrupted } from '../../errors.ts'
-import { pause } from '../../pause.ts'
+import { pause } from '../../runtime/pause.ts'
 
 /**
  * Calls a function repeatedly until it returns a value, or until the limit (milliseconds) is over.

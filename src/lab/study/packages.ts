@@ -12,7 +12,7 @@ import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { fetchOnController } from '../../engine/packages/fetch-on-controller.ts'
 import { defect, environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import { rootFolder } from '../../root.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 

@@ -5,7 +5,7 @@ import { type DrillRecording, longestNotes } from '../../drill/judge/recording.t
 import { saveNotes } from '../../drill/run/recordings.ts'
 import { paragraph, type Review, reviewOf, reviewRows } from '../../drill/text/review.ts'
 import { cut, widthOf } from '../../terminal/cells.ts'
-import { stripControl } from '../../text.ts'
+import { stripControl } from '../../text/control.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { noticeRows } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'

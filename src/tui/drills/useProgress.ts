@@ -4,7 +4,7 @@ import type { Timeline } from '../../drill/judge/recording.ts'
 import type { LiveDrill } from '../../drill/run/live.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { readRecord } from '../../lab/store/record.ts'
-import { pause } from '../../pause.ts'
+import { pause } from '../../runtime/pause.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** The progress of the running drill, from its log. */

@@ -11,7 +11,7 @@ import type { ScheduledExam } from '../../../course/schema.ts'
 import { callError, QuorateError } from '../../../errors.ts'
 import { savingTime } from '../../../grade/score.ts'
 import { acquire } from '../../../lab/store/lock.ts'
-import { pause } from '../../../pause.ts'
+import { pause } from '../../../runtime/pause.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, errorText, lookingAtClass, rulesOf, sitePreparer } from './common.ts'
 

@@ -7,7 +7,7 @@ import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, messageOf } from '../../../errors.ts'
-import { stripControl } from '../../../text.ts'
+import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { nearest } from '../../../nearest.ts'
+import { nearest } from '../../../text/nearest.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'

@@ -1,4 +1,4 @@
-import { nearest } from '../../../nearest.ts'
+import { nearest } from '../../../text/nearest.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { inPerl, perlText } from '../../ask/needs.ts'
 import { quote } from '../../ask/shell.ts'

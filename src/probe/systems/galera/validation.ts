@@ -1,4 +1,4 @@
-import { nearest } from '../../../nearest.ts'
+import { nearest } from '../../../text/nearest.ts'
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
 import { asServer, options } from './configuration.ts'
 

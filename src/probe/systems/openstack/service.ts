@@ -1,8 +1,8 @@
 // The parts of a probe that all OpenStack services have in common: package, unit, configuration and log.
 
 import { z } from 'zod'
+import { withUnseen } from '../../../text/unseen.ts'
 import type { Topology } from '../../../topology.ts'
-import { withUnseen } from '../../../unseen.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
 import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'

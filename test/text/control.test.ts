@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { stripControl } from '../src/text.ts'
+import { stripControl } from '../../src/text/control.ts'
 
 const esc = '\u001b'
 

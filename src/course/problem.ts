@@ -1,5 +1,5 @@
-import type { Locale } from './i18n/locales.ts'
-import { stripControl } from './text.ts'
+import type { Locale } from '../i18n/locales.ts'
+import { stripControl } from '../text/control.ts'
 
 /** A position in a file of a course, or the whole file. Lines and columns count from 1. */
 export interface SourceLocation {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { codeInfoOf } from '../src/code-kind.ts'
-import { nodeNames } from '../src/topology.ts'
+import { codeInfoOf } from '../../src/text/code-kind.ts'
+import { nodeNames } from '../../src/topology.ts'
 
 it('a block of code says its kind, and the controllers of its commands', () => {
   expect(codeInfoOf('output')).toEqual({ kind: 'output', machines: [] })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { windowSizeOf } from '../src/window-size.ts'
+import { windowSizeOf } from '../../src/runtime/window-size.ts'
 
 describe('the size of a window', () => {
   it.each([
