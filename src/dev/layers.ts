@@ -127,7 +127,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     imports: [
       'lab/host-services',
       'lab/snapshots',
-      'lab/look',
+      'lab/inspect',
       'lab/store',
       'host-services',
       'course',
@@ -137,16 +137,23 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/study': {
     job: 'follows what a learner does',
-    imports: ['lab/snapshots', 'lab/look', 'lab/store', 'check', 'compare', 'course', 'probe', 'engine']
+    imports: ['lab/snapshots', 'lab/inspect', 'lab/store', 'check', 'compare', 'course', 'probe', 'engine']
   },
   'lab/live': {
     job: 'watches the cluster',
     imports: ['lab/host-services', 'lab/store/activity.ts', 'host-services', 'probe', 'engine']
   },
-  'lab/snapshots': { job: 'keeps and restores snapshots', imports: ['lab/look', 'lab/store', 'engine'] },
-  'lab/look': {
+  'lab/snapshots': {
+    job: 'keeps and restores snapshots',
+    imports: ['lab/experiment', 'lab/inspect', 'lab/store', 'engine']
+  },
+  'lab/inspect': {
     job: 'reads the state of controllers',
     imports: ['lab/store', 'check', 'course', 'probe', 'engine']
+  },
+  'lab/experiment': {
+    job: 'disturbs the cluster for a check, and undoes that',
+    imports: ['lab/inspect', 'lab/store', 'check', 'course', 'engine']
   },
   'lab/host-services': {
     job: "runs the host's services in the background",

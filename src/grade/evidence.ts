@@ -1,7 +1,7 @@
 import type { ClusterFacts } from '../check/evaluate.ts'
 import { expectedFacts } from '../check/run.ts'
 import type { CourseLab } from '../course/course.ts'
-import type { RecordedLook } from '../lab/look/facts-reader.ts'
+import type { RecordedLook } from '../lab/inspect/facts-reader.ts'
 import type { ProbeContext } from '../probe/context.ts'
 import { readOutput, unknownFacts } from '../probe/read.ts'
 import { type FactKey, type NamedSection, type NodeFacts, nameOfSection, sectionsToJudge } from '../probe/registry.ts'

@@ -12,7 +12,7 @@ import { runSteps, type Stage } from '../drill/run/steps.ts'
 import { leaveStage, newRun } from '../drill/run/watch.ts'
 import type { Job } from '../engine/engine.ts'
 import { QuorateError } from '../errors.ts'
-import type { RecordedLook } from '../lab/look/facts-reader.ts'
+import type { RecordedLook } from '../lab/inspect/facts-reader.ts'
 import { type LabContext, withLab } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
 

@@ -15,7 +15,7 @@ describe('an import', () => {
   it.each([
     ['src/check/run.ts', '../engine/engine.ts'],
     ['src/engine/lxd/client.ts', '../../lab/store/home.ts'],
-    ['src/lab/store/home.ts', '../look/health.ts'],
+    ['src/lab/store/home.ts', '../inspect/health.ts'],
     ['src/lab/study/study.ts', '../../grade/score.ts'],
     ['src/tui/frame/ui.ts', '../shell/rows.ts'],
     ['src/tui/open.tsx', '../cli/main.ts'],
@@ -32,7 +32,7 @@ describe('an import', () => {
   it.each([
     ['src/check/run.ts', '../course/course.ts'],
     ['src/cli/main.ts', '../lab/store/home.ts'],
-    ['src/lab/look/health.ts', '../store/record.ts'],
+    ['src/lab/inspect/health.ts', '../store/record.ts'],
     ['src/lab/store/home.ts', './files.ts'],
     ['src/tui/App.tsx', './frame/ui.ts'],
     ['src/i18n/en/cli.ts', '../../prove/part.ts'],

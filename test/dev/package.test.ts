@@ -34,7 +34,7 @@ describe('the package', () => {
       ...filesBelow('labs').filter((path) => !path.startsWith('labs/recordings/')),
       ...filesBelow('src/engine/vagrant/box'),
       'src/engine/packages/fetch-on-controller.sh',
-      'src/lab/look/slow-machine.bash',
+      'src/lab/inspect/slow-machine.bash',
       'src/vm/lab-host.sh',
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)
     ]

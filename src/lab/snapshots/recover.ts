@@ -1,6 +1,6 @@
 import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
-import { undo } from '../look/experiment.ts'
+import { undo } from '../experiment/experiment.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { recoverSnapshots } from './snapshots.ts'

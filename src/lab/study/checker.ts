@@ -7,7 +7,7 @@ import type { Report } from '../../engine/engine.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
-import { FactsReader, type RecordedLook } from '../look/facts-reader.ts'
+import { FactsReader, type RecordedLook } from '../inspect/facts-reader.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Study } from './study.ts'
 

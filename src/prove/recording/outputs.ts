@@ -1,7 +1,7 @@
 // Takes the replies of controllers apart by section, and puts them together again for a replay.
 
 import { randomBytes } from 'node:crypto'
-import type { AskSections, RecordedReply } from '../../lab/look/facts-reader.ts'
+import type { AskSections, RecordedReply } from '../../lab/inspect/facts-reader.ts'
 import { timedOut } from '../../probe/probe.ts'
 import { splitOutput } from '../../probe/read.ts'
 import { nameOfSection, probeIds, sectionsOf } from '../../probe/registry.ts'

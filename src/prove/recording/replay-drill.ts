@@ -1,7 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import { checksAtEnd } from '../../drill/run/health.ts'
-import { takeLook } from '../../lab/look/facts-reader.ts'
+import { takeLook } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
 import { type DrillProof, judgeRehearsal, nameOfRehearsal, type Rehearsal } from '../prove-drills.ts'
 import { mainRelease } from '../states.ts'

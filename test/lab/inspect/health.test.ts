@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { notHealthy, notRunning } from '../../../src/lab/look/health.ts'
+import { notHealthy, notRunning } from '../../../src/lab/inspect/health.ts'
 import type { NodeName } from '../../../src/topology.ts'
 
 const broker = (...members: readonly string[]) => ({ 'rabbitmq-server': { 'rabbitmq.runningMembers': members } })

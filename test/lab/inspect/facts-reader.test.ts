@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Channel, ChannelAnswer, Controllers } from '../../../src/engine/engine.ts'
-import { FactsReader } from '../../../src/lab/look/facts-reader.ts'
+import { FactsReader } from '../../../src/lab/inspect/facts-reader.ts'
 import { readOutput } from '../../../src/probe/read.ts'
 import { facts as allFacts, probeIds, probeOf, sectionsToJudge } from '../../../src/probe/registry.ts'
 import type { NodeName } from '../../../src/topology.ts'

@@ -8,10 +8,10 @@ import { Interrupted, QuorateError } from '../../errors.ts'
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { NodeName } from '../../topology.ts'
+import { withLongerLimits } from '../inspect/slow-machine.ts'
 import type { Home } from '../store/home.ts'
 import { acquire } from '../store/lock.ts'
 import { clearPending, writePending } from '../store/pending.ts'
-import { withLongerLimits } from './slow-machine.ts'
 
 export interface ExperimentContext {
   readonly home: Home

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { rootFolder } from '../../root.ts'
 
 /** From the root of the project. */
-export const slowMachineFile = 'src/lab/look/slow-machine.bash'
+export const slowMachineFile = 'src/lab/inspect/slow-machine.bash'
 
 /** A script of bash whose time limits follow the slowness. On a machine of the usual speed it stays as it is. */
 export const withLongerLimits = (script: string, slowness: number): string => {
