@@ -71,3 +71,13 @@ export const topologyOf = (prefix: string): Topology => {
     nodes: { controller1: node(1), controller2: node(2), controller3: node(3) }
   }
 }
+
+/** Calls a function for all controllers at the same time. */
+export const forEachNode = async <T>(call: (node: NodeName) => Promise<T>): Promise<Record<NodeName, T>> => {
+  const [controller1, controller2, controller3] = await Promise.all([
+    call(nodeNames[0]),
+    call(nodeNames[1]),
+    call(nodeNames[2])
+  ])
+  return { controller1, controller2, controller3 }
+}

@@ -1,7 +1,7 @@
 // Work on the seats of a class: a few at a time on each machine, and a failure of one stops no other.
 
-import type { Job } from '../engine/engine.ts'
 import { Interrupted, QuorateError } from '../errors.ts'
+import type { Job } from '../job.ts'
 import { SeatOnSite } from './seats/seat.ts'
 import type { Campus } from './servers/campus.ts'
 import type { Learner, OpenClass, Seat } from './store.ts'

@@ -1,6 +1,6 @@
 import { stepText } from '../engine/amounts.ts'
-import type { ProgressEvent, Report } from '../engine/engine.ts'
 import type { Messages } from '../i18n/messages.ts'
+import type { ProgressEvent, Report } from '../job.ts'
 import { barOf } from '../terminal/bar.ts'
 import { widthOf } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'

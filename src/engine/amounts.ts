@@ -1,5 +1,6 @@
 import type { Messages } from '../i18n/messages.ts'
-import type { DoctorFinding, ProgressEvent } from './engine.ts'
+import type { ProgressEvent } from '../job.ts'
+import type { DoctorFinding } from './engine.ts'
 
 export const megabyte = 1_000_000
 export const gibibyte = 1024 ** 3

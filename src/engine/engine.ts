@@ -1,4 +1,5 @@
 import type { Messages } from '../i18n/messages.ts'
+import type { Job } from '../job.ts'
 import type { Release } from '../release.ts'
 import type { MachineSize, NodeName, Topology } from '../topology.ts'
 
@@ -22,68 +23,6 @@ export interface LabIdentity {
 export interface Belonging {
   readonly kind: 'controller' | 'network' | 'template' | 'image' | 'archive' | 'pool' | 'project'
   readonly name: string
-}
-
-/** The progress of a step that takes time. */
-export interface ProgressEvent {
-  readonly step: ProgressStep
-  readonly node?: NodeName
-  /** The finished fraction, from 0 to 1, where it is known. */
-  readonly done?: number
-  /** The size of a download. */
-  readonly megabytes?: number
-}
-
-/** Steps that take time. The catalogues have their words (`engine.steps`). */
-export const progressSteps = [
-  'install-packages',
-  'start-daemon',
-  'create-pool',
-  'wait-for-image',
-  'public-mirror',
-  'bootstrap-image',
-  'collect-archive',
-  'import-image',
-  'make-box',
-  'add-box',
-  'prepare-template',
-  'create-networks',
-  'create-controllers',
-  'start-controllers',
-  'wait-for-controllers',
-  'stop-controllers',
-  'remove',
-  'freeze',
-  'save-snapshot',
-  'thaw',
-  'restore-snapshot',
-  'verify-identity',
-  'wait-for-start',
-  'wait-for-services',
-  'delete-snapshot',
-  'list-packages',
-  'fetch-packages',
-  'copy-packages',
-  'copy-program',
-  'look-again',
-  'check-health',
-  'prepare-drill',
-  'start-client',
-  'place-fault',
-  'wait-for-client',
-  'count-writes',
-  'repeat-fault',
-  'recover',
-  'regrade'
-] as const
-export type ProgressStep = (typeof progressSteps)[number]
-
-export type Report = (event: ProgressEvent) => void
-
-/** Progress and interruption of a long operation: it reports its steps, and stops when the signal aborts. */
-export interface Job {
-  readonly report: Report
-  readonly signal: AbortSignal
 }
 
 /** `stopped` means that the machine certainly has no power; `unknown`, that the engine cannot tell. */

@@ -1,5 +1,5 @@
 import { environmentError } from '../errors.ts'
-import type { Job } from './engine.ts'
+import type { Job } from '../job.ts'
 import type { Host } from './host.ts'
 import { countedFraction, countedLine, noPackages } from './image/progress.ts'
 

@@ -10,10 +10,10 @@ import type { Values } from '../course/variables.ts'
 import { defect } from '../errors.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import type { Locale } from '../i18n/messages.ts'
-import { forEachNode } from '../lab/store/record.ts'
 import { clock } from '../lab/study/checker.ts'
 import type { ProbeId } from '../probe/registry.ts'
 import type { NodeName, Topology } from '../topology.ts'
+import { forEachNode } from '../topology.ts'
 
 /** A course with the values and addresses of one lab. */
 export interface Setting {

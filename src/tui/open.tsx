@@ -1,7 +1,7 @@
 import type { ReadStream, WriteStream } from 'node:tty'
 import { setFlagsFromString } from 'node:v8'
 import { render } from 'ink'
-import type { Job, Report } from '../engine/engine.ts'
+import type { Job, Report } from '../job.ts'
 import type { LabConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'

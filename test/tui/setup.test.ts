@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { DoctorFinding, DoctorFindingId, Job } from '../../src/engine/engine.ts'
+import type { DoctorFinding, DoctorFindingId } from '../../src/engine/engine.ts'
 import { environmentError, Interrupted } from '../../src/errors.ts'
+import type { Job } from '../../src/job.ts'
 import { planOf, type Survey } from '../../src/lab/machines/setup-plan.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 

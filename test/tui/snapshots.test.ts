@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Job } from '../../src/engine/engine.ts'
 import { environmentError, Interrupted } from '../../src/errors.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
+import type { Job } from '../../src/job.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { writePending } from '../../src/lab/store/pending.ts'

@@ -1,7 +1,7 @@
 import type { Drill, Drills } from '../../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../../course/drills/schema.ts'
-import type { Job } from '../../engine/engine.ts'
 import { callError, QuorateError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import { writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'

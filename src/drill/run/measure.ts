@@ -1,6 +1,6 @@
 import { type DrillCommon, operationNames } from '../../course/drills/schema.ts'
-import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { nodesOfDraw } from '../judge/draw.ts'

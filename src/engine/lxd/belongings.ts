@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import type { Belonging, Job } from '../engine.ts'
+import type { Job } from '../../job.ts'
+import type { Belonging } from '../engine.ts'
 import { recipeProperty } from '../image/recipe.ts'
 import type { LxdClient } from './client.ts'
 import { EngineRefusal } from './errors.ts'

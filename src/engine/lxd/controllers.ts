@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { channelOver } from '../channel.ts'
 import type {
@@ -10,7 +11,6 @@ import type {
   Controllers,
   ExecOptions,
   ExecResult,
-  Job,
   LabIdentity,
   MachineState,
   Shell

@@ -1,9 +1,9 @@
 import { link, mkdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type RunProgram, runProgram } from '../../process/run.ts'
 import { megabyte } from '../amounts.ts'
-import type { Job } from '../engine.ts'
 import { aptSettings, fetchMirror } from '../image/mirror.ts'
 import type { Target } from '../image/recipe.ts'
 

@@ -2,6 +2,7 @@ import { rm, stat, statfs, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { environmentError, Interrupted } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { channelOver } from '../channel.ts'
 import type {
@@ -11,7 +12,6 @@ import type {
   Controllers,
   ExecOptions,
   ExecResult,
-  Job,
   LabIdentity,
   MachineState,
   Shell

@@ -1,6 +1,7 @@
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
-import type { DoctorFinding, DoctorFindingId, Job } from '../engine.ts'
+import type { DoctorFinding, DoctorFindingId } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { installPackages, missingPackages } from '../install.ts'
 import { markNeedsRoot } from '../user-rights.ts'

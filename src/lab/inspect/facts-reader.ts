@@ -14,7 +14,7 @@ import {
 } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
 import type { NodeName, Topology } from '../../topology.ts'
-import { forEachNode } from '../store/record.ts'
+import { forEachNode } from '../../topology.ts'
 
 /**
  * Time limit for the probes of a controller together, in seconds, before it is multiplied by the slowness of the machine.

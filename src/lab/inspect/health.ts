@@ -1,8 +1,7 @@
 import { stateOf } from '../../check/evaluate.ts'
 import type { FactScalar, FactValue } from '../../probe/probe.ts'
 import { type NodeFacts, probeIds, probeOf } from '../../probe/registry.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
-import { forEachNode } from '../store/record.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import type { FactsReader } from './facts-reader.ts'
 
 /** A sign of health with whole names of facts, as snapshots keep them. */

@@ -1,4 +1,5 @@
-import type { Belonging, Job } from '../../engine/engine.ts'
+import type { Belonging } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { removeHostServices } from '../host-services/host-services.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal } from '../store/journal.ts'

@@ -1,4 +1,4 @@
-import type { Job } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { nodeNames } from '../../topology.ts'
 import { stopHostServices } from '../host-services/host-services.ts'
 import type { OpenLab } from '../store/open-lab.ts'

@@ -1,6 +1,7 @@
 // What a learner should know after the controllers were started, although nothing has failed.
 
-import type { DoctorFinding, Job } from '../../engine/engine.ts'
+import type { DoctorFinding } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { stripControl } from '../../text/control.ts'
 import { nodeNames } from '../../topology.ts'
 import { readHostServices } from '../host-services/host-services.ts'

@@ -1,4 +1,5 @@
-import type { Engine, Job } from '../../engine/engine.ts'
+import type { Engine } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import type { Release } from '../../release.ts'
 import { machineLock, tryMachineLock } from '../store/machine-lock.ts'
 

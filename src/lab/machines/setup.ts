@@ -1,5 +1,6 @@
-import type { Engine, Job } from '../../engine/engine.ts'
+import type { Engine } from '../../engine/engine.ts'
 import { chooseEngine } from '../../engine/open.ts'
+import type { Job } from '../../job.ts'
 import { wasRestarted } from '../host-services/interruptions.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import type { LabNotice } from './notices.ts'

@@ -1,4 +1,4 @@
-import type { Job } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { findSnapshot, type SnapshotAct } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import { type LabContext, withLab } from './session.ts'

@@ -1,8 +1,7 @@
 import type { Controllers } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
 import { stripControl } from '../../text/control.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
-import { forEachNode } from '../store/record.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 
 /** A script that creates an ssh key, unless there is one, and prints its public part. */
 const keyAt = (path: string): string =>

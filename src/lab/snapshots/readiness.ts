@@ -1,6 +1,6 @@
-import type { Job } from '../../engine/engine.ts'
 import { hostSlowness } from '../../engine/host-slowness.ts'
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
 import { notHealthy, notRunning, readHealth } from '../inspect/health.ts'

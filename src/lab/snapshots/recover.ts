@@ -1,5 +1,5 @@
-import type { Job } from '../../engine/engine.ts'
 import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { undo } from '../experiment/experiment.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'

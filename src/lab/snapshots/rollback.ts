@@ -1,4 +1,4 @@
-import type { Job } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { removeFile } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'

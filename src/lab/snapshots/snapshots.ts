@@ -1,14 +1,15 @@
 import { randomBytes } from 'node:crypto'
-import type { Controllers, Job } from '../../engine/engine.ts'
+import type { Controllers } from '../../engine/engine.ts'
 import { callError, environmentError, Interrupted, QuorateError } from '../../errors.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
+import type { Job } from '../../job.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { readHealth } from '../inspect/health.ts'
 import type { Vitals } from '../inspect/vitals.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
-import { forEachNode, identityOf, type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { identityOf, type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
 import { type MissingServices, readWhenStarted, waitForServices, waitUntilUp, withReaders } from './readiness.ts'
 
 /** The free space that a new snapshot requires, in bytes. In a full pool, not even deleting works. */

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import type { LabIdentity } from '../../engine/engine.ts'
 import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { defaultRelease, type Release, releases } from '../../release.ts'
-import { type MachineSize, machineSizeNames, type NodeName, nodeNames, topologyOf } from '../../topology.ts'
+import { type MachineSize, machineSizeNames, topologyOf } from '../../topology.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
@@ -83,13 +83,3 @@ export const identityOf = (record: LabRecord): LabIdentity => ({
   size: record.size,
   generations: record.generations
 })
-
-/** Calls a function for all controllers at the same time. */
-export const forEachNode = async <T>(call: (node: NodeName) => Promise<T>): Promise<Record<NodeName, T>> => {
-  const [controller1, controller2, controller3] = await Promise.all([
-    call(nodeNames[0]),
-    call(nodeNames[1]),
-    call(nodeNames[2])
-  ])
-  return { controller1, controller2, controller3 }
-}

@@ -1,7 +1,7 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
-import type { Job } from '../../engine/engine.ts'
 import { callError, environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { doneOf, startOf, untouched } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'

@@ -13,9 +13,9 @@ import { probesOfCheck, withDifferences } from '../../compare/explain.ts'
 import { redact } from '../../course/redact.ts'
 import type { ProbeId } from '../../probe/registry.ts'
 import type { NodeName } from '../../topology.ts'
+import { forEachNode } from '../../topology.ts'
 import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { forEachNode } from '../store/record.ts'
 import type { Study } from './study.ts'
 
 /** Time limit for the description of a controller, ms, times the machine's slowness. */

@@ -1,6 +1,6 @@
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
-import type { Job } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { doneOf } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'

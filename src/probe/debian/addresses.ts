@@ -1,8 +1,20 @@
-import type { ProbeSection } from '../probe.ts'
+import type { ProbeSection, SectionOutput } from '../probe.ts'
 
 /** Prints the IPv4 addresses of a controller. */
 export const addressesSection: ProbeSection = {
   command: () => 'ip -4 -oneline address show',
   needs: { addresses: true },
   script: () => `printf '%s\\n' "$addresses"; exit "$addresses_code"`
+}
+
+/** Reads `ip -4 -oneline address show`; undefined without any address. */
+export const readAddresses = ({ output, exitCode }: SectionOutput) => {
+  const found = [
+    ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d{1,2}))?(?: peer \S+)?\s/gm)
+  ].map(([, card = '', address = '', length]) => ({
+    card,
+    address,
+    prefixLength: length === undefined ? 32 : Number(length)
+  }))
+  return exitCode !== 0 || found.length === 0 ? undefined : found
 }

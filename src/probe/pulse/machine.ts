@@ -2,9 +2,9 @@ import type { NodeAddresses } from '../../topology.ts'
 import { askProcesses } from '../ask/needs.ts'
 import { quote } from '../ask/shell.ts'
 import type { ProbeContext } from '../context.ts'
+import { readAddresses } from '../debian/addresses.ts'
 import { isStopped, overProcesses, readStat } from '../debian/processes.ts'
 import { linesOf, type SectionOutput } from '../probe.ts'
-import { readAddresses } from '../systems/vip/vip.ts'
 import { forSystems, liveSystem, type SystemId, systemIds } from './systems.ts'
 
 /** Whether a service runs, as unit files and processes tell. */

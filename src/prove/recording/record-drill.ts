@@ -1,6 +1,6 @@
 import type { Course } from '../../course/course.ts'
 import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
-import type { Job } from '../../engine/engine.ts'
+import type { Job } from '../../job.ts'
 import { type LabContext, requireRecord, withLab } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { nodeNames, topologyOf } from '../../topology.ts'

@@ -1,7 +1,7 @@
 import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import { fill } from '../../course/variables.ts'
 import { stepText } from '../../engine/amounts.ts'
-import type { ProgressStep } from '../../engine/engine.ts'
+import type { ProgressStep } from '../../job.ts'
 import { experimentsOwed } from '../../lab/study/progress.ts'
 import { type Notice, textOf } from '../frame/notice.ts'
 import type { Ui } from '../frame/ui.ts'

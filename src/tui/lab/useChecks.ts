@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { useEffect, useRef, useState } from 'react'
 import type { LabResult } from '../../check/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
-import type { ProgressEvent } from '../../engine/engine.ts'
+import type { ProgressEvent } from '../../job.ts'
 import { useUi } from '../frame/ui.ts'
 import { watchLab } from './watch.ts'
 

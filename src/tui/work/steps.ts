@@ -1,5 +1,5 @@
-import type { ProgressEvent, ProgressStep } from '../../engine/engine.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import type { ProgressEvent, ProgressStep } from '../../job.ts'
 import { barOf } from '../../terminal/bar.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'

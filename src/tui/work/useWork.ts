@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Job } from '../../engine/engine.ts'
 import { Interrupted } from '../../errors.ts'
+import type { Job } from '../../job.ts'
 import { useUi } from '../frame/ui.ts'
 import { afterEnd, afterReport, type SeenStep } from './steps.ts'
 

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { printAnswer } from '../../ask/asks.ts'
 import { inPerl } from '../../ask/needs.ts'
 import type { ProbeContext } from '../../context.ts'
-import { addressesSection } from '../../debian/addresses.ts'
+import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
 import {
   disabledScripts,
@@ -187,18 +187,6 @@ echo 'journal'; ${keepalivedJournal}`,
     }
   }
 })
-
-/** Reads `ip -4 -oneline address show`; undefined without any address. */
-export const readAddresses = ({ output, exitCode }: SectionOutput) => {
-  const found = [
-    ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d{1,2}))?(?: peer \S+)?\s/gm)
-  ].map(([, card = '', address = '', length]) => ({
-    card,
-    address,
-    prefixLength: length === undefined ? 32 : Number(length)
-  }))
-  return exitCode !== 0 || found.length === 0 ? undefined : found
-}
 
 /** The start of a first packet of less than 64 KiB, as `cat -v` shows it: three bytes of length and the number 0. */
 const packetStart = String.raw`^(?:(?:M-)?(?:\^[@-_?]|[^])){2}\^@\^@`
