@@ -16,7 +16,7 @@ export interface Cause {
 }
 
 /** Most causes shown for one check. More would bury the likeliest. */
-const mostCauses = 3
+const maxCauses = 3
 
 /**
  * Finds the known causes of failed checks. A cause is shown only if it explains a fact that failed: a wrong cause would
@@ -45,7 +45,7 @@ export const diagnose = (
     ]
     const givesWay = ({ definition, nodes }: Fit): boolean =>
       definition.fallback === true && nodes.every((node) => explainedOn.includes(node))
-    const chosen = explaining.filter((fit) => !shown.has(fit) && !givesWay(fit)).slice(0, mostCauses)
+    const chosen = explaining.filter((fit) => !shown.has(fit) && !givesWay(fit)).slice(0, maxCauses)
     for (const fit of chosen) shown.add(fit)
     found.set(
       failure.judgement,

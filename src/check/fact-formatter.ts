@@ -15,12 +15,12 @@ export interface FactFormatter {
 }
 
 /** Most characters of one value. */
-const longestValue = 160
+const maxValueLength = 160
 
 export const factFormatter = ({ check }: Messages, locale: Locale): FactFormatter => {
   const scalar = (fact: string, value: FactScalar): string => {
     if (typeof value === 'boolean') return value ? check.yes : check.no
-    const text = oneLine(String(value), longestValue)
+    const text = oneLine(String(value), maxValueLength)
     const described = facts.get(fact)
     const words = described !== undefined && isWord(described.type) ? probeOf(described.probe).words[locale].values : {}
     return words !== undefined && Object.hasOwn(words, text) ? (words[text] ?? text) : text
@@ -30,7 +30,7 @@ export const factFormatter = ({ check }: Messages, locale: Locale): FactFormatte
     if (typeof seen !== 'object') return scalar(fact, seen)
     return seen.length === 0
       ? check.emptyList
-      : oneLine(check.list(seen.map((item) => scalar(fact, item))), 2 * longestValue)
+      : oneLine(check.list(seen.map((item) => scalar(fact, item))), 2 * maxValueLength)
   }
   const state = (fact: string, seen: FactState): string => {
     if (seen.kind === 'value') return value(fact, seen.value)

@@ -41,7 +41,7 @@ export interface Settled {
 
 /** Pause between looks, ms. It starts short, because most services are up at once. */
 const firstPause = 150
-const longestPause = 1000
+const maxPause = 1000
 
 /** Pause before a result that the caller waits for is confirmed, ms: long enough for a passing state to end. */
 const confirmingPause = 1000
@@ -50,7 +50,7 @@ const confirmingPause = 1000
  * A look takes processor time from the services that have to start. After a slow one the pause is twice its duration,
  * but no longer than this, ms.
  */
-const longestRest = 3000
+const maxRest = 3000
 
 /**
  * Runs checks again as long as a failed one may still pass. Its `within` counts from the last change of the systems
@@ -103,9 +103,9 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
     wasEnough = enough
     // The confirming look covers all checks, because others may have changed too.
     awaited = enough ? 'all' : judgements.filter(({ outcome }) => outcome !== 'pass').map(({ check }) => check)
-    const rest = Math.max(pause, Math.min(2 * (clock.now() - lookedAt), longestRest))
+    const rest = Math.max(pause, Math.min(2 * (clock.now() - lookedAt), maxRest))
     await clock.sleep(enough ? confirmingPause : rest, signal)
-    pause = Math.min(longestPause, pause * 1.5)
+    pause = Math.min(maxPause, pause * 1.5)
   }
 }
 

@@ -25,4 +25,4 @@ export const diskSpeed = { 'limits.read': '200MB', 'limits.write': '50MB' } as c
 export const cardSpeed = { 'limits.ingress': '500Mbit' } as const
 
 /** More than a busy server needs. A learner can change the record and slow the controllers, and every time limit grows with that. */
-export const mostSlowness = 4
+export const maxSlowness = 4

@@ -11,7 +11,7 @@ import { isRollbackDue } from '../lab/snapshots/rollback.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { readRecord, writeRecord } from '../lab/store/record.ts'
-import { mostSlowness } from './limits.ts'
+import { maxSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
 import { fetchHome, putFiles } from './seats/home-copy.ts'
@@ -56,12 +56,12 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     await fetchHome(seat, home)
     const record = await readRecord(home)
     if (record === undefined) throw environmentError('class-no-lab', {})
-    await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, mostSlowness) })
+    await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, maxSlowness) })
     return await use({
       ...context,
       home,
       engine: undefined,
-      mostSlowness,
+      maxSlowness,
       connect: async () => new ClassEngine(seat.target)
     })
   } finally {

@@ -3,10 +3,10 @@ import { type NodeName, nodeNames, type Topology } from '../topology.ts'
 import { type Description, isPlace } from './description.ts'
 
 /** Most lines of a kind that one difference shows. */
-const mostLines = 4
+const maxLines = 4
 
 /** Most places that are shown for one check. */
-const mostPlaces = 3
+const maxPlaces = 3
 
 type Kind = Pick<Difference, 'from' | 'node' | 'since'>
 
@@ -16,8 +16,8 @@ const difference = (
   place: string,
   lines: { readonly here: readonly string[]; readonly there: readonly string[] }
 ): readonly Difference[] => {
-  const here = lines.here.slice(0, mostLines)
-  const there = place === 'sockets' ? [] : lines.there.slice(0, mostLines)
+  const here = lines.here.slice(0, maxLines)
+  const there = place === 'sockets' ? [] : lines.there.slice(0, maxLines)
   return here.length + there.length === 0 ? [] : [{ ...kind, place, here, there }]
 }
 
@@ -107,7 +107,7 @@ export const fromOthers = (
       const there = missing.map((line) => (other.lines.includes(line) ? line : own.translate(line, one)))
       return difference({ from: 'others', node }, place, { here, there })
     })
-    .slice(0, mostPlaces)
+    .slice(0, maxPlaces)
 }
 
 /** Whether another difference already has the lines that are new on the controller at that place. */
@@ -133,7 +133,7 @@ export const fromEarlier = (
         there: there.filter((line) => !here.includes(line))
       })
     })
-    .slice(0, mostPlaces)
+    .slice(0, maxPlaces)
 }
 
 /**

@@ -5,7 +5,7 @@ import { performance } from 'node:perf_hooks'
 const fastStart = 100
 
 /** No time limit grows by more than this factor. */
-export const mostSlowness = 100
+export const maxSlowness = 100
 
 /**
  * The factor for time limits while no controller can be measured, at least 1. Both signs cost nothing: how long Node took to
@@ -14,5 +14,5 @@ export const mostSlowness = 100
 export const hostSlowness = (): number => {
   const ofStart = performance.nodeTiming.bootstrapComplete / fastStart
   const ofLoad = (loadavg()[0] ?? 0) / availableParallelism()
-  return Math.min(mostSlowness, Math.max(1, ofStart, ofLoad))
+  return Math.min(maxSlowness, Math.max(1, ofStart, ofLoad))
 }

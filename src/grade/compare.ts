@@ -53,7 +53,7 @@ const noJournal = JSON.stringify('')
 type Shared = Extract<Finding, { code: 'shared' }>['what']
 
 /** Most other files that a finding names. All files of a class may have the seed that the instructor gave. */
-const mostNamed = 10
+const maxNamedStudents = 10
 
 /** Findings about fingerprints that submissions of different students share, by file. */
 const sharedWork = (
@@ -76,7 +76,7 @@ const sharedWork = (
       const own = found.get(file) ?? new Map<Shared, Set<string>>()
       const others = own.get(what) ?? new Set()
       for (const other of alike) {
-        if (others.size > mostNamed) break
+        if (others.size > maxNamedStudents) break
         if (other.student !== student) others.add(other.file)
       }
       found.set(file, own.set(what, others))
@@ -90,8 +90,8 @@ const sharedWork = (
         return {
           code: 'shared',
           what,
-          with: files.slice(0, mostNamed),
-          ...(files.length > mostNamed ? { more: true } : {})
+          with: files.slice(0, maxNamedStudents),
+          ...(files.length > maxNamedStudents ? { more: true } : {})
         }
       })
     ])

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { callError, messageOf } from '../errors.ts'
 import type { Finding } from './finding.ts'
 import { type GradingContext, type Regraded, regrade } from './regrade.ts'
-import { mostBytes, unseal } from './seal.ts'
+import { maxBytes, unseal } from './seal.ts'
 
 /** A submitted file with its grade, or the reason why there is none. */
 export type SubmissionResult = { readonly file: string } & (
@@ -64,7 +64,7 @@ const readBounded = (path: string): Buffer | Finding => {
   try {
     const stat = fstatSync(file)
     if (!stat.isFile()) return { code: 'refused', why: 'not-a-file' }
-    if (stat.size > mostBytes) return { code: 'refused', why: 'too-big' }
+    if (stat.size > maxBytes) return { code: 'refused', why: 'too-big' }
     const buffer = Buffer.alloc(stat.size)
     return buffer.subarray(0, readSync(file, buffer, 0, stat.size, 0))
   } catch {

@@ -17,7 +17,7 @@ export interface PoolOptions {
 }
 
 /** More threads would save little time for their memory. */
-const mostWorkers = 4
+const maxWorkers = 4
 
 /** Time limit for one file, and for the start of a thread, ms. An ordinary file takes a thousandth of it. */
 const limit = 60_000
@@ -65,7 +65,7 @@ export const gradeInPool = async (
       await worker?.terminate()
     }
   }
-  const workers = Math.min(files.length, availableParallelism(), mostWorkers)
+  const workers = Math.min(files.length, availableParallelism(), maxWorkers)
   await Promise.all(Array.from({ length: workers }, work))
   return taken
 }

@@ -24,8 +24,8 @@ const sealSchema = z.strictObject({
 })
 
 /** Largest file, compressed and not. An ordinary one has a tenth of it. */
-export const mostBytes = 4 * 1024 ** 2
-const mostInflated = 12 * 1024 ** 2
+export const maxBytes = 4 * 1024 ** 2
+const maxInflatedBytes = 12 * 1024 ** 2
 
 const sealLength = 1000
 const bounds = { depth: 12, values: 200_000 }
@@ -48,7 +48,7 @@ export const seal = (submission: Submission, key: KeyObject): Buffer => {
 
 /** Reads a submission from an untrusted file. Every size is limited before memory is used. */
 export const unseal = (file: Uint8Array): OpenedSubmission | Refusal => {
-  if (file.length > mostBytes) return 'too-big'
+  if (file.length > maxBytes) return 'too-big'
   // Canvas packs the files of a class into a zip archive.
   if (Buffer.from(file.subarray(0, 4)).toString('latin1') === 'PK\x03\x04') return 'archive'
   const inflated = inflate(file)
@@ -76,7 +76,7 @@ export const unseal = (file: Uint8Array): OpenedSubmission | Refusal => {
 
 const inflate = (file: Uint8Array): Buffer | Refusal => {
   try {
-    return gunzipSync(file, { maxOutputLength: mostInflated })
+    return gunzipSync(file, { maxOutputLength: maxInflatedBytes })
   } catch (error) {
     const isBomb = error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE'
     return isBomb ? 'inflates-too-much' : 'not-compressed'

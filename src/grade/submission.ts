@@ -59,14 +59,14 @@ const experiment = z.strictObject({
 })
 
 /** Most checks with witnesses, most witnesses of a kind at a check, and most lines of each. */
-export const mostWitnesses = 40
+export const maxWitnesses = 40
 
 const line = z.string().max(2000)
-const lines = z.array(line).max(mostWitnesses)
+const lines = z.array(line).max(maxWitnesses)
 
 const witnesses = z.strictObject({
   check: checkId,
-  ownWords: z.array(z.strictObject({ node: z.enum(nodeNames), command: line, lines })).max(mostWitnesses),
+  ownWords: z.array(z.strictObject({ node: z.enum(nodeNames), command: line, lines })).max(maxWitnesses),
   differences: z
     .array(
       z
@@ -80,11 +80,11 @@ const witnesses = z.strictObject({
         })
         .refine(({ from, since }) => from === 'others' || since !== undefined)
     )
-    .max(mostWitnesses)
+    .max(maxWitnesses)
 })
 
 /** Characters. An ordinary journal has a hundredth of it, but one that grew for thousands of checks may reach it. */
-export const longestJournal = 4_000_000
+export const maxJournalLength = 4_000_000
 
 export const submissionSchema = z.strictObject({
   version: z.literal(1),
@@ -103,7 +103,7 @@ export const submissionSchema = z.strictObject({
   }),
   labs: z.array(id).max(100),
   /** The content of the journal's file. */
-  journal: z.string().max(longestJournal),
+  journal: z.string().max(maxJournalLength),
   /** Unparsed output of the controllers, from which the grade is calculated. */
   looks: z.array(z.strictObject({ at: moment, sections: z.array(section).max(200), nodes: perNode(reply) })).max(10),
   experiments: z.array(experiment).max(200),
@@ -112,7 +112,7 @@ export const submissionSchema = z.strictObject({
   /** Configuration files without secrets, for instructors to read. */
   files: perNode(z.array(z.strictObject({ path: z.string().max(4096), text: z.string().max(20_000) })).max(60)),
   /** The systems' own words and the differences that the learner saw at failed checks. */
-  witnesses: z.array(witnesses).max(mostWitnesses).optional(),
+  witnesses: z.array(witnesses).max(maxWitnesses).optional(),
   /** Results on the learner's side. They are compared, but do not count. */
   claimed: z.strictObject({
     points,

@@ -1,6 +1,6 @@
 import type { CheckReport } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
-import { mostWitnesses, type Submission } from './submission.ts'
+import { maxWitnesses, type Submission } from './submission.ts'
 
 type Witnesses = NonNullable<Submission['witnesses']>
 
@@ -9,18 +9,18 @@ const clean = (text: string): string => oneLine(text, 400)
 /** The systems' own words and the differences at failed checks, for a submission. Only the learner's machine can find them. */
 export const witnessesOf = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): Witnesses => {
   const line = (text: string): string => clean(withoutSecrets(text))
-  const lines = (all: readonly string[]): string[] => all.slice(0, mostWitnesses).map(line)
+  const lines = (all: readonly string[]): string[] => all.slice(0, maxWitnesses).map(line)
   return labs
     .flatMap(({ checks }) => checks)
     .filter(({ ownWords, differences }) => ownWords !== undefined || differences !== undefined)
-    .slice(0, mostWitnesses)
+    .slice(0, maxWitnesses)
     .map(({ id, ownWords = [], differences = [] }) => ({
       check: id,
       ownWords: ownWords
-        .slice(0, mostWitnesses)
+        .slice(0, maxWitnesses)
         .map((one) => ({ ...one, command: clean(one.command), lines: lines(one.lines) })),
       differences: differences
-        .slice(0, mostWitnesses)
+        .slice(0, maxWitnesses)
         .map((one) => ({ ...one, place: clean(one.place), here: lines(one.here), there: lines(one.there) }))
     }))
 }

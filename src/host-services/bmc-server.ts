@@ -21,7 +21,7 @@ export interface Bmc {
 }
 
 /** The longest accepted body, in bytes. That of a reset has thirty. */
-const longestBody = 16 * 1024
+const maxBodyBytes = 16 * 1024
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
 
@@ -52,7 +52,7 @@ export const listenForRedfish = async (bmc: Bmc, address: string, port: number):
 
   const answer = async (request: IncomingMessage): Promise<RedfishResponse> => {
     const by = bmc.nameOf(request.socket.remoteAddress ?? '')
-    const body = await readBody(request, longestBody)
+    const body = await readBody(request, maxBodyBytes)
     if (body === undefined) return { ...redfishError('PayloadTooLarge'), headers: { Connection: 'close' } }
     const known = isAuthorised(request.headers.authorization)
     const { method = '', url = '' } = request

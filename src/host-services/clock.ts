@@ -11,7 +11,7 @@ const tolerance = 0.05
 
 /** How exactly the start of a millisecond has to be observed, in milliseconds, and how often it is tried. */
 const edgeWidth = 0.02
-const mostEdges = 8
+const maxEdges = 8
 
 /**
  * A clock that is finer than JavaScript's time of day, which has whole milliseconds. It observes the start of a millisecond
@@ -20,7 +20,7 @@ const mostEdges = 8
 export const fineClock = ({ wall, counter }: TimeSources): (() => number) => {
   const findOffset = (): number => {
     let offset = 0
-    for (let edges = 0; edges < mostEdges; edges += 1) {
+    for (let edges = 0; edges < maxEdges; edges += 1) {
       const start = wall()
       let before = counter()
       for (;;) {

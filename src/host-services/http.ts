@@ -11,7 +11,7 @@ export const clientLimits = {
 } as const
 
 /** Three controllers need only a few connections. */
-const mostConnections = 64
+const maxConnections = 64
 
 /** The body of a request, or undefined where it has more bytes than `longest`. */
 export const readBody = async (request: IncomingMessage, longest: number): Promise<string | undefined> => {
@@ -33,7 +33,7 @@ export const serve = async (
   port: number,
   answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>
 ): Promise<Listener> => {
-  server.maxConnections = mostConnections
+  server.maxConnections = maxConnections
   server.on('request', (request, response) => {
     // A client may disconnect at any time.
     request.on('error', () => undefined)

@@ -14,7 +14,7 @@ export interface PagerStore {
 }
 
 /** The longest accepted body, in bytes: some hundred alerts of Alertmanager. */
-const longestBody = 256 * 1024
+const maxBodyBytes = 256 * 1024
 
 const usage = 'POST /page with what, severity and resolved, as a form or as JSON; or a webhook of Alertmanager'
 
@@ -38,8 +38,8 @@ export const listenForPages = (store: PagerStore, address: string, port: number)
     }
     if (!isAllowed(by, performance.now())) return [429, { error: 'more than 10 requests a second' }]
     if (path !== '/page') return refuse(404, `the path is /page, not ${oneLine(path, 60) || '/'}`)
-    const body = await readBody(request, longestBody)
-    if (body === undefined) return refuse(413, `the body is longer than ${longestBody} bytes`)
+    const body = await readBody(request, maxBodyBytes)
+    if (body === undefined) return refuse(413, `the body is longer than ${maxBodyBytes} bytes`)
     const rings = readRings(body)
     if (typeof rings === 'string') return refuse(400, rings)
     await store.change(({ refusal: _, ...before }) =>

@@ -30,7 +30,7 @@ export const silentPager: Pager = { pages: [] }
 export type Ring = Pick<Page, 'key' | 'what' | 'severity'> & { readonly resolved: boolean }
 
 /** The most pages to keep. Resolved ones go first. */
-export const mostPages = 200
+export const maxPages = 200
 
 export const oneLine = (text: string, longest = 200): string =>
   stripControl(text.replace(/\s+/g, ' ')).trim().slice(0, longest).toWellFormed()
@@ -98,7 +98,7 @@ export const afterRing = (pager: Pager, { resolved, ...ring }: Ring, by: string,
   }
   if (resolved) return pager
   const dropped =
-    pager.pages.length < mostPages ? undefined : (pager.pages.find((page) => !isOpen(page)) ?? pager.pages[0])
+    pager.pages.length < maxPages ? undefined : (pager.pages.find((page) => !isOpen(page)) ?? pager.pages[0])
   return {
     ...pager,
     pages: [...pager.pages.filter((page) => page !== dropped), { ...ring, by, openedAt: at, rangAt: at }]

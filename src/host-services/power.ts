@@ -69,7 +69,7 @@ export interface PowerOptions {
 }
 
 /** The most actions that may wait for one machine. */
-const longestQueue = 8
+const maxQueueLength = 8
 
 /** In milliseconds. */
 const retryInterval = 500
@@ -180,7 +180,7 @@ export const createPower = (options: PowerOptions): Power => {
   const enqueue = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome> => {
     const queue = queues.get(node) ?? { last: Promise.resolve(), length: 0 }
     queues.set(node, queue)
-    if (queue.length >= longestQueue) return 'busy'
+    if (queue.length >= maxQueueLength) return 'busy'
     queue.length += 1
     const mine = queue.last.then(() => perform(node, type, by))
     queue.last = mine

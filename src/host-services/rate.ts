@@ -5,7 +5,7 @@ export interface RateLimit {
 }
 
 /** The most peers to remember. */
-const mostPeers = 256
+const maxPeers = 256
 
 /** Decides whether a peer's request is within the limit. `now` is in milliseconds and must not decrease. */
 export const rateLimiter = ({ burst, perSecond }: RateLimit): ((peer: string, now: number) => boolean) => {
@@ -18,7 +18,7 @@ export const rateLimiter = ({ burst, perSecond }: RateLimit): ((peer: string, no
     peers.delete(peer)
     peers.set(peer, { tokens: isAllowed ? tokens - 1 : tokens, at: now })
     const [oldest] = peers.keys()
-    if (peers.size > mostPeers && oldest !== undefined) peers.delete(oldest)
+    if (peers.size > maxPeers && oldest !== undefined) peers.delete(oldest)
     return isAllowed
   }
 }

@@ -113,12 +113,12 @@ const registry = {
 type MessageKey = keyof typeof registry
 
 /** Arguments from the request are cut off after so many characters. */
-const longestArgument = 200
+const maxArgumentLength = 200
 
 /** An error response (DSP0266, «Error responses»). */
 export const redfishError = (key: MessageKey, ...given: readonly string[]): RedfishResponse => {
   const { status, severity, text, resolution, headers }: RegistryMessage = registry[key]
-  const args = given.map((argument) => argument.slice(0, longestArgument))
+  const args = given.map((argument) => argument.slice(0, maxArgumentLength))
   const message = text.replace(/%(\d)/g, (_, index) => args[Number(index) - 1] ?? '')
   const code = `Base.1.13.${key}`
   const info = {

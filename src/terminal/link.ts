@@ -5,7 +5,7 @@ export interface Link {
 }
 
 /** Terminals refuse longer addresses or cut them off; the limit of VTE is 2083. */
-const longestAddress = 2000
+const maxAddressLength = 2000
 
 /**
  * A link to a web page or a mail address; undefined for anything else, such as a file or an anchor. Characters beyond ASCII
@@ -14,7 +14,7 @@ const longestAddress = 2000
 export const linkTo = (href: string): Link | undefined => {
   if (!/^(?:https?|mailto):/i.test(href)) return undefined
   const address = URL.parse(href)?.href
-  if (address === undefined || address.length > longestAddress || !/^[!-~]+$/.test(address)) return undefined
+  if (address === undefined || address.length > maxAddressLength || !/^[!-~]+$/.test(address)) return undefined
   return { address }
 }
 

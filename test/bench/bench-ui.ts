@@ -106,7 +106,7 @@ const soakFor = (hours: number) => async (): Promise<void> => {
   soaked = await soak(20, hours * 3)
 }
 
-const mostMemory = async (): Promise<number> => Math.max(...soaked.map((report) => report.memory))
+const peakMemory = async (): Promise<number> => Math.max(...soaked.map((report) => report.memory))
 
 /** In milliseconds. */
 const idleTime = 20_000
@@ -171,7 +171,7 @@ export const uiRows: readonly BenchRow[] = [
       what: `memory of the UI within ${hours} h, speeded up`,
       budget: 150,
       before: soakFor(hours),
-      run: mostMemory,
+      run: peakMemory,
       needsLab: false,
       isOnlyByName: true
     })

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { isWithinBounds } from '../../src/grade/bounded-json.ts'
 import { filesIn, gradeSubmission } from '../../src/grade/intake.ts'
 import { publicKeyOf } from '../../src/grade/key.ts'
-import { mostBytes, seal, unseal } from '../../src/grade/seal.ts'
+import { maxBytes, seal, unseal } from '../../src/grade/seal.ts'
 import type { Submission } from '../../src/grade/submission.ts'
 import { honest, newKey, ownGradingContext } from './handed-in.ts'
 
@@ -60,7 +60,7 @@ describe('a file that is handed in', () => {
     ['no gzip', () => Buffer.from('BZh9'), 'not-compressed'],
     ['cut off', () => sealed.subarray(0, sealed.length - 9), 'not-compressed'],
     ['an archive of them', () => Buffer.from('PK\u0003\u0004'), 'archive'],
-    ['too big', () => Buffer.alloc(mostBytes + 1), 'too-big'],
+    ['too big', () => Buffer.alloc(maxBytes + 1), 'too-big'],
     ['a bomb', () => gzipSync(Buffer.alloc(200 * 1024 ** 2, ' ')), 'inflates-too-much'],
     [
       'a bomb in many members',

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { listenForPages } from '../../src/host-services/pager-server.ts'
-import { afterRing, isOpen, mostPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
+import { afterRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
 import { eventsBetween } from '../../src/lab/live/live-events.ts'
 import { noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 
@@ -41,9 +41,9 @@ describe('the pager', () => {
   })
 
   it('forgets resolved pages before open ones', () => {
-    const flapping = Array.from({ length: mostPages + 5 }, () => ['what=b', 'what=b&resolved=true']).flat()
+    const flapping = Array.from({ length: maxPages + 5 }, () => ['what=b', 'what=b&resolved=true']).flat()
     const { pages } = pagerAfter('what=a', ...flapping)
-    expect(pages).toHaveLength(mostPages)
+    expect(pages).toHaveLength(maxPages)
     expect(pages.filter(isOpen)).toMatchObject([{ what: 'a' }])
   })
 

@@ -39,7 +39,7 @@ export class PreparedMachines implements LabConnection {
   failure: unknown
   runs = 0
   running = 0
-  mostRunning = 0
+  maxRunning = 0
   begun: string[] = []
   noted = 0
   isClosed = false
@@ -64,7 +64,7 @@ export class PreparedMachines implements LabConnection {
   async check(lab: Study['current'], locale: Locale, withExperiments: unknown): Promise<CheckReport> {
     this.runs += 1
     this.running += 1
-    this.mostRunning = Math.max(this.mostRunning, this.running)
+    this.maxRunning = Math.max(this.maxRunning, this.running)
     await this.hold
     this.running -= 1
     if (this.failure !== undefined) throw this.failure

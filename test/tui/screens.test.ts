@@ -179,7 +179,7 @@ describe('a lab', () => {
     await window.shows('○ Debian runs here')
     machines.outcomes = { debian: 'pass' }
     await window.shows('✔ Debian runs here')
-    expect(machines.mostRunning).toBe(1)
+    expect(machines.maxRunning).toBe(1)
     expect(machines.begun).toEqual(['quorum'])
   })
 

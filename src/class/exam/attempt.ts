@@ -15,7 +15,7 @@ import { type Home, homeOf } from '../../lab/store/home.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import { identityOf, readRecord, writeRecord } from '../../lab/store/record.ts'
 import { saveExam } from '../../lab/study/exam.ts'
-import { mostSlowness } from '../limits.ts'
+import { maxSlowness } from '../limits.ts'
 import { fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import { fetchedHome, type Learner } from '../store.ts'
@@ -59,7 +59,7 @@ export const saveAttempt = async (
   try {
     // A gate passes no snapshot with a capital letter, so the learner can neither replace nor delete this one.
     const key = `Exam-${randomBytes(5).toString('hex')}`
-    await saveExam({ home: kept, record, controllers, slowness: mostSlowness }, exam, job, key)
+    await saveExam({ home: kept, record, controllers, slowness: maxSlowness }, exam, job, key)
   } finally {
     controllers.close()
   }

@@ -21,7 +21,7 @@ export type ExamEvent =
   | { readonly kind: 'failed'; readonly error: QuorateError }
 
 /** A start that is seen after a longer pause than this is dated by the learner's journal, in milliseconds. */
-const longestGap = 60_000
+const maxGap = 60_000
 
 /** A learner who is logged in gets the homework back by the desk's own program within this time, in milliseconds. */
 const returnTime = 15_000
@@ -130,7 +130,7 @@ export class Proctor {
       if (isRunning) seen.idleAt = now
       return undefined
     }
-    const isSeenAtOnce = now - (seen.idleAt ?? 0) <= longestGap
+    const isSeenAtOnce = now - (seen.idleAt ?? 0) <= maxGap
     const begunAt = new Date(isSeenAtOnce ? now : Math.min(now, Date.parse(own.begunAt))).toISOString()
     await writeClassAttempt(home, learner, exam.id, { begunAt })
     return { begunAt, savedAt: undefined, isNew: true }

@@ -1,7 +1,7 @@
 // The operations that a desk has begun. The instructor works in the same project, and a desk must see nothing of that.
 
 /** So many may be unfinished. Each command keeps a process of the engine alive, outside the limits of the seat. */
-export const mostOperations = 128
+export const maxOperations = 128
 
 /** For how many milliseconds the result of an operation is kept. The engine keeps it for five seconds. */
 const keptFor = 120_000
@@ -17,7 +17,7 @@ export class OwnOperations {
   }
 
   get isFull(): boolean {
-    return this.#unfinished >= mostOperations
+    return this.#unfinished >= maxOperations
   }
 
   /**

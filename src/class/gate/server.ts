@@ -12,7 +12,7 @@ import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { endpointOf, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
 import { newBudget } from './budget.ts'
-import { mostOperations, OwnOperations } from './operations.ts'
+import { maxOperations, OwnOperations } from './operations.ts'
 import { type Call, decide } from './rules.ts'
 
 export const gateSchema = z.object({
@@ -26,18 +26,18 @@ export const gateSchema = z.object({
 export type GateSettings = z.infer<typeof gateSchema>
 
 /** A terminal UI with all its shells and a drill has about 80. */
-const mostConnections = 256
-const largestBody = 1024 ** 2
+const maxConnections = 256
+const maxBodyBytes = 1024 ** 2
 
 /** Of each controller. The whole course makes 20. */
-const mostSnapshots = 40
+const maxSnapshots = 40
 
 /** The gate speaks as engines do, in English: the desk shows this as the engine's reason. */
 const reasons = {
   notAllowed: 'the gate of this desk passes only the calls of its own lab',
   revoked: 'the server no longer trusts the gate of this desk; your instructor can mend that with `class add`',
-  snapshots: `a controller of a class has at most ${mostSnapshots} snapshots; delete some`,
-  operations: `a desk runs at most ${mostOperations} commands at once; end some`,
+  snapshots: `a controller of a class has at most ${maxSnapshots} snapshots; delete some`,
+  operations: `a desk runs at most ${maxOperations} commands at once; end some`,
   unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
 } as const
 
@@ -55,7 +55,7 @@ const refuse = (response: http.ServerResponse, status: number, error: string): v
   reply(response, status, { type: 'error', error, error_code: status, metadata: null })
 
 /** Undefined for a body that is missing or no JSON. One that is too large ends the connection. */
-const bodyOf = async (request: http.IncomingMessage, largest = largestBody): Promise<unknown> => {
+const bodyOf = async (request: http.IncomingMessage, largest = maxBodyBytes): Promise<unknown> => {
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of request) {
@@ -106,7 +106,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       return refuse(response, 403, reasons.revoked)
     }
     if (begun === undefined) return pipeline(answer, response.writeHead(status, { 'Content-Type': 'application/json' }))
-    const body = await bodyOf(answer, 4 * largestBody)
+    const body = await bodyOf(answer, 4 * maxBodyBytes)
     const started = startedSchema.safeParse(body).data
     if (started !== undefined) begun(started.metadata.id)
     reply(response, status, Object(body))
@@ -126,7 +126,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     const save = async (): Promise<void> => {
       if (response.destroyed) return
       const snapshots = z.array(z.string()).parse(await engine.get(`${instance}/snapshots`))
-      if (snapshots.length >= mostSnapshots) return refuse(response, 403, reasons.snapshots)
+      if (snapshots.length >= maxSnapshots) return refuse(response, 403, reasons.snapshots)
       await change(call, response)
     }
     const turn = (saving.get(instance) ?? Promise.resolve()).then(save, save)
@@ -195,7 +195,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     })
   })
   const streams = new Set<Duplex>()
-  server.maxConnections = mostConnections
+  server.maxConnections = maxConnections
   server.on('upgrade', (request, desk) => {
     streams.add(desk.on('error', () => undefined).on('close', () => streams.delete(desk)))
     stream(request, desk).catch(() => desk.destroy())

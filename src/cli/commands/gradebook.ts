@@ -40,7 +40,7 @@ interface Options {
 }
 
 /** Columns of the longest name that is shown whole. */
-const widestName = 40
+const maxNameWidth = 40
 
 /**
  * `quorate gradebook DIR|FILE…`: grades the submissions of a class into one table, and fills in the tables that learning
@@ -124,7 +124,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 const encodingRemark = ({ messages }: CliContext, file: TableFile | undefined): readonly string[] => {
   if (file?.guessed === undefined) return []
   const cells = [...file.rows, file.header].flat()
-  const sample = stripControl(cells.find((cell) => /[^ -~\s]/.test(cell)) ?? '').slice(0, widestName)
+  const sample = stripControl(cells.find((cell) => /[^ -~\s]/.test(cell)) ?? '').slice(0, maxNameWidth)
   return [messages.grade.encoding({ file: file.path, encoding: file.guessed, sample })]
 }
 
@@ -186,7 +186,7 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
 }
 
 /** A name on one line that leaves room for the columns beside it. */
-const shortened = (name: string): string => fit(stripControl(name).replace(/\s+/g, ' '), widestName)
+const shortened = (name: string): string => fit(stripControl(name).replace(/\s+/g, ' '), maxNameWidth)
 
 /** Whether there are submissions, but none of a student of the roster: then it was probably misread. */
 const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>

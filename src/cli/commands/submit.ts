@@ -2,7 +2,7 @@ import { callError } from '../../errors.ts'
 import { drillsToGrade, gradeExamined, labsToGrade, needsControllers, studyToGrade } from '../../grade/examine.ts'
 import { signingKeyOf } from '../../grade/key.ts'
 import { seal } from '../../grade/seal.ts'
-import { longestJournal, studentId } from '../../grade/submission.ts'
+import { maxJournalLength, studentId } from '../../grade/submission.ts'
 import { submissionOf } from '../../grade/submit.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { requireRecord } from '../../lab/machines/session.ts'
@@ -18,7 +18,7 @@ interface Options {
 
 /** Warns while there is still time to hand in, and says so where the file will be refused. */
 export const journalWarning = (journal: string, { grade: { submit: texts } }: Messages): string | undefined => {
-  const used = journal.length / longestJournal
+  const used = journal.length / maxJournalLength
   if (used > 1) return texts.journalTooLong
   return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
 }

@@ -18,8 +18,8 @@ export const noticeSources = [
 /** `changed` is a start or stop of a machine or a service; `noticed` is a system's own report. */
 const noticeKinds = ['noticed', 'changed', 'fenced', 'vip', 'page'] as const
 
-export const longestText = 300
-const line = z.string().max(longestText)
+export const maxTextLength = 300
+const line = z.string().max(maxTextLength)
 
 export const noticeShape = {
   source: z.enum(noticeSources),

@@ -2,21 +2,21 @@ import { hash } from 'node:crypto'
 import { z } from 'zod'
 import { operationNames } from '../../course/drills/schema.ts'
 import { nodeNames } from '../../topology.ts'
-import { answerSchema, commandShape, longestText, markNames, noticeShape } from './log.ts'
+import { answerSchema, commandShape, markNames, maxTextLength, noticeShape } from './log.ts'
 
 /** The stored result of a drill or a measurement. It may come from a student, so all sizes are limited. */
 
 /** The client ends by itself after so many seconds. */
-export const longestRun = 2 * 60 * 60
+export const maxRunSeconds = 2 * 60 * 60
 
 /** Most notices, commands and pauses that are kept, each. */
-export const mostEvents = 500
+export const maxEvents = 500
 
 /** Milliseconds since the client started. */
 const at = z
   .int()
   .min(0)
-  .max((longestRun + 60) * 1000)
+  .max((maxRunSeconds + 60) * 1000)
 const count = z.int().min(0).max(10_000_000)
 const name = z.string().regex(/^[a-z][a-z0-9.-]{0,127}$/)
 
@@ -30,18 +30,18 @@ const trackSchema = z.strictObject({
   /** Two characters for each second: its sign (`=~!x` or a space), and its outage in twentieths, as a letter from `a`. */
   seconds: z
     .string()
-    .max(2 * (longestRun + 60))
+    .max(2 * (maxRunSeconds + 60))
     .regex(/^(?:[=~!x ][a-u])*$/),
   /** The most frequent errors. */
-  errors: z.array(z.strictObject({ text: z.string().max(longestText), count })).max(5)
+  errors: z.array(z.strictObject({ text: z.string().max(maxTextLength), count })).max(5)
 })
 export type Track = z.infer<typeof trackSchema>
 
 const timelineSchema = z.strictObject({
   tracks: z.array(trackSchema).max(operationNames.length),
-  pauses: z.array(z.strictObject({ at, ms: z.int().min(0) })).max(mostEvents),
-  notices: z.array(z.strictObject({ at, ...noticeShape })).max(mostEvents),
-  commands: z.array(z.strictObject({ at, ...commandShape })).max(mostEvents),
+  pauses: z.array(z.strictObject({ at, ms: z.int().min(0) })).max(maxEvents),
+  notices: z.array(z.strictObject({ at, ...noticeShape })).max(maxEvents),
+  commands: z.array(z.strictObject({ at, ...commandShape })).max(maxEvents),
   marks: z.partialRecord(z.enum(markNames), at)
 })
 export type Timeline = z.infer<typeof timelineSchema>
@@ -60,7 +60,7 @@ const measured = {
   messages: writesSchema
 }
 
-export const longestNotes = 2000
+export const maxNotesLength = 2000
 
 export const drillRecordingSchema = z.strictObject({
   ...measured,
@@ -78,7 +78,7 @@ export const drillRecordingSchema = z.strictObject({
   unpassed: z.array(name).max(500),
   failed: z.array(name).max(500),
   /** The learner's own sentences, written after the review. */
-  notes: z.string().max(longestNotes).optional()
+  notes: z.string().max(maxNotesLength).optional()
 })
 export type DrillRecording = z.infer<typeof drillRecordingSchema>
 

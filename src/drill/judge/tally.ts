@@ -1,7 +1,7 @@
 import type { OperationName } from '../../course/drills/schema.ts'
-import { type DrillAnswer, type LogEntry, longestText } from './log.ts'
+import { type DrillAnswer, type LogEntry, maxTextLength } from './log.ts'
 import { encodeSecond, type Sign } from './outage.ts'
-import { longestRun, mostEvents, type Timeline, type Track } from './recording.ts'
+import { maxEvents, maxRunSeconds, type Timeline, type Track } from './recording.ts'
 
 interface Second {
   hasAnswer: boolean
@@ -26,7 +26,7 @@ const signOf = (second: Second | undefined): Sign => {
 }
 
 /** Different errors that are counted: some contain ids, and would be without number. */
-const mostErrors = 50
+const maxErrors = 50
 
 /** Adds up the log of a drill, entry by entry. */
 export class Tally {
@@ -48,7 +48,7 @@ export class Tally {
 
   add(entry: LogEntry): void {
     // The clock of the lab host may have been set meanwhile.
-    const at = Math.min(longestRun * 1000, Math.max(0, Math.round(entry.at - this.#startedAt)))
+    const at = Math.min(maxRunSeconds * 1000, Math.max(0, Math.round(entry.at - this.#startedAt)))
     const { pauses, notices, commands, marks } = this.#events
     switch (entry.entry) {
       case 'operation':
@@ -61,13 +61,13 @@ export class Tally {
         this.received.add(entry.key)
         return
       case 'pause':
-        if (pauses.length < mostEvents) pauses.push({ at, ms: Math.round(entry.ms) })
+        if (pauses.length < maxEvents) pauses.push({ at, ms: Math.round(entry.ms) })
         return
       case 'notice':
-        if (notices.length < mostEvents) notices.push({ at, source: entry.source, kind: entry.kind, text: entry.text })
+        if (notices.length < maxEvents) notices.push({ at, source: entry.source, kind: entry.kind, text: entry.text })
         return
       case 'command':
-        if (commands.length < mostEvents) commands.push({ at, node: entry.node, text: entry.text })
+        if (commands.length < maxEvents) commands.push({ at, node: entry.node, text: entry.text })
         return
       case 'answer':
         this.firstAnswer = { ...entry.answer, ...this.firstAnswer }
@@ -89,11 +89,11 @@ export class Tally {
   #count({ at, name, ms, period, result, error }: Extract<LogEntry, { entry: 'operation' }>): void {
     const counts = this.#counts.get(name)
     if (counts === undefined || result === 'paused') return
-    const end = Math.min(at + Math.max(Math.round(ms), period), (longestRun + 60) * 1000)
+    const end = Math.min(at + Math.max(Math.round(ms), period), (maxRunSeconds + 60) * 1000)
     counts.until = Math.max(counts.until, end)
     counts[result] += 1
-    const text = error?.slice(0, longestText)
-    if (text !== undefined && (counts.errors.has(text) || counts.errors.size < mostErrors)) {
+    const text = error?.slice(0, maxTextLength)
+    if (text !== undefined && (counts.errors.has(text) || counts.errors.size < maxErrors)) {
       counts.errors.set(text, (counts.errors.get(text) ?? 0) + 1)
     }
     // An operation stands for the time until the next one, which may lie in several seconds.

@@ -7,7 +7,7 @@ import { openStudy, type Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { NodeName } from '../../topology.ts'
 import type { Log } from '../client/operation.ts'
-import { type LogEntry, longestText } from '../judge/log.ts'
+import { type LogEntry, maxTextLength } from '../judge/log.ts'
 import { appendLog } from './log-file.ts'
 
 const historyFile = '/var/log/quorate-drill-commands'
@@ -28,12 +28,12 @@ const commandEntry = ({ course, values }: Study, node: NodeName, typed: string):
   at: Date.now(),
   node,
   text: redactCommand(
-    stripControl(typed.slice(0, 10 * longestText))
+    stripControl(typed.slice(0, 10 * maxTextLength))
       .replace(/\s+/g, ' ')
       .trim(),
     course.file.variables,
     values
-  ).slice(0, longestText)
+  ).slice(0, maxTextLength)
 })
 
 /** Logs a command of `quorate exec`, which no shell notes. */
@@ -70,7 +70,7 @@ export const logCommands = async (
     const onOutput = (stream: 'stdout' | 'stderr', chunk: Buffer): void => {
       if (stream !== 'stdout') return
       const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n')
-      rest = (lines.pop() ?? '').slice(0, 10 * longestText)
+      rest = (lines.pop() ?? '').slice(0, 10 * maxTextLength)
       for (const line of lines.filter((one) => !seen.has(one))) {
         seen.add(line)
         log(commandEntry(study, node, line.slice(line.indexOf(' ') + 1)))

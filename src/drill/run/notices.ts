@@ -7,7 +7,7 @@ import { LiveCluster } from '../../lab/live/live.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Log } from '../client/operation.ts'
-import { type LogEntry, longestText, noticeSources } from '../judge/log.ts'
+import { type LogEntry, maxTextLength, noticeSources } from '../judge/log.ts'
 
 type Notice = Extract<LogEntry, { entry: 'notice' }>
 
@@ -43,7 +43,7 @@ export const logNotices = async (
   const en: Language = { locale: 'en', messages: await loadMessages('en') }
   const zh: Language = { locale: 'zh-CN', messages: await loadMessages('zh-CN') }
   const textOf = (event: LiveEvent, language: Language): string =>
-    stripControl(eventText(event, language, String)).slice(0, longestText)
+    stripControl(eventText(event, language, String)).slice(0, maxTextLength)
   const live = new LiveCluster({
     controllers,
     slowness: record.slowness,

@@ -11,7 +11,7 @@ import { openStudy } from '../../lab/study/study.ts'
 import { nodeNames } from '../../topology.ts'
 import { operationsOf, runClient } from '../client/client.ts'
 import type { LogEntry } from '../judge/log.ts'
-import { longestRun } from '../judge/recording.ts'
+import { maxRunSeconds } from '../judge/recording.ts'
 import { logCommands } from './commands.ts'
 import { appendLog } from './log-file.ts'
 import { logNotices } from './notices.ts'
@@ -46,7 +46,7 @@ export const runRecorder = async (context: LabContext, interrupted: AbortSignal)
     const isWanted = async (): Promise<boolean> =>
       (await readCurrentDrill(home))?.run === current.run &&
       (await wantedLab(home)) === record.id &&
-      Date.now() - current.startedAt < longestRun * 1000
+      Date.now() - current.startedAt < maxRunSeconds * 1000
     const write = async (): Promise<void> => {
       while (!signal.aborted && (await isWanted())) {
         await appendLog(home, unwritten.splice(0))

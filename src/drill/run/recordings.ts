@@ -4,7 +4,7 @@ import { namesIn } from '../../course/sources.ts'
 import { callError, QuorateError } from '../../errors.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { type DrillRecording, longestNotes, type Recording, recordingSchema } from '../judge/recording.ts'
+import { type DrillRecording, maxNotesLength, type Recording, recordingSchema } from '../judge/recording.ts'
 
 const recordingFile = (home: Home, run: string): string => join(home.recordings, `${run}.json`)
 
@@ -28,13 +28,13 @@ export const isOfDrill = (recording: Recording): recording is DrillRecording => 
 
 /** Adds the learner's own sentences to a recording. */
 export const saveNotes = async (home: Home, recording: DrillRecording, notes: string): Promise<DrillRecording> => {
-  const noted = { ...recording, notes: notes.trim().slice(0, longestNotes) }
+  const noted = { ...recording, notes: notes.trim().slice(0, maxNotesLength) }
   await writeRecording(home, noted)
   return noted
 }
 
 /** Larger than any recording that fits its schema, bytes. */
-const largestFile = 4 * 1024 ** 2
+const maxFileBytes = 4 * 1024 ** 2
 
 /**
  * Finds a recording by its run, as the latest one of a drill or fault, or as a file; without a name, the latest one.
@@ -52,7 +52,9 @@ export const findRecording = async <T extends Recording>(
   const file = name === undefined ? undefined : await stat(name).catch(() => undefined)
   if (name === undefined || file === undefined) throw callError('recording-absent', { name: name?.slice(0, 200) })
   const read =
-    file.isFile() && file.size <= largestFile ? await readJson(name, recordingSchema).catch(() => undefined) : undefined
+    file.isFile() && file.size <= maxFileBytes
+      ? await readJson(name, recordingSchema).catch(() => undefined)
+      : undefined
   if (read === undefined || !isWanted(read)) throw callError('recording-wrong', { file: name })
   return read
 }

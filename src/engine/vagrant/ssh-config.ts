@@ -38,7 +38,7 @@ export const parseSshConfig = (text: string): ReadonlyMap<string, SshTarget> => 
 }
 
 /** The longest path of a unix socket, less the characters that ssh appends while it creates one. */
-const longestSocketPath = 104 - 18
+const maxSocketPathLength = 104 - 18
 
 const options = {
   // The machine is on this host and has a new key with every lab: there is nothing to compare it with.
@@ -76,7 +76,7 @@ export const renderSshConfig = (name: string, target: SshTarget, socket: string 
 
 /** The socket of a shared connection, or undefined where ssh cannot use one: on Windows, or where the path is too long. */
 export const socketPath = (path: string, platform: NodeJS.Platform): string | undefined =>
-  platform === 'win32' || path.length > longestSocketPath ? undefined : path
+  platform === 'win32' || path.length > maxSocketPathLength ? undefined : path
 
 const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`
 

@@ -23,7 +23,7 @@ export interface RemoteProgram extends PipedProgram {
 }
 
 /** The greeting ends here, in bytes, even without a line end. */
-const longestGreeting = 4096
+const maxGreetingBytes = 4096
 
 /** A configuration that is younger, in milliseconds, is not renewed: the machine may still boot. */
 const freshFor = 30_000
@@ -41,12 +41,12 @@ const greeted = (program: PipedProgram): Promise<Started> =>
     let complaint = ''
     program.onData((stream, chunk) => {
       if (stream === 'stderr') {
-        complaint = `${complaint}${chunk.toString('utf8')}`.slice(-longestGreeting)
+        complaint = `${complaint}${chunk.toString('utf8')}`.slice(-maxGreetingBytes)
         return
       }
       seen = Buffer.concat([seen, chunk])
       const end = seen.indexOf(10)
-      if (end < 0 && seen.length < longestGreeting) return
+      if (end < 0 && seen.length < maxGreetingBytes) return
       const greeting = seen.subarray(0, end).toString('utf8').trim()
       const rest = seen.subarray(end + 1)
       resolve({

@@ -5,17 +5,17 @@ import type { Credit } from '../score.ts'
 import { html, type Markup } from './markup.ts'
 
 /** Most entries in a list of checks or questions. */
-const mostLines = 15
+const maxLines = 15
 
 /** Most names behind a line. Nobody reads more, and in a large class they would be most of the page. */
-const mostNames = 100
+const maxNames = 100
 
-const longestName = 80
+const maxNameLength = 80
 
 /** A name on one line, cut where it is longer than any name of a person. */
 const shortened = (text: string): string => {
   const line = text.replace(/\s+/g, ' ').trim()
-  return line.length <= longestName ? line : `${line.slice(0, longestName - 1)}…`
+  return line.length <= maxNameLength ? line : `${line.slice(0, maxNameLength - 1)}…`
 }
 
 /** The name with the student id, because names are not unique. */
@@ -24,8 +24,8 @@ export const nameOf = ({ enrolled: { name, student } }: GradebookRow): Markup =>
 
 /** The names of these students. */
 export const namesOf = (rows: readonly GradebookRow[], { grade: { class: words } }: Messages): Markup => {
-  const more = rows.length - mostNames
-  const names = rows.slice(0, mostNames).map((row) => html`<li>${nameOf(row)}</li>`)
+  const more = rows.length - maxNames
+  const names = rows.slice(0, maxNames).map((row) => html`<li>${nameOf(row)}</li>`)
   return html`<ul class="names">${names}${more > 0 ? html`<li class="quiet">${words.andMore(more)}</li>` : undefined}</ul>`
 }
 
@@ -82,7 +82,7 @@ export const stuckList = (
     .sort(
       (one, other) => other.rows.length / other.of - one.rows.length / one.of || other.rows.length - one.rows.length
     )
-    .slice(0, mostLines)
+    .slice(0, maxLines)
   if (stuck.length === 0) return html``
   return html`<h2>${title}</h2>
 <ul class="items">${stuck.map(({ lab, id, title, rows, of }) =>

@@ -20,7 +20,7 @@ export interface ClassPage {
 }
 
 /** Most students in the list of those with the lowest credit. */
-const mostLowest = 20
+const maxLowestStudents = 20
 
 /** The results of a class as a self-contained HTML page. The policy of the page forbids scripts, so lists come sorted. */
 export const classPage = (made: ClassPage): string => {
@@ -105,7 +105,7 @@ const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup =
   const words = made.messages.grade
   const lowest = present
     .toSorted((one, other) => (one.grade?.credit ?? 0) - (other.grade?.credit ?? 0))
-    .slice(0, mostLowest)
+    .slice(0, maxLowestStudents)
   if (lowest.length === 0) return html``
   return html`<h2>${words.class.lowest}</h2>
 <div class="scroll"><table><thead><tr><th>${words.student}<th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}</thead><tbody>${lowest.map(

@@ -19,7 +19,7 @@ export interface TableFile {
 }
 
 /** More than any class needs. */
-const mostBytes = 20 * 1024 ** 2
+const maxBytes = 20 * 1024 ** 2
 
 const delimiters = [',', ';', '\t', '|']
 
@@ -50,7 +50,7 @@ export const readTables = async (path: string): Promise<readonly TableFile[]> =>
 
 /** The table in the content of a file. @throws call errors that name the file */
 export const tableOf = (path: string, content: Uint8Array): TableFile => {
-  if (content.length > mostBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
+  if (content.length > maxBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
   const kind = kindOf(content)
   if (kind !== undefined) throw callError('table-kind', { path, kind })
   const decoded = decodeText(content)

@@ -44,12 +44,12 @@ const undoLimit = 180_000
  * the time that has passed.
  */
 const shortestPause = 500
-const longestPause = 2000
+const maxPause = 2000
 
 /** Most characters kept of an output. Only its end is kept, which tells the reason of a failure. */
-const mostCharacters = 16_000
+const maxCharacters = 16_000
 
-const ending = (text: string): string => text.slice(-mostCharacters)
+const ending = (text: string): string => text.slice(-maxCharacters)
 
 /**
  * Runs a script on one controller. The exit code is undefined where the machine does not answer or the script hangs.
@@ -118,7 +118,7 @@ export const runUntilHeld = async (
     const verdict = verdictOf(results)
     if (verdict === 'failed') seen = results
     // The last attempt may be cut off by the time limit. Then an earlier certain failure counts.
-    const attemptPause = Math.min(longestPause, Math.max(shortestPause, (performance.now() - began) / 10))
+    const attemptPause = Math.min(maxPause, Math.max(shortestPause, (performance.now() - began) / 10))
     if (verdict === 'held' || performance.now() + attemptPause >= until) {
       return verdict === 'not-looked' ? (seen ?? results) : results
     }

@@ -16,7 +16,7 @@ const actionSchema = z.object({
 })
 
 /** The most actions to keep. Older ones are removed when the file has twice as many lines. */
-export const mostActions = 200
+export const maxActions = 200
 
 const parseLine = (line: string): PowerAction[] => {
   try {
@@ -39,7 +39,7 @@ const readText = async (path: string): Promise<string> => {
 
 /** The power actions of the virtual BMC, oldest first. Invalid lines are skipped. */
 export const readFencing = async (path: string): Promise<readonly PowerAction[]> =>
-  (await readText(path)).split('\n').flatMap(parseLine).slice(-mostActions)
+  (await readText(path)).split('\n').flatMap(parseLine).slice(-maxActions)
 
 const lineOf = (action: PowerAction): string => `${JSON.stringify(action)}\n`
 
@@ -47,8 +47,8 @@ const lineOf = (action: PowerAction): string => `${JSON.stringify(action)}\n`
 export const recordFencing = async (path: string, action: PowerAction): Promise<void> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const lines = (await readText(path)).split('\n')
-  if (lines.length > 2 * mostActions) {
-    const kept = [...lines.flatMap(parseLine), action].slice(-mostActions)
+  if (lines.length > 2 * maxActions) {
+    const kept = [...lines.flatMap(parseLine), action].slice(-maxActions)
     await writeFileAtomic(path, kept.map(lineOf).join(''), { mode: 0o600 })
     return
   }

@@ -31,11 +31,11 @@ export const reportState = (home: Home, state: ReportedState): Promise<void> =>
   writeJson(servicePaths(home).state, state)
 
 /** Milliseconds for a new process to take the lock. */
-const mostStartTime = 5000
+const maxStartTime = 5000
 
 const wasJustStarted = async (home: Home): Promise<boolean> => {
   const { mtimeMs } = await stat(servicePaths(home).wanted).catch(() => ({ mtimeMs: 0 }))
-  return Date.now() - mtimeMs < mostStartTime
+  return Date.now() - mtimeMs < maxStartTime
 }
 
 /** `starting` means that the process has just been started; `stopped`, that there is none. */

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import type { Controllers } from '../../engine/engine.ts'
-import { hostSlowness, mostSlowness } from '../../engine/host-slowness.ts'
+import { hostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
@@ -25,7 +25,7 @@ export interface Speed {
 }
 
 const factorOf = (seconds: number): number =>
-  Math.min(mostSlowness, Math.max(1, Math.round((seconds / fastRun) * 10) / 10))
+  Math.min(maxSlowness, Math.max(1, Math.round((seconds / fastRun) * 10) / 10))
 
 /** @param printed the output of `script` */
 export const parseSpeed = (printed: string): Speed | undefined => {
@@ -56,7 +56,7 @@ export const measureSpeed = async (lab: OpenLab): Promise<Speed | undefined> => 
   return undefined
 }
 
-const measuredSchema = z.object({ at: z.number(), slowness: z.number().min(1).max(mostSlowness) })
+const measuredSchema = z.object({ at: z.number(), slowness: z.number().min(1).max(maxSlowness) })
 
 /** For how many milliseconds a measurement counts. */
 const freshFor = 60_000

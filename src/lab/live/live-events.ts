@@ -7,7 +7,7 @@ import type { Change, LiveEvent, ServiceWord } from './change.ts'
 import { clusterView, type LiveNode, type LiveNodes, type LiveSnapshot, pulseOf, vipHolders } from './live-snapshot.ts'
 
 /** Maximum number of events that are kept. */
-export const mostEvents = 50
+export const maxEvents = 50
 
 /** Controllers report the same change one after the other: within this time, in milliseconds, it is one event. */
 const together = 6000
@@ -39,7 +39,7 @@ export const record = (known: readonly LiveEvent[], added: readonly LiveEvent[])
     if (same === undefined || event.nodes.some((name) => same.nodes.includes(name))) events.push(event)
     else events[at] = { ...same, nodes: nodeNames.filter((name) => [...same.nodes, ...event.nodes].includes(name)) }
   }
-  return events.slice(-mostEvents)
+  return events.slice(-maxEvents)
 }
 
 /**

@@ -36,12 +36,12 @@ const ownWorkPatience = 60_000
 const lastActions = 8000
 
 /** A longer log, in bytes, is moved to `log.old`. */
-const longestLog = 256 * 1024
+const maxLogBytes = 256 * 1024
 
 const appendLog = async (path: string, event: string, detail?: unknown): Promise<void> => {
   const line = JSON.stringify({ at: new Date().toISOString(), event, ...(detail === undefined ? {} : { detail }) })
   await appendFile(path, `${line.slice(0, 2000)}\n`, { mode: 0o600 })
-  if ((await stat(path)).size < longestLog) return
+  if ((await stat(path)).size < maxLogBytes) return
   // Not renamed: the output of this process, such as a crash, goes to the same file.
   await copyFile(path, `${path}.old`)
   await truncate(path)

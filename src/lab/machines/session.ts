@@ -30,7 +30,7 @@ export interface LabContext {
   /** The value of `--engine`, if given. */
   readonly engine: EngineKind | undefined
   /** Limits the measured slowness, where somebody else is root on the controllers and could make it up. */
-  readonly mostSlowness?: number
+  readonly maxSlowness?: number
 }
 
 /** An open lab. */
@@ -103,7 +103,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       home,
       record,
       controllers,
-      slowness: Math.min(slowness, context.mostSlowness ?? slowness),
+      slowness: Math.min(slowness, context.maxSlowness ?? slowness),
       close: async () => {
         controllers.close()
         await release()

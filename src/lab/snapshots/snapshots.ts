@@ -91,7 +91,7 @@ export interface RestoreResult {
 }
 
 /** How often new generations of controllers are created before a restore fails. */
-const mostAttempts = 2
+const maxAttempts = 2
 
 const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
@@ -117,7 +117,7 @@ const restoreControllers = async (lab: OpenLab, key: string, job: Job): Promise<
     const failed = results.filter(({ failure }) => failure !== undefined)
     job.report({ step: 'restore-snapshot', done: 1 - failed.length / nodeNames.length })
     if (failed.length === 0) return current
-    const hopeless = failed.find(({ failure }) => attempt === mostAttempts || !isRefusal(failure?.error))
+    const hopeless = failed.find(({ failure }) => attempt === maxAttempts || !isRefusal(failure?.error))
     if (hopeless !== undefined) throw hopeless.failure?.error
     nodes = failed.map(({ node }) => node)
     const generations = { ...record.generations }

@@ -5,9 +5,9 @@ import { z } from 'zod'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
-const longestQuestion = 200
+const maxQuestionLength = 200
 
-export const handSchema = z.object({ at: z.iso.datetime(), question: z.string().max(longestQuestion) })
+export const handSchema = z.object({ at: z.iso.datetime(), question: z.string().max(maxQuestionLength) })
 export type Hand = z.infer<typeof handSchema>
 
 const readHand = (home: Home): Promise<Hand | undefined> => readJson(home.hand, handSchema).catch(() => undefined)
@@ -15,7 +15,7 @@ const readHand = (home: Home): Promise<Hand | undefined> => readJson(home.hand, 
 /** A hand that is up already keeps its place in the queue. */
 export const raiseHand = async (home: Home, question: string): Promise<Hand> => {
   const at = (await readHand(home))?.at ?? new Date().toISOString()
-  const hand = { at, question: question.slice(0, longestQuestion) }
+  const hand = { at, question: question.slice(0, maxQuestionLength) }
   await writeJson(home.hand, hand)
   return hand
 }

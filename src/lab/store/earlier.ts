@@ -6,7 +6,7 @@ import { readJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
 /** Most times that are kept. */
-const mostTimes = 40
+const maxTimes = 40
 
 const places = z.record(z.string(), z.string())
 
@@ -62,7 +62,7 @@ const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
     .filter(({ passed, begun }, index) =>
       [...passed, ...begun].some((check) => !times.slice(index + 1).some((later) => later.passed.includes(check)))
     )
-    .slice(-mostTimes)
+    .slice(-maxTimes)
 
 /** Keeps the set-ups of a lab from the last time that each check passed. @returns those that are kept */
 export const writeEarlier = async (home: Home, lab: string, times: readonly Earlier[]): Promise<readonly Earlier[]> => {

@@ -16,7 +16,7 @@ export interface SubmittedJournal {
 }
 
 /** The longest accepted line, in characters. The longest that Quorate writes has the outcomes of all checks of a lab. */
-const longestLine = 16_384
+const maxLineLength = 16_384
 
 /**
  * Reads a submitted journal and verifies its hashes.
@@ -25,7 +25,7 @@ const longestLine = 16_384
 export const parseJournal = (text: string): SubmittedJournal => {
   const written = text.split('\n').filter((line) => line !== '')
   const lines = written.map((line) => {
-    const read = lineSchema.parse(line.length > longestLine ? undefined : JSON.parse(line))
+    const read = lineSchema.parse(line.length > maxLineLength ? undefined : JSON.parse(line))
     if (Number.isNaN(Date.parse(read.at))) throw new RangeError('a line without a time')
     return read
   })

@@ -31,12 +31,12 @@ const socketLine =
   /^(?<protocol>tcp|udp)\s+\S+\s+\d+\s+\d+\s+(?<address>\S*):(?<port>\d{1,5})\s+\S+(?:\s+users:\(\("(?<program>[^"]{1,64})")?/
 
 /** Far more than any controller has. */
-const mostSockets = 2000
+const maxSockets = 2000
 
 /** Undefined if one line cannot be parsed: it could be the important one. */
 export const readSockets = ({ output, exitCode }: SectionOutput): readonly Socket[] | undefined => {
   const lines = linesOf(output).filter((line) => line.trim() !== '')
-  if (exitCode !== 0 || lines.length > mostSockets) return undefined
+  if (exitCode !== 0 || lines.length > maxSockets) return undefined
   const sockets = lines.map((line): Socket | undefined => {
     const { protocol, address, port, program } = socketLine.exec(line)?.groups ?? {}
     if ((protocol !== 'tcp' && protocol !== 'udp') || address === undefined) return undefined

@@ -20,7 +20,7 @@ const namesFrom = 64
 const narrowestTitle = 7
 
 /** Maximum width of a cell. */
-const widestCell = 22
+const maxCellWidth = 22
 
 const signs = { good: '✔', bad: '✖', warning: '!', quiet: ' ' } as const
 /** Marks a cell that has just changed, between its sign and its text. */
@@ -37,7 +37,7 @@ const freshIn = (events: readonly LiveEvent[], now: number): Fresh => {
 }
 
 /** The rows that there is room for: first those with faults or changes. They keep their order. */
-const mostTelling = (table: readonly TableRow[], room: number, isFresh: Fresh): readonly TableRow[] => {
+const chooseRows = (table: readonly TableRow[], room: number, isFresh: Fresh): readonly TableRow[] => {
   const urgency = ({ id, cells }: TableRow): number => {
     const tones = nodeNames.map((name) => cells[name].tone)
     if (nodeNames.some((name) => isFresh(id, name)) || tones.includes('bad')) return 0
@@ -52,11 +52,11 @@ const mostTelling = (table: readonly TableRow[], room: number, isFresh: Fresh): 
 const widthsOf = (table: readonly TableRow[], columns: number) => {
   const needed = (name: NodeName): number =>
     // With the sign and the space behind it.
-    Math.min(widestCell, Math.max(...table.map(({ cells }) => widthOf(cells[name].text) + 2)))
+    Math.min(maxCellWidth, Math.max(...table.map(({ cells }) => widthOf(cells[name].text) + 2)))
   const besideValues = nodeNames.reduce((left, name) => left - needed(name) - 1, columns)
-  const widestTitle = Math.max(...table.map(({ title }) => widthOf(title)))
-  const titleWidth = Math.min(widestTitle, Math.max(narrowestTitle, besideValues))
-  const equal = Math.min(widestCell, Math.max(1, Math.floor((columns - titleWidth) / nodeNames.length) - 1))
+  const maxTitleWidth = Math.max(...table.map(({ title }) => widthOf(title)))
+  const titleWidth = Math.min(maxTitleWidth, Math.max(narrowestTitle, besideValues))
+  const equal = Math.min(maxCellWidth, Math.max(1, Math.floor((columns - titleWidth) / nodeNames.length) - 1))
   const spare = Math.floor((besideValues - titleWidth) / nodeNames.length)
   const isEqual = spare < 0 || nodeNames.every((name) => needed(name) <= equal)
   return { titleWidth, widthFor: (name: NodeName): number => (isEqual ? equal : needed(name) + spare) }
@@ -81,7 +81,7 @@ export const clusterRows = (
   const body = Math.max(0, rows - 1)
   const hasRule = rows >= 12
   const strip = Math.min(Math.max(1, events.length), Math.max(2, Math.floor(rows / 4)))
-  const shown = mostTelling(table, body - strip - (hasRule ? 1 : 0), isFresh)
+  const shown = chooseRows(table, body - strip - (hasRule ? 1 : 0), isFresh)
   const left = Math.max(0, body - shown.length - (hasRule ? 1 : 0))
 
   const { titleWidth, widthFor } = widthsOf(table, columns)

@@ -1,7 +1,7 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
-import { type DrillRecording, longestNotes } from '../../drill/judge/recording.ts'
+import { type DrillRecording, maxNotesLength } from '../../drill/judge/recording.ts'
 import { saveNotes } from '../../drill/run/recordings.ts'
 import { paragraph, type Review, reviewOf, reviewRows } from '../../drill/text/review.ts'
 import { cut, widthOf } from '../../terminal/cells.ts'
@@ -28,7 +28,7 @@ const Notes = ({ before, onSave, onCancel }: NotesProps): ReactElement => {
     if (key === 'return') onSave(typed)
     else if (key === 'backspace') setTyped(Array.from(typed).slice(0, -1).join(''))
     else if (key === 'escape' || key === 'ctrl+c') onCancel()
-    else if (Array.from(key).length === 1 && typed.length < longestNotes) setTyped(typed + stripControl(key))
+    else if (Array.from(key).length === 1 && typed.length < maxNotesLength) setTyped(typed + stripControl(key))
   })
   const { columns } = size
   const question = [...paragraph(words.review.askNotes, { columns, paint }, 'strong'), '']

@@ -15,7 +15,7 @@ export interface PaletteProps {
 }
 
 /** Longer than any name. */
-const longestText = 40
+const maxTextLength = 40
 
 /** Finds and runs a command by its name. */
 export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
@@ -28,7 +28,7 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const choices = matching(able, typed)
   const at = Math.min(chosen, choices.length - 1)
   const type = (text: string): void => {
-    setTyped(text.slice(0, longestText))
+    setTyped(text.slice(0, maxTextLength))
     setChosen(0)
   }
   const run = ({ command, argument }: Choice): void => {

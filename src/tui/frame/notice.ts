@@ -22,12 +22,12 @@ export const textOf = (error: unknown, messages: Messages): string => {
 }
 
 /** More rows would hide the subject of the notice. */
-const mostRows = 3
+const maxRows = 3
 
 /** A notice as rows. An empty one has a row as well, so that the screen does not move when there is a notice. */
 export const noticeRows = ({ text, tone }: Notice, columns: number, paint: Paint): readonly string[] => {
   const rows = wrapText(text, columns)
-  const kept = rows.slice(0, mostRows)
-  const cutOff = fit(rows.slice(mostRows - 1).join(' '), columns)
-  return (rows.length > mostRows ? [...kept.slice(0, -1), cutOff] : kept).map((row) => paint(tone, row))
+  const kept = rows.slice(0, maxRows)
+  const cutOff = fit(rows.slice(maxRows - 1).join(' '), columns)
+  return (rows.length > maxRows ? [...kept.slice(0, -1), cutOff] : kept).map((row) => paint(tone, row))
 }

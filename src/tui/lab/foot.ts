@@ -6,7 +6,7 @@ import { nextCode } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** More would not be read. */
-const mostKeys = 3
+const maxKeys = 3
 
 /** The keys that fit what the learner does in a lab now. */
 export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
@@ -42,12 +42,12 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   const turn = { command: 'section', words: isDone && following ? words.done(following.title) : words.page } as const
   const questions: Foot = model.hasOpenQuestions ? [{ command: 'questions', words: words.questions }] : []
   if (isOfQuestions(model.lab)) return [...questions, turn, 'move']
-  if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, mostKeys)
+  if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, maxKeys)
   const why: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =
     open.length > 0 && open.every(({ definition }) => isBehaviour(definition)) ? ['experiment'] : []
-  return [...codeKeys(model, words), ...why, ...experiment, turn, 'shell' as const].slice(0, mostKeys)
+  return [...codeKeys(model, words), ...why, ...experiment, turn, 'shell' as const].slice(0, maxKeys)
 }
 
 /** The key that types the block in view, and the one for the next block once a block is chosen. */

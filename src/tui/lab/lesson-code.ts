@@ -23,7 +23,7 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
 }
 
 /** The longest line above and below code. */
-const longestLine = 88
+const maxLineLength = 88
 
 const namesOf = (machines: readonly NodeName[], words: Words): string =>
   machines.length === nodeNames.length ? words.each : machines.join(', ')
@@ -40,7 +40,7 @@ const drawFrame = (
   { columns, paint }: MarkdownPage
 ): void => {
   if (paint.spoken) return
-  const width = Math.min(columns, longestLine)
+  const width = Math.min(columns, maxLineLength)
   const isFree = (row: string | undefined): boolean => row?.trim() === '' || (row !== undefined && /^[─-]+$/.test(row))
   const title = name === '' ? '' : ` ${fit(name, width - 6)} `
   const above = `${horizontal.repeat(2)}${title}`

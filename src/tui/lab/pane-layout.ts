@@ -23,11 +23,11 @@ export interface PaneChoice {
 
 /** The line between lesson and shell moves by so much of the column with each step, and by so many steps at most. */
 const splitStep = 0.08
-const mostSteps = 4
+const maxSteps = 4
 
 /** The split after some more steps. */
 export const splitAfter = ({ split = 0 }: PaneChoice, by: number): number =>
-  Math.max(-mostSteps, Math.min(split + by, mostSteps))
+  Math.max(-maxSteps, Math.min(split + by, maxSteps))
 
 /** Above and below the panes: the title, and the keys. */
 export const titleRows = 1

@@ -33,7 +33,7 @@ export type QuizAction =
 const end = Number.MAX_SAFE_INTEGER
 
 /** Longer than any number. */
-const longestAnswer = 30
+const maxAnswerLength = 30
 
 export const openedQuiz = ({
   task,
@@ -63,7 +63,7 @@ export const reduceQuiz = (quiz: QuizState, action: QuizAction): QuizState => {
       return { ...quiz, cursor: choice, marked }
     }
     case 'type':
-      return { ...quiz, typed: action.typed.slice(0, longestAnswer), scroll: end }
+      return { ...quiz, typed: action.typed.slice(0, maxAnswerLength), scroll: end }
     case 'give':
       // The learner has gone on to another question meanwhile. The answer is in the journal.
       if (quiz.question !== action.question) return quiz

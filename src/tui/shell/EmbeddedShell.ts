@@ -45,12 +45,12 @@ const resumeBelow = 64 * 1024
 const pieceSize = 8 * 1024
 
 /** How much the emulator answers to queries of programs until the next key: more would fill memory. */
-const longestReply = 64 * 1024
+const maxReplyBytes = 64 * 1024
 
 const carriageReturn = 0x0d
 
 /** How much input is kept until the shell is open, in bytes: as much as a terminal keeps of a line. */
-const longestEarlyInput = 4096
+const maxEarlyInputBytes = 4096
 
 /** Removed from pastes: control characters would act as keys, except line ends and tabs. */
 const controlKeys = /[^\P{Cc}\t\n\r]/gu
@@ -137,7 +137,7 @@ export class EmbeddedShell {
   /** Sends keys, and scrolls to the end. Keys for a shell that is still opening are sent when it is open. */
   write(keys: Buffer): void {
     if (this.#state.kind === 'opening') {
-      this.#earlyInput = Buffer.concat([this.#earlyInput, keys]).subarray(0, longestEarlyInput)
+      this.#earlyInput = Buffer.concat([this.#earlyInput, keys]).subarray(0, maxEarlyInputBytes)
     }
     if (this.#state.kind !== 'open') return
     this.scrollToEnd()
@@ -165,7 +165,7 @@ export class EmbeddedShell {
 
   /** Scrolls by lines, back for negative numbers. */
   scroll(by: number): void {
-    const back = Math.max(0, Math.min(this.#mostBack, this.#back - by))
+    const back = Math.max(0, Math.min(this.#maxBack, this.#back - by))
     if (back === this.#back) return
     this.#back = back
     this.#notify()
@@ -201,7 +201,7 @@ export class EmbeddedShell {
     this.#emulator.terminal.dispose()
   }
 
-  get #mostBack(): number {
+  get #maxBack(): number {
     return this.#emulator.isAlternate ? 0 : this.#emulator.terminal.buffer.active.baseY
   }
 
@@ -289,12 +289,12 @@ export class EmbeddedShell {
 
   #reply(text: string): void {
     this.#replied += text.length
-    if (this.#state.kind === 'open' && this.#replied <= longestReply) this.#shell?.write(Buffer.from(text))
+    if (this.#state.kind === 'open' && this.#replied <= maxReplyBytes) this.#shell?.write(Buffer.from(text))
   }
 
   #draw(): ShellScreen {
     const { active } = this.#emulator.terminal.buffer
-    const back = Math.min(this.#back, this.#mostBack)
+    const back = Math.min(this.#back, this.#maxBack)
     const { columns, rows } = this.#size
     const x = Math.min(active.cursorX, columns - 1)
     const y = active.cursorY + back

@@ -16,7 +16,7 @@ export interface KeyModes {
 }
 
 /** The longest paste, in bytes. */
-const longestPaste = 1024 * 1024
+const maxPasteBytes = 1024 * 1024
 
 const pasteEnd = '\u001b[201~'
 
@@ -103,14 +103,17 @@ export class KeySplitter {
     const end = all.indexOf(pasteEnd, Math.max(0, before.length - pasteEnd.length))
     if (end === -1) {
       // Of a text that is too long, enough is kept to find its end and to know that it was too long.
-      this.#paste = all.length <= 2 * longestPaste ? all : all.slice(0, longestPaste + 1) + all.slice(-pasteEnd.length)
+      this.#paste =
+        all.length <= 2 * maxPasteBytes ? all : all.slice(0, maxPasteBytes + 1) + all.slice(-pasteEnd.length)
       return ''
     }
     this.#paste = undefined
-    inputs.push(...pasted(all.slice(0, end), end <= longestPaste))
+    inputs.push(...pasted(all.slice(0, end), end <= maxPasteBytes))
     return all.slice(end + pasteEnd.length)
   }
 }
 
 const pasted = (bytes: string, isWhole: boolean): readonly ShellInput[] =>
-  bytes === '' ? [] : [{ kind: 'paste', text: Buffer.from(bytes.slice(0, longestPaste), 'latin1').toString(), isWhole }]
+  bytes === ''
+    ? []
+    : [{ kind: 'paste', text: Buffer.from(bytes.slice(0, maxPasteBytes), 'latin1').toString(), isWhole }]

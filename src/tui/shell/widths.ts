@@ -2,7 +2,7 @@ import type { IUnicodeVersionProvider } from '@xterm/headless'
 import { cellsOfCodePoint } from '../../terminal/cells.ts'
 
 /** No language puts more combining marks on one character. More would only fill memory. */
-const mostMarks = 8
+const maxMarks = 8
 
 /** The properties of a character as xterm packs them: whether it joins the one before, its width, and a count of ours. */
 const properties = (marks: number, width: number, joins: boolean): number => (marks << 3) | (width << 1) | Number(joins)
@@ -20,7 +20,7 @@ export const uiWidths: IUnicodeVersionProvider = {
   charProperties: (codePoint, preceding) => {
     const width = cellsOfCodePoint(codePoint)
     if (width > 0) return properties(0, width, false)
-    const joins = cellsIn(preceding) > 0 && marksIn(preceding) < mostMarks
+    const joins = cellsIn(preceding) > 0 && marksIn(preceding) < maxMarks
     return joins ? properties(marksIn(preceding) + 1, cellsIn(preceding), true) : properties(0, 1, false)
   }
 }

@@ -20,7 +20,7 @@ export interface NameSnapshotProps {
 }
 
 /** Longer than a name may be, so that a name that is too long is told to be so. */
-const longestName = 70
+const maxNameLength = 70
 
 /** The row of the name below the title. */
 const nameRow = 2
@@ -31,7 +31,7 @@ export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
   const { paint, language, size } = useUi()
   const { messages } = language
   const words = messages.tui.snapshots
-  const type = (text: string): void => props.onType(text.slice(0, longestName))
+  const type = (text: string): void => props.onType(text.slice(0, maxNameLength))
   useEveryKey((key) => {
     if (key === 'escape' || key === 'ctrl+c') props.onCancel()
     else if (key === 'backspace') type(Array.from(typed).slice(0, -1).join(''))

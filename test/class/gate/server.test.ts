@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { newCredentials } from '../../../src/class/enrol.ts'
-import { mostOperations } from '../../../src/class/gate/operations.ts'
+import { maxOperations } from '../../../src/class/gate/operations.ts'
 import { runGate } from '../../../src/class/gate/server.ts'
 import { makeCertificate } from '../../../src/host-services/certificate.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -66,7 +66,7 @@ describe('the gate of a desk', () => {
 
   it('counts commands that outlive their connections, until they end', async () => {
     const { engine, exec } = await gateWith(0, true)
-    const statuses = await Promise.all(Array.from({ length: mostOperations + 2 }, exec))
+    const statuses = await Promise.all(Array.from({ length: maxOperations + 2 }, exec))
     expect(statuses.filter((status) => status === 429)).toHaveLength(2)
     engine.waiting.shift()?.end('{"type":"sync","metadata":{}}')
     await expect.poll(exec, { timeout: 20_000 }).toBe(200)

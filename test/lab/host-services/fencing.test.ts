@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { PowerAction } from '../../../src/host-services/power.ts'
-import { mostActions, readFencing, recordFencing } from '../../../src/lab/host-services/fencing.ts'
+import { maxActions, readFencing, recordFencing } from '../../../src/lab/host-services/fencing.ts'
 
 let folder: string
 let path: string
@@ -34,14 +34,14 @@ describe('the fencing history', () => {
   })
 
   it('keeps only the latest actions', async () => {
-    const many = Array.from({ length: 2 * mostActions }, (_, index) => action(index))
+    const many = Array.from({ length: 2 * maxActions }, (_, index) => action(index))
     await recordFencing(path, action(0))
     await writeFile(path, many.map((each) => `${JSON.stringify(each)}\n`).join(''))
     await recordFencing(path, action(9999))
     const kept = await readFencing(path)
-    expect(kept).toHaveLength(mostActions)
+    expect(kept).toHaveLength(maxActions)
     expect(kept.at(-1)).toEqual(action(9999))
-    expect((await readFile(path, 'utf8')).split('\n').length).toBeLessThanOrEqual(mostActions + 1)
+    expect((await readFile(path, 'utf8')).split('\n').length).toBeLessThanOrEqual(maxActions + 1)
   })
 
   it('continues after an incomplete line of a killed process', async () => {

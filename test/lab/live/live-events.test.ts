@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { eventsBetween, mostEvents, record } from '../../../src/lab/live/live-events.ts'
+import { eventsBetween, maxEvents, record } from '../../../src/lab/live/live-events.ts'
 import { fingerprint, type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/pulse/live-system.ts'
 import type { Pulse } from '../../../src/probe/pulse/pulse.ts'
@@ -253,7 +253,7 @@ describe('the events that are kept', () => {
         for (const [index, [node, quorate]] of all.entries()) {
           events = record(events, [quorum(node, index * 5000, quorate)])
         }
-        expect(events.length).toBeLessThanOrEqual(mostEvents)
+        expect(events.length).toBeLessThanOrEqual(maxEvents)
         expect(events.toSorted((a, b) => a.at - b.at)).toEqual(events)
       })
     )

@@ -12,7 +12,7 @@ import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
 
 /** Characters. */
-const longestMessage = 20_000
+const maxMessageLength = 20_000
 
 /** Sends a message. One to a single learner is a reply, and lowers the hand. @returns whether the desk has it already */
 export const tell = async (
@@ -40,7 +40,7 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
         throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
       })
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
-    if (text === '' || text.length > longestMessage) throw callError('class-message', { most: longestMessage })
+    if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })
     const texts = context.messages.class
     const results = await eachLearner(context, work, learnersNamed(work.open.record, to), async (seat, learner) =>
       (await tell(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater

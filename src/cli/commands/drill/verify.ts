@@ -33,7 +33,7 @@ const proofText = (
   return `${proofMark(context, ok)}  ${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
 }
 
-const mostRounds = 20
+const maxRounds = 20
 
 /** The runs that `DRILL[/CAUSE[/REPAIR]]` names. */
 const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, seed: string): readonly Rehearsal[] => {
@@ -97,8 +97,8 @@ interface Options {
  */
 export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
   const rounds = Number(options.rounds ?? 1)
-  if (!(Number.isInteger(rounds) && rounds >= 1 && rounds <= mostRounds))
-    throw callError('option-number', { name: '--rounds', least: 1, most: mostRounds })
+  if (!(Number.isInteger(rounds) && rounds >= 1 && rounds <= maxRounds))
+    throw callError('option-number', { name: '--rounds', least: 1, most: maxRounds })
   const study = await openStudy(context.home, context.courseFolder)
   const { all } = await loadDrills(study.course)
   const isLive = !(options.record || options.replay)

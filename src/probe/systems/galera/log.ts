@@ -96,7 +96,7 @@ export const nothingLogged: Log = { problems: [], errors: [], donorError: undefi
 const consequence = /\[ERROR\] (?:Aborting|WSREP: Failed to load provider|WSREP: Failed to create a new provider .*)$/
 
 /** Most errors that are shown: the first one is the cause, and the next one may say more about it. */
-const mostErrors = 2
+const maxErrors = 2
 
 /** The first errors of the last start that had any. */
 const firstErrors = (lines: readonly string[]): readonly string[] => {
@@ -105,7 +105,7 @@ const firstErrors = (lines: readonly string[]): readonly string[] => {
   const errors = attempts.map((attempt) =>
     attempt.filter((line) => /\[ERROR\]|: rsync: /.test(line) && !consequence.test(line)).map(withoutTime)
   )
-  return [...new Set(errors.findLast((some) => some.length > 0) ?? [])].slice(0, mostErrors)
+  return [...new Set(errors.findLast((some) => some.length > 0) ?? [])].slice(0, maxErrors)
 }
 
 /** How long the failure of a donor matters, in seconds: a joiner that systemd starts again asks every few minutes. */

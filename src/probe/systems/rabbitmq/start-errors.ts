@@ -34,7 +34,7 @@ const bootFailed = /^BOOT FAILED =+ /
 /** The text that the broker prints around the reason: an introduction, and places in its code. */
 const around = /^BOOT FAILED =+ (?:(?:Error|Exception) during startup: )?| [a-z_]+:[\w$/<>-]+\/\d+, line \d+.*$/g
 
-const mostMessages = 4
+const maxMessages = 4
 
 /**
  * The broker's message about its last failed start: the errors of the process that gave up, or else the reason that it
@@ -58,7 +58,7 @@ export const readStartErrors = (lines: readonly string[], now: number, startedAg
     ({ at, process, text }) =>
       process === failure.process && at < failure.at && at > failure.at - 8 && !/^supervisor:/.test(text)
   )
-  return (before.length > 0 ? before : [failure]).slice(0, mostMessages).map(({ text }) => shorten(text))
+  return (before.length > 0 ? before : [failure]).slice(0, maxMessages).map(({ text }) => shorten(text))
 }
 
 const shorten = (text: string): string => text.replaceAll(around, '').replaceAll(/\s+/g, ' ').trim().slice(0, 400)
