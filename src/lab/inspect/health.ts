@@ -87,7 +87,7 @@ export const notRunning = (
   const count = (services: typeof saved, service: string): number =>
     nodeNames.filter((one) => services(one).includes(service)).length
   return saved(node).filter(
-    (service) => !isPassing(service) && !seen(node).includes(service) && count(seen, service) < count(saved, service)
+    (service) => !isTransient(service) && !seen(node).includes(service) && count(seen, service) < count(saved, service)
   )
 }
 
@@ -95,5 +95,5 @@ export const notRunning = (
  * Services that come and go with logins and sessions (ssh is started by its socket): their absence says nothing of
  * health.
  */
-const isPassing = (service: string): boolean =>
+const isTransient = (service: string): boolean =>
   /^(?:user@|session-|ssh$|systemd-(?:hostnamed|timedated|localed)$)/.test(service)
