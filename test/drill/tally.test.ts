@@ -18,7 +18,7 @@ const notice = (at: number, source: 'machines' | 'galera' | 'haproxy'): LogEntry
   text: { en: '', 'zh-CN': '' }
 })
 
-describe('the time line', () => {
+describe('the timeline', () => {
   it('shows the worst answer of each second', () => {
     const slow = { entry: 'operation', at: 3000, name: 'api', ms: 2000, period: 100, result: 'slow' } as const
     const oneFails = requests(1, 2, (index) => (index === 7 ? 'failed' : 'answered'))

@@ -16,7 +16,7 @@ const languages = [
   { locale: 'zh-CN', messages: zhCN }
 ] as const
 
-describe('the time line', () => {
+describe('the timeline', () => {
   it('has a column for each second, counted from the fault, with notices and commands on the same axis', () => {
     const { timeline } = tallyOf(
       { entry: 'mark', at: 3000, name: 'fault' },

@@ -104,7 +104,7 @@ describe('drills in the UI', () => {
     [{ columns: 60, rows: 16 }, 'en', false],
     [{ columns: 80, rows: 24 }, 'zh-CN', true],
     [{ columns: 120, rows: 36 }, 'en', true]
-  ] as const)('keep the time line above a shell in %o, %s', async (size, locale, unicode) => {
+  ] as const)('keep the timeline above a shell in %o, %s', async (size, locale, unicode) => {
     const window = await atDrills({ prepare: running, size, locale, unicode })
     await window.shows('===xxxxxxx')
     const { scrolled } = window.screen
@@ -118,7 +118,7 @@ describe('drills in the UI', () => {
     if (!unicode) expect(window.screen.text).toMatch(/^[\n -~]*$/)
   })
 
-  it('tell a screen reader the numbers in place of the time line', async () => {
+  it('tell a screen reader the numbers in place of the timeline', async () => {
     const window = await atDrills({ prepare: running, looks: { spoken: true } })
     await window.shows('Outage so far: 7.0 s. Failing or slow now: ask the API.')
     expect(window.screen.text).not.toContain('xxx')

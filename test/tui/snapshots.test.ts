@@ -64,7 +64,7 @@ const heldWork = () => {
   }
 }
 
-describe('the time line', () => {
+describe('the timeline', () => {
   it('opens by a key and by name, shows where now is, and leads back to the lab as it was', async () => {
     const window = await opened()
     await window.shows(
@@ -281,7 +281,7 @@ describe.each([
   { columns: 120, rows: 36 },
   { columns: 60, rows: 16 }
 ])('a window of $columns x $rows', (size) => {
-  it.each(['en', 'zh-CN'] as const)('holds every page of the time line, in %s', async (locale: Locale) => {
+  it.each(['en', 'zh-CN'] as const)('holds every page of the timeline, in %s', async (locale: Locale) => {
     const window = await open({
       size,
       locale,

@@ -51,7 +51,7 @@ const landmarks: Readonly<Record<string, RegExp>> = {
   keys: /all keys|全部按键/,
   actions: /Part of the name|输入名称/,
   'the set-up': /Three controllers|三个控制节点/,
-  'the time line': /untouched/,
+  'the timeline': /untouched/,
   'the shell': /controller1:~# tick/,
   'the live cluster': /Synced/,
   'a small window': /This window has|窗口只有/

@@ -31,7 +31,7 @@ export const run: CommandHandler<[string, string[]]> = async (context, target, g
   })
 }
 
-/** During a drill, commands are part of its time line. */
+/** During a drill, commands are part of its timeline. */
 const noteInDrill = async (
   { home, courseFolder }: CliContext,
   nodes: readonly NodeName[],

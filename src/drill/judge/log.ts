@@ -4,7 +4,7 @@ import { nodeNames } from '../../topology.ts'
 
 /** The entries of the log of a running drill. Times are milliseconds since 1970. */
 
-/** The rows of the time line that tell which system noticed something. */
+/** The rows of the timeline that tell which system noticed something. */
 export const noticeSources = [
   'machines',
   'corosync',

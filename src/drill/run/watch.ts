@@ -91,7 +91,7 @@ export const startRecorder = async (
 const clientLog = ({ lab }: Stage): string => join(lab.home.folder, 'drills', 'client.log')
 
 /**
- * Waits until the time line shows something, or for about `limit` milliseconds on the reference machine. Time in which the lab
+ * Waits until the timeline shows something, or for about `limit` milliseconds on the reference machine. Time in which the lab
  * host sleeps does not count.
  * @throws environment error `drill-client-ended`
  */

@@ -84,7 +84,7 @@ export const answerRows = (
 /** Most events in a text. */
 const shownEvents = 60
 
-/** Time line, events and errors of a recording. A screen reader gets only the words. */
+/** Timeline, events and errors of a recording. A screen reader gets only the words. */
 export const recordingRows = ({ timeline }: Recording, language: Language, page: MarkdownPage): readonly string[] => {
   const { messages } = language
   const { drill: words } = messages

@@ -16,7 +16,7 @@ export const failingNow = ({ tracks }: Timeline): readonly Track[] =>
 const pausesOf = ({ pauses }: Timeline, { drill }: Messages): readonly string[] =>
   pauses.length === 0 ? [] : [drill.paused(pauses.reduce((sum, { ms }) => sum + ms, 0))]
 
-/** The numbers of a running drill, which a screen reader gets in place of the time line. */
+/** The numbers of a running drill, which a screen reader gets in place of the timeline. */
 export const liveSentence = (timeline: Timeline, messages: Messages): string => {
   const { drill: words } = messages
   const failing = failingNow(timeline).map(({ name }) => words.operations[name])

@@ -12,7 +12,7 @@ export interface Sheet {
   readonly messages: Messages
 }
 
-/** One row of a time line: a label, and a character for each second. */
+/** One row of a timeline: a label, and a character for each second. */
 interface Lane {
   readonly label: string
   readonly at: (second: number) => string
@@ -119,7 +119,7 @@ export const latestRows = (
   return blockOf(timeline, lanes, from, to, sheet)
 }
 
-/** The whole time line in blocks below each other. Blocks in which nothing new happens are left out. */
+/** The whole timeline in blocks below each other. Blocks in which nothing new happens are left out. */
 export const wholeRows = (timeline: Timeline, sheet: Sheet): readonly string[] => {
   const lanes = lanesOf(timeline, sheet.messages)
   const width = Math.max(10, sheet.columns - labelWidth(sheet.messages))

@@ -138,7 +138,7 @@ When it is done: quorate drill finish. To give up: quorate drill abort`
       `When the same happened again, the outage was ${time(p.ms)}; a repaired cluster has ${time(p.budget)} at most.`,
     right: (answer: string) => `right: ${answer}`,
     first: (answer: string) => `at first: ${answer}`,
-    timeline: 'Time line',
+    timeline: 'Timeline',
     events: 'What happened when',
     moreEvents: (count: number) => `${count} more are in the recording: --json`,
     errors: 'What the client was told',

@@ -41,7 +41,7 @@ const headRows = 2
 /** From this height on, the users' report stays above the shell. */
 const roomForBoth = 32
 
-/** The running drill: the time line, and below it the users' report and a shell. */
+/** The running drill: the timeline, and below it the users' report and a shell. */
 export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const { live, shells, notice } = props
   const { drill } = live

@@ -47,7 +47,7 @@ export const vertical = '│'
 /** The same around the pane that has the keyboard. */
 export const heavyHorizontal = '━'
 export const heavyVertical = '┃'
-/** On the time line: a snapshot that led to the present state, one that a restore left behind, and the present state. */
+/** On the timeline: a snapshot that led to the present state, one that a restore left behind, and the present state. */
 export const milestoneIcons = {
   passed: { sign: '●', tone: 'good' },
   left: { sign: '○', tone: 'quiet' },

@@ -19,7 +19,7 @@ export interface SnapshotListProps {
   readonly commands: CommandHandlers
 }
 
-/** The time line, and details of the chosen snapshot. */
+/** The timeline, and details of the chosen snapshot. */
 export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListProps): ReactElement => {
   const ui = useUi()
   const { paint, language, size } = ui

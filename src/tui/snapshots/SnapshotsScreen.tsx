@@ -26,7 +26,7 @@ type Dialog =
   | { readonly kind: 'name'; readonly typed: string; readonly isSuggested: boolean }
   | { readonly kind: 'restore' | 'delete'; readonly milestone: Milestone }
 
-/** The snapshots as a time line: saves, restores and deletes them. */
+/** The snapshots as a timeline: saves, restores and deletes them. */
 export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | undefined => {
   const { lab, shells, notice, isVisible } = props
   const ui = useUi()

@@ -9,7 +9,7 @@ import { type ListRows, spokenList } from '../frame/spoken-list.ts'
 import { cursorSign, milestoneIcons } from '../frame/theme.ts'
 import type { Ui } from '../frame/ui.ts'
 
-/** The inputs for rows of the time line, besides the snapshots. */
+/** The inputs for rows of the timeline, besides the snapshots. */
 export interface TimelineSetting {
   readonly columns: number
   /** Milliseconds since 1970. */
@@ -71,7 +71,7 @@ const presentOf = ({ now }: Timeline, setting: TimelineSetting): string => {
   return now === undefined ? words.unknown : words[now.how]({ name: now.from, ago: agoOf(now.at, setting.now, locale) })
 }
 
-/** The time line for screen readers. */
+/** The timeline for screen readers. */
 export const spokenTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): ListRows => {
   const { columns, language } = setting
   const { list, left } = language.messages.tui.spoken

@@ -36,7 +36,7 @@ const checked = (lab: string, ...passing: string[]): JournalEvent => ({
 
 const of = ({ milestones }: Timeline, name: string) => milestones.find((milestone) => milestone.name === name)
 
-describe('the time line of snapshots', () => {
+describe('the timeline of snapshots', () => {
   it("distinguishes Quorate's own snapshots from the learner's, which belong to the open lab", () => {
     const record = recordWith(
       snapshot('untouched'),

@@ -65,7 +65,7 @@ const someSetting = fc
 /** A text without what wrapping may change. */
 const letters = (rows: readonly string[]): string => rows.join('').replaceAll(/\s/g, '')
 
-describe('the rows of the time line', () => {
+describe('the rows of the timeline', () => {
   it('show sign, name, what it is of, and where now is', () => {
     const timeline: Timeline = {
       milestones: [

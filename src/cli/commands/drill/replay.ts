@@ -14,10 +14,10 @@ import { fit } from '../../../terminal/cells.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../study.ts'
 
-/** The number of latest events below the moving time line. */
+/** The number of latest events below the moving timeline. */
 const shownEvents = 6
 
-/** Draws the time line second by second, in one place. */
+/** Draws the timeline second by second, in one place. */
 const play = async (context: CliContext, timeline: Timeline, speed: number): Promise<void> => {
   const { columns, messages, paint, job } = context
   const events = eventLines(timeline, context)
