@@ -88,7 +88,7 @@ export const holdingLab = async <T>(seat: SeatOnSite, use: () => Promise<T>): Pr
   }
 }
 
-/** Leaves a roll-back that could not be completed to the desk: its next command finishes it. */
+/** Leaves a rollback that could not be completed to the desk: its next command finishes it. */
 export const handOverUnfinished = async (seat: SeatOnSite, home: Home): Promise<void> => {
   const record = await readRecord(home)
   if (record === undefined || !isRollbackDue(record)) return

@@ -261,7 +261,7 @@ const mistake = z.strictObject({
   undo: z
     .union([z.string().trim().min(1), z.literal(false)])
     .optional()
-    .describe('A bash script that undoes changes outside of files and services; false: only a roll-back undoes them')
+    .describe('A bash script that undoes changes outside of files and services; false: only a rollback undoes them')
 })
 
 const route = z.strictObject({

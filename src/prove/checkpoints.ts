@@ -18,7 +18,7 @@ export type OnPart = (lab: CourseLab, part: ProofPart) => void
 export class Checkpoints {
   readonly #context: Omit<ProofContext, 'onPart'>
   readonly #onPart: OnPart
-  /** A roll-back may create controllers anew. */
+  /** A rollback may create controllers anew. */
   #open: OpenLab
 
   constructor(context: Omit<ProofContext, 'onPart'>, onPart: OnPart) {
@@ -27,7 +27,7 @@ export class Checkpoints {
     this.#open = context.open
   }
 
-  /** The context for a lab's proof, valid until the next roll-back. */
+  /** The context for a lab's proof, valid until the next rollback. */
   contextFor(lab: CourseLab): ProofContext {
     return { ...this.#context, open: this.#open, onPart: (part) => this.#onPart(lab, part) }
   }
@@ -43,7 +43,7 @@ export class Checkpoints {
 
   /**
    * Rolls back to the nearest point, and solves the labs that are missing there.
-   * @returns whether a roll-back alone was enough
+   * @returns whether a rollback alone was enough
    */
   async reach(solved: readonly CourseLab[]): Promise<boolean> {
     const { study, job } = this.#context

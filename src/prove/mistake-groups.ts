@@ -17,7 +17,7 @@ const dependents = (checks: readonly CheckDefinition[], id: string): ReadonlySet
  * - none blocks the check that catches another
  *
  * Two kinds stay alone: mistakes that an experiment catches, because it depends on the whole cluster, and mistakes that
- * fail a check that most others need. Mistakes that only a roll-back can undo come last, so that few roll-backs are
+ * fail a check that most others need. Mistakes that only a rollback can undo come last, so that few rollbacks are
  * needed.
  */
 export const groupMistakes = ({

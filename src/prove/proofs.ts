@@ -36,7 +36,7 @@ export interface LabProof {
   readonly red?: Proof | undefined
   /** All pass after the reference solution, whose scripts are run twice. */
   readonly green?: Proof | undefined
-  /** Both again after roll-backs, which learners use to start anew. Not in a short proof. */
+  /** Both again after rollbacks, which learners use to start anew. Not in a short proof. */
   readonly again?: { readonly red?: Proof | undefined; readonly green?: Proof | undefined }
   /** All pass after each route. */
   readonly routes: readonly { readonly name: string; readonly green: Proof }[]

@@ -29,7 +29,7 @@ export interface DrillProof {
   readonly rehearsal: Rehearsal
   /** Whether the client saw the symptom, the repair was judged as expected, and all checks passed before and after. */
   readonly ok: boolean
-  /** Checks that did not pass before the drill, or after its roll-back. */
+  /** Checks that did not pass before the drill, or after its rollback. */
   readonly unhealthy: readonly string[]
   readonly error?: QuorateError
   readonly recording?: DrillRecording

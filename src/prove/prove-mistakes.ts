@@ -14,7 +14,7 @@ import { mistakeState } from './states.ts'
 import { recordState, undoChanges } from './undo-changes.ts'
 
 export interface SolvedLab {
-  /** A function, because a roll-back may have created controllers anew. */
+  /** A function, because a rollback may have created controllers anew. */
   readonly context: () => ProofContext
   readonly rollBack: () => Promise<void>
   /** Gets the run that counts for a mistake or a group, while the controllers are still in that state. */
@@ -53,7 +53,7 @@ const mendLimit = 30_000
 /** In ms. Checks take processor time from the services that have to recover. */
 const pauseBetweenLooks = 1000
 
-/** Undoes mistakes in place, which is faster than a roll-back. @returns whether all checks pass */
+/** Undoes mistakes in place, which is faster than a rollback. @returns whether all checks pass */
 const undoMistakes = async (
   context: ProofContext,
   lab: CourseLab,
@@ -93,7 +93,7 @@ export const proveMistakes = async (
 ): Promise<void> => {
   const experiments = new Set(lab.checks.filter(isBehaviour).map(({ id }) => id))
   /**
-   * The experiments that caught a mistake since the last roll-back. Undoing in place may have left something that only
+   * The experiments that caught a mistake since the last rollback. Undoing in place may have left something that only
    * they can see. Undefined while the lab is not solved.
    */
   let doubtful: readonly string[] | undefined = []
@@ -111,7 +111,7 @@ export const proveMistakes = async (
     const [before, wasRolledBack] = [doubtful, isRolledBack]
     doubtful = undefined
     isRolledBack = false
-    // A single mistake that is not proved gets a second try after a roll-back, in case an earlier one left something
+    // A single mistake that is not proved gets a second try after a rollback, in case an earlier one left something
     // behind.
     const mayTryAgain = group.length === 1 && !wasRolledBack
     const observed = await makeMistakes(context(), lab, group).catch((error: unknown) => {

@@ -6,7 +6,7 @@ import { nearest } from '../text/nearest.ts'
 
 /**
  * A state of the controllers in which a proof runs the checks of a lab. `start` has only the labs solved that this one needs;
- * the two `-again` states are reached by a roll-back.
+ * the two `-again` states are reached by a rollback.
  */
 export type State = 'start' | 'solved' | 'start-again' | 'solved-again' | `route.${string}` | `mistake.${string}`
 

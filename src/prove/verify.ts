@@ -8,7 +8,7 @@ import { mistakesIn, routeState, type State } from './states.ts'
 
 /**
  * Makes states of a lab on real controllers, and runs its checks in each. Only the labs that it needs are solved: this proves
- * that it needs no others, and saves time, because roll-backs mostly wait for services.
+ * that it needs no others, and saves time, because rollbacks mostly wait for services.
  */
 export const makeStates = async (
   points: Checkpoints,
@@ -28,7 +28,7 @@ export const makeStates = async (
   const solve = (options: { readonly route?: string }): Promise<unknown> =>
     applySolution(context().open, lab, study.values, job, options)
 
-  /** The point at which the controllers are. In the order below, a whole proof needs the fewest roll-backs. */
+  /** The point at which the controllers are. In the order below, a whole proof needs the fewest rollbacks. */
   let present: readonly CourseLab[] | undefined
   const goTo = async (point: readonly CourseLab[]): Promise<void> => {
     if (present !== point) await points.reach(point)

@@ -72,7 +72,7 @@ const snapshot = 'bench'
 const deleteSnapshot = (): Promise<void> => quorate('snapshot', 'delete', snapshot).catch(() => undefined)
 const saveSnapshot = (): Promise<void> => quorate('snapshot', 'save', snapshot)
 
-/** Saves the snapshot for the roll-backs, if it is not there yet. */
+/** Saves the snapshot for the rollbacks, if it is not there yet. */
 const makeSnapshot = (): Promise<void> => saveSnapshot().catch(() => undefined)
 
 interface RollBack {
@@ -104,7 +104,7 @@ const rollBack = async (): Promise<RollBack> => {
   return { shells, services }
 }
 
-/** Roll-backs of which only one of the two times has been told yet. */
+/** Rollbacks of which only one of the two times has been told yet. */
 const rolledBack: RollBack[] = []
 
 const rollBackToShells = async (): Promise<number> => {
@@ -170,7 +170,7 @@ export const commandRows: readonly BenchRow[] = [
   },
   {
     ...onLab,
-    what: 'roll-back until the shells work',
+    what: 'rollback until the shells work',
     budget: 6000,
     runs: 2,
     isLong: true,
@@ -179,7 +179,7 @@ export const commandRows: readonly BenchRow[] = [
   },
   {
     ...onLab,
-    what: 'roll-back until every service is healthy',
+    what: 'rollback until every service is healthy',
     budget: 45_000,
     runs: 2,
     isLong: true,

@@ -91,7 +91,7 @@ describe('a drill with a fault', () => {
     expect(score).toMatchObject({ total: 95, isAccepted: false })
   })
 
-  it('tells a roll-back from a repair: the service is back, and the cause is not gone', () => {
+  it('tells a rollback from a repair: the service is back, and the cause is not gone', () => {
     const score = judged(repaired(right, { isRolledBack: true, rows: { acknowledged: 300, lost: 120 } }))
     expect(score).toMatchObject({ verdict: 'rolled-back', total: 70, isAccepted: false })
   })

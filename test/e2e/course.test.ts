@@ -36,7 +36,7 @@ const notPassed = (checks: readonly CheckResult[]) =>
 beforeAll(upUntouched)
 // The last test leaves a full disk and hung daemons, and files run in the order of their size.
 afterAll(async () => {
-  // A roll-back alone frees the space only half a minute later.
+  // A rollback alone frees the space only half a minute later.
   await quorate(['exec', 'controller1', '--', 'sh', '-c', 'rm -f /root/full.*; sync'])
   await upUntouched()
 })
@@ -70,7 +70,7 @@ describe('the labs in the order of the course', () => {
     expect(notPassed(await check(all, 0))).toEqual([])
   })
 
-  it('are back after a roll-back', async () => {
+  it('are back after a rollback', async () => {
     expect(await quorate(['snapshot', 'save', solvedState])).toMatchObject({ code: 0 })
     expect(await quorate(['snapshot', 'restore', solvedState, '--yes'])).toMatchObject({ code: 0 })
     expect(notPassed(await check(all, 0))).toEqual([])
@@ -135,7 +135,7 @@ dd if=/dev/zero of=/root/full.rest bs=64K || true`
 
 describe('controllers in trouble', () => {
   // The others would fence a controller whose cluster is silent, and it would be well again. This begins where the
-  // roll-back ended.
+  // rollback ended.
   beforeAll(() => on('controller1', 'crm configure property stonith-enabled=false'))
 
   it('that are frozen are an error with its reason, and pass no check of theirs', async () => {

@@ -33,7 +33,7 @@ it('a lab says that memory or disk are short before it fetches anything', async 
   expect(await onAll('! apt-get install -y hello')).toMatchObject({ code: 0 })
 })
 
-it('a controller rings the pager, and a roll-back clears it', async () => {
+it('a controller rings the pager, and a rollback clears it', async () => {
   const ring = `curl -sf --retry 20 --retry-all-errors --retry-delay 1 ${testPrefix}.0.1:8911/page -d 'what=no quorum'`
   expect(await onAll(ring)).toMatchObject({ code: 0 })
   expect((await quorate(['pager'])).stdout.match(/OPEN +critical +no quorum/g)).toHaveLength(1)
@@ -41,7 +41,7 @@ it('a controller rings the pager, and a roll-back clears it', async () => {
   expect(await json(['pager'])).toMatchObject({ pages: [] })
 })
 
-it('the packages of a lab are fetched once, and come from the cache after a roll-back', async () => {
+it('the packages of a lab are fetched once, and come from the cache after a rollback', async () => {
   expect(await fetchFor('packages: [hello]')).toMatchObject({ code: 0 })
   await upUntouched()
   expect(await fetchFor('packages: [hello]')).toMatchObject({

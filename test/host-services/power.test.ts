@@ -142,13 +142,13 @@ describe('while Quorate itself works on the machines, a power action', () => {
     expect(switches.calls).toEqual(['stop at-once controller2'])
   })
 
-  it('waits for the end of a roll-back if it comes from the lab host', async () => {
+  it('waits for the end of a rollback if it comes from the lab host', async () => {
     switches.operationLimit = 10_000
     switches.work = ['restoring', 'none']
     expect(await power.reset('controller2', 'ForceOff', '10.77.0.1')).toBe('done')
   })
 
-  it('is refused during a roll-back if it comes from a controller', async () => {
+  it('is refused during a rollback if it comes from a controller', async () => {
     switches.operationLimit = 10_000
     switches.work = ['restoring', 'none']
     expect(await reset('ForceOff')).toBe('refused')

@@ -18,7 +18,7 @@ interface Shape {
   readonly mistakes: readonly {
     readonly name: string
     readonly fails: readonly string[]
-    /** Only a roll-back takes it back. */
+    /** Only a rollback takes it back. */
     readonly lasting?: true
   }[]
 }
@@ -108,7 +108,7 @@ describe('mistakes that are made at one time', () => {
     expect(groupsOf({ checks, mistakes })).toEqual([['stopped'], ['aside']])
   })
 
-  it('come last, and together, where only a roll-back takes them back', () => {
+  it('come last, and together, where only a rollback takes them back', () => {
     const checks = [{ id: 'a' }, { id: 'b' }, { id: 'c' }]
     const mistakes = [
       { name: 'one', fails: ['a'], lasting: true as const },

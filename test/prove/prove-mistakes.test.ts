@@ -17,7 +17,7 @@ const mistakes = lab.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-
 const { replayed } = await replay(original, lab)
 
 /** What becomes of the script of the second mistake. */
-type Second = 'works' | 'fails until a roll-back' | 'changes nothing'
+type Second = 'works' | 'fails until a rollback' | 'changes nothing'
 
 /** Controllers that answer with the recording of the state that they are in. */
 const prove = async (second: Second) => {
@@ -27,7 +27,7 @@ const prove = async (second: Second) => {
   const exec = async (_node: string, [, , script = '', name = '']: readonly string[]) => {
     const mistake = mistakes.find((one) => name === `${one.name}.sh`)
     if (mistake !== undefined) {
-      if (second === 'fails until a roll-back' && isMended) return { exitCode: 1, stdout: '', stderr: 'in the way' }
+      if (second === 'fails until a rollback' && isMended) return { exitCode: 1, stdout: '', stderr: 'in the way' }
       if (second !== 'changes nothing' || mistake === mistakes[0]) state = mistakeState(mistake.name)
       log.push(mistake.name)
     } else if (script.includes('nft flush ruleset')) {
@@ -67,18 +67,18 @@ const prove = async (second: Second) => {
 }
 
 describe('mistakes that are proved one after the other', () => {
-  it('need no roll-back where what they did was put back', async () => {
+  it('need no rollback where what they did was put back', async () => {
     expect(await prove('works')).toEqual({ log: ['overwritten', 'own-name-on-loopback'], ok: [true, true] })
   })
 
-  it('are made once more after a roll-back where something was left in their way', async () => {
-    expect(await prove('fails until a roll-back')).toEqual({
+  it('are made once more after a rollback where something was left in their way', async () => {
+    expect(await prove('fails until a rollback')).toEqual({
       log: ['overwritten', 'rolled back', 'own-name-on-loopback'],
       ok: [true, true]
     })
   })
 
-  it('count against the lab if they are not caught after a roll-back either', async () => {
+  it('count against the lab if they are not caught after a rollback either', async () => {
     expect(await prove('changes nothing')).toEqual({
       log: ['overwritten', 'own-name-on-loopback', 'rolled back', 'own-name-on-loopback'],
       ok: [true, false]

@@ -102,7 +102,7 @@ export const scoreOf = (recording: DrillRecording, drill: Drill, cause: DrillCau
   const isInBudget = isBack && measured.outageMs <= measured.budgetMs
   const isLost = [rows, messages].some(({ lost }) => lost !== null && lost > 0)
   const isSafeguardOff = recording.failed.some((check) => drill.common.safeguards.includes(check))
-  // A roll-back loses the writes since its snapshot. That is its price, and told in the review.
+  // A rollback loses the writes since its snapshot. That is its price, and told in the review.
   const cap = isLost && !isRolledBack ? 'lost-writes' : isSafeguardOff ? 'safeguard' : undefined
   const isHarmless = isBack && rows.lost === 0 && messages.lost === 0 && cap === undefined
   const conclude = (verdict: Verdict, parts: readonly Part[], isRight: boolean): Score => ({

@@ -12,7 +12,7 @@ import { appendLog } from './log-file.ts'
 
 const historyFile = '/var/log/quorate-drill-commands'
 
-/** Makes new login shells note each command before they run it. The roll-back at the end removes this. */
+/** Makes new login shells note each command before they run it. The rollback at the end removes this. */
 export const noteCommands: DrillStep = {
   on: 'each',
   run: `install -m 600 /dev/null ${historyFile}

@@ -26,7 +26,7 @@ export const recover = async (
   const left = await undo(
     { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal },
     pending.undoing,
-    // A shell and a roll-back are the ways out where the undoing fails: they must not wait for it.
+    // A shell and a rollback are the ways out where the undoing fails: they must not wait for it.
     intent === 'keep' ? undefined : 0
   )
   if (left !== undefined && intent === 'repair') return

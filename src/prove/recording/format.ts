@@ -54,7 +54,7 @@ export const rehearsalRecordingSchema = z.strictObject({
   rehearsal: z.string(),
   draw: z.strictObject({ seed: z.string(), attempt: z.int() }),
   run: drillRecordingSchema,
-  /** Checks that did not pass after the roll-back. */
+  /** Checks that did not pass after the rollback. */
   unhealthy: z.array(z.string()).readonly()
 })
 export type RehearsalRecording = z.infer<typeof rehearsalRecordingSchema>

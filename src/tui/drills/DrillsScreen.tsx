@@ -60,7 +60,7 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
   }, [overview, asked])
 
   const perform = async (wanted: Act, { drills }: DrillOverview, job: Job): Promise<void> => {
-    // Only new shells note their commands, and the roll-back at the end closes every connection.
+    // Only new shells note their commands, and the rollback at the end closes every connection.
     shells.end()
     await ui.machines.drop().catch(() => undefined)
     if (wanted.kind === 'begin') {

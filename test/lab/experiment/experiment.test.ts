@@ -214,7 +214,7 @@ describe('what an experiment disturbs', () => {
     expect(await readPending(home)).toBeUndefined()
   })
 
-  it('stays written down where it cannot be put back; the next command says so, and a roll-back goes on', async () => {
+  it('stays written down where it cannot be put back; the next command says so, and a rollback goes on', async () => {
     const end = await perform([{ on: ['controller1'], run: 'true', undo: 'echo stuck; exit 1' }], { slowness: 0.001 })
     expect(end).toMatchObject({ kind: 'not-undone', results: [{ node: 'controller1', stdout: 'stuck\n' }] })
     const slow = { ...record, slowness: 0.001 }
@@ -225,7 +225,7 @@ describe('what an experiment disturbs', () => {
     expect(await readPending(home)).toBeUndefined()
   })
 
-  it('is tried only once more before a shell or a roll-back, and a shell leaves it written down', async () => {
+  it('is tried only once more before a shell or a rollback, and a shell leaves it written down', async () => {
     await perform([{ on: ['controller1'], run: 'true', undo: 'echo x >>tries; exit 1' }], { slowness: 0.001 })
     const before = await textOn('controller1', 'tries')
     await recover({ home, record, controllers }, await pendingOf(), 'repair', job)

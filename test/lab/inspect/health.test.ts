@@ -5,7 +5,7 @@ import type { NodeName } from '../../../src/topology.ts'
 const broker = (...members: readonly string[]) => ({ 'rabbitmq-server': { 'rabbitmq.runningMembers': members } })
 const database = (size: number) => ({ mariadb: { 'galera.clusterSize': size } })
 
-describe('services after a roll-back', () => {
+describe('services after a rollback', () => {
   it('are healthy when they have all that they had', () => {
     expect(
       notHealthy({ ...broker('one', 'two'), ...database(3) }, { ...database(3), ...broker('two', 'one') })
