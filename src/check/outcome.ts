@@ -34,7 +34,7 @@ export interface OwnWords {
 }
 
 /**
- * A difference in the set-up of a controller on which a check failed. It may be the cause of the failure; nothing says that it
+ * A difference in the setup of a controller on which a check failed. It may be the cause of the failure; nothing says that it
  * is.
  */
 export interface Difference {

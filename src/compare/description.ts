@@ -3,7 +3,7 @@ import { type ProbeId, probeOf } from '../probe/registry.ts'
 import { linesOf } from './lines.ts'
 
 /**
- * The set-up of a controller, as lines by place: configuration files by their path, and `places`. Secrets are replaced.
+ * The setup of a controller, as lines by place: configuration files by their path, and `places`. Secrets are replaced.
  */
 export type Description = Readonly<Record<string, readonly string[]>>
 
@@ -49,7 +49,7 @@ show("sockets", scalar qx(ss -Hltnp 2>/dev/null));
 show("packages", scalar qx(dpkg-query -W -f '\${db:Status-Status} \${Package} \${Version}\\n' 2>/dev/null));
 `
 
-/** Shell text that prints the set-up of a controller, as far as some probes are about it. */
+/** Shell text that prints the setup of a controller, as far as some probes are about it. */
 export const descriptionScript = (probes: readonly ProbeId[]): string =>
   `timeout 5 perl -e ${quote(reader)} ${patternsOf(probes).map(quote).join(' ')} 2>/dev/null </dev/null\n`
 

@@ -235,7 +235,7 @@ const question = z.discriminatedUnion(
   form('question-kind')
 )
 
-/** A wrong set-up. `mistakes/<name>.sh` makes it on the solved lab, on the controllers of `on`. */
+/** A wrong setup. `mistakes/<name>.sh` makes it on the solved lab, on the controllers of `on`. */
 const mistake = z.strictObject({
   name: id.describe('Its script is mistakes/<name>.sh, run after the reference solution'),
   on: z.array(nodeName).min(1).describe('The controllers that the script runs on'),
@@ -275,7 +275,7 @@ export const labSchema = z.strictObject({
   title: text,
   summary: text.describe('One or two sentences for the list of labs'),
   minutes: z.int().min(1).describe('How long a learner takes'),
-  needs: z.array(id).default([]).describe('Earlier labs whose set-up this one builds on'),
+  needs: z.array(id).default([]).describe('Earlier labs whose setup this one builds on'),
   needsExperiments: z
     .literal(true)
     .optional()
@@ -298,7 +298,7 @@ export const labSchema = z.strictObject({
   mistakes: z
     .array(mistake)
     .default([])
-    .describe('Wrong set-ups that the checks must catch; `quorate verify` proves it. Each check needs one'),
+    .describe('Wrong setups that the checks must catch; `quorate verify` proves it. Each check needs one'),
   routes: z.array(route).default([]).describe('Other right ways to do the tasks, which the checks must accept')
 })
 

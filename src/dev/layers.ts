@@ -76,7 +76,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has the screen of snapshots',
     imports: ['tui/shell', 'tui/work', 'tui/frame', 'lab', 'course', 'engine', 'terminal']
   },
-  'tui/setup': { job: 'has the screen of the set-up', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
+  'tui/setup': { job: 'has the screen of the setup', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
   'tui/quiz': { job: 'has the questions', imports: ['tui/frame', 'lab', 'course', 'markdown', 'terminal'] },
   'tui/cluster': { job: 'has the live cluster', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },
   'tui/shell': { job: 'has the shells in the UI', imports: ['tui/frame', 'process', 'markdown', 'terminal'] },

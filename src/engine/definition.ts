@@ -9,7 +9,7 @@ export interface EngineFolders {
   readonly machines: string
 }
 
-/** The size of a step of the set-up, in bytes. */
+/** The size of a step of the setup, in bytes. */
 export interface Cost {
   readonly download: number
   readonly disk: number
@@ -29,7 +29,7 @@ export interface EngineDefinition {
     readonly image: Cost
     readonly controllers: Cost
   }
-  /** Findings of `doctor` that decide the steps of the set-up. Others are only shown. */
+  /** Findings of `doctor` that decide the steps of the setup. Others are only shown. */
   readonly findings: {
     /** Name missing packages. */
     readonly packages: readonly DoctorFindingId[]

@@ -1,12 +1,12 @@
 // Tells whether packages and build are up to date. It compares contents, because a checkout changes file times. The stamp is
-// written last, inside the product, so an interrupted set-up leaves none.
+// written last, inside the product, so an interrupted setup leaves none.
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * @typedef {object} Product a result of the set-up
+ * @typedef {object} Product a result of the setup
  * @property {string} stampFile
  * @property {readonly string[]} madeFrom files and folders
  * @property {string} madeFor anything else that decides the result

@@ -1,4 +1,4 @@
-// The texts of the set-up. They are not in the catalogues of src/i18n, because Node may still be too old to read TypeScript.
+// The texts of the setup. They are not in the catalogues of src/i18n, because Node may still be too old to read TypeScript.
 
 const english = {
   /** @type {(p: { has: string, needs: string, brings: string, folder: string }) => string} */

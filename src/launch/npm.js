@@ -1,4 +1,4 @@
-// Runs npm for the set-up.
+// Runs npm for the setup.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

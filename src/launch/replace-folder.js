@@ -1,5 +1,5 @@
-// Set-up makes a folder aside and moves it into place when it is complete. So an interruption leaves nothing half-made, and
-// two set-ups at once do not disturb each other: the later one wins.
+// Setup makes a folder aside and moves it into place when it is complete. So an interruption leaves nothing half-made, and
+// two setups at once do not disturb each other: the later one wins.
 
 import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -17,7 +17,7 @@ const isRunning = (pid) => {
 }
 
 /**
- * Removes the unfinished folders of set-ups that were killed.
+ * Removes the unfinished folders of setups that were killed.
  * @param {string} cache
  */
 const removeLeftovers = (cache) => {
@@ -27,7 +27,7 @@ const removeLeftovers = (cache) => {
     try {
       rmSync(join(cache, name), { recursive: true, force: true })
     } catch {
-      // A process that it started still writes there. A later set-up will remove it.
+      // A process that it started still writes there. A later setup will remove it.
     }
   }
 }

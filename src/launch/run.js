@@ -31,7 +31,7 @@ const node = hasNode ? process.execPath : fetchedNode(root)
 const environment = hasNode ? process.env : { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
 
 /**
- * @typedef {object} Step a step of the set-up, done completely or not at all
+ * @typedef {object} Step a step of the setup, done completely or not at all
  * @property {() => boolean} isDone
  * @property {() => Promise<void>} make
  */

@@ -1,8 +1,8 @@
-// Explains errors of the set-up.
+// Explains errors of the setup.
 
 import { accessSync, constants } from 'node:fs'
 
-/** Ends the set-up. The message is for the person; it is empty if everything is said, or after an interruption. */
+/** Ends the setup. The message is for the person; it is empty if everything is said, or after an interruption. */
 export class SetupFailed extends Error {
   /**
    * @param {number} exitCode
@@ -32,7 +32,7 @@ export const isWritable = (folder) => {
 /**
  * Explains an error of the system; any other error stays as it is.
  * @param {unknown} error
- * @param {string} folder the folder that set-up writes to
+ * @param {string} folder the folder that setup writes to
  * @param {import('./messages.js').Messages} messages
  */
 export const setupErrorOf = (error, folder, messages) => {
@@ -45,7 +45,7 @@ export const setupErrorOf = (error, folder, messages) => {
 }
 
 /**
- * Runs a part of the set-up, and prints what failed.
+ * Runs a part of the setup, and prints what failed.
  * @param {string} folder the folder that it writes to
  * @param {import('./messages.js').Messages} messages
  * @param {() => Promise<number>} work

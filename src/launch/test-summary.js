@@ -2,7 +2,7 @@ import { relative } from 'node:path'
 
 /**
  * The last line of `npm test`, for people and for tools that read only that line.
- * A run that broke without a failed test (a file that does not load, a set-up that throws, no report at all) counts as
+ * A run that broke without a failed test (a file that does not load, a setup that throws, no report at all) counts as
  * one failure, and so does a run without tests.
  * @param {{ numPassedTests: number, numFailedTests: number, numPendingTests: number, numTodoTests: number } | undefined} report
  *   vitest's JSON report, if it wrote one

@@ -15,7 +15,7 @@ const size = { columns: 120, rows: 36 }
 /** In milliseconds: who waits longer has found a defect. */
 const patience = 60_000
 
-/** Of the UI without machines: with the record of a lab, which nobody reaches for, it does not begin with the set-up. */
+/** Of the UI without machines: with the record of a lab, which nobody reaches for, it does not begin with the setup. */
 const environment = environmentOf('bench-ui-home')
 
 let ui: Terminal | undefined

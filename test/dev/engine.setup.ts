@@ -24,7 +24,7 @@ const decide = async (): Promise<EngineVerdict> => {
 }
 
 const leftOut: Readonly<Record<string, string>> = {
-  smoke: 'The smoke test on real controllers (set-up, checks, snapshots, grading, the UI)',
+  smoke: 'The smoke test on real controllers (setup, checks, snapshots, grading, the UI)',
   e2e: 'The end-to-end tests on real controllers'
 }
 

@@ -28,7 +28,7 @@ const npmStart = () => {
   const terminal = openTerminal(['-tt', ...host.ssh, command], { columns: 120, rows: 40 }, process.env, 'ssh')
   onTestFinished(() => terminal.kill('SIGKILL'))
   const text = (): string => terminal.text().replace(/\s+/g, ' ')
-  /** Fails at once where the set-up does. */
+  /** Fails at once where the setup does. */
   const shows = async (wanted: string): Promise<string> => {
     await terminal.until(() => text().includes(wanted) || /Enter (?:tries|examines) again/.test(text()), patience)
     expect(text()).toContain(wanted)

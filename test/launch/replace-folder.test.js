@@ -22,7 +22,7 @@ const content = (root) => readFileSync(join(root, 'place', 'file'), 'utf8')
 /** @param {string} root */
 const leftovers = (root) => readdirSync(join(root, '.cache'))
 
-describe('a folder that set-up replaces', () => {
+describe('a folder that setup replaces', () => {
   it('appears where there was none', async () => {
     const root = folderWith({})
     await replaceFolder(root, 'deep/place', making(root, 'new'))
@@ -49,7 +49,7 @@ describe('a folder that set-up replaces', () => {
     expect(leftovers(root)).toEqual([])
   })
 
-  it('is cleared of what killed set-ups left, but not of what others are at work on', async () => {
+  it('is cleared of what killed setups left, but not of what others are at work on', async () => {
     const killed = spawnSync(process.execPath, ['--eval', '']).pid
     const root = folderWith({
       [`.cache/unfinished-${killed}/node_modules/half`]: '',

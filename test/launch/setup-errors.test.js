@@ -13,7 +13,7 @@ const messages = messagesFor({ LANG: 'C.UTF-8' })
  */
 const systemError = (code) => Object.assign(new Error(`${code}: some messages, write`), { code, syscall: 'write' })
 
-describe('an error that the system gives set-up', () => {
+describe('an error that the system gives setup', () => {
   it.each(['ENOSPC', 'EDQUOT'])('is a full disk: %s', (code) => {
     const folder = folderWith({})
     expect(setupErrorOf(systemError(code), folder, messages)).toEqual(new SetupFailed(3, messages.diskFull({ folder })))

@@ -64,12 +64,12 @@ describe('the first run of a user who is not root', () => {
     'absent'
   )
 
-  it('has one plan, and asks for the password once, also where the set-up has to be tried again', async () => {
+  it('has one plan, and asks for the password once, also where the setup has to be tried again', async () => {
     const window = await open(asUser)
     const done: string[] = []
     window.asRoot = async () => void done.push('root')
     window.setUp = async () => {
-      if (done.push('set-up') === 2) throw environmentError('engine-busy', {})
+      if (done.push('setup') === 2) throw environmentError('engine-busy', {})
       return []
     }
     await window.shows('Ask once for your password', 'Install packages', 'Enter does all this.')
@@ -77,7 +77,7 @@ describe('the first run of a user who is not root', () => {
     await window.shows('has not answered in time')
     window.press(key.enter)
     await window.shows('The three controllers are running.')
-    expect(done).toEqual(['root', 'set-up', 'set-up'])
+    expect(done).toEqual(['root', 'setup', 'setup'])
   })
 })
 
@@ -205,7 +205,7 @@ describe('the first run', () => {
   })
 })
 
-describe('the set-up by its key', () => {
+describe('the setup by its key', () => {
   it('shows what is there, also where nothing is to be done', async () => {
     const window = await Window.open({ lab: 'quorum' })
     window.survey = async () => ready
@@ -234,7 +234,7 @@ describe.each([
   { columns: 120, rows: 36 },
   { columns: 60, rows: 16 }
 ])('a window of $columns x $rows', (size) => {
-  it.each(['en', 'zh-CN'] as const)('holds the whole set-up, in %s', async (locale) => {
+  it.each(['en', 'zh-CN'] as const)('holds the whole setup, in %s', async (locale) => {
     const zh = locale === 'zh-CN'
     const window = await open(undefined, { size, locale })
     const { screen } = window

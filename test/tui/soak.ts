@@ -50,7 +50,7 @@ const landmarks: Readonly<Record<string, RegExp>> = {
   questions: /Question \d|第 \d/,
   keys: /all keys|全部按键/,
   actions: /Part of the name|输入名称/,
-  'the set-up': /Three controllers|三个控制节点/,
+  'the setup': /Three controllers|三个控制节点/,
   'the timeline': /untouched/,
   'the shell': /controller1:~# tick/,
   'the live cluster': /Synced/,

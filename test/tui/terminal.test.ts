@@ -28,7 +28,7 @@ const isClean = (terminal: Terminal): Promise<void> => {
 
 const openShell = async (): Promise<{ terminal: Terminal; folder: string }> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-terminal-'))
-  // With the record of a lab it does not begin with the set-up.
+  // With the record of a lab it does not begin with the setup.
   await writeRecord(homeOf({ QUORATE_HOME: folder }), newRecord('lxd', '10.77'))
   const terminal = openTerminal(
     ['--norc', '--noprofile', '-i'],

@@ -159,7 +159,7 @@ export interface WindowOptions {
   readonly unicode?: boolean
   readonly looks?: PaintOptions
   readonly course?: 'screens' | 'questions' | 'experiments' | 'shipped'
-  /** Whether the set-up comes first. */
+  /** Whether the setup comes first. */
   readonly setup?: UiStart['setup']
   /** Fills the home before the UI opens. */
   readonly prepare?: (home: Home) => Promise<void>

@@ -94,7 +94,7 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
 
 /** Begins or ends the exam for the terminal UI, which has been left for that. @returns the lab to open next */
 export const betweenUis = async (called: CliContext): Promise<string | undefined> => {
-  // `--yes` was for the set-up: it must not start or end an exam.
+  // `--yes` was for the setup: it must not start or end an exam.
   const context = { ...called, yes: false }
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const hasAgreed = await stepOfExam(context, (await examNow()) !== undefined)

@@ -17,7 +17,7 @@ export const canShowUi = ({ interactive, json }: CliContext): boolean =>
 interface Opening {
   /** The lab to open; without one, the list of labs. */
   readonly lab?: string | undefined
-  /** Whether to begin with the set-up of the controllers. */
+  /** Whether to begin with the setup of the controllers. */
   readonly beginsWithSetup: boolean
   /** Opens the drills, and begins one of them. */
   readonly drills?: UiStart['drills']
@@ -100,7 +100,7 @@ interface LearnOptions {
 }
 
 /**
- * `quorate [learn] [LAB]`: opens the terminal UI, with the set-up if there is no lab yet. Without a terminal it prints the
+ * `quorate [learn] [LAB]`: opens the terminal UI, with the setup if there is no lab yet. Without a terminal it prints the
  * list of labs or the lesson.
  */
 export const run: CommandHandler<[string?, LearnOptions?]> = async (context, lab, { screenReader, mouse } = {}) => {

@@ -50,7 +50,7 @@ export const check = {
   outcomes: { pass: 'passed', fail: 'FAILED', 'not-yet': 'not yet', blocked: 'waiting', error: 'ERROR' },
   /** Title above what a system itself says about a failure. */
   ownWords: 'In its own words',
-  /** Where the set-up of a controller differs. `+` stands before lines that only it has, `-` before those that it lacks. */
+  /** Where the setup of a controller differs. `+` stands before lines that only it has, `-` before those that it lacks. */
   differences: {
     title: 'Differences that may be the cause',
     others: (p: { node: string; place: string }) => `${p.node} differs from the two others in ${p.place}`,

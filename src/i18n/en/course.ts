@@ -181,7 +181,7 @@ controllers. On each of them:`,
     tasks: 'The steps of the lab, in order. Each task has a section in the lessons and a script in solution/.',
     checks: 'The required state of the controllers after each task.',
     quiz: 'Questions about the lesson.',
-    mistakes: 'Wrong set-ups that the checks must catch: scripts in mistakes/, run after the solution.',
+    mistakes: 'Wrong setups that the checks must catch: scripts in mistakes/, run after the solution.',
     routes: 'Other right ways, which the checks must accept: scripts in routes/, in place of those in solution/.'
   }
 } as const

@@ -50,7 +50,7 @@ export const doctorErrors = {
     fix: 'Run: quorate doctor --fix, which adds you. Then repeat the command.'
   }),
   'root-needed': (p: { command: string }) => ({
-    message: 'The part of the set-up that needs root was not done.',
+    message: 'The part of the setup that needs root was not done.',
     fix: `Try again, or let an administrator run this once as root: ${p.command}`
   }),
   'user-not-admitted': (p: { user: string; group: string; detail: string }) => ({

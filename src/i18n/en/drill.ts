@@ -222,7 +222,7 @@ export const drillErrors = {
   }),
   'drill-step-failed': (p: { node: string; exitCode: number | undefined; detail: string }) => ({
     message: `A step of the drill ${p.exitCode === undefined ? 'did not end' : `failed with exit code ${p.exitCode}`} on ${p.node}${p.detail === '' ? '' : ` (${p.detail})`}. The run does not count, and the controllers are rolled back.`,
-    fix: 'The drill may not fit your set-up. Try it again, or take another one: quorate drill list'
+    fix: 'The drill may not fit your setup. Try it again, or take another one: quorate drill list'
   }),
   'drill-no-target': (_: Record<string, never>) => ({
     message:

@@ -101,7 +101,7 @@ export const labErrors = {
   }),
   'controllers-not-up-yet': (p: { nodes: string }) => ({
     message: `These new controllers have not finished booting yet (state of the system in each): ${p.nodes}.`,
-    fix: 'On a slow or busy machine they go on booting. Try again: the set-up continues where it stopped.'
+    fix: 'On a slow or busy machine they go on booting. Try again: the setup continues where it stopped.'
   }),
   'controllers-not-up': (p: { nodes: string }) => ({
     message: `These controllers did not come up in time (state of the system in each): ${p.nodes}.`,

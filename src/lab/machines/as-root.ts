@@ -1,4 +1,4 @@
-// The part of the set-up that needs root, for a user who is not root: one call of sudo, so one question for the password.
+// The part of the setup that needs root, for a user who is not root: one call of sudo, so one question for the password.
 
 import { userInfo } from 'node:os'
 import type { EngineKind } from '../../engine/engines.ts'

@@ -3,7 +3,7 @@ import type { DoctorFinding } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { StatusDocument } from './status.ts'
 
-/** A step of the set-up; steps are done in the order of the plan. */
+/** A step of the setup; steps are done in the order of the plan. */
 export type PlanItem =
   /** Ask for root, once: for the packages, the engine, and the user's right to use it. */
   | { readonly kind: 'root' }
@@ -26,7 +26,7 @@ export interface Survey {
 export const needsFix = ({ level, fixable }: DoctorFinding): boolean => level !== 'ok' && fixable
 
 /**
- * The steps of the set-up. An engine that does not answer yet cannot say whether it has an image: then it has none.
+ * The steps of the setup. An engine that does not answer yet cannot say whether it has an image: then it has none.
  * @param wasRestarted this machine was restarted while the controllers ran
  */
 export const planOf = (
@@ -59,12 +59,12 @@ export const planOf = (
 }
 
 /**
- * The next step that the set-up offers. `ready`: the controllers run; `blocked`: the person has to put something right first;
+ * The next step that the setup offers. `ready`: the controllers run; `blocked`: the person has to put something right first;
  * `start`: the controllers only have to be started; `install`: there is more to do.
  */
 export type NextStep = 'ready' | 'blocked' | 'start' | 'install'
 
-/** The next step that the set-up offers. Where the controllers run, no problem of the machine blocks anything. */
+/** The next step that the setup offers. Where the controllers run, no problem of the machine blocks anything. */
 export const nextStep = ({ findings, plan }: Survey): NextStep => {
   const has = (...kinds: readonly PlanItem['kind'][]): boolean => plan.some(({ kind }) => kinds.includes(kind))
   const isInstalling = has('root', 'packages', 'image', 'controllers')

@@ -25,7 +25,7 @@ const stateOf = async (engine: Engine, record: LabRecord | undefined): Promise<S
   }
 }
 
-/** Finds out what this machine has and what the set-up has to do. Changes nothing. */
+/** Finds out what this machine has and what the setup has to do. Changes nothing. */
 export const survey = async (context: LabContext): Promise<Survey> => {
   const { home, connect, engine: asked } = context
   const record = await readRecord(home)

@@ -12,7 +12,7 @@ const places = z.record(z.string(), z.string())
 
 const schema = z.object({
   version: z.literal(1),
-  /** The id of the lab that the set-ups are of. */
+  /** The id of the lab that the setups are of. */
   lab: z.string(),
   /** Lines by their hash, because most stay the same. */
   lines: z.record(z.string(), z.array(z.string())),
@@ -29,7 +29,7 @@ const schema = z.object({
 })
 type Stored = z.infer<typeof schema>
 
-/** The set-up of all controllers at a time, with the checks that passed. */
+/** The setup of all controllers at a time, with the checks that passed. */
 export interface Earlier {
   readonly at: string
   readonly passed: readonly string[]
@@ -38,7 +38,7 @@ export interface Earlier {
   readonly nodes: Readonly<Record<(typeof nodeNames)[number], Description>>
 }
 
-/** The set-ups of a lab from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
+/** The setups of a lab from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
 export const readEarlier = async (home: Home, lab: string): Promise<readonly Earlier[]> => {
   const stored = await readJson(home.earlier, schema).catch(() => undefined)
   if (stored?.lab !== lab) return []
@@ -64,7 +64,7 @@ const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
     )
     .slice(-maxTimes)
 
-/** Keeps the set-ups of a lab from the last time that each check passed. @returns those that are kept */
+/** Keeps the setups of a lab from the last time that each check passed. @returns those that are kept */
 export const writeEarlier = async (home: Home, lab: string, times: readonly Earlier[]): Promise<readonly Earlier[]> => {
   const kept = lastOnes(times)
   const lines: Stored['lines'] = {}

@@ -14,7 +14,7 @@ export interface Home {
   readonly journal: string
   /** Where the learner was reading. */
   readonly places: string
-  /** Set-ups of the controllers from times when checks passed. */
+  /** Setups of the controllers from times when checks passed. */
   readonly earlier: string
   /** The present operation on the machines. It exists from before the operation begins until it is complete. */
   readonly pending: string

@@ -21,7 +21,7 @@ import type { Study } from './study.ts'
 /** Time limit for the description of a controller, ms, times the machine's slowness. */
 const limit = 6000
 
-/** The set-up is kept anew after this time, ms, although no further check passes: a learner goes on changing things. */
+/** The setup is kept anew after this time, ms, although no further check passes: a learner goes on changing things. */
 const freshFor = 5 * 60_000
 
 /** Differences are looked for again after this time, ms: a file can change while its check fails in the same way. */
@@ -39,7 +39,7 @@ const differencesIn =
   ({ id }: CheckResult): readonly Difference[] =>
     found?.get(id) ?? []
 
-/** Asks a controller for its set-up. One that cannot be entered has none to compare: its checks say so. */
+/** Asks a controller for its setup. One that cannot be entered has none to compare: its checks say so. */
 export const describeNode = async (
   lab: OpenLab,
   node: NodeName,

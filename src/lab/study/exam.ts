@@ -43,7 +43,7 @@ const startAll = async (open: OpenLab, job: Job): Promise<void> => {
   await waitUntilUp(open, job)
 }
 
-/** The set-ups of the homework would be shown as differences in the exam, with the right lines in them. */
+/** The setups of the homework would be shown as differences in the exam, with the right lines in them. */
 const asideOf = ({ home }: OpenLab): string => `${home.earlier}.homework`
 
 /**

@@ -41,7 +41,7 @@ export interface DrillAccess {
 }
 
 /**
- * How the set-up opens: to be looked at, or before everything else. Then it goes on by itself, and asks before it installs
+ * How the setup opens: to be looked at, or before everything else. Then it goes on by itself, and asks before it installs
  * anything unless the person has agreed already.
  */
 export type SetupMode = 'view' | 'ask' | 'agreed'
@@ -83,7 +83,7 @@ export interface UiStart {
   readonly places: Places
   /** Opens the drills at once, and begins the named one. */
   readonly drills?: { readonly begin?: string | undefined; readonly seed?: string | undefined } | undefined
-  /** Whether the set-up comes first. */
+  /** Whether the setup comes first. */
   readonly setup: Exclude<SetupMode, 'view'> | undefined
 }
 

@@ -42,7 +42,7 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
     let found: readonly LabNotice[] = []
     const task = async (job: Job): Promise<void> => {
       isChanged.current = true
-      // The set-up may replace the machines that the UI is connected to.
+      // The setup may replace the machines that the UI is connected to.
       await machines.drop().catch(() => undefined)
       if (survey.plan.some(({ kind }) => kind === 'root') && !hasBeenRoot.current) {
         await setUpAsRoot(suspendTerminal, survey, language.locale)

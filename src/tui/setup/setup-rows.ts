@@ -17,7 +17,7 @@ export const sizeText = (bytes: number, locale: string): string => {
   }).format(isLarge ? megabytes / 1000 : megabytes)
 }
 
-/** A step of the set-up in words, with what it downloads and takes on the disk. */
+/** A step of the setup in words, with what it downloads and takes on the disk. */
 export const planText = (item: PlanItem, engine: EngineKind, { locale, messages }: Language): string => {
   const words = messages.tui.setup.plan
   const size = (bytes: number): string => sizeText(bytes, locale)

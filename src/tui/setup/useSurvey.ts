@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** The state of the set-up's survey of this machine. Times are milliseconds since 1970. */
+/** The state of the setup's survey of this machine. Times are milliseconds since 1970. */
 export type SurveyState =
   | { readonly kind: 'examining'; readonly since: number }
   | { readonly kind: 'examined'; readonly survey: Survey }

@@ -38,7 +38,7 @@ const survey = (findings: readonly DoctorFinding[], lab: Parameters<typeof planO
 const kinds = (findings: readonly DoctorFinding[], lab: Parameters<typeof planOf>[2]): string[] =>
   planOf('lxd', findings, lab).map(({ kind }) => kind)
 
-describe('the plan of a set-up', () => {
+describe('the plan of a setup', () => {
   it('has all steps on an empty machine, and names the packages', () => {
     expect(kinds(nothingThere, 'absent')).toEqual(['packages', 'engine', 'image', 'controllers'])
     expect(planOf('lxd', nothingThere, 'absent')[0]).toMatchObject({ names: 'lxd lxcfs mmdebstrap' })
