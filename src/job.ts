@@ -41,7 +41,7 @@ export const progressSteps = [
   'fetch-packages',
   'copy-packages',
   'copy-program',
-  'look-again',
+  'check-again',
   'check-health',
   'prepare-drill',
   'start-client',

@@ -9,7 +9,7 @@ import type { Outcome } from './outcome.ts'
 /** The facts of all controllers at one time. */
 export type ClusterFacts = Readonly<Record<NodeName, NodeFacts>>
 
-/** The facts that a look has to find. */
+/** The facts that a probe run has to find. */
 export interface WantedFacts {
   /** Names that no probe has are ignored. */
   readonly facts: readonly string[]
@@ -18,7 +18,7 @@ export interface WantedFacts {
 }
 
 /** One round of questions to all controllers. */
-export interface Look {
+export interface ProbeRun {
   readonly facts: ClusterFacts
   /** Asks the controllers again, for the facts that may explain a failure. @returns all facts */
   readonly explained: () => Promise<ClusterFacts>

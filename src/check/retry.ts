@@ -1,5 +1,5 @@
 import type { FactCheck } from '../course/schema.ts'
-import { type ClusterFacts, hasGivenUp, type Judgement, type Look, sinceChange } from './evaluate.ts'
+import { type ClusterFacts, hasGivenUp, type Judgement, type ProbeRun, sinceChange } from './evaluate.ts'
 
 /** The time, which tests simulate. */
 export interface Clock {
@@ -11,7 +11,7 @@ export interface Clock {
 
 export interface SettleOptions {
   /** Asks all controllers for the facts that checks need. */
-  readonly collect: (checks: 'all' | readonly FactCheck[]) => Promise<Look>
+  readonly collect: (checks: 'all' | readonly FactCheck[]) => Promise<ProbeRun>
   readonly evaluate: (facts: ClusterFacts) => readonly Judgement[]
   readonly clock: Clock
   /**
@@ -26,8 +26,8 @@ export interface SettleOptions {
   readonly isEnough?: (judgements: readonly Judgement[]) => boolean
   /** Called once before the first pause, with what is known by then. */
   readonly onWait?: (settled: Settled) => void
-  /** Called after each look, to show progress. */
-  readonly onLook?: (judgements: readonly Judgement[]) => void
+  /** Called after each probe run, to show progress. */
+  readonly onProbeRun?: (judgements: readonly Judgement[]) => void
 }
 
 /** The last facts and judgements. */
@@ -39,7 +39,7 @@ export interface Settled {
   readonly knownAfter: readonly number[]
 }
 
-/** Pause between looks, ms. It starts short, because most services are up at once. */
+/** Pause between probe runs, ms. It starts short, because most services are up at once. */
 const firstPause = 150
 const maxPause = 1000
 
@@ -47,7 +47,7 @@ const maxPause = 1000
 const confirmingPause = 1000
 
 /**
- * A look takes processor time from the services that have to start. After a slow one the pause is twice its duration,
+ * A probe run takes processor time from the services that have to start. After a slow one the pause is twice its duration,
  * but no longer than this, ms.
  */
 const maxRest = 3000
@@ -57,7 +57,7 @@ const maxRest = 3000
  * that it is about: a failure that is older is final at once.
  */
 export const settle = async (options: SettleOptions): Promise<Settled> => {
-  const { collect, evaluate, clock, slowness, signal, isEnough, onWait, onLook } = options
+  const { collect, evaluate, clock, slowness, signal, isEnough, onWait, onProbeRun } = options
   const started = clock.now()
   let pause = firstPause
   let seen: ClusterFacts | undefined
@@ -70,12 +70,12 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
   let deadlines: readonly number[] | undefined
   for (;;) {
     const lookedAt = clock.now()
-    let look = await collect(awaited)
+    let probeRun = await collect(awaited)
     // On a busy lab host a controller misses the time limit now and then.
-    if (slowness > 0 && hasTimeOut(look.facts)) look = await collect(awaited)
-    seen = merged(seen, look.facts)
+    if (slowness > 0 && hasTimeOut(probeRun.facts)) probeRun = await collect(awaited)
+    seen = merged(seen, probeRun.facts)
     const judgements = evaluate(seen)
-    onLook?.(judgements)
+    onProbeRun?.(judgements)
     const now = clock.now() - started
     const known = judgements.map(({ outcome }, index) => {
       const last = before[index]
@@ -88,8 +88,8 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
     const isOver = (): boolean => !isWaiting() || (enough && wasEnough)
     let facts = seen
     if (isOver()) {
-      // The log of a cluster tells when it changed last. It is read only here because that takes as long as the look.
-      if (judgements.some(({ outcome }) => outcome === 'fail')) facts = merged(seen, await look.explained())
+      // The log of a cluster tells when it changed last. It is read only here because that takes as long as the probe run.
+      if (judgements.some(({ outcome }) => outcome === 'fail')) facts = merged(seen, await probeRun.explained())
       // A service that restarts in a loop changes all the time, so the time from the start is limited too.
       deadlines = judgements.map((judgement) => {
         const limit = hasGivenUp(judgement, facts) ? 0 : limitOf(judgement)
@@ -101,7 +101,7 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
     if (before.length === 0) onWait?.(settled)
     before = known
     wasEnough = enough
-    // The confirming look covers all checks, because others may have changed too.
+    // The confirming probe run covers all checks, because others may have changed too.
     awaited = enough ? 'all' : judgements.filter(({ outcome }) => outcome !== 'pass').map(({ check }) => check)
     const rest = Math.max(pause, Math.min(2 * (clock.now() - lookedAt), maxRest))
     await clock.sleep(enough ? confirmingPause : rest, signal)
@@ -118,7 +118,7 @@ const hasTimeOut = (all: ClusterFacts): boolean =>
 const mayStillPass = ({ check, outcome }: Judgement): boolean =>
   outcome === 'fail' || (outcome === 'not-yet' && check.underWay !== undefined)
 
-/** The facts after another look, which may have asked for fewer. */
+/** The facts after another probe run, which may have asked for fewer. */
 const merged = (
   before: ClusterFacts | undefined,
   { controller1, controller2, controller3 }: ClusterFacts

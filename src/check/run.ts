@@ -3,7 +3,7 @@ import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, FactCheck } from '../course/schema.ts'
 import { probesOf } from '../probe/registry.ts'
 import { diagnose, explainedBy } from './diagnose.ts'
-import { type ClusterFacts, evaluate, type Judgement, type Look, type WantedFacts } from './evaluate.ts'
+import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf } from './experiment.ts'
 import type { CheckReport, LabResult, Outcome } from './outcome.ts'
 import { ownWordsOf } from './own-words.ts'
@@ -14,7 +14,7 @@ export interface CheckRun {
   readonly course: Course
   readonly labs: readonly CourseLab[]
   readonly localization: Localization
-  readonly collect: (wanted: WantedFacts) => Promise<Look>
+  readonly collect: (wanted: WantedFacts) => Promise<ProbeRun>
   readonly clock: Clock
   readonly signal: AbortSignal
   /** How to wait for systems that are still changing; without it, the controllers are asked once. */

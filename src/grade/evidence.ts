@@ -1,7 +1,7 @@
 import type { ClusterFacts } from '../check/evaluate.ts'
 import { expectedFacts } from '../check/run.ts'
 import type { CourseLab } from '../course/course.ts'
-import type { RecordedLook } from '../lab/inspect/facts-reader.ts'
+import type { RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import type { ProbeContext } from '../probe/context.ts'
 import { readOutput, unknownFacts } from '../probe/read.ts'
 import { type FactKey, type NamedSection, type NodeFacts, nameOfSection, sectionsToJudge } from '../probe/registry.ts'
@@ -17,44 +17,52 @@ export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
 
 const isOf = (probe: string) => (section: string) => section.startsWith(`${probe}.`)
 
-/** The last look at the facts of a probe. */
-const lookAt = (probe: string, looks: readonly RecordedLook[]): RecordedLook | undefined =>
+/** The last run of a probe. */
+const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): RecordedProbeRun | undefined =>
   looks.findLast(({ sections }) => sections.some(isOf(probe)))
 
 /**
- * Whether the looks asked a probe for the same sections as these labs do. Other sections give other facts, although
+ * Whether the probe runs asked a probe for the same sections as these labs do. Other sections give other facts, although
  * nobody changed anything.
  */
-export const hasSameSections = (probe: string, looks: readonly RecordedLook[], labs: readonly CourseLab[]): boolean => {
-  const given = lookAt(probe, looks)?.sections.filter(isOf(probe)) ?? []
+export const hasSameSections = (
+  probe: string,
+  looks: readonly RecordedProbeRun[],
+  labs: readonly CourseLab[]
+): boolean => {
+  const given = findLastRun(probe, looks)?.sections.filter(isOf(probe)) ?? []
   const own = sectionsToJudge(factsToGrade(labs)).map(nameOfSection).filter(isOf(probe))
   return own.length === given.length && own.every((name) => given.includes(name))
 }
 
 /**
- * Parses facts from recorded output again, for each probe from the last look that asked it. The labs decide which
+ * Parses facts from recorded output again, for each probe from the last probe run that asked it. The labs decide which
  * sections are needed, not the submission: where one is missing, the facts of its probe are unknown.
  */
 export const factsOf = (
-  looks: readonly RecordedLook[],
+  looks: readonly RecordedProbeRun[],
   labs: readonly CourseLab[],
   topology: Topology,
   /** The version of Quorate that recorded the output. */
   recorder: string = version
 ): ClusterFacts => {
-  const byLook = Map.groupBy(recordedBy(recorder, sectionsToJudge(factsToGrade(labs))), ({ probe }) =>
-    lookAt(probe, looks)
+  const byProbeRun = Map.groupBy(recordedBy(recorder, sectionsToJudge(factsToGrade(labs))), ({ probe }) =>
+    findLastRun(probe, looks)
   )
   const read = (node: NodeName): NodeFacts =>
     Object.fromEntries(
-      [...byLook].flatMap(([look, sections]) =>
-        look === undefined ? [] : Object.entries(parseAgain(look, sections, { node, topology }))
+      [...byProbeRun].flatMap(([probeRun, sections]) =>
+        probeRun === undefined ? [] : Object.entries(parseAgain(probeRun, sections, { node, topology }))
       )
     )
   return { controller1: read('controller1'), controller2: read('controller2'), controller3: read('controller3') }
 }
 
-const parseAgain = ({ nodes }: RecordedLook, sections: readonly NamedSection[], context: ProbeContext): NodeFacts => {
+const parseAgain = (
+  { nodes }: RecordedProbeRun,
+  sections: readonly NamedSection[],
+  context: ProbeContext
+): NodeFacts => {
   const reply = nodes[context.node]
   return 'reason' in reply
     ? unknownFacts(

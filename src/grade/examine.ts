@@ -12,7 +12,7 @@ import type { Locale, LocalizedText } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
 import { configurationOf } from '../lab/inspect/configuration.ts'
-import { FactsReader, type RecordedLook } from '../lab/inspect/facts-reader.ts'
+import { FactsReader, type RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import { withRollback } from '../lab/snapshots/rollback.ts'
 import { endOf, findSnapshot } from '../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot } from '../lab/snapshots/snapshots.ts'
@@ -108,33 +108,37 @@ export const unexamined = (): Examined => ({
  */
 export const examine = async (open: OpenLab, options: ExamineOptions): Promise<Examined> => {
   const labs = options.labs.filter((lab) => !isOfQuestions(lab))
-  const look = (lab: OpenLab): Promise<Examined> => examineNow(lab, { ...options, labs })
+  const examineOn = (lab: OpenLab): Promise<Examined> => examineNow(lab, { ...options, labs })
   const exam = findExam(options.study.course, labs[0]?.id)
   if (exam !== undefined) {
     const saved = findSnapshot(open.record, endOf(exam))
-    return withRollback(open, options.job, async (lab) => look((await restoreSnapshot(lab, saved, options.job)).lab))
+    return withRollback(open, options.job, async (lab) =>
+      examineOn((await restoreSnapshot(lab, saved, options.job)).lab)
+    )
   }
-  return labs.some(({ checks }) => checks.some(isBehaviour)) ? withRollback(open, options.job, look) : look(open)
+  return labs.some(({ checks }) => checks.some(isBehaviour))
+    ? withRollback(open, options.job, examineOn)
+    : examineOn(open)
 }
 
 const examineNow = async (lab: OpenLab, { study, labs, locale, job, onStep }: ExamineOptions): Promise<Examined> => {
   const { home, controllers } = lab
   const slowness = slownessOf(lab)
   const experiments: Submission['experiments'] = []
-  let looks: readonly RecordedLook[] = []
-  const keepLook = (seen: RecordedLook): void => {
+  let looks: readonly RecordedProbeRun[] = []
+  const keepProbeRun = (seen: RecordedProbeRun): void => {
     looks = [...looks.filter(({ sections }) => !sections.every((name) => seen.sections.includes(name))), seen]
   }
   const reader = new FactsReader(controllers, slowness)
   const checker = openChecker(lab, study, locale)
   try {
-    const machines = await reader.look({ facts: machineFacts, toExplain: [] })
-    keepLook(machines.recorded)
+    const machines = await reader.probe({ facts: machineFacts, toExplain: [] })
+    keepProbeRun(machines.recorded)
     const at = new Date().toISOString()
     const checked = await checker.check(labs, {
       settle: true,
       ...job,
-      onLook: keepLook,
+      onProbeRun: keepProbeRun,
       experiments: {
         run: async (of, check) => {
           const id = `${of.id}.${check.id}`
@@ -170,7 +174,7 @@ const examineNow = async (lab: OpenLab, { study, labs, locale, job, onStep }: Ex
   }
 }
 
-const writable = ({ at, sections, nodes }: RecordedLook): Submission['looks'][number] => ({
+const writable = ({ at, sections, nodes }: RecordedProbeRun): Submission['looks'][number] => ({
   at,
   sections: [...sections],
   nodes

@@ -55,7 +55,7 @@ export interface Regraded {
   readonly createdAt: string
   /** The labs that were handed in. The grade has all labs of the course, the others without points. */
   readonly handedIn: readonly string[]
-  /** Time of the last look at the controllers. */
+  /** Time of the last probe run on the controllers. */
   readonly at: string
   readonly values: Values
   readonly fingerprints: Fingerprints

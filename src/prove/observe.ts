@@ -8,7 +8,7 @@ import { type CourseLab, factChecksOf } from '../course/course.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
-import { type AskSections, FactsReader, takeLook } from '../lab/inspect/facts-reader.ts'
+import { type AskSections, FactsReader, runProbes } from '../lab/inspect/facts-reader.ts'
 import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
@@ -108,17 +108,17 @@ const observeOnce = async (
   let allFacts: readonly string[] | undefined
   try {
     const result = await checkLab(setting, lab, {
-      // Every look asks for all facts of the lab, so that the last one alone gives the result.
+      // Every probe run asks for all facts of the lab, so that the last one alone gives the result.
       collect: async (wanted) => {
         allFacts ??= wanted.facts
         outputs = new Outputs()
         hasFailed = false
-        const look = await takeLook(ask, topology, { ...wanted, facts: allFacts })
-        const explained: typeof look.explained = () => {
+        const probeRun = await runProbes(ask, topology, { ...wanted, facts: allFacts })
+        const explained: typeof probeRun.explained = () => {
           hasFailed = true
-          return look.explained()
+          return probeRun.explained()
         }
-        return { ...look, explained }
+        return { ...probeRun, explained }
       },
       settle: { slowness, ...waiting },
       experiments: { ...experimentsIn(lab, states), run },

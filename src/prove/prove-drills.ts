@@ -12,7 +12,7 @@ import { runSteps, type Stage } from '../drill/run/steps.ts'
 import { leaveStage, newRun } from '../drill/run/watch.ts'
 import { QuorateError } from '../errors.ts'
 import type { Job } from '../job.ts'
-import type { RecordedLook } from '../lab/inspect/facts-reader.ts'
+import type { RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import { type LabContext, withLab } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
 
@@ -76,7 +76,7 @@ export const rehearse = async (
   rehearsal: Rehearsal,
   job: Job,
   /** Gets the output of the controllers for the checks at the end of the drill. */
-  onLook: (look: RecordedLook) => void = () => {}
+  onProbeRun: (probeRun: RecordedProbeRun) => void = () => {}
 ): Promise<DrillProof> => {
   const { drill, cause, repair, draw } = rehearsal
   const onStage = <T>(work: (stage: Stage) => Promise<T>): Promise<T> =>
@@ -91,7 +91,7 @@ export const rehearse = async (
       try {
         await noteAnswer(context.home, { isWrong: cause.kind === 'fault' })
         await runSteps(watched, repair.steps, watched.current.kept)
-        return await judgeDrill({ ...watched, onLook }, drill, 'finished')
+        return await judgeDrill({ ...watched, onProbeRun }, drill, 'finished')
       } finally {
         await leaveStage(watched)
       }

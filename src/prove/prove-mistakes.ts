@@ -51,7 +51,7 @@ const areProved = (mistakes: readonly MistakeDefinition[], { result }: Observed)
 const mendLimit = 30_000
 
 /** In ms. Checks take processor time from the services that have to recover. */
-const pauseBetweenLooks = 1000
+const pauseBetweenProbeRuns = 1000
 
 /** Undoes mistakes in place, which is faster than a rollback. @returns whether all checks pass */
 const undoMistakes = async (
@@ -79,7 +79,7 @@ const undoMistakes = async (
     // A service may seem to have failed long ago although it was restarted just now.
     if (await passes(context, lab, { isEnough: isOver })) return true
     if (isOver()) return false
-    await pause(pauseBetweenLooks, job.signal)
+    await pause(pauseBetweenProbeRuns, job.signal)
   }
 }
 

@@ -147,7 +147,7 @@ export const classRows: readonly BenchRow[] = [
     withWork(async (work) => (await usage(work)).memory)
   ),
   row(
-    `${desks}: one look at the room`,
+    `${desks}: one update of the room`,
     'ms',
     inRoom((_work, room) => timed(() => room.look())())
   ),

@@ -55,7 +55,7 @@ let checker: Checker | undefined
 /** The lab, with the reference solution of the whole course. */
 export const openSolved = async () => {
   await solveAll()
-  const lab = await openLab(context, 'to-look', { report: () => undefined, signal })
+  const lab = await openLab(context, 'to-read', { report: () => undefined, signal })
   return { lab, study: await openStudy(home, courseFolder) }
 }
 
@@ -84,7 +84,7 @@ interface RollBack {
 
 /** Rolls the controllers back, and times both from the beginning; in milliseconds. */
 const rollBack = async (): Promise<RollBack> => {
-  const { controllers, close } = await openLab(context, 'to-look', { report: () => undefined, signal })
+  const { controllers, close } = await openLab(context, 'to-read', { report: () => undefined, signal })
   const start = performance.now()
   const loginWorks = async (node: NodeName): Promise<void> => {
     const login = await controllers.exec(node, ['su', '-l', 'root', '-c', 'true']).catch(() => undefined)

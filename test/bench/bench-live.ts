@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises'
 import { LiveCluster } from '../../src/lab/live/live.ts'
 import type { OpenLab } from '../../src/lab/store/open-lab.ts'
 import { nodeNames } from '../../src/topology.ts'
-import { processorTime } from './bench-looks.ts'
+import { processorTime } from './bench-probe-runs.ts'
 import type { BenchRow } from './measure.ts'
 
 /** How long each measurement takes, and how long the live cluster runs before it, in milliseconds. */

@@ -6,14 +6,14 @@ import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved } from './bench-commands.ts'
 import { liveRows } from './bench-live.ts'
-import { looksAt } from './bench-looks.ts'
+import { probeRunRows } from './bench-probe-runs.ts'
 import { uiRows } from './bench-ui.ts'
 import { measure, tableFor } from './measure.ts'
 
 preventDeadlockAtExit()
 
 const words = process.argv.slice(2)
-const rows = [...uiRows, ...commandRows, ...looksAt(openSolved), ...liveRows(openSolved), ...classRows]
+const rows = [...uiRows, ...commandRows, ...probeRunRows(openSolved), ...liveRows(openSolved), ...classRows]
 const wanted = rows.filter(({ what, isOnlyByName }) =>
   words.length === 0 ? !isOnlyByName : words.some((word) => what.includes(word))
 )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterFacts, Look, WantedFacts } from '../../src/check/evaluate.ts'
+import type { ClusterFacts, ProbeRun, WantedFacts } from '../../src/check/evaluate.ts'
 import type { ExperimentEnd } from '../../src/check/experiment.ts'
 import { type ExperimentOptions, runChecks } from '../../src/check/run.ts'
 import type { CourseLab } from '../../src/course/course.ts'
@@ -18,7 +18,7 @@ const localization = new Localization({
   values: { ...topologyVariables(topology), memory: 160, colour: 'red', secret: 'x' }
 })
 
-const lookAt = (facts: ClusterFacts): Look => ({ facts, explained: async () => facts })
+const lookAt = (facts: ClusterFacts): ProbeRun => ({ facts, explained: async () => facts })
 
 const run = async (facts: ClusterFacts, labIds: readonly string[], settle?: { slowness: number }) => {
   const asked: WantedFacts[] = []

@@ -53,7 +53,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   await refuseDuringDrill(context.home)
   await remarkOnInterruption(context)
   remarkOnExam(context, study)
-  return withLab(context.lab, 'to-look', context.job, async (open) => {
+  return withLab(context.lab, 'to-read', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const checker = openChecker(open, study, context.locale)
     const session: CheckSession = { context, open, study, checker, labs }

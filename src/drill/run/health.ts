@@ -7,14 +7,18 @@ import type { Stage } from './steps.ts'
 
 /** Runs the checks that a drill needs. @returns those that do not pass, the ones that only wait for others last */
 export const unpassedChecks = async (
-  { lab, study, job, onLook }: Stage,
+  { lab, study, job, onProbeRun }: Stage,
   drill: Drill,
   locale: Locale
 ): Promise<readonly CheckResult[]> => {
   job.report({ step: 'check-health' })
   const checker = openChecker(lab, study, locale)
   try {
-    const { labs } = await checker.check(labsOfDrill(study.course, drill), { settle: true, signal: job.signal, onLook })
+    const { labs } = await checker.check(labsOfDrill(study.course, drill), {
+      settle: true,
+      signal: job.signal,
+      onProbeRun
+    })
     return labs
       .flatMap(({ checks }) => checks.filter(({ outcome }) => outcome !== 'pass'))
       .toSorted((one, other) => Number(one.outcome === 'blocked') - Number(other.outcome === 'blocked'))

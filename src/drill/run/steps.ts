@@ -6,7 +6,7 @@ import { fill } from '../../course/variables.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { runUntilHeld } from '../../lab/experiment/experiment.ts'
-import type { RecordedLook } from '../../lab/inspect/facts-reader.ts'
+import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -18,7 +18,7 @@ export interface Stage {
   readonly study: Study
   readonly job: Job
   /** Gets the output of the controllers whenever checks run. */
-  readonly onLook?: (look: RecordedLook) => void
+  readonly onProbeRun?: (probeRun: RecordedProbeRun) => void
 }
 
 /** The script of a step, with the learner's values. */

@@ -46,7 +46,7 @@ export const onSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Prom
 /** The id of a run, which names its recording. */
 export const newRun = (): string => randomBytes(4).toString('hex')
 
-const lookEvery = 500
+const pollInterval = 500
 
 /** Time for the recorder to start, ms. */
 const startLimit = 30_000
@@ -81,9 +81,9 @@ export const startRecorder = async (
     log
   })
   const read = followLog(home, current)
-  for (let waited = 0; (await holderOf(home.drillLock)) === undefined; waited += lookEvery) {
+  for (let waited = 0; (await holderOf(home.drillLock)) === undefined; waited += pollInterval) {
     if (waited > startLimit * slownessOf(stage.lab)) throw environmentError('drill-client-ended', { log })
-    await pause(lookEvery, stage.job.signal)
+    await pause(pollInterval, stage.job.signal)
   }
   return { ...stage, current, read }
 }
@@ -101,12 +101,12 @@ export const waitFor = async (
   holds: (timeline: Timeline) => boolean
 ): Promise<boolean> => {
   const { lab, job, read } = watched
-  for (let waited = 0; ; waited += lookEvery) {
+  for (let waited = 0; ; waited += pollInterval) {
     if (holds((await read()).timeline)) return true
     if (waited >= limit * Math.max(slownessOf(lab), lab.record.slowness)) return false
     if ((await holderOf(lab.home.drillLock)) === undefined)
       throw environmentError('drill-client-ended', { log: clientLog(watched) })
-    await pause(lookEvery, job.signal)
+    await pause(pollInterval, job.signal)
   }
 }
 

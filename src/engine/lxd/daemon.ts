@@ -189,10 +189,10 @@ const startByHand = async (host: Host, log: string, command: readonly string[]):
 /** Milliseconds for a daemon to answer. With many machines it takes some seconds. */
 const readyLimit = 60_000
 
-const waitUntil = async <T>(look: () => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> => {
+const waitUntil = async <T>(poll: () => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> => {
   const end = Date.now() + readyLimit * hostSlowness()
   for (;;) {
-    const found = await look()
+    const found = await poll()
     if (found !== undefined || Date.now() > end) return found
     await pause(100, signal)
   }

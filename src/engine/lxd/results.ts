@@ -37,15 +37,15 @@ export const collectResults = async (events: WebSocket): Promise<OperationResult
     new Promise((resolve) => {
       const finish = (): void => {
         clearTimeout(timer)
-        events.off('message', look)
+        events.off('message', check)
         resolve(results.get(id))
       }
-      const look = (): void => {
+      const check = (): void => {
         if (results.has(id) || events.readyState === events.CLOSED) finish()
       }
       const timer = setTimeout(finish, eventLimit * hostSlowness())
-      events.on('message', look)
-      look()
+      events.on('message', check)
+      check()
     })
   return { resultOf, close: () => events.close() }
 }

@@ -58,11 +58,11 @@ const detailsOf = (
 <dl>${expected === undefined ? undefined : html`<dt>${words.expected}</dt><dd>${expected}</dd>`}${diagnoses.map(
     ({ message }) => html`<dt>${words.cause}</dt><dd>${message}</dd>`
   )}</dl>
-${ownWords.map(({ lines, ...by }) => lookOf({ ...by, excerpt: lines.join('\n') }))}${differenceTexts(differences, messages, locale).map(differenceOf)}${evidence.map(lookOf)}</details>`
+${ownWords.map(({ lines, ...by }) => renderEvidence({ ...by, excerpt: lines.join('\n') }))}${differenceTexts(differences, messages, locale).map(differenceOf)}${evidence.map(renderEvidence)}</details>`
 }
 
 const differenceOf = ({ title, lines }: DifferenceText): Markup => html`<pre>${title}
 ${lines.join('\n')}</pre>`
 
-const lookOf = ({ node, command, excerpt }: Evidence): Markup => html`<pre>${node}$ ${command}
+const renderEvidence = ({ node, command, excerpt }: Evidence): Markup => html`<pre>${node}$ ${command}
 ${excerpt}</pre>`

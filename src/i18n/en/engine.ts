@@ -30,7 +30,7 @@ export const engine = {
     'list-packages': 'Fetching the package lists for this lab',
     'fetch-packages': 'Fetching the packages of this lab, once',
     'copy-packages': 'Copying the packages to the controllers',
-    'look-again': 'Checking again what has just changed',
+    'check-again': 'Checking again what has just changed',
     recover: 'Finishing an interrupted operation',
     regrade: 'Grading submissions'
   },

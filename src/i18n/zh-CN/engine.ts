@@ -30,7 +30,7 @@ export const engine = {
     'list-packages': '正在下载本实验所需的软件包列表',
     'fetch-packages': '正在下载本实验的软件包，只需一次',
     'copy-packages': '正在把软件包复制到控制节点',
-    'look-again': '正在再次查看刚刚改动过的部分',
+    'check-again': '正在再次查看刚刚改动过的部分',
     recover: '正在处理上次中断的操作',
     regrade: '正在给提交评分'
   },

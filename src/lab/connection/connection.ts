@@ -61,7 +61,7 @@ export interface LabConnection {
 export const connectLab = async (context: LabContext, courseFolder: string, job: Job): Promise<LabConnection> => {
   const { home } = context
   const silent: Job = { ...job, report: () => undefined }
-  const opened = await openLab(context, 'to-look', job)
+  const opened = await openLab(context, 'to-read', job)
   const open = { ...opened, slowness: slownessOf(opened) }
   const { controllers, record } = open
   const study = await openStudy(home, courseFolder)

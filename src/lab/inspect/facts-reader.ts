@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { Look, WantedFacts } from '../../check/evaluate.ts'
+import type { ProbeRun, WantedFacts } from '../../check/evaluate.ts'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
 import type { UnknownReason } from '../../probe/probe.ts'
@@ -36,8 +36,8 @@ const reasonOf = {
 /** The part of `Controllers` that is enough to ask them. */
 type Askable = Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'>
 
-/** The raw answers to the first question of a look. Grading makes facts of them again. */
-export interface RecordedLook {
+/** The raw answers to the first question of a probe run. Grading makes facts of them again. */
+export interface RecordedProbeRun {
   readonly at: string
   /** The names of the sections that were asked for. */
   readonly sections: readonly string[]
@@ -50,12 +50,12 @@ export type RecordedReply = { readonly nonce: string; readonly output: string } 
 /** Runs sections on a controller, or takes their output from a recording. */
 export type AskSections = (node: NodeName, sections: readonly NamedSection[]) => Promise<RecordedReply>
 
-/** One look at all controllers; the facts of one that cannot be asked are unknown, with the reason. */
-export const takeLook = async (
+/** One probe run on all controllers; the facts of one that cannot be asked are unknown, with the reason. */
+export const runProbes = async (
   ask: AskSections,
   topology: Topology,
   { facts, toExplain }: WantedFacts
-): Promise<Look & { readonly recorded: RecordedLook }> => {
+): Promise<ProbeRun & { readonly recorded: RecordedProbeRun }> => {
   const at = new Date().toISOString()
   const probes = probesOf(facts)
   const atFirst = sectionsToJudge(facts)
@@ -108,11 +108,11 @@ export class FactsReader {
     this.slowness = slowness
   }
 
-  look(wanted: WantedFacts): ReturnType<typeof takeLook> {
-    return takeLook((node, sections) => this.ask(node, sections), this.#controllers.identity.topology, wanted)
+  probe(wanted: WantedFacts): ReturnType<typeof runProbes> {
+    return runProbes((node, sections) => this.ask(node, sections), this.#controllers.identity.topology, wanted)
   }
 
-  /** A look that is still under way gets no answer. It must not open a channel again, which would keep the program running. */
+  /** A probe run that is still under way gets no answer. It must not open a channel again, which would keep the program running. */
   close(): void {
     this.#isClosed = true
     for (const channel of this.#channels.values()) channel.close()

@@ -35,7 +35,7 @@ const seenOf = (facts: NodeFacts, fact: string): FactValue => {
 
 /** The health of the services that have a sign of it, on every controller. */
 export const readHealth = async (
-  reader: Pick<FactsReader, 'look'>,
+  reader: Pick<FactsReader, 'probe'>,
   servicesOn: (node: NodeName) => readonly string[]
 ): Promise<Readonly<Record<NodeName, Health>>> => {
   const known = new Set(nodeNames.flatMap((node) => servicesOn(node)))
@@ -43,7 +43,7 @@ export const readHealth = async (
     .flatMap((service) => signs.get(service) ?? [])
     .flatMap((sign) => [sign.healthy[0], ...sign.same])
   if (wanted.length === 0) return forEachNode(async () => ({}))
-  const { facts } = await reader.look({ facts: wanted, toExplain: [] })
+  const { facts } = await reader.probe({ facts: wanted, toExplain: [] })
   return forEachNode(async (node) => healthIn(facts[node], servicesOn(node)))
 }
 

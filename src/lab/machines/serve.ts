@@ -24,7 +24,7 @@ import { type LabContext, requireRecord } from './session.ts'
 const bmcUser = 'admin'
 
 /** How often the process checks whether its services are still wanted, in milliseconds. */
-const lookInterval = 2000
+const pollInterval = 2000
 
 /** How long a power action waits while the engine restarts, in milliseconds. */
 const enginePatience = 15_000
@@ -148,7 +148,7 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
     while (!signal.aborted) {
       const wanted = (await wantedLab(home)) === record.id && (await readRecord(home))?.id === record.id
       if (!wanted) stop.abort()
-      await pause(lookInterval, undefined, { signal }).catch(() => undefined)
+      await pause(pollInterval, undefined, { signal }).catch(() => undefined)
     }
   } finally {
     stopWatching()

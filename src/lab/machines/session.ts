@@ -53,10 +53,10 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
 /**
  * How a command uses the lab. `exclusively` takes the lock. `to-replace` does so, too, and tells that the command will restore
  * another state of the machines, so that their present state need not be repaired first. `beside-drill`
- * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-look` takes no lock. Nor does `to-enter`, which
+ * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-read` takes no lock. Nor does `to-enter`, which
  * also works where an experiment cannot be undone.
  */
-export type LabAccess = 'exclusively' | 'to-look' | 'to-enter' | 'to-replace' | 'beside-drill'
+export type LabAccess = 'exclusively' | 'to-read' | 'to-enter' | 'to-replace' | 'beside-drill'
 
 const intents: Partial<Record<LabAccess, StateIntent>> = { 'to-replace': 'replace', 'to-enter': 'repair' }
 
@@ -64,7 +64,7 @@ const intents: Partial<Record<LabAccess, StateIntent>> = { 'to-replace': 'replac
 export const openLab = async (context: LabContext, how: LabAccess, job: Job): Promise<LabHandle> => {
   const { home, connect, command, program } = context
   const intent = intents[how] ?? 'keep'
-  const keepsLock = how !== 'to-look' && how !== 'to-enter'
+  const keepsLock = how !== 'to-read' && how !== 'to-enter'
   let lock: Lock | undefined = keepsLock ? await acquire(home.lock, command) : undefined
   const release = async (): Promise<void> => {
     await lock?.release()

@@ -61,11 +61,11 @@ export const readWhenStarted = async (
   const starts = (): boolean => [...vitals.values()].some(({ systemState }) => systemState === 'starting')
   if (!starts()) return vitals
   job.report({ step: 'wait-for-start' })
-  const look = async (): Promise<true | undefined> => {
+  const poll = async (): Promise<true | undefined> => {
     vitals = await reader.readAll({ whenBooted: true })
     return starts() ? undefined : true
   }
-  await waitFor(look, { limit: startLimit * slownessOf(lab), interval: 300, signal: job.signal })
+  await waitFor(poll, { limit: startLimit * slownessOf(lab), interval: 300, signal: job.signal })
   return vitals
 }
 

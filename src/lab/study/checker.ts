@@ -7,7 +7,7 @@ import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Report } from '../../job.ts'
 import { pause } from '../../runtime/pause.ts'
-import { FactsReader, type RecordedLook } from '../inspect/facts-reader.ts'
+import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Study } from './study.ts'
 
@@ -28,8 +28,8 @@ export interface Checker {
       readonly onWait?: (report: CheckReport) => void
       /** Without it, behaviour checks are left out. */
       readonly experiments?: ExperimentOptions | undefined
-      /** Called after each look with the output of the controllers. */
-      readonly onLook?: ((look: RecordedLook) => void) | undefined
+      /** Called after each probe run with the output of the controllers. */
+      readonly onProbeRun?: ((probeRun: RecordedProbeRun) => void) | undefined
     }
   ): Promise<CheckReport>
   close(): void
@@ -44,20 +44,20 @@ export const clock: Clock = {
 export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
   const reader = new FactsReader(lab.controllers, slownessOf(lab))
   return {
-    check: async (labs, { settle, signal, report, onWait, experiments, onLook }) => {
+    check: async (labs, { settle, signal, report, onWait, experiments, onProbeRun }) => {
       const slowness = slownessOf(lab)
       reader.slowness = slowness
-      let hasLooked = false
+      let hasProbed = false
       return runChecks({
         course: study.course,
         labs,
         localization: new Localization({ messages: await loadMessages(locale), locale, values: study.values }),
         collect: async (wanted) => {
-          if (hasLooked) report?.({ step: 'look-again' })
-          hasLooked = true
-          const look = await reader.look(wanted)
-          onLook?.(look.recorded)
-          return look
+          if (hasProbed) report?.({ step: 'check-again' })
+          hasProbed = true
+          const probeRun = await reader.probe(wanted)
+          onProbeRun?.(probeRun.recorded)
+          return probeRun
         },
         clock,
         signal,

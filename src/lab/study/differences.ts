@@ -59,7 +59,7 @@ export const openDifferenceFinder = (lab: OpenLab, { course, values }: Study): D
   const { home, record, controllers } = lab
   const { topology } = controllers.identity
   let earlier: readonly Earlier[] | undefined
-  /** The checks that passed at the last look. */
+  /** The checks that passed at the last probe run. */
   let passedBefore: readonly string[] | undefined
   let seen: { readonly failures: string; readonly found: Found; readonly at: number } | undefined
 

@@ -6,7 +6,7 @@ import { unitReader } from './units.ts'
 /**
  * The main part of the Perl program that runs a script on a controller. It collects the data that the sections need,
  * passes them to a shell as variables and functions, and runs the sections in that shell. It also limits time and output,
- * because starting programs and forking is most of the processor time of a look.
+ * because starting programs and forking is most of the processor time of a probe run.
  *
  * Arguments: seconds, bytes, the text of the sections, and the needs of the sections. Each need is a kind, the number of its
  * words, and the words; `needs.ts` writes them.
@@ -162,7 +162,7 @@ const parts = [
 ]
 
 /**
- * The program for some kinds of needs. Perl compiles it for each look, so it has no other parts, no comments and no
+ * The program for some kinds of needs. Perl compiles it for each probe run, so it has no other parts, no comments and no
  * `use strict`, which a test adds.
  */
 export const programFor = (kinds: readonly string[]): string =>

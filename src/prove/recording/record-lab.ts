@@ -28,17 +28,18 @@ export const statesToRecord = (
     .flatMap(({ states }) => states)
 ]
 
-/** The time after the first look until each check passed, as on the reference machine. */
+/** The time after the first probe run until each check passed, as on the reference machine. */
 const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): LabRecording['waited'] => {
   const judged = factChecksOf(lab).flatMap(({ id, within = 0 }) =>
     checks.filter((check) => nameOf(check.id) === id).map((check) => ({ ...check, id, within }))
   )
-  const firstLook = Math.min(...judged.map(({ durationMs }) => durationMs))
+  const firstProbeRun = Math.min(...judged.map(({ durationMs }) => durationMs))
   const times = judged
     .filter(({ outcome }) => outcome === 'pass')
-    // The last look may end after the limit.
+    // The last probe run may end after the limit.
     .map(
-      ({ id, within, durationMs }) => [id, Math.min(within, Math.round((durationMs - firstLook) / slowness))] as const
+      ({ id, within, durationMs }) =>
+        [id, Math.min(within, Math.round((durationMs - firstProbeRun) / slowness))] as const
     )
   return Object.fromEntries(times.filter(([, time]) => time > 0))
 }

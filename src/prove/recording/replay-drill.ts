@@ -1,7 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import { checksAtEnd } from '../../drill/run/health.ts'
-import { takeLook } from '../../lab/inspect/facts-reader.ts'
+import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
 import { type DrillProof, judgeRehearsal, nameOfRehearsal, type Rehearsal } from '../prove-drills.ts'
 import { mainRelease } from '../states.ts'
@@ -37,7 +37,7 @@ export const replayRun = async (
   const labs = await checkLabs(setting, labsOfDrill(course, rehearsal.drill), {
     // Only the outcomes of the checks count in a drill.
     collect: async (wanted) => {
-      const { facts } = await takeLook(ask, setting.topology, wanted)
+      const { facts } = await runProbes(ask, setting.topology, wanted)
       return { facts, explained: async () => facts }
     },
     signal: new AbortController().signal

@@ -5,7 +5,7 @@ import type { ExperimentOptions } from '../../check/run.ts'
 import { type Course, type CourseLab, factChecksOf } from '../../course/course.ts'
 import { fill, type Values, valuesOf } from '../../course/variables.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { takeLook } from '../../lab/inspect/facts-reader.ts'
+import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import type { Release } from '../../release.ts'
 import { topologyOf } from '../../topology.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
@@ -52,7 +52,7 @@ export const replayRecording = async (
     return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }
   }
   let result: LabResult = await checkLab(setting, lab, {
-    collect: (wanted) => takeLook(ask, topology, wanted),
+    collect: (wanted) => runProbes(ask, topology, wanted),
     experiments: { ...experimentsIn(lab, states), run },
     signal: new AbortController().signal
   })

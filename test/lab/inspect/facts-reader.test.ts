@@ -77,7 +77,7 @@ describe.each(recordedProbes)('a look at %s', (probe) => {
 
   it('leaves what only explains failures for later, and comes to the same facts then', async () => {
     const { reader, asked } = controllersOf(probe)
-    const look = await reader.look({ facts: factsOf(probe, false), toExplain: [probe] })
+    const look = await reader.probe({ facts: factsOf(probe, false), toExplain: [probe] })
     const first = asked.find(({ node }) => node === 'controller1')?.sections ?? []
     expect(first.filter((section) => explainedBy(probe).includes(section))).toEqual([])
     const explained = await look.explained()
@@ -88,7 +88,7 @@ describe.each(recordedProbes)('a look at %s', (probe) => {
 
   it('knows without it all facts that do not rest on it', async () => {
     const { reader } = controllersOf(probe)
-    const { facts } = await reader.look({ facts: factsOf(probe, false), toExplain: [] })
+    const { facts } = await reader.probe({ facts: factsOf(probe, false), toExplain: [] })
     const seen = facts.controller1[probe]?.facts
     if (seen?.kind !== 'known' || whole?.kind !== 'known') throw new Error('nothing is known')
     const named = (from: Readonly<Record<string, unknown>>) =>
@@ -101,7 +101,7 @@ describe('a look', () => {
   it('records what judged: the first answers, and not those that explain', async () => {
     const { reader, asked, silent } = controllersOf('galera')
     silent.add('controller3')
-    const look = await reader.look({ facts: ['galera.ready'], toExplain: ['galera'] })
+    const look = await reader.probe({ facts: ['galera.ready'], toExplain: ['galera'] })
     await look.explained()
     const { sections, nodes } = look.recorded
     expect(sections).toEqual(asked[0]?.sections)
@@ -117,14 +117,14 @@ describe('a look', () => {
 
   it('takes what only explains failures along where a check expects it', async () => {
     const { reader, asked } = controllersOf('galera')
-    const { facts } = await reader.look({ facts: ['galera.problems'], toExplain: [] })
+    const { facts } = await reader.probe({ facts: ['galera.problems'], toExplain: [] })
     expect(asked[0]?.sections).toContain('galera.log')
     expect(facts.controller2.galera?.facts).toMatchObject({ kind: 'known', facts: { problems: [] } })
   })
 
   it('keeps what it has understood where the explanation is not', async () => {
     const { reader } = controllersOf('galera', (text) => text.replace(/ begin galera\.log/, ' begin galera.lag'))
-    const look = await reader.look({ facts: ['galera.ready'], toExplain: ['galera', 'host'] })
+    const look = await reader.probe({ facts: ['galera.ready'], toExplain: ['galera', 'host'] })
     const explained = await look.explained()
     expect(explained.controller1.galera).toEqual(look.facts.controller1.galera)
     expect(explained.controller1.host?.facts).toMatchObject({ kind: 'unknown' })
@@ -133,7 +133,7 @@ describe('a look', () => {
   it('asks nobody again who has not answered', async () => {
     const { reader, asked, silent } = controllersOf('galera')
     silent.add('controller3')
-    const look = await reader.look({ facts: ['galera.ready'], toExplain: ['galera', 'host'] })
+    const look = await reader.probe({ facts: ['galera.ready'], toExplain: ['galera', 'host'] })
     const explained = await look.explained()
     expect(asked.filter(({ node }) => node === 'controller3')).toHaveLength(1)
     expect(explained.controller3.host?.facts).toEqual({ kind: 'unknown', reason: 'time-out' })
@@ -183,7 +183,7 @@ describe('a reader that is closed', () => {
 
   it.each(['to-open', 'to-answer'] as const)('leaves no channel behind while it has %s', async (wait) => {
     const { open, say, reader } = counting(wait)
-    const look = () => reader.look({ facts: ['memcached.active'], toExplain: [] })
+    const look = () => reader.probe({ facts: ['memcached.active'], toExplain: [] })
     // Channels that are open from the last look are what another one begins with.
     if (wait === 'to-answer') await look()
     const looked = look()

@@ -43,7 +43,7 @@ const idleUsage = async (labId: string): Promise<number> => {
 }
 
 /** Rows for the checks of some labs and for those of all; `openSolved` opens a lab in which all of them are solved. */
-export const looksAt = (openSolved: () => Promise<{ lab: OpenLab; study: Study }>): readonly BenchRow[] => {
+export const probeRunRows = (openSolved: () => Promise<{ lab: OpenLab; study: Study }>): readonly BenchRow[] => {
   let opened: Promise<{ lab: OpenLab; study: Study; reader: FactsReader; idle: number }> | undefined
   const open = async () => {
     const { lab, study } = await openSolved()
@@ -55,11 +55,11 @@ export const looksAt = (openSolved: () => Promise<{ lab: OpenLab; study: Study }
     const labs = study.course.labs.filter((one) => id === undefined || one.id === id)
     const before = processorTime(lab.record.id)
     const start = performance.now()
-    await reader.look({ facts: expectedFacts(labs), toExplain: [] })
+    await reader.probe({ facts: expectedFacts(labs), toExplain: [] })
     return processorTime(lab.record.id) - before - idle * (performance.now() - start)
   }
   return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
-    what: `processor time of one look at a solved controller, ${id ?? 'all labs'}`,
+    what: `processor time of one probe run on a solved controller, ${id ?? 'all labs'}`,
     unit: 'ms',
     budget: id === undefined ? undefined : 120,
     runs: 10,
