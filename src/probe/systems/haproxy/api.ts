@@ -3,7 +3,7 @@ import { endpointAt, httpSection, readHttpAnswer } from '../../debian/endpoint.t
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { en } from './api.en.ts'
 import { zhCN } from './api.zh-CN.ts'
-import { apiPort } from './haproxy.ts'
+import { apiPort } from './sections.ts'
 
 /** The path of OpenStack's health check for load balancers (`healthcheck` of oslo.middleware). */
 const path = '/healthcheck'

@@ -1,0 +1,70 @@
+// Parses options, changes and the journal.
+
+import { readStat } from '../../debian/processes.ts'
+import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type ChronyConfiguration, leavesClockAlone } from './configuration.ts'
+import type { clockWords, localWords } from './facts.ts'
+
+export const localWord = ({ local }: ChronyConfiguration): (typeof localWords)[number] => {
+  if (local === undefined) return 'absent'
+  return local.orphan ? 'orphan' : 'alone'
+}
+
+export const clockOf = (
+  options: readonly string[],
+  container: boolean,
+  running: boolean
+): (typeof clockWords)[number] => {
+  if (leavesClockAlone(options)) return container ? 'watched' : 'neglected'
+  // A running chronyd was allowed to set the clock, even in a container.
+  return container && !running ? 'forbidden' : 'steered'
+}
+
+/** The arguments with which the unit starts chronyd. As in systemd, the environment file overrides `Environment=`. */
+export const startOptions = (
+  properties: ReadonlyMap<string, string>,
+  inFile: string | undefined
+): readonly string[] => {
+  // systemd shows no command of a masked unit. Debian's takes the options of the file.
+  if (properties.get('UnitFileState')?.startsWith('masked')) return inFile?.match(/\S+/g) ?? []
+  const command = /argv\[\]=(?<words>[^;]*)/.exec(properties.get('ExecStart') ?? '')?.groups?.['words'] ?? ''
+  const readsFile = (properties.get('EnvironmentFiles') ?? '').includes('/etc/default/chrony')
+  const inUnit = /DAEMON_OPTS=(?<value>[^"]*)/.exec(properties.get('Environment') ?? '')?.groups?.['value']
+  const value = (readsFile ? inFile : undefined) ?? inUnit ?? ''
+  const words = command.trim().split(/\s+/).slice(1).join(' ')
+  return words
+    .replace(/\$\{?DAEMON_OPTS\}?/g, () => value)
+    .split(/\s+/)
+    .filter((word) => word !== '')
+}
+
+/** Whether `-x` is in another line of the file, or in an environment that the file overrides. */
+export const isOptionElsewhere = (file: string, environment: string): boolean =>
+  [...linesOf(file).filter((line) => !/^\s*#/.test(line)), environment].some((text) =>
+    /(?:^|[\s"'=])-\w*x\b/.test(text)
+  )
+
+export const readChanges = ({ output, exitCode }: SectionOutput) => {
+  const now = readStat(/^now (?<stat>.*)$/m.exec(output)?.groups?.['stat'] ?? '')?.startedAt
+  const clock = Number(/^clock (?<seconds>\d+\.\d+)$/m.exec(output)?.groups?.['seconds'] ?? Number.NaN)
+  if (exitCode !== 0 || now === undefined || !Number.isFinite(clock)) return undefined
+  const newest = (kind: string): number =>
+    Math.max(
+      0,
+      ...[...output.matchAll(new RegExp(`^${kind} (\\d+\\.\\d+) `, 'gm'))].map(([, seconds]) => Number(seconds))
+    )
+  return { now, clock, files: newest('changed'), sources: newest('source') }
+}
+
+/** Messages that chronyd logs in any container, where it runs all the same. */
+const isNoise = (line: string): boolean => /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME/.test(line)
+
+/** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */
+const errorsIn = (journal: string): readonly string[] =>
+  linesOf(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
+    .filter((line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isNoise(line))
+    .map((line) => line.replace(/^Fatal error : /, '').slice(0, 200))
+
+export const firstErrorIn = (journal: string): string | undefined => errorsIn(journal)[0]
+
+export const lastErrorIn = (journal: string): string | undefined => errorsIn(journal).at(-1)

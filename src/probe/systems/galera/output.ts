@@ -1,0 +1,46 @@
+import type { Unit } from '../../debian/systemd.ts'
+import { linesOf, type SectionOutput } from '../../probe.ts'
+import type { Variant } from './facts.ts'
+import { type transferWords, variantWords } from './facts.ts'
+
+/** Undefined if systemd did not answer. */
+export const readSocketEnabled = ({ output, exitCode }: SectionOutput): boolean | undefined =>
+  exitCode === 0 ? linesOf(output).includes('UnitFileState=enabled') : undefined
+
+/**
+ * The direction of a state transfer, from the role of its script. Since MariaDB 11 the script's process is called `bash`,
+ * and the server tells systemd.
+ */
+export const transferOf = (
+  { output }: SectionOutput,
+  { activeState, properties }: Unit
+): (typeof transferWords)[number] => {
+  const told = /state transfer \(role (joiner|donor)\) ongoing/.exec(properties.get('StatusText') ?? '')?.[1]
+  const isRunning = activeState === 'active' || activeState === 'activating'
+  const role = /^transfer (joiner|donor)$/m.exec(output)?.[1] ?? (isRunning ? told : undefined)
+  return role === undefined ? 'none' : role === 'joiner' ? 'receiving' : 'sending'
+}
+
+export const isServer = (program: string | undefined): boolean => program === 'mariadbd' || program === 'mysqld'
+
+const serverPackage =
+  /^(?:mariadb-server(?:-\d[\d.]*)?|mysql-wsrep-server(?:-\d[\d.]*)?|percona-xtradb-cluster(?:-server)?(?:-\d[\d.]*)?)$/
+
+const variantOf = (name: string): Variant => variantWords.find((word) => name.startsWith(word)) ?? 'mariadb'
+
+/** dpkg-query exits with 1 if no package matches one of the patterns. Undefined if it failed otherwise. */
+export const readPackages = ({ output, exitCode }: SectionOutput) => {
+  if (exitCode !== 0 && exitCode !== 1) return undefined
+  const found = linesOf(output).flatMap((line) => {
+    const { state, name, version } =
+      /^(?<state>[a-z-]+) (?<name>[a-z0-9.+-]{2,100}) (?<version>\S{1,100})$/.exec(line)?.groups ?? {}
+    const isThere = state !== 'not-installed' && state !== 'config-files'
+    return name !== undefined && isThere && serverPackage.test(name) ? [{ variant: variantOf(name), version }] : []
+  })
+  if (exitCode === 0 && output.trim() === '') return undefined
+  return { installed: found.length > 0, variant: found[0]?.variant, version: found[0]?.version }
+}
+
+/** `10.11` of the package's version `1:10.11.19-0+deb12u1`. */
+export const versionOf = (version: string | undefined): string | undefined =>
+  /^(?:\d+:)?(\d+\.\d+)\./.exec(version ?? '')?.[1]

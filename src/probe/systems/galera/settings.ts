@@ -1,0 +1,66 @@
+// Compares the settings in the files with the controllers and the running server.
+
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import type { ProbeContext } from '../../context.ts'
+import { type Bound, boundOf } from '../../debian/sockets.ts'
+import { controllerAt, type GaleraConfiguration } from './configuration.ts'
+import { isOn, providerOption } from './status.ts'
+
+export const negated = (text: string | undefined, none: string): boolean | undefined =>
+  text === undefined ? undefined : text !== none
+
+export const unquoted = (text: string | undefined): string | undefined => {
+  const value = text?.replace(/^(["'])(.*)\1$/s, '$2')
+  return value === '' ? undefined : value
+}
+
+/** An address without its port. */
+export const hostOf = (address: string): string => address.replace(/^(\d+(?:\.\d+){3}):\d+$/, '$1')
+
+/** Other controllers whose name or address is in this node's own settings, as in a copied file. */
+export const othersConfigured = (
+  { values, bindAddresses }: GaleraConfiguration,
+  { node, topology }: ProbeContext
+): NodeName[] => {
+  const provider = unquoted(values.get('wsrep_provider_options'))
+  const listen = providerOption(provider, 'gmcast.listen_addr')?.replace(/^\w+:\/\//, '')
+  const given = [values.get('wsrep_node_name'), values.get('wsrep_node_address'), listen, bindAddresses.at(-1)]
+  const named = given.flatMap((text) => {
+    const host = unquoted(text)
+    return host === undefined ? [] : host.split(',').map((one) => controllerAt(hostOf(one.trim()), topology))
+  })
+  return nodeNames.filter((name) => name !== node && named.includes(name))
+}
+
+/** The network of each `bind-address`. Without any, the server listens on all addresses. */
+export const boundsOf = ({ values, bindAddresses }: GaleraConfiguration, context: ProbeContext): readonly Bound[] => {
+  if (isOn(values.get('skip_networking')) === true) return ['nothing']
+  const addressOf = (host: string): string => {
+    const name = nodeNames.find((known) => known === host)
+    return host === 'localhost' ? '127.0.0.1' : name === undefined ? host : context.topology.nodes[name].management
+  }
+  return bindAddresses.map((list) =>
+    boundOf(
+      (unquoted(list) ?? '*').split(',').map((host) => addressOf(host.trim())),
+      context
+    )
+  )
+}
+
+/** Settings that the server only reads at the start. */
+const readAtStart = [
+  'wsrep_cluster_name',
+  'wsrep_node_name',
+  'wsrep_node_address',
+  'wsrep_sst_method',
+  'wsrep_cluster_address'
+]
+
+export const differs = (
+  configured: (name: string) => string | undefined,
+  running: (name: string) => string | undefined
+) =>
+  readAtStart.some((name) => {
+    const written = configured(name)
+    return written !== undefined && written !== running(name)
+  }) || (isOn(configured('wsrep_on')) ?? false) !== (isOn(running('wsrep_on')) ?? false)

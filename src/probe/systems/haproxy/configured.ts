@@ -1,0 +1,125 @@
+// The facts about the services in the configuration file.
+
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import type { ProbeContext } from '../../context.ts'
+import { isWildcard, type Socket } from '../../debian/sockets.ts'
+import type { HaproxyProxy, HaproxyServer } from './configuration.ts'
+import { databasePort } from './sections.ts'
+
+/** After this time TCP asks whether an idle connection still has another end; the kernel's default. */
+const keptAliveSeconds = 7200
+
+export const isAtVip = (
+  wanted: number,
+  { address, port }: Pick<Socket, 'address' | 'port'>,
+  { topology }: ProbeContext
+) => port === wanted && (address === topology.vip || isWildcard(address))
+
+/** A proxy for clients together with its servers: a frontend and its backend, or a `listen`. */
+export interface Service
+  extends Pick<HaproxyProxy, 'name' | 'mode' | 'binds' | 'timeouts' | 'keepsAlive' | 'maxConnections'> {
+  /** The port for clients. */
+  readonly port: number
+  readonly backend: HaproxyProxy
+}
+
+/**
+ * The service on a port of the VIP; or else on that port of any address; or else the one whose servers have that port.
+ */
+export const serviceAt = (
+  port: number,
+  proxies: readonly HaproxyProxy[],
+  context: ProbeContext
+): Service | undefined => {
+  const all = proxies.flatMap((proxy): Service[] => {
+    if (proxy.kind === 'backend') return []
+    const backend =
+      proxy.kind === 'listen' && proxy.servers.length > 0
+        ? proxy
+        : proxies.find(({ kind, name }) => kind !== 'frontend' && proxy.backends.includes(name))
+    return [{ ...proxy, port, backend: backend ?? proxy }]
+  })
+  return (
+    all.find(({ binds }) => binds.some((bind) => isAtVip(port, { address: bind.host, port: bind.port }, context))) ??
+    all.find(({ binds }) => binds.some((bind) => bind.port === port)) ??
+    all.find(({ backend }) => backend.servers.some((server) => server.port === port))
+  )
+}
+
+export const controllerAt = (host: string, { topology }: ProbeContext): NodeName | undefined =>
+  nodeNames.find((name) => name === host || Object.values(topology.nodes[name]).includes(host))
+
+/** The servers of a service in the file. */
+export const serversOf = (service: Service, context: ProbeContext) => {
+  const enabled = service.backend.servers.filter(({ disabled }) => !disabled)
+  // A server without a port gets connections on the port of the frontend.
+  const portOf = (server: HaproxyServer) => server.port ?? service.port
+  const controllerOf = (server: HaproxyServer) =>
+    portOf(server) === service.port ? controllerAt(server.host, context) : undefined
+  const checked = enabled.filter((server) => server.checked)
+  return {
+    enabled,
+    active: enabled.filter(({ backup }) => !backup),
+    controllers: (some: readonly HaproxyServer[]) => [...new Set(some.flatMap((server) => controllerOf(server) ?? []))],
+    strangers: enabled
+      .filter((server) => controllerOf(server) === undefined)
+      .map(({ name, host, port }) => `${name} ${host}${port === undefined ? '' : `:${port}`}`),
+    healthCheck: checked.length === 0 ? ('none' as const) : service.backend.healthCheck,
+    healthCheckPorts: [...new Set(checked.map((server) => server.checkPort ?? portOf(server)))],
+    unchecked: enabled.filter((server) => !server.checked).map(({ name }) => name)
+  }
+}
+
+/** The time-outs of a service for idle connections and for new ones, in seconds. */
+const timeoutFacts = (service: Service | undefined) => {
+  if (service === undefined) return {}
+  const client = service.timeouts.get('client') ?? 0
+  const server = service.backend.timeouts.get('server') ?? 0
+  // TCP can find out that the other end is gone, too. The first of them ends the connection on both sides.
+  const isKeptAlive = service.keepsAlive.size + service.backend.keepsAlive.size > 0
+  const limits = [client, server, isKeptAlive ? keptAliveSeconds : 0].filter((seconds) => seconds > 0)
+  // It replaces the two others as soon as data have passed in both directions.
+  const tunnel = service.backend.timeouts.get('tunnel') ?? 0
+  const idleTimeout = tunnel > 0 ? tunnel : limits.length === 0 ? 0 : Math.min(...limits)
+  return {
+    idleTimeout,
+    idleForever: idleTimeout === 0,
+    connectTimeout: service.backend.timeouts.get('connect') ?? 0
+  }
+}
+
+export const writtenFacts = (database: Service | undefined, context: ProbeContext) => {
+  const servers = database && serversOf(database, context)
+  return {
+    ...timeoutFacts(database),
+    databaseProxy: database?.name,
+    databaseBinds: (database?.binds ?? []).map(({ host, port }) => `${host}:${port}`),
+    takesVip: (database?.binds ?? []).some(({ host, port }) => isAtVip(databasePort, { address: host, port }, context)),
+    databaseMode: database?.mode,
+    databaseBalance: database?.backend.balance,
+    databaseServers: servers?.controllers(servers.enabled) ?? [],
+    databaseStrangers: servers?.strangers ?? [],
+    activeServers: servers?.active.length ?? 0,
+    activeControllers: servers?.controllers(servers.active) ?? [],
+    backupServers: (servers?.enabled.length ?? 0) - (servers?.active.length ?? 0),
+    healthCheck: servers?.healthCheck,
+    healthCheckPort: servers?.healthCheckPorts.length === 1 ? servers.healthCheckPorts[0] : undefined,
+    healthCheckPath: database?.backend.healthPath,
+    uncheckedServers: servers?.unchecked ?? [],
+    cutsWhenDown:
+      servers === undefined || servers.enabled.length === 0
+        ? undefined
+        : servers.enabled.every((server) => server.cutsWhenDown)
+  }
+}
+
+export const writtenApiFacts = (api: Service | undefined, context: ProbeContext) => {
+  const servers = api && serversOf(api, context)
+  return {
+    apiProxy: api?.name,
+    apiControllers: servers?.controllers(servers.active).toSorted() ?? [],
+    apiStrangers: servers?.strangers ?? [],
+    apiHealthCheck: servers?.healthCheck,
+    apiUncheckedServers: servers?.unchecked ?? []
+  }
+}

@@ -1,0 +1,162 @@
+// The facts about the services of the running HAProxy.
+
+import { type NodeName, nodeNames } from '../../../topology.ts'
+import type { ProbeContext } from '../../context.ts'
+import type { Service } from './configured.ts'
+import { controllerAt, serversOf } from './configured.ts'
+import { databasePort } from './sections.ts'
+import { type HaproxyState, isUp, type ServerState, servingOf } from './stats.ts'
+import { type Candidate, type Choice, preferredOf, writersAmong } from './writers.ts'
+
+/** The state of a service's servers. The backend is found by its name in the file, or by the port of its servers. */
+export const runningServers = (
+  state: HaproxyState | undefined,
+  port: number,
+  service: Service | undefined
+): readonly ServerState[] => {
+  const all = state?.servers ?? []
+  const named = all.filter(({ proxy }) => proxy === service?.backend.name)
+  if (named.length > 0) return named
+  const proxy = all.find(({ address }) => address.endsWith(`:${port}`))?.proxy
+  return all.filter((server) => server.proxy === proxy)
+}
+
+/** The host in `10.77.0.11:3306` or `[fd00::11]:3306`. */
+const hostOf = (address: string): string => address.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1')
+
+/**
+ * The controllers of these servers. A socket of level `user` shows no addresses: then the addresses in the file are
+ * used.
+ */
+const controllersOf = (
+  servers: readonly ServerState[],
+  service: Service | undefined,
+  context: ProbeContext
+): NodeName[] => {
+  const controllerOf = ({ address, name }: ServerState): NodeName | undefined => {
+    const written = service?.backend.servers.find((server) => server.name === name)?.host
+    const hosts = address === '' ? [written ?? '', name] : [hostOf(address), name]
+    return hosts.map((host) => controllerAt(host, context)).find((found) => found !== undefined)
+  }
+  return [...new Set(servers.flatMap((server) => controllerOf(server) ?? []))]
+}
+
+const spellState = ({ name, status, check, code }: ServerState): string =>
+  `${name}: ${[status, check, code].filter((word) => word !== '').join(' ')}`
+
+export const runningFacts = (
+  state: HaproxyState | undefined,
+  servers: readonly ServerState[],
+  database: Service | undefined,
+  context: ProbeContext
+) => {
+  if (state === undefined) return {}
+  const down = servers.filter((server) => !isUp(server))
+  return {
+    backendState: servers[0] && state.backends.get(servers[0].proxy),
+    upServers: controllersOf(servers.filter(isUp), database, context),
+    downServers: controllersOf(down, database, context),
+    serverStates: servers.map(spellState),
+    failedChecks: [...new Set(down.map(({ check }) => check))],
+    serving: controllersOf(servingOf(servers), database, context),
+    misled: servers.flatMap(({ name, address }) => {
+      const written = database?.backend.servers.find((server) => server.name === name)?.host ?? ''
+      const isAstray = address !== '' && controllerAt(hostOf(address), context) === undefined
+      return isAstray && nodeNames.some((one) => one === written) ? [`${written} ${hostOf(address)}`] : []
+    }),
+    maintained: controllersOf(
+      servers.filter(({ status }) => /^(?:MAINT|DRAIN)$/.test(status)),
+      database,
+      context
+    )
+  }
+}
+
+/** How the running HAProxy chooses a database, or how the file has it if HAProxy does not answer. */
+export const choiceFacts = (
+  state: HaproxyState | undefined,
+  running: readonly ServerState[],
+  database: Service | undefined,
+  context: ProbeContext
+) => {
+  if (database === undefined) return { writers: 0, preferred: [], reserves: 0 }
+  const written = serversOf(database, context)
+  const disabled = database.backend.servers.flatMap((server) => (server.disabled ? [server.name] : []))
+  const choice: Choice = {
+    balance: state?.balances.get(running[0]?.proxy ?? '') ?? database.backend.balance,
+    allBackups: database.backend.allBackups,
+    sticksTogether: database.backend.sticksTogether
+  }
+  const factsOf = <T extends Candidate>(servers: readonly T[], controllers: (some: readonly T[]) => NodeName[]) => {
+    const writers = writersAmong(servers, choice)
+    return {
+      writers,
+      preferred: controllers(preferredOf(servers, choice)).toSorted(),
+      reserves: servers.length - writers
+    }
+  }
+  return running.length === 0
+    ? factsOf(written.enabled, written.controllers)
+    : factsOf(
+        running.filter(({ name }) => !disabled.includes(name)),
+        (some) => controllersOf(some, database, context)
+      )
+}
+
+/** How many clients there may be: in the whole process, at the address for clients, and at the servers they are sent to. */
+export const limitFacts = (
+  state: HaproxyState | undefined,
+  running: readonly ServerState[],
+  database: Service | undefined,
+  written: number | undefined
+) => {
+  const loads = [state?.load, state?.frontends.get(database?.name ?? '')].filter((load) => load !== undefined)
+  const serving = servingOf(running)
+  const atServers = serving.reduce((sum, server) => sum + (server.maxConnections ?? Number.POSITIVE_INFINITY), 0)
+  const limit = Math.min(
+    ...(state === undefined
+      ? [written, database?.maxConnections].filter((most) => most !== undefined)
+      : loads.map(({ maxConnections }) => maxConnections)),
+    serving.length === 0 ? Number.POSITIVE_INFINITY : atServers
+  )
+  return {
+    connectionLimit: Number.isFinite(limit) ? limit : undefined,
+    full:
+      loads.some(({ connections, maxConnections }) => connections >= maxConnections) ||
+      serving.some(({ waiting }) => waiting > 0)
+  }
+}
+
+/** The databases with clients of HAProxy that get no new ones. A health check at the same port looks like a client. */
+export const strayClients = (
+  connected: readonly NodeName[],
+  running: readonly ServerState[],
+  database: Service | undefined,
+  context: ProbeContext
+): NodeName[] => {
+  if (database === undefined || running.length === 0) return []
+  const written = serversOf(database, context)
+  if (written.healthCheckPorts.includes(databasePort)) return []
+  // The table remembers where clients are sent, which may be any server; but it is one.
+  if (database.backend.sticksTogether) return connected.length > 1 ? [...connected] : []
+  const serving = controllersOf(servingOf(running), database, context)
+  return serving.length === 0 ? [] : connected.filter((name) => !serving.includes(name))
+}
+
+export const runningApiFacts = (
+  state: HaproxyState | undefined,
+  servers: readonly ServerState[],
+  api: Service | undefined,
+  context: ProbeContext
+) => {
+  if (state === undefined) return {}
+  return {
+    apiUpServers: controllersOf(servers.filter(isUp), api, context).toSorted(),
+    apiDownServers: controllersOf(
+      servers.filter((server) => !isUp(server)),
+      api,
+      context
+    ),
+    apiServerStates: servers.map(spellState)
+  }
+}
