@@ -46,6 +46,8 @@ export const classes = {
   nextAdd: 'Add learners: quorate class add --roster FILE',
   nextOpen: 'Write their logins with quorate class list --out logins.csv, and start the seats with quorate class open.',
   nextGradebook: (folder: string) => `Make a table of the grades: quorate gradebook ${folder}`,
+  /** As it stands in the commands that errors advise. */
+  anyLearner: 'LEARNER',
   sameReason: 'failed for the same reason',
   sent: 'sent',
   sentLater: 'will get it when the desk is opened',

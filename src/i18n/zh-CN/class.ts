@@ -37,6 +37,7 @@ export const classes: Messages['class'] = {
   nextAdd: '添加学生：quorate class add --roster 文件',
   nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
   nextGradebook: (folder) => `生成成绩表：quorate gradebook ${folder}`,
+  anyLearner: '学生',
   sameReason: '因同样的原因失败',
   sent: '已发送',
   sentLater: '课桌下次启动时会收到',

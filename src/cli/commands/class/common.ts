@@ -48,8 +48,8 @@ export const rulesOf = async (
 /** @param learner stands in the commands that the text advises */
 export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: Learner): string => {
   const { message, fix } = error.render(messages)
-  const advice =
-    learner === undefined ? fix : fix.replace(/(?<=class \w+ )(?:LEARNER|学生)/, () => shellWord(learner.student))
+  const placeholder = new RegExp(`(?<=class \\w+ )${messages.class.anyLearner}`)
+  const advice = learner === undefined ? fix : fix.replace(placeholder, () => shellWord(learner.student))
   return stripControl(messages.cli.sentences([message, advice]))
 }
 
