@@ -25,7 +25,7 @@ const neighbourSeconds = 0.25
 
 /**
  * Builds the script. It writes nothing, reads nothing from standard input (through which it may have come itself), and
- * ends after `seconds` whatever hangs. `slowness` multiplies the time for ARP requests.
+ * ends after `seconds` whatever hangs. `slowness` multiplies the time limits of single commands and requests.
  */
 export const buildScript = (
   sections: readonly NamedSection[],
@@ -34,6 +34,7 @@ export const buildScript = (
   seconds: number,
   slowness = 1
 ): ProbeScript => {
+  const factor = Math.max(1, Math.round(slowness))
   const systems = optionalSystemsIn(sections)
   /** The system that has to be there for a section to be asked. */
   const systemOf = ({ probe, name }: NamedSection): string | undefined =>
@@ -55,6 +56,7 @@ code=$?; unset IFS; set +f; printf '\\n%s\\n' "${nonce} end $code"`
 ${marked.join('\n')}
 true`,
     seconds,
+    factor,
     bytes: maxBytes
   })
   const environment = `PATH=${path} LC_ALL=C SYSTEMD_PAGER= SYSTEMD_COLORS=0 NEIGHBOUR_SECONDS=${neighbourSeconds * slowness}`

@@ -22,6 +22,17 @@ const perlParts = [program, ...perlOfSections]
 const perl = [program, ...perlOfSections.map((code) => `sub { ${code}\n};`)].join('\n')
 
 describe('the script for a controller', { timeout: 30_000 }, () => {
+  it('gives each command and request more time on a slow machine', () => {
+    const limitsAt = (slowness: number) => {
+      const { text } = buildScript(sectionsOf(probeIds), { node: 'controller1', topology }, 'nonce', 1, slowness)
+      const limits =
+        /(?:[\s(]timeout (?:-k [\d.]+ )?|program_seconds = |\nalarm (?=\d+;\nexec)|'tcp [^']+' ')(\d+)[ ;']/g
+      return [...text.matchAll(limits)].map(([, seconds]) => Number(seconds))
+    }
+    expect(limitsAt(1).length).toBeGreaterThan(20)
+    expect(limitsAt(7)).toEqual(limitsAt(1).map((seconds) => 7 * seconds))
+  })
+
   it('has the sections of the given probes only', () => {
     const namesIn = (text: string) => [...text.matchAll(/begin (\w+\.\w+)/g)].map(([, name]) => name)
     expect(namesIn(scriptFor('controller1').text)).toEqual(names)

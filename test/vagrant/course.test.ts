@@ -16,7 +16,7 @@ const must = async (...args: readonly string[]): Promise<void> => {
   const began = performance.now()
   const ran = await quorate(['--engine', 'vagrant', '--yes', ...args])
   process.stdout.write(`quorate ${args.join(' ')}: ${((performance.now() - began) / 1000).toFixed(1)} s\n`)
-  expect(ran, ran.stderr).toMatchObject({ code: 0 })
+  expect(ran, ran.stdout + ran.stderr).toMatchObject({ code: 0 })
 }
 
 /** Does something to the machines that only virtual ones can have done to them. */

@@ -2,7 +2,7 @@
  * Perl functions that read files, processes and packages of the machine. One process reads them all, because starting
  * another program costs more than everything here. They use no modules: see `asker.ts`.
  */
-export const machineReader = String.raw`
+export const machineReader = (programSeconds: number): string => String.raw`
 sub AF_UNIX () { 1 } sub AF_INET () { 2 } sub SOCK_STREAM () { 1 } sub SOCK_DGRAM () { 2 } sub SOCK_NONBLOCK () { 04000 }
 
 # Reads the beginning of a file; undefined if there is no such file.
@@ -48,14 +48,14 @@ sub all_processes {
   return \%found;
 }
 
-# Runs a program for at most two seconds; returns its output and exit code.
+# Runs a program for a limited time; returns its output and exit code.
 sub said_by {
   my @command = @_;
   my $process = open(my $pipe, "-|") // return "", 127;
   if (!$process) {
     open STDERR, ">&", STDOUT;
     $SIG{PIPE} = "DEFAULT";
-    alarm 2;
+    alarm ${programSeconds};
     exec @command or exit 127;
   }
   my $said = join "", readline $pipe;

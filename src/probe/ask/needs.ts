@@ -125,10 +125,16 @@ export interface AskingScript {
   /** Limits of time and output, for collecting the data as well. */
   readonly seconds: number
   readonly bytes: number
+  /** Multiplies the time limits of single requests and programs, on a slow machine. */
+  readonly factor?: number
 }
 
+/** Multiplies the seconds of `timeout`, and of the option of that name. */
+const withLongerTimeouts = (script: string, factor: number): string =>
+  script.replace(/(?<=\btimeout (?:-k [\d.]+ )?)\d+(?= )/g, (seconds) => String(Number(seconds) * factor))
+
 /** The shell command that collects the data and runs the script. Its exit code is that of the script, or 124 for a time-out. */
-export const askingCommand = ({ needs, systems, context, text, seconds, bytes }: AskingScript): string => {
+export const askingCommand = ({ needs, systems, context, text, seconds, bytes, factor = 1 }: AskingScript): string => {
   const all = <T>(of: (one: Needs) => readonly T[] | undefined): readonly T[] => [
     ...new Set(needs.flatMap((one) => of(one.needs) ?? []))
   ]
@@ -152,7 +158,9 @@ export const askingCommand = ({ needs, systems, context, text, seconds, bytes }:
   )
   const files = new Map(all((one) => Object.entries(one.files ?? {})))
   const asks = needs.flatMap(({ needs: one, system }) =>
-    (one.asks?.(context) ?? []).map((ask): ConditionalAsk => ({ ask, system }))
+    (one.asks?.(context) ?? []).map(
+      (ask): ConditionalAsk => ({ ask: { ...ask, seconds: ask.seconds * factor }, system })
+    )
   )
   const ifAny = (kind: string, words: readonly string[]): Row[] => (words.length === 0 ? [] : [[kind, ...words]])
   const rows: readonly Row[] = [
@@ -173,11 +181,16 @@ export const askingCommand = ({ needs, systems, context, text, seconds, bytes }:
     ...[...files].map(([path, most]): Row => ['file', path, String(most)]),
     ...wordsOfAsks(asks).map((words): Row => ['ask', ...words]),
     ...[...new Map(all((one) => Object.entries(one.perl ?? {})))].map(
-      ([name, code]): Row => ['perl', name, code, ...systemsWith((one) => one.perl?.[name])]
+      ([name, code]): Row => ['perl', name, withLongerTimeouts(code, factor), ...systemsWith((one) => one.perl?.[name])]
     )
   ]
   const words = rows.flatMap(([kind, ...rest]) => [kind, String(rest.length), ...rest])
-  return `perl -e ${quote(programFor(rows.map(([kind]) => kind)))} -- ${[String(seconds), String(bytes), text, ...words].map(quote).join(' ')}`
+  return `perl -e ${quote(
+    programFor(
+      rows.map(([kind]) => kind),
+      2 * factor
+    )
+  )} -- ${[String(seconds), String(bytes), withLongerTimeouts(text, factor), ...words].map(quote).join(' ')}`
 }
 
 /** One need for `program.ts`: its kind, and the words that it takes. */

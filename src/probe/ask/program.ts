@@ -11,7 +11,7 @@ import { unitReader } from './units.ts'
  * Arguments: seconds, bytes, the text of the sections, and the needs of the sections. Each need is a kind, the number of its
  * words, and the words; `needs.ts` writes them.
  */
-const main = String.raw`
+const main = (programSeconds: number): string => String.raw`
 # Quotes a text for the shell.
 sub word { my $text = shift; $text =~ tr/\0//d; $text =~ s/\x27/\x27\\\x27\x27/g; return "\x27$text\x27" }
 
@@ -113,8 +113,8 @@ sub below {
   return map { $_, below($_) } split / /, beginning("/proc/$process/task/$process/children", 4096);
 }
 
-# Runs the sections. Each program may run for two seconds, except timeout, which has its own limit.
-my $program_seconds = 2;
+# Runs the sections. Each program may run for this long, except timeout, which has its own limit.
+my $program_seconds = ${programSeconds};
 pipe my $output, my $input;
 pipe my $answers, my $for_shell;
 my $shell = fork // die;
@@ -165,11 +165,11 @@ const parts = [
  * The program for some kinds of needs. Perl compiles it for each probe run, so it has no other parts, no comments and no
  * `use strict`, which a test adds.
  */
-export const programFor = (kinds: readonly string[]): string =>
+export const programFor = (kinds: readonly string[], programSeconds = 2): string =>
   [
-    machineReader,
+    machineReader(programSeconds),
     ...parts.filter((part) => part.kinds.some((kind) => kinds.includes(kind))).map(({ text }) => text),
-    main
+    main(programSeconds)
   ]
     .join('\n')
     .replaceAll(/^\s*(?:#.*\n\s*)*/gm, '')
