@@ -8,7 +8,7 @@ import { locales } from '../../src/i18n/messages.ts'
 describe('a lesson', () => {
   it('is cut where a task begins, without the mark', () => {
     const lesson = parseLesson(
-      '# Title\n\nIntro.\n\n## Install it {#install}\n\nText.\n\n### Below\n\nMore.\n\n## ProbeRun {#look}\nEnd'
+      '# Title\n\nIntro.\n\n## Install it {#install}\n\nText.\n\n### Below\n\nMore.\n\n## Look {#look}\nEnd'
     )
     expect(lesson).toEqual([
       { heading: 'Title', markdown: '# Title\n\nIntro.\n' },
