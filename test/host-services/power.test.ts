@@ -81,7 +81,7 @@ describe('a power action', () => {
   it('waits until the engine can tell the state again', async () => {
     switches.engineLimit = 10_000
     switches.states.set('controller2', 'unknown')
-    switches.onProbeRun = () => switches.states.set('controller2', 'stopped')
+    switches.onQuery = () => switches.states.set('controller2', 'stopped')
     expect(await power.stateOf('controller2')).toBe('Off')
   })
 

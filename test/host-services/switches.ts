@@ -20,7 +20,7 @@ export class Switches implements PowerOptions {
   /** Called when a change has taken effect. */
   onChanged: (node: NodeName) => void = () => undefined
   /** Called when the machines have been looked at. */
-  onProbeRun: () => void = () => undefined
+  onQuery: () => void = () => undefined
   open = 0
 
   readonly reach = async (): Promise<Switchable> => {
@@ -39,7 +39,7 @@ export class Switches implements PowerOptions {
     return {
       stateOf: async (node): Promise<MachineState> => {
         const seen = this.states.get(node) ?? 'absent'
-        this.onProbeRun()
+        this.onQuery()
         return seen
       },
       start: (nodes) => change('start', nodes, 'running'),
