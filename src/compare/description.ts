@@ -1,5 +1,5 @@
-import { quote } from '../probe/ask/shell.ts'
-import { type ProbeId, probeOf } from '../probe/registry.ts'
+import type { ProbeId } from '../probe/registry.ts'
+import { buildSetupScript, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
 import { linesOf } from './lines.ts'
 
 /**
@@ -16,44 +16,9 @@ export const isPlace = (place: string): place is Place => places.some((known) =>
 /** Probes whose files can be the cause of any failure, because they are about the machine. */
 const ofMachine: readonly ProbeId[] = ['host']
 
-/** Bytes of a file, and number of files. */
-const limits = { bytes: 32_768, files: 60 } as const
-
-/** Maximum length of the script's output, in bytes. */
-export const maxDescriptionBytes = 4_000_000
-
-/** The shell patterns of the files that probes read. */
-const patternsOf = (probes: readonly ProbeId[]): readonly string[] => [
-  ...new Set([...probes, ...ofMachine].flatMap((id) => probeOf(id).files ?? []))
-]
-
-/**
- * Prints a word and texts in hexadecimal digits, one line each, and each at once: on a busy machine the time may end early. One
- * program reads everything: starting others takes longer.
- */
-const reader = String.raw`
-$| = 1;
-sub show { print join(" ", shift, map { unpack "H*", $_ } @_), "\n" }
-my $left = ${limits.files};
-for my $path (map { glob } @ARGV) {
-  my @about = stat $path or next;
-  next if !-f _ || $left-- <= 0;
-  my $text = "";
-  if (open my $file, "<", $path) { sysread $file, $text, ${limits.bytes} }
-  my $owner = join ":", scalar getpwuid($about[4]) // $about[4], scalar getgrgid($about[5]) // $about[5];
-  show("file", $path, sprintf("%03o %s", $about[2] & 07777, $owner), $text);
-}
-show("firewall", scalar qx(nft list ruleset 2>/dev/null));
-show("units", scalar qx(systemctl list-unit-files --plain --no-legend --no-pager --state=enabled,masked 2>/dev/null));
-show("sockets", scalar qx(ss -Hltnp 2>/dev/null));
-show("packages", scalar qx(dpkg-query -W -f '\${db:Status-Status} \${Package} \${Version}\\n' 2>/dev/null));
-`
-
 /** Shell text that prints the setup of a controller, as far as some probes are about it. */
 export const descriptionScript = (probes: readonly ProbeId[]): string =>
-  `timeout 5 perl -e ${quote(reader)} ${patternsOf(probes).map(quote).join(' ')} 2>/dev/null </dev/null\n`
-
-const decode = (digits: string): string => Buffer.from(digits, 'hex').toString('utf8')
+  buildSetupScript([...probes, ...ofMachine], 'all')
 
 /** Installed packages that somebody chose: libraries come with them. */
 const packagesIn = (text: string): readonly string[] =>
@@ -85,17 +50,11 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
   packages: packagesIn
 }
 
-/** The output of `descriptionScript`, decoded: for each line its word and its texts. Secrets are not replaced yet. */
-export type RawDescription = readonly (readonly string[])[]
-
-export const decodeDescription = (output: string): RawDescription =>
-  output.split('\n').map((line) => line.split(' ').map((word, index) => (index === 0 ? word : decode(word))))
-
 /**
  * Reads the output of `descriptionScript`. Other lines are skipped.
  * @param withoutSecrets replaces secrets in the text of a file
  */
-export const readDescription = (raw: RawDescription, withoutSecrets: (text: string) => string): Description =>
+export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
     raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
       if (word === 'file') return [[first, [`(${about})`, ...linesOf(withoutSecrets(content))]]]
@@ -105,7 +64,7 @@ export const readDescription = (raw: RawDescription, withoutSecrets: (text: stri
 
 /** Whether a place in a description may explain a failure of checks about these probes. */
 export const concerns = (probes: readonly ProbeId[]): ((place: string) => boolean) => {
-  const patterns = patternsOf(probes).map(
+  const patterns = listPatterns([...probes, ...ofMachine]).map(
     (pattern) => new RegExp(`^${pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '[^/]*')}$`)
   )
   return (place) => !place.startsWith('/') || patterns.some((pattern) => pattern.test(place))

@@ -169,7 +169,8 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   check: { job: 'judges facts, and reaches no machine', imports: ['course', 'probe'] },
   course: { job: 'reads the course, and reaches no machine', imports: ['probe'] },
-  probe: { job: 'understands what controllers print, and reaches none', imports: [] },
+  probe: { job: 'understands what controllers print, and reaches none', imports: ['secrets'] },
+  secrets: { job: 'masks passwords and keys', imports: [] },
   markdown: { job: 'shows Markdown in a terminal', imports: ['terminal'] },
   terminal: { job: 'knows what terminals show', imports: [] },
   i18n: {

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { Locale } from '../i18n/locales.ts'
-import type { Needs } from './ask/needs.ts'
 import type { ProbeContext } from './context.ts'
+import type { Shell } from './shell.ts'
 
 /**
  * The output of one section on one controller. Its text may be hostile: parsers limit its length, and code that shows
@@ -43,18 +43,36 @@ export interface EvidenceSource {
   readonly output: string
 }
 
-/** One command of a probe. */
+/** POSIX shell text that only reads. A program that may hang runs under `timeout`. */
+export type Step = Shell | ((context: ProbeContext) => Shell)
+
+export const resolveStep = (step: Step, context: ProbeContext): Shell =>
+  typeof step === 'function' ? step(context) : step
+
+/** Commands that run once for all sections. A section that `uses` one finds its output in the variable of that name. */
+export const sharedCommands = {
+  sockets: 'ss -Hltunp',
+  processes: 'ps -e -o comm=,stat='
+} as const
+
+/**
+ * One command of a probe, with the steps around it. The parser gets the output of all steps but `find`, and the exit code
+ * of the last one that ran. People see the command and its output as evidence.
+ */
 export interface ProbeSection {
-  /** The command with which a learner sees the same. It is shown as evidence. */
-  readonly command: (context: ProbeContext) => string
-  /**
-   * Data that several sections use, such as processes and units. It is collected once, and the script finds it in
-   * variables.
-   */
-  readonly needs?: Needs
-  /** The POSIX shell text that runs on the controller. It only reads, and limits the time of commands that may hang. */
-  readonly script: (context: ProbeContext) => string
-  /** Cuts the output down to the lines that `command` shows, where the script prints more. */
+  /** The section ends here if this fails or exits. */
+  readonly before?: Step
+  /** Its output is `$found` in the later steps. The section ends here if it fails or prints nothing. */
+  readonly find?: Step
+  readonly command: Step
+  /** Runs whatever the exit code of the command was, which is `$code`. */
+  readonly after?: Step
+  readonly uses?: keyof typeof sharedCommands
+  /** It may wait for the network, so it runs at the same time as other such sections. */
+  readonly waits?: true
+  /** A function of `src/secrets`, for output that may have passwords. */
+  readonly mask?: (output: string) => string
+  /** Shortens the command's output for people. It may only leave text out. */
   readonly excerpt?: (output: string) => string
   /**
    * The section only explains failures: it runs after a check has failed, or when a check expects one of its facts.

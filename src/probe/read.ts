@@ -1,5 +1,15 @@
 import type { ProbeContext } from './context.ts'
-import { type EvidenceSource, type Facts, notAsked, type SectionOutput, timedOut, type UnknownReason } from './probe.ts'
+import { joinOutput, mapSteps, removeMarks, splitOutput, splitSteps } from './output.ts'
+import {
+  type EvidenceSource,
+  type Facts,
+  notAsked,
+  type ProbeSection,
+  resolveStep,
+  type SectionOutput,
+  timedOut,
+  type UnknownReason
+} from './probe.ts'
 import {
   type KnownFacts,
   type NamedSection,
@@ -10,6 +20,7 @@ import {
   probeOf
 } from './registry.ts'
 import type { ProbeScript } from './script.ts'
+import { shownText } from './shell.ts'
 
 /** The parts of a script that are needed to read its output. */
 type SentScript = Pick<ProbeScript, 'sections' | 'context' | 'nonce'>
@@ -45,6 +56,18 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
   )
 }
 
+/** Removes the secrets from the output of a script. It comes first, so that no fact, recording or submission can have one. */
+export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string): string => {
+  const { sections, exitCode } = splitOutput(output, nonce)
+  const masked = sent.flatMap((one) => {
+    const name = nameOfSection(one)
+    const printed = sections.get(name)
+    const { mask = String } = one.section
+    return printed === undefined ? [] : [[name, { ...printed, output: mapSteps(printed.output, mask) }] as const]
+  })
+  return joinOutput({ sections: new Map(masked), exitCode }, nonce)
+}
+
 /** Reads the output of one script. */
 export const readOutput = (script: SentScript, output: string): NodeFacts => readReplies([{ script, output }])
 
@@ -66,16 +89,10 @@ interface AskedSection extends NamedSection {
 const observe = (id: ProbeId, asked: readonly AskedSection[]): Observation => {
   const own = asked.flatMap((one) => (one.printed === undefined ? [] : [{ ...one, printed: one.printed }]))
   const evidence = Object.fromEntries(
-    own.map(({ name, section, printed, context }): [string, EvidenceSource] => [
-      name,
-      {
-        command: section.command(context),
-        // Computed on demand: few checks fail, and some excerpts cost as much as the facts.
-        get output() {
-          return section.excerpt?.(printed.output) ?? printed.output
-        }
-      }
-    ])
+    own.flatMap(({ name, section, printed, context }) => {
+      const found = findEvidence(section, printed, context)
+      return found === undefined ? [] : [[name, found] as const]
+    })
   )
   const [first] = asked
   const missing = asked.find(({ printed }) => printed === undefined)
@@ -84,9 +101,33 @@ const observe = (id: ProbeId, asked: readonly AskedSection[]): Observation => {
   }
   const sections = Object.fromEntries([
     ...Object.keys(probeOf(id).sections).map((name) => [name, notAsked] as const),
-    ...own.map(({ name, printed }) => [name, printed] as const)
+    ...own.map(({ name, printed }) => [name, { ...printed, output: removeMarks(printed.output) }] as const)
   ])
   return { facts: withReason(probeOf(id).parse(sections, first.context), own), evidence }
+}
+
+/** The section's command with what it printed; if it did not run, the one-line `before` that failed and said why. */
+const findEvidence = (
+  section: ProbeSection,
+  { output, exitCode }: SectionOutput,
+  context: ProbeContext
+): EvidenceSource | undefined => {
+  const { before, command } = splitSteps(output)
+  if (command === undefined) {
+    const shown = section.before && !section.find && shownText(resolveStep(section.before, context))
+    return shown && !shown.includes('\n') && exitCode !== 0 && before !== ''
+      ? { command: shown, output: before }
+      : undefined
+  }
+  // A controller must not be able to add a command to one that people may copy.
+  const found = command.found.replace(/[^\w ./*@:=-]/g, '?').slice(0, 500)
+  return {
+    command: shownText(resolveStep(section.command, context)).replaceAll('$found', found),
+    // Computed on demand: few checks fail, and some excerpts cost as much as the facts.
+    get output() {
+      return section.excerpt?.(command.output) ?? command.output
+    }
+  }
 }
 
 /** If a section timed out, that is the reason why the probe understood nothing. */
@@ -97,38 +138,3 @@ const withReason = (
   facts.kind === 'unknown' && own.some(({ printed }) => timedOut.includes(printed.exitCode))
     ? { kind: 'unknown', reason: 'time-out' }
     : facts
-
-interface Split {
-  readonly sections: ReadonlyMap<string, SectionOutput>
-  /** The exit code of the whole script; undefined if the end of the output is missing. */
-  readonly exitCode: number | undefined
-}
-
-/**
- * Splits output at the marks of the script. A section that appears twice cannot come from the script: then the whole
- * output is rejected.
- */
-export const splitOutput = (output: string, nonce: string): Split => {
-  const sections = new Map<string, SectionOutput>()
-  const nothing: Split = { sections: new Map(), exitCode: undefined }
-  let open: { readonly name: string; readonly from: number } | undefined
-  let exitCode: number | undefined
-  const mark = new RegExp(`^${nonce} (?:begin (?<begin>[a-zA-Z.]+)|end (?<end>\\d{1,3})|exit (?<exit>\\d{1,3}))$`, 'gm')
-  for (const match of output.matchAll(mark)) {
-    const { begin, end, exit } = match.groups ?? {}
-    if (begin !== undefined) {
-      if (open !== undefined || sections.has(begin)) return nothing
-      open = { name: begin, from: match.index + match[0].length + 1 }
-    } else if (end !== undefined) {
-      if (open === undefined) return nothing
-      // The line break before the mark is the script's own, not the command's.
-      const text = output.slice(open.from, Math.max(open.from, match.index - 1))
-      sections.set(open.name, { output: text, exitCode: Number(end) })
-      open = undefined
-    } else {
-      if (exitCode !== undefined) return nothing
-      exitCode = Number(exit)
-    }
-  }
-  return { sections, exitCode }
-}

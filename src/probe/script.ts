@@ -1,7 +1,7 @@
-import { askingCommand } from './ask/needs.ts'
 import type { ProbeContext } from './context.ts'
-import { optionalSystemsIn } from './presence.ts'
+import { type ProbeSection, resolveStep, type Step, sharedCommands } from './probe.ts'
 import { type NamedSection, nameOfSection, probeOf } from './registry.ts'
+import { inlineScript, quote, sentText } from './shell.ts'
 
 /** A script that runs sections of one or several probes on a controller. */
 export interface ProbeScript {
@@ -20,12 +20,57 @@ const maxBytes = 1_000_000
 /** Only the directories of the base system: a learner's own programs elsewhere must not run. */
 export const path = '/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** How long a machine on the same network may take to answer an ARP request, in seconds. */
-const neighbourSeconds = 0.25
+/** Without a name server the resolver would wait for half a minute. */
+const environment = `PATH=${path} LC_ALL=C SYSTEMD_PAGER= SYSTEMD_COLORS=0 RES_OPTIONS='timeout:1 attempts:1' no_proxy='*'`
+
+/** The seconds of `timeout`, of options with that name, and of the limits of curl, socat, nc and ping. */
+const timeLimit = /(?<=timeout[ =](?:-k [\d.]+ )?|--max-time |\bsocat -t |\bnc -w |\bping -W )\d+(?:\.\d+)?\b/g
+
+const sharedNames = Object.keys(sharedCommands) as readonly (keyof typeof sharedCommands)[]
+
+/** The steps of a section, in a subshell. */
+export const buildSection = ({ before, find, command, after, uses }: ProbeSection, context: ProbeContext): string => {
+  const text = (step: Step): string => sentText(resolveStep(step, context))
+  const isShared = uses !== undefined && command === sharedCommands[uses]
+  const steps = [
+    before && `{ ${text(before)}\n} || exit`,
+    find && `found=$( ${text(find)}\n) || { code=$?; printf %s "$found"; exit $code; }; [ -n "$found" ] || exit 0`,
+    'begin_command',
+    isShared ? `printf '%s\\n' "$${uses}"; code=$${uses}_code` : `${text(command)}\ncode=$?`,
+    'end_command',
+    after ? text(after) : 'exit $code'
+  ]
+  return `( ${steps.filter(Boolean).join('\n')}\n) 2>&1`
+}
+
+/** Runs scripts at the same time. The output of each waits in a pipe until those after it have ended. */
+const runAtOnce = ([first = '', ...others]: readonly string[]): string =>
+  others.length === 0 ? first : `printf '%s\\n' "$(${first})" | { { ${runAtOnce(others)}\n} </dev/null; cat; }`
+
+/** The sections in the order in which they run: those that tell whether a system is there, those that wait, the others. */
+const buildSections = (sections: readonly NamedSection[], context: ProbeContext): readonly string[] => {
+  const isDeciding = ({ probe, name }: NamedSection): boolean => probeOf(probe).absentWithout?.includes(name) ?? false
+  const deciding = sections.filter(isDeciding)
+  const others = sections.filter((one) => !isDeciding(one))
+  const build = (one: NamedSection): string => {
+    const isOptional =
+      deciding.filter(({ probe }) => probe === one.probe).length === probeOf(one.probe).absentWithout?.length
+    const condition = isOptional && !isDeciding(one) ? `is_absent ${one.probe} || ` : ''
+    return `mark begin ${nameOfSection(one)}; ${condition}${buildSection(one.section, context)}; mark end $?`
+  }
+  return [
+    ...sharedNames
+      .filter((name) => sections.some(({ section }) => section.uses === name))
+      .map((name) => `${name}=$(${sharedCommands[name]} 2>&1); ${name}_code=$?`),
+    ...deciding.map((one) => `note_presence ${one.probe} "$(${build(one)})"`),
+    runAtOnce(others.filter(({ section }) => section.waits).map(build)),
+    ...others.filter(({ section }) => !section.waits).map(build)
+  ]
+}
 
 /**
  * Builds the script. It writes nothing, reads nothing from standard input (through which it may have come itself), and
- * ends after `seconds` whatever hangs. `slowness` multiplies the time limits of single commands and requests.
+ * ends after `seconds` whatever hangs. `slowness` multiplies the time limits of single commands.
  */
 export const buildScript = (
   sections: readonly NamedSection[],
@@ -35,33 +80,12 @@ export const buildScript = (
   slowness = 1
 ): ProbeScript => {
   const factor = Math.max(1, Math.round(slowness))
-  const systems = optionalSystemsIn(sections)
-  /** The system that has to be there for a section to be asked. */
-  const systemOf = ({ probe, name }: NamedSection): string | undefined =>
-    systems.some(({ id }) => id === probe) && !probeOf(probe).absentWithout?.includes(name) ? probe : undefined
-  const marked = sections.map((one) => {
-    const system = systemOf(one)
-    return `printf '\\n%s\\n' "${nonce} begin ${nameOfSection(one)}"
-section() {
-${one.section.script(context)}
-}
-${system === undefined ? '' : `! is_there ${system} || `}section
-code=$?; unset IFS; set +f; printf '\\n%s\\n' "${nonce} end $code"`
-  })
-  const command = askingCommand({
-    needs: sections.flatMap((one) => (one.section.needs ? [{ needs: one.section.needs, system: systemOf(one) }] : [])),
-    systems,
-    context,
-    text: `is_there() { case $there in *" $1 "*) ;; *) return 1 ;; esac; }
-${marked.join('\n')}
-true`,
-    seconds,
-    factor,
-    bytes: maxBytes
-  })
-  const environment = `PATH=${path} LC_ALL=C SYSTEMD_PAGER= SYSTEMD_COLORS=0 NEIGHBOUR_SECONDS=${neighbourSeconds * slowness}`
+  const body = [inlineScript('sections.sh', nonce), ...buildSections(sections, context)]
+    .join('\n')
+    .replace(timeLimit, (limit) => String(Number(limit) * factor))
+  const run = `${environment} timeout -k 1 ${seconds} sh -c ${quote(body)} </dev/null 2>&1`
   return {
-    text: `${environment} ${command} </dev/null; printf '\\n%s\\n' "${nonce} exit $?"\n`,
+    text: `{ ${run}; printf '\\n%s\\n' "${nonce} exit $?"; } | head -c ${maxBytes}\n`,
     sections,
     context,
     nonce,

@@ -1,6 +1,6 @@
 import type { LabResult } from '../check/outcome.ts'
 import { type CheckRun, runChecks } from '../check/run.ts'
-import { concerns, type RawDescription, readDescription } from '../compare/description.ts'
+import { concerns, readDescription } from '../compare/description.ts'
 import { fromOthers, together } from '../compare/differences.ts'
 import { probesOfCheck, withDifferences } from '../compare/explain.ts'
 import type { Course, CourseLab } from '../course/course.ts'
@@ -12,6 +12,7 @@ import { loadMessages } from '../i18n/locale.ts'
 import type { Locale } from '../i18n/messages.ts'
 import { clock } from '../lab/study/checker.ts'
 import type { ProbeId } from '../probe/registry.ts'
+import type { RawSetup } from '../probe/setup/setup.ts'
 import type { NodeName, Topology } from '../topology.ts'
 import { forEachNode } from '../topology.ts'
 
@@ -51,7 +52,7 @@ export const addDifferences = async (
   { course, values, topology }: Setting,
   lab: CourseLab,
   result: LabResult,
-  described: Readonly<Record<NodeName, RawDescription>>
+  described: Readonly<Record<NodeName, RawSetup>>
 ): Promise<LabResult> => {
   const nodes = await forEachNode(async (node) =>
     readDescription(described[node], (text) => redact(text, course.file.variables, values))

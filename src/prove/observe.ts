@@ -3,7 +3,6 @@ import type { LabResult } from '../check/outcome.ts'
 import type { RecordedExperiment } from '../check/recorded-experiment.ts'
 import type { SettleOptions } from '../check/retry.ts'
 import type { ExperimentOptions } from '../check/run.ts'
-import type { RawDescription } from '../compare/description.ts'
 import { type CourseLab, factChecksOf } from '../course/course.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
@@ -14,6 +13,7 @@ import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
 import type { Study } from '../lab/study/study.ts'
 import { nameOfSection, probeIds, sectionsOf } from '../probe/registry.ts'
+import type { RawSetup } from '../probe/setup/setup.ts'
 import type { NodeName } from '../topology.ts'
 import { forEachNode } from '../topology.ts'
 import { addDifferences, checkLab, comparedProbes } from './check-state.ts'
@@ -38,7 +38,7 @@ export interface Observed extends Checked {
   readonly outputs: Outputs
   readonly experiments: ReadonlyMap<string, RecordedExperiment>
   /** Only where a check has failed. */
-  readonly described: Readonly<Record<NodeName, RawDescription>> | undefined
+  readonly described: Readonly<Record<NodeName, RawSetup>> | undefined
 }
 
 type Waiting = Pick<SettleOptions, 'isEnough'>

@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { concerns, type Description, decodeDescription, readDescription } from '../../src/compare/description.ts'
+import { concerns, type Description, readDescription } from '../../src/compare/description.ts'
 import { fromEarlier, fromOthers, together } from '../../src/compare/differences.ts'
 import { linesOf } from '../../src/compare/lines.ts'
+import { decodeSetup } from '../../src/probe/setup/setup.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../src/topology.ts'
 
 const topology = topologyOf('10.77')
@@ -140,7 +141,7 @@ describe('the description of a controller', () => {
       `firewall ${hex('table inet filter {\n\tchain input {\n\t\ttcp dport 4567 counter packets 7 bytes 9 drop\n\t}\n}\n')}`,
       'noise'
     ].join('\n')
-    expect(readDescription(decodeDescription(output), (text) => text.replace('pw', '***'))).toEqual({
+    expect(readDescription(decodeSetup(output), (text) => text.replace('pw', '***'))).toEqual({
       [file]: ['(640 root:haproxy)', 'stats auth admin:***'],
       units: ['chrony.service enabled', 'nfs.service masked'],
       sockets: ['10.77.0.11:4444 rsync'],
@@ -154,6 +155,6 @@ describe('the description of a controller', () => {
   })
 
   it('can be read from any output', () => {
-    fc.assert(fc.property(fc.string(), (output) => void readDescription(decodeDescription(output), (text) => text)))
+    fc.assert(fc.property(fc.string(), (output) => void readDescription(decodeSetup(output), (text) => text)))
   })
 })

@@ -35,6 +35,7 @@ describe('the package', () => {
       ...filesBelow('src/engine/vagrant/box'),
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/inspect/slow-machine.bash',
+      ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)
     ]

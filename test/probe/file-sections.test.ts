@@ -1,26 +1,31 @@
-// Sections that read files in Perl, run on this machine with files of the test.
+// Sections that read files, run on this machine with files of the test.
 
-import { chmodSync, symlinkSync, utimesSync } from 'node:fs'
+import { chmodSync, symlinkSync } from 'node:fs'
 import { connect } from 'node:net'
 import { userInfo } from 'node:os'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { ProbeSection } from '../../src/probe/probe.ts'
 import { probes } from '../../src/probe/registry.ts'
 import { readGaleraConfiguration } from '../../src/probe/systems/galera/configuration.ts'
-import { onLinux, printed, serve, withFiles } from './asking.ts'
+import { readClients } from '../../src/probe/systems/haproxy/clients.ts'
+import { readKernel } from '../../src/probe/systems/haproxy/output.ts'
+import { readCookie } from '../../src/probe/systems/rabbitmq/output.ts'
 import { topology } from './recorded.ts'
+import { canRunProbes, loopback, printed, serve, withFiles } from './run-section.ts'
 
-const { galera, haproxy, oslo, pacemaker, rabbitmq } = probes
+const { galera, haproxy, oslo, rabbitmq } = probes
 const context = { node: 'controller1', topology } as const
 
 const print = async (section: ProbeSection, files: Readonly<Record<string, string>>, prepare = (_: string) => {}) => {
   const { root, moved } = withFiles(files)
   prepare(root)
-  const { output, exitCode } = await printed(section, context, (text) => `PATH=${root}/bin:$PATH ${moved(text)}`)
+  const { output, exitCode } = await printed(section, context, (text) =>
+    moved(text).replace('PATH=', `PATH=${root}/bin:`)
+  )
   return { output: output.replaceAll(root, ''), exitCode }
 }
 
-describe.runIf(onLinux)('the section', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('the section', { timeout: 30_000 }, () => {
   it('of the Erlang cookie tells cookies apart by their first line, and shows none', async () => {
     const file = '/var/lib/rabbitmq/.erlang.cookie'
     const of = async (cookie: string) =>
@@ -29,16 +34,11 @@ describe.runIf(onLinux)('the section', { timeout: 30_000 }, () => {
     expect(first).toMatch(new RegExp(`^${userInfo().username} 400\n[0-9a-f]{12}\n$`))
     expect(await of('SECRET\n')).toBe(first)
     expect(await of('SECRET ')).not.toBe(first)
-    expect((await print(rabbitmq.sections.cookie, { '/var/lib/other': '' })).output).toBe('absent\n')
+    expect(readCookie(await print(rabbitmq.sections.cookie, { '/var/lib/other': '' }))?.present).toBe(false)
   })
 
   it('of the broker gets each transport_url as bytes', async () => {
-    const { needs } = rabbitmq.sections.broker
-    const section = {
-      ...rabbitmq.sections.broker,
-      needs: needs ?? {},
-      script: () => 'result_of transport_urls; echo "$result"'
-    }
+    const section = { ...rabbitmq.sections.broker, command: 'echo "$urls"' }
     const { output } = await print(section, {
       '/etc/nova/nova.conf': '[DEFAULT]\r\ntransport_url = "a,\r\n  ]."\r\n[other]\ntransport_url = b\n',
       '/etc/cinder/cinder.conf': '[DEFAULT]\n'
@@ -83,17 +83,22 @@ describe.runIf(onLinux)('the section', { timeout: 30_000 }, () => {
     const { output } = await print(haproxy.sections.kernel, files, (root) =>
       symlinkSync('../sysctl.conf', `${root}/etc/sysctl.d/99-sysctl.conf`)
     )
-    expect(output).toMatch(/^now [01]\n/)
-    expect(output).toContain('\n/etc/sysctl.d/99-sysctl.conf:net.ipv4.ip_nonlocal_bind = 1\n')
+    expect(readKernel({ output, exitCode: 0 })).toMatchObject({ nonlocalBindAtBoot: true })
   })
 
-  it("of HAProxy's clients has the address and the user of each connection to a database", async () => {
-    const port = await serve('127.0.0.9', 0, () => {})
-    const client = connect(port, '127.0.0.9')
+  it("of HAProxy's clients has the controllers that it is connected to, and not those of other programs", async () => {
+    const here = { node: 'controller1', topology: loopback } as const
+    const { management } = loopback.nodes.controller2
+    const port = await serve(management, 0, () => {})
+    const client = connect(port, management)
     onTestFinished(() => void client.destroy())
     await new Promise((resolve) => client.once('connect', resolve))
-    const { output } = await printed(haproxy.sections.clients, context, (text) => text.replace('"3306"', `"${port}"`))
-    expect(output.match(/^to .*/gm)).toEqual([`to 0900007F ${userInfo().uid}`])
+    const withPort = (text: string) => text.replace(':3306', `:${port}`)
+    expect(readClients(await printed(haproxy.sections.clients, here, withPort), here)).toEqual([])
+    const all = await printed(haproxy.sections.clients, here, (text) => withPort(text).replace('grep haproxy', 'cat'))
+    expect(readClients({ ...all, output: all.output.replace(/\(\("[^"]*/, '(("haproxy') }, here)).toEqual([
+      'controller2'
+    ])
   })
 
   it("of a service's configuration has its further files in order", async () => {
@@ -103,33 +108,8 @@ describe.runIf(onLinux)('the section', { timeout: 30_000 }, () => {
       '/etc/nova/nova.conf.d/c.bak': 'c'
     }
     expect((await print(oslo.sections.file, { '/etc/nova/nova.conf': 'main', ...further })).output).toBe(
-      'main\n\u001c/etc/nova/nova.conf.d/a.conf\na\n\u001c/etc/nova/nova.conf.d/b.conf\nb'
+      '==> /etc/nova/nova.conf <==\nmain\n==> /etc/nova/nova.conf.d/a.conf <==\na\n==> /etc/nova/nova.conf.d/b.conf <==\nb'
     )
     expect((await print(oslo.sections.file, { '/etc/nova/nova.conf/inside': '' })).exitCode).toBe(2)
-  })
-
-  it.each([
-    ['its file, if that has the last change', 'Monday', 60, 'saved'],
-    ['the cluster, if that has a later change', 'Tuesday', 60, 'asked'],
-    ['the cluster, if the file has just been written', 'Monday', 0, 'asked']
-  ])("of Pacemaker's configuration comes from %s", async (_, lastChange, age, source) => {
-    const file = '/var/lib/pacemaker/cib/cib.xml'
-    const configuration = (id: string) =>
-      `<configuration><nvpair id="${id}" name="passwd" value="s3cret"/></configuration>`
-    const { configuration: section } = pacemaker.sections
-    const { output } = await print(
-      { ...section, script: () => `crm_status='<last_change time="${lastChange}"/>'\n${section.script(context)}` },
-      {
-        [file]: `<cib cib-last-written="Monday">\n${configuration('saved')}\n</cib>`,
-        '/bin/cibadmin': `#!/bin/sh\necho '${configuration('asked')}'`
-      },
-      (root) => {
-        chmodSync(`${root}/bin/cibadmin`, 0o755)
-        utimesSync(root + file, new Date(), new Date(Date.now() - age * 1000))
-      }
-    )
-    expect(output).toBe(
-      `<configuration>\n<nvpair id="${source}" name="passwd" value="(not shown)"/>\n</configuration>\n`
-    )
   })
 })

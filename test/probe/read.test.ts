@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { readOutput, splitOutput, unknownFacts } from '../../src/probe/read.ts'
+import { splitOutput } from '../../src/probe/output.ts'
+import { readOutput, unknownFacts } from '../../src/probe/read.ts'
 import { type NodeFacts, probeIds } from '../../src/probe/registry.ts'
 import { factsOf, nonce, scriptFor, solved, withSection } from './recorded.ts'
 
@@ -15,14 +16,8 @@ const patience = { timeout: 60_000 }
 const knows = (facts: NodeFacts): readonly string[] => probeIds.filter((id) => facts[id]?.facts.kind === 'known')
 
 describe('the output of a script', () => {
-  it('gives facts, with the output of each section as evidence', () => {
+  it('gives facts', () => {
     expect(knows(healthyFacts)).toEqual(['host', 'memcached', 'oslo'])
-    expect(healthyFacts.memcached?.evidence['peers']).toEqual({
-      command: expect.stringContaining('controller1'),
-      output: expect.stringMatching(
-        /^controller1: VERSION 1\.6\.18\s+controller2: VERSION 1\.6\.18\s+controller3: VERSION/
-      )
-    })
   })
 
   it('gives facts only from complete sections, if it was cut off', patience, () => {

@@ -16,6 +16,7 @@ import type { Job } from '../../job.ts'
 import { slowMachineFile } from '../../lab/inspect/slow-machine.ts'
 import { fetchedNode, fetchNode, hasFetchedNode } from '../../launch/fetch-node.js'
 import { messagesFor } from '../../launch/messages.js'
+import { scriptFiles } from '../../probe/shell.ts'
 import { runProgram } from '../../process/run.ts'
 import { rootFolder } from '../../root.ts'
 import { inside, programVolume } from '../names.ts'
@@ -32,7 +33,12 @@ export interface Shipment {
   readonly cache: string
 }
 
-const programFiles = ['package.json', 'dist', slowMachineFile]
+const listProgramFiles = (): readonly string[] => [
+  'package.json',
+  'dist',
+  slowMachineFile,
+  ...globSync(scriptFiles, { cwd: rootFolder })
+]
 
 /** Changes with the files of a folder, and with `more`. */
 const digestOf = async (cwd: string, more: unknown = ''): Promise<string> => {
@@ -90,7 +96,7 @@ type Run = (script: string, file?: string) => Promise<string>
 const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Job): Promise<void> => {
   const { course, target, cache } = shipment
   await run(`rm -rf ${folder}`)
-  await send(run, shipment, [rootFolder, ...programFiles], folder)
+  await send(run, shipment, [rootFolder, ...listProgramFiles()], folder)
   await run(`cat >${folder}/node; chmod 755 ${folder}/node`, await nodeForDesks(cache))
   // Desks have no network. A new controller has the least installed, so these packages are enough for any other.
   const installed = await run('cat /var/lib/dpkg/status')
@@ -111,7 +117,8 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   const { signal } = job
   const { course, courseFolder, hash } = shipment
   const packages = course.labs.flatMap((lab) => (lab.packages.length > 0 ? [[lab.id, lab.packages]] : []))
-  const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages])
+  const scripts = await digestOf(join(rootFolder, 'src/probe'))
+  const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages, scripts])
   const labs = `labs-${await digestOf(courseFolder)}`
   const volume = `${volumesPath}/${programVolume}`
   await ensure(client, volumesPath, { name: programVolume }, signal)

@@ -17,7 +17,7 @@ export const noteCommands: DrillStep = {
   on: 'each',
   run: `install -m 600 /dev/null ${historyFile}
 cat > /etc/profile.d/quorate-drill.sh <<'END'
-# During a drill, commands are noted for its time line.
+# During a drill, commands are noted for its timeline.
 [ -z "$BASH_VERSION" ] || PS0+='$(HISTTIMEFORMAT= history 1 | sed -n "1s/^ *[0-9]*[* ] /$EPOCHREALTIME /p" 2>/dev/null >> ${historyFile})'
 END`
 }

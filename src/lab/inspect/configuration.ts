@@ -1,11 +1,12 @@
 import type { Channel, Controllers } from '../../engine/engine.ts'
-import {
-  type ConfigurationFile,
-  configurationScript,
-  maxConfigurationBytes,
-  readConfigurationFiles
-} from '../../probe/configuration.ts'
 import type { ProbeId } from '../../probe/registry.ts'
+import {
+  buildSetupScript,
+  type ConfigurationFile,
+  decodeSetup,
+  maxSetupBytes,
+  pickFiles
+} from '../../probe/setup/setup.ts'
 import type { NodeName } from '../../topology.ts'
 
 /** In ms. */
@@ -25,11 +26,11 @@ export const configurationOf = async (
     return []
   }
   try {
-    const answer = await channel.ask(configurationScript(probes), {
+    const answer = await channel.ask(buildSetupScript(probes, 'files'), {
       milliseconds: limit,
-      bytes: maxConfigurationBytes
+      bytes: maxSetupBytes
     })
-    return answer.kind === 'output' ? readConfigurationFiles(answer.text) : []
+    return answer.kind === 'output' ? pickFiles(decodeSetup(answer.text)) : []
   } finally {
     channel.close()
   }

@@ -3,7 +3,7 @@ import type { ProbeRun, WantedFacts } from '../../check/evaluate.ts'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
 import type { UnknownReason } from '../../probe/probe.ts'
-import { type Reply, readReplies, unknownFacts } from '../../probe/read.ts'
+import { maskOutput, type Reply, readReplies, unknownFacts } from '../../probe/read.ts'
 import {
   type NamedSection,
   nameOfSection,
@@ -133,7 +133,7 @@ export class FactsReader {
       const script = buildScript(sections, context, randomBytes(16).toString('hex'), seconds, this.slowness)
       const milliseconds = seconds * 1000 + transportTime * this.slowness
       const answer = await channel.ask(script.text, { milliseconds, bytes: script.bytes })
-      if (answer.kind === 'output') return { nonce: script.nonce, output: answer.text }
+      if (answer.kind === 'output') return { nonce: script.nonce, output: maskOutput(script, answer.text) }
       this.#channels.delete(node)
       channel.close()
       if (answer.reason === 'time-out') return { reason: await this.#whyNot(node, 'time-out') }

@@ -1,17 +1,10 @@
 import type { CheckReport, CheckResult, Difference } from '../../check/outcome.ts'
-import {
-  concerns,
-  type Description,
-  decodeDescription,
-  descriptionScript,
-  maxDescriptionBytes,
-  type RawDescription,
-  readDescription
-} from '../../compare/description.ts'
+import { concerns, type Description, descriptionScript, readDescription } from '../../compare/description.ts'
 import { fromEarlier, fromOthers, together } from '../../compare/differences.ts'
 import { probesOfCheck, withDifferences } from '../../compare/explain.ts'
 import { redact } from '../../course/redact.ts'
 import type { ProbeId } from '../../probe/registry.ts'
+import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
 import type { NodeName } from '../../topology.ts'
 import { forEachNode } from '../../topology.ts'
 import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
@@ -40,16 +33,12 @@ const differencesIn =
     found?.get(id) ?? []
 
 /** Asks a controller for its setup. One that cannot be entered has none to compare: its checks say so. */
-export const describeNode = async (
-  lab: OpenLab,
-  node: NodeName,
-  probes: readonly ProbeId[]
-): Promise<RawDescription> => {
+export const describeNode = async (lab: OpenLab, node: NodeName, probes: readonly ProbeId[]): Promise<RawSetup> => {
   const channel = await lab.controllers.openChannel(node).catch(() => undefined)
   try {
-    const limits = { milliseconds: limit * slownessOf(lab), bytes: maxDescriptionBytes }
+    const limits = { milliseconds: limit * slownessOf(lab), bytes: maxSetupBytes }
     const answer = await channel?.ask(descriptionScript(probes), limits).catch(() => undefined)
-    return answer?.kind === 'output' ? decodeDescription(answer.text) : []
+    return answer?.kind === 'output' ? decodeSetup(answer.text) : []
   } finally {
     channel?.close()
   }

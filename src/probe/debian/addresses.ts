@@ -1,11 +1,7 @@
 import type { ProbeSection, SectionOutput } from '../probe.ts'
 
 /** Prints the IPv4 addresses of a controller. */
-export const addressesSection: ProbeSection = {
-  command: () => 'ip -4 -oneline address show',
-  needs: { addresses: true },
-  script: () => `printf '%s\\n' "$addresses"; exit "$addresses_code"`
-}
+export const addressesSection: ProbeSection = { command: 'ip -4 -oneline address show' }
 
 /** Reads `ip -4 -oneline address show`; undefined without any address. */
 export const readAddresses = ({ output, exitCode }: SectionOutput) => {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { printAnswer } from '../ask/asks.ts'
 import type { ProbeContext } from '../context.ts'
 import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { script } from '../shell.ts'
 import { boundOf, boundWords, readSockets, socketsSection } from './sockets.ts'
 
 /** The result of an HTTP request. */
@@ -15,59 +15,46 @@ interface Endpoint {
   readonly usualUnits: readonly [string, ...string[]]
 }
 
-const request = (host: string, path: string): string => `GET ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`
+/**
+ * Sends an HTTP request from the controller; `readHttpAnswer` reads the output. curl would take three times the processor time,
+ * and does not tell a refused connection from a missing route.
+ */
+export const httpSection = (
+  findHost: (context: ProbeContext) => string,
+  port: number,
+  path: string,
+  connectSeconds = 1.5
+): ProbeSection => ({
+  command: (context) => {
+    const host = findHost(context)
+    return `printf 'GET ${path} HTTP/1.0\\r\\nHost: ${host}\\r\\n\\r\\n' | socat -t 2 - TCP:${host}:${port},connect-timeout=${connectSeconds},shut-none,readbytes=2000`
+  },
+  excerpt: linesLike(/./)
+})
 
-/** Sends an HTTP request from the controller. `readHttpAnswer` reads the output. */
-export const httpSection = (hostOf: (context: ProbeContext) => string, port: number, path: string): ProbeSection => {
-  const to = (context: ProbeContext) => `tcp ${hostOf(context)} ${port}` as const
-  return {
-    command: (context) => `curl -si --max-time 2 http://${hostOf(context)}:${port}${path}`,
-    needs: {
-      asks: (context) => [{ to: to(context), say: request(hostOf(context), path), seconds: 2, bytes: 2000 }]
-    },
-    script: (context) => printAnswer(to(context)),
-    excerpt: (output) => linesLike(/./)(output.replace(/^connected\n/, '').replace(/\nend \d+\s*$/, ''))
-  }
-}
+/** While no controller has the VIP, every probe run waits for the whole time limit. */
+export const vipHttpSection = (port: number, path: string): ProbeSection => ({
+  ...httpSection(({ topology }) => topology.vip, port, path, 0.3),
+  waits: true
+})
 
-// Finds the unit of the process that listens on the port, or of the socket if systemd itself listens. If nothing does,
-// takes the first of the usual units that is installed. HAProxy may listen on the same port of the VIP.
-const findUnit = ({ port, usualUnits }: Endpoint, { topology }: ProbeContext): string => `newline='
-'; set -f; IFS=$newline; line=
-for each in $sockets; do
-  case $each in *\\ ${topology.vip}:${port}\\ *) ;; tcp\\ *:${port}\\ *) line=$each; break ;; esac
-done
-unset IFS; set +f
-found=; sign=
-case $line in
-'') sign=LoadState=loaded ;;
-*pid=1,*) sign=':${port} (Stream)' ;;
-*pid=*)
-  pid=\${line#*pid=}; pid=\${pid%%,*}; sign="MainPID=$pid" ;;
-esac
-if [ -n "$sign" ]; then for usual in ${usualUnits.join(' ')}; do
-  unit "$usual"
-  case "$block
-" in *"$sign"[!0-9]*) echo "unit $usual"; printf '%s\\n' "$block"; exit "$units_code" ;; esac
-done; fi
-case $line in
-*pid=1,*)
-  found=$(timeout 2 systemctl list-sockets --plain --no-legend --full | sed -nE 's/^\\S*:${port}\\s+(\\S+\\.socket)(\\s.*)?$/\\1/p' | head -n 1) ;;
-*pid=*)
-  found=$(sed -nE 's,.*/([A-Za-z0-9@_.:-]+\\.(service|scope))$,\\1,p' "/proc/$pid/cgroup" | head -n 1) ;;
-esac
-[ -n "$found" ] || exit 0
-echo "unit $found"
-timeout 2 systemctl show "$found" --property=ActiveState,UnitFileState,Result`
+/** Tells a service that is stopped from one that the controller does not have, without asking systemd. */
+const installed = 'a usual unit is installed'
 
-const sections = (endpoint: Endpoint) => ({
-  sockets: socketsSection([endpoint.port]),
+const sections = ({ port, path, usualUnits }: Endpoint) => ({
+  sockets: {
+    ...socketsSection([port]),
+    after: `for unit in ${usualUnits.join(' ')}; do for folder in /etc /run /lib; do
+  [ ! -f $folder/systemd/system/$unit ] || echo '${installed}'
+done; done; exit $code`
+  },
   unit: {
-    command: () => `systemctl status ${endpoint.usualUnits[0]}`,
-    needs: { sockets: [endpoint.port], rareUnits: endpoint.usualUnits },
-    script: (context) => findUnit(endpoint, context)
+    explains: true,
+    uses: 'sockets',
+    find: ({ topology }) => script('debian/find-unit.sh', String(port), topology.vip, ...usualUnits),
+    command: 'systemctl show $found -p Id,ActiveState,UnitFileState,Result'
   } satisfies ProbeSection,
-  answer: httpSection(({ node, topology }) => topology.nodes[node].management, endpoint.port, endpoint.path)
+  answer: httpSection(({ node, topology }) => topology.nodes[node].management, port, path)
 })
 
 const facts = {
@@ -111,13 +98,14 @@ const readEndpoint =
     printed: Readonly<Record<'sockets' | 'unit' | 'answer', SectionOutput>>,
     context: ProbeContext
   ): z.infer<z.ZodObject<typeof shape>> | 'absent' | undefined => {
-    const sockets = readSockets(printed.sockets)?.filter(
-      (socket) => socket.protocol === 'tcp' && socket.port === port && socket.address !== context.topology.vip
-    )
+    const sockets = readSockets({
+      ...printed.sockets,
+      output: printed.sockets.output.replaceAll(installed, '')
+    })?.filter((socket) => socket.protocol === 'tcp' && socket.port === port && socket.address !== context.topology.vip)
     const unit = readOwnUnit(printed.unit)
     const answer = readHttpAnswer(printed.answer)
     if (!sockets || !unit || !answer) return undefined
-    if (sockets.length === 0 && unit.name === undefined) return 'absent'
+    if (sockets.length === 0 && unit.name === undefined && !printed.sockets.output.includes(installed)) return 'absent'
     return {
       listening: sockets.length > 0,
       bound: boundOf(
@@ -139,20 +127,30 @@ const readOwnUnit = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0) return undefined
   const lines = linesOf(output)
   const property = (name: string) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1)
-  const name = /^unit (\S{1,100})$/.exec(lines[0] ?? '')?.[1]
+  // Earlier releases printed `unit NAME`.
+  const name = /^(?:Id=|unit )(\S{1,100})$/m.exec(output)?.[1]
   return { name, activeState: property('ActiveState'), enabled: property('UnitFileState') === 'enabled' }
 }
 
+/** An error or a warning of socat. */
+const socatMessage = /\d{4}\/\d\d\/\d\d [\d:]+ socat\[\d+\] .*\n?/g
+
+/** The response, or why there was no connection; undefined if socat did not run. */
+const splitAnswer = ({ output, exitCode }: SectionOutput): { heard: string } | { failure: string } | undefined => {
+  // The client of earlier releases, whose submissions are still graded.
+  const { connected, said } = /^(?<connected>connected\n)?(?<said>[\s\S]*)\nend \d{1,3}\s*$/.exec(output)?.groups ?? {}
+  if (said !== undefined) return connected ? { heard: said } : { failure: said }
+  if (exitCode > 1) return undefined
+  return /socat\[\d+\] [EW] connect/.test(output) ? { failure: output } : { heard: output.replace(socatMessage, '') }
+}
+
 /** Reads the output of `httpSection`. */
-export const readHttpAnswer = ({ output }: SectionOutput): HttpAnswer | undefined => {
-  const { said, end } = /^(?<said>[\s\S]*?)\nend (?<end>\d{1,3})\s*$/.exec(output)?.groups ?? {}
-  if (said === undefined || end === undefined) return undefined
+export const readHttpAnswer = (section: SectionOutput): HttpAnswer | undefined => {
+  const read = splitAnswer(section)
+  if (read === undefined) return undefined
   const only = (answer: HttpAnswer['answer']): HttpAnswer => ({ answer, status: undefined, text: undefined })
-  if (!said.startsWith('connected\n')) {
-    if (/refused/i.test(said)) return only('refused')
-    return end === '124' || /unreachable|no route|timed out/i.test(said) ? only('unreachable') : undefined
-  }
-  const heard = said.slice('connected\n'.length)
+  if ('failure' in read) return only(/refused/i.test(read.failure) ? 'refused' : 'unreachable')
+  const { heard } = read
   if (heard.trim() === '') return only('silent')
   const { status, rest } = /^HTTP\/1\.[01] (?<status>\d{3})\b(?<rest>[\s\S]*)$/.exec(heard)?.groups ?? {}
   if (status === undefined || rest === undefined) return only('not-http')

@@ -3,8 +3,7 @@ import { linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
 /** The end of a unit's journal, which also has errors from before a daemon opened its own log. */
 export const journalSection = (unit: string): ProbeSection => ({
   explains: true,
-  command: () => `journalctl -u ${unit} -n 30 --no-pager`,
-  script: () => `journalctl -u ${unit}.service -n 30 -o short-unix --no-hostname -q --no-pager | cut -c 1-300; true`
+  command: `journalctl -u ${unit} -n 30 -o short-unix --no-hostname -q --no-pager | cut -c 1-300`
 })
 
 /** The lines that a daemon has printed since its last start, if it has failed since. */

@@ -1,5 +1,5 @@
-import { statLine } from '../ask/shell.ts'
-import { linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { linesLike, linesOf, type ProbeSection, type SectionOutput, sharedCommands } from '../probe.ts'
+import { quote, type Shell, script } from '../shell.ts'
 
 /** `USER_HZ`, the unit of times in `/proc`; the same on every Linux. */
 const ticksPerSecond = 100
@@ -14,29 +14,15 @@ export const readStat = (line: string) => {
     : { id: Number(id), state: fields[0], startedAt: started / ticksPerSecond }
 }
 
-/**
- * Shell text that runs `body` for each process with one of the names; `$line` has its `/proc/<pid>/stat` and `$folder` its
- * folder. It has to be the last part of a section, because it changes how the shell splits words.
- */
-export const overProcesses = (names: readonly string[], body: string): string => `IFS='
-'; set -f
-for line in $processes; do
-  case $line in ${names.map(statLine).join('|')}) ;; *) continue ;; esac
-  folder=/proc/\${line%% *}
-  ${body}
-done; true`
+/** Finds the ids of processes by patterns of their names, whether systemd has started them or somebody by hand. */
+export const findProcesses = (...names: readonly string[]): Shell =>
+  script('debian/find-processes.sh', ...names.map(quote))
 
-/** Prints `/proc/<pid>/stat` and the command line of every process of a program, started by systemd or by hand. */
+/** Prints the processes of a program with their command lines. */
 export const processesSection = (program: string): ProbeSection => ({
-  command: () => `ps -C ${program} -o pid,stat,args`,
-  needs: { processes: [program] },
-  script: () => overProcesses([program], 'command_line "${line%% *}"; printf "process %s\\n%s" "$line" "$words"'),
-  excerpt: (output) =>
-    output
-      .split(/^process /m)
-      .slice(1)
-      .map((block) => block.replace(/^(\d+) .*\) (\S).*\n/, '$1 $2 ').replaceAll('\n', ' '))
-      .join('\n')
+  find: findProcesses(program),
+  command: 'ps -o pid,stat,args -p $found',
+  after: script('debian/describe-processes.sh', '$found')
 })
 
 export interface Process {
@@ -61,11 +47,11 @@ export const readProcesses = ({ output, exitCode }: SectionOutput): readonly Pro
   })
 }
 
-/** Names and states of processes, without their command lines. */
-export const statesSection = (command: string, ...names: readonly string[]): ProbeSection => ({
-  command: () => command,
-  needs: { processes: names },
-  script: () => overProcesses(names, 'name=${line#*\\(}; state=${line##*\\) }; echo "${name%%\\)*} ${state%% *}"')
+/** Prints the names and states of all processes. The evidence shows those whose names begin with `program`. */
+export const statesSection = (program: string): ProbeSection => ({
+  uses: 'processes',
+  command: sharedCommands.processes,
+  excerpt: linesLike(new RegExp(`^${program}`))
 })
 
 export interface ProcessState {
@@ -75,21 +61,24 @@ export interface ProcessState {
   readonly state: string
 }
 
-/** Undefined if the section failed. */
-export const readStates = ({ output, exitCode }: SectionOutput): readonly ProcessState[] | undefined => {
+/** The processes whose names match; undefined if the section failed. */
+export const readStates = (
+  { output, exitCode }: SectionOutput,
+  wanted: RegExp
+): readonly ProcessState[] | undefined => {
   if (exitCode !== 0) return undefined
   return linesOf(output).flatMap((line) => {
-    const [, name, state] = /^(\S{1,15}) ([A-Za-z])$/.exec(line) ?? []
-    return name === undefined || state === undefined || state === 'Z' ? [] : [{ name, state }]
+    const [, name, state] = /^(\S{1,15}) +([A-Za-z])\S*$/.exec(line) ?? []
+    return name === undefined || !wanted.test(name) || state === undefined || state === 'Z' ? [] : [{ name, state }]
   })
 }
 
 /** Whether a process was stopped by a signal. */
 export const isStopped = ({ state }: { readonly state: string }): boolean => state === 'T' || state === 't'
 
-/**
- * Shell text that ends a section with the exit code of a time-out if a signal has stopped one of these processes: a question to it would time out and delay the other probes.
- */
-export const unlessStopped = (...names: readonly string[]): string =>
-  `case $halted in ${names.map((name) => `*' ${name} '*`).join('|')}) exit 124 ;; esac
-`
+/** Ends a section like a time-out if a signal has stopped one of these processes, so that nobody waits for its answer. */
+export const unlessStopped = (...names: readonly string[]) =>
+  ({
+    uses: 'processes',
+    before: `case $processes in ${names.map((name) => `*'${name.padEnd(15)} '[Tt]*`).join('|')}) exit 124 ;; esac`
+  }) as const

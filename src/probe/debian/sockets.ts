@@ -1,29 +1,23 @@
 import type { ProbeContext } from '../context.ts'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { linesLike, linesOf, type ProbeSection, type SectionOutput, sharedCommands } from '../probe.ts'
 
 /** Where a daemon listens. Loopback in addition to the management address counts as `management`. */
 export const boundWords = ['management', 'loopback', 'everywhere', 'cluster', 'elsewhere', 'nothing'] as const
 export type Bound = (typeof boundWords)[number]
 
-const printSockets = `printf '%s\\n' "$sockets"; exit "$sockets_code"`
-
 /** Prints all listening sockets of a controller. The evidence shows those on the ports and those of the programs. */
-export const socketsSection = (ports: readonly number[], ...programs: readonly string[]): ProbeSection => {
-  const shown = [...programs, ...ports.map((port) => `:${port} `)].join('|')
-  return {
-    command: () => `ss -Hltunp | grep -E '${shown}'`,
-    needs: { sockets: ports, processes: programs },
-    script: () => printSockets,
-    excerpt: linesLike(new RegExp(shown))
-  }
-}
+export const socketsSection = (ports: readonly number[], ...programs: readonly string[]): ProbeSection => ({
+  uses: 'sockets',
+  command: sharedCommands.sockets,
+  excerpt: linesLike(new RegExp([...programs, ...ports.map((port) => `:${port} `)].join('|')))
+})
 
 /** One listening socket. */
 export interface Socket {
   readonly protocol: 'tcp' | 'udp'
   readonly address: string
   readonly port: number
-  /** Undefined for a socket that belongs to the kernel, and possibly for one that the section is not about. */
+  /** Undefined for a socket that belongs to the kernel. */
   readonly program: string | undefined
 }
 

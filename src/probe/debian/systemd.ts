@@ -1,27 +1,26 @@
 import { z } from 'zod'
-import type { UnitProperty } from '../ask/needs.ts'
 import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
 import { readStat } from './processes.ts'
 
-/** Properties that tell people the state of a unit. */
-const shownProperties: readonly UnitProperty[] = ['ActiveState', 'SubState', 'Result', 'UnitFileState', 'NRestarts']
+/** The properties that every probe of a service reads. */
+const usualProperties =
+  'ActiveState,SubState,Result,UnitFileState,NRestarts,MainPID,NeedDaemonReload,StateChangeTimestampMonotonic'
 
-/** Shell text that prints the properties of a unit, and the time by the clock of process starts. */
-export const printUnit = (unit: string): string =>
-  // The start time of a new shell is that clock: /proc/uptime counts from the start of the container, and the wall clock
-  // can be set.
-  `read -r now </proc/self/stat; echo "now $now"; unit ${unit}.service; code=$?; printf '%s\n' "$block"; exit $code`
+/**
+ * Prints the time by the clock of process starts, which is the start time of the section's shell: `/proc/uptime` counts
+ * from the start of the container, and the wall clock can be set.
+ */
+export const printNow = 'read -r now </proc/self/stat; echo "now $now"'
 
-/** Prints the properties of a unit. The evidence shows those of `shown` in addition to the usual ones. */
-export const unitSection = (unit: string, ...shown: readonly UnitProperty[]): ProbeSection => {
-  const visible = [...shownProperties, ...shown]
-  return {
-    command: () => `systemctl show ${unit} -p ${visible.join(',')}`,
-    needs: { units: [`${unit}.service`] },
-    script: () => printUnit(unit),
-    excerpt: linesLike(new RegExp(`^(?:${visible.join('|')})=`))
-  }
-}
+export const showUnit = (unit: string, ...properties: readonly string[]): string =>
+  `systemctl show ${unit} -p ${[usualProperties, ...properties].join()}`
+
+/** Prints the usual properties of a unit, and further ones. */
+export const unitSection = (unit: string, ...properties: readonly string[]): ProbeSection => ({
+  before: printNow,
+  command: showUnit(unit, ...properties),
+  excerpt: linesLike(/^(?!MainPID=|\w+Monotonic=|ExecStart=|NeedDaemonReload=no)./)
+})
 
 /** The properties of a unit. */
 export interface Unit {

@@ -2,6 +2,7 @@ import type { Locale } from '../../i18n/locales.ts'
 import type { NodeName } from '../../topology.ts'
 import type { ProbeContext } from '../context.ts'
 import type { SectionOutput } from '../probe.ts'
+import type { Shell } from '../shell.ts'
 
 /** A value in a text. Lists are for names such as `rabbit@controller1`, which a narrow window shortens. */
 type Value = string | number | boolean | readonly string[]
@@ -73,7 +74,7 @@ export interface Question<Finding extends object = object> {
   /** Period in seconds while nothing changes. */
   readonly calm: number
   /** Shell text that limits its own time. */
-  readonly script: string
+  readonly script: Shell
   /** Returns undefined for output that it does not understand. */
   read(section: SectionOutput, context: ProbeContext): Finding | Unanswered | undefined
 }

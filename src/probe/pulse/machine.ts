@@ -1,10 +1,9 @@
 import type { NodeAddresses } from '../../topology.ts'
-import { askProcesses } from '../ask/needs.ts'
-import { quote } from '../ask/shell.ts'
 import type { ProbeContext } from '../context.ts'
 import { readAddresses } from '../debian/addresses.ts'
-import { isStopped, overProcesses, readStat } from '../debian/processes.ts'
+import { isStopped, readStat } from '../debian/processes.ts'
 import { linesOf, type SectionOutput } from '../probe.ts'
+import { inlineScript, quote } from '../shell.ts'
 import { forSystems, liveSystem, type SystemId, systemIds } from './systems.ts'
 
 /** Whether a service runs, as unit files and processes tell. */
@@ -43,51 +42,23 @@ export interface KnownMachine {
 }
 
 const systems = systemIds.map(liveSystem)
-const processNames = [...new Set(systems.flatMap(({ processes }) => processes))]
 
-/** Shell text that prints the argument which tells daemons of one name apart, and skips processes that have none. */
-const passOthers = processNames
-  .map((name) => {
-    const patterns = systems.flatMap(({ processes, argument }) =>
-      argument && processes.includes(name) ? `-e ${argument}` : []
-    )
-    if (patterns.length === 0) return ''
-    return `case $line in *' (${name}) '*) found=$(grep -z -x -m 1 ${patterns.join(' ')} "$folder/cmdline") || continue; echo "argument \${line%% *} $found" ;; esac 2>/dev/null\n`
-  })
+/** The first arguments of `machine.sh`. */
+const wanted = [
+  systems.flatMap(({ units }) => units),
+  systems.flatMap(({ processes }) => processes),
+  systems.flatMap(({ processes, argument }) => (argument ? processes.map((name) => `${name}:${argument}`) : []))
+].map((names) => names.join(' '))
+
+const printSigns = systems
+  .flatMap(({ sign }) => (sign ? `printf 'sign '; { ${sign}; } 2>/dev/null; echo\n` : []))
   .join('')
 
-const scan = `read -r init </proc/1/stat; echo "init $init"
-( ${askProcesses(processNames)}
-${overProcesses(processNames, `${passOthers}  echo "process $line"`)} )`
-
-/** Reads the states of known processes, from the beginning of a file that is long. If one is gone, searches for all. */
-const lookAt = ({ processes }: KnownMachine): string => `states=
-for id in ${processes.map(({ id }) => id).join(' ')}; do
-  while read -r label state rest; do [ "$label" != State: ] || break; done <"/proc/$id/status" || { states=gone; break; }
-  states="$states $id $state"
-done 2>/dev/null
-if [ "$states" != gone ]; then echo "states $states"; else
-${scan}
-fi`
-
-/**
- * Shell text that reads the state of the machine. As long as the known facts are still true it starts no program and no
- * subshell: one of them costs more than everything else here.
- */
-export const askMachine = (
-  known: KnownMachine | undefined
-): string => `for unit in ${systems.flatMap(({ units }) => units).join(' ')}; do
-  if [ -e /lib/systemd/system/$unit.service ] || [ -e /etc/systemd/system/$unit.service ]; then echo "unit $unit"; fi
-done
-for card in /sys/class/net/*; do
-  carrier=0; read -r carrier <"$card/carrier"; echo "card \${card##*/} \${carrier:-0}"
-done 2>/dev/null
-${systems.flatMap(({ sign }) => (sign === undefined ? [] : [`printf 'sign '; { ${sign}; } 2>/dev/null; echo`])).join('\n')}
-routed=
-while read -r branch address rest; do [ "$branch" != '|--' ] || routed="$routed $address"; done 2>/dev/null </proc/net/fib_trie
-echo "routed$routed"
-[ -n "$routed" ] && [ "$routed" = ${quote(known?.routed ?? '')} ] || ip -4 -oneline address show
-${known === undefined ? scan : lookAt(known)}`
+/** Shell text that reads the state of the machine. */
+export const askMachine = (known: KnownMachine | undefined): string => {
+  const kept = known === undefined ? [] : [known.routed, known.processes.map(({ id }) => id).join(' ')]
+  return printSigns + inlineScript('pulse/machine.sh', ...[...wanted, ...kept].map(quote))
+}
 
 type Process = NonNullable<ReturnType<typeof readStat>>
 

@@ -1,7 +1,8 @@
 import type { ProbeContext } from '../context.ts'
+import { splitOutput } from '../output.ts'
 import { timedOut } from '../probe.ts'
-import { splitOutput } from '../read.ts'
 import { path } from '../script.ts'
+import { sentText } from '../shell.ts'
 import type { Unanswered } from './live-system.ts'
 import { askMachine, type KnownMachine, type Machine, readMachine } from './machine.ts'
 import { forSystems, questions, type SystemId, type SystemQuestion } from './systems.ts'
@@ -68,7 +69,7 @@ export const buildPulse = (
   context: ProbeContext,
   nonce: string
 ): PulseScript => {
-  const daemons = asked.map(({ id, script }) => section(nonce, id, script))
+  const daemons = asked.map(({ id, script }) => section(nonce, id, sentText(script)))
   return {
     text: [
       `export PATH=${path} LC_ALL=C`,

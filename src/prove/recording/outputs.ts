@@ -2,8 +2,8 @@
 
 import { randomBytes } from 'node:crypto'
 import type { AskSections, RecordedReply } from '../../lab/inspect/facts-reader.ts'
+import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
-import { splitOutput } from '../../probe/read.ts'
 import { nameOfSection, probeIds, sectionsOf } from '../../probe/registry.ts'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
 import { digestOfSection } from './digests.ts'
@@ -58,8 +58,6 @@ export const answerFrom =
     const [reason] = reasons
     if (reason !== undefined && reasons.length === outputs.length) return { reason }
     const nonce = randomBytes(16).toString('hex')
-    const marked = outputs.map(([name, one]) =>
-      'reason' in one ? '' : `\n${nonce} begin ${name}\n${one.output}\n${nonce} end ${one.exitCode}\n`
-    )
-    return { nonce, output: `${marked.join('')}\n${nonce} exit ${reason === 'time-out' ? 124 : 0}\n` }
+    const printed = new Map(outputs.flatMap(([name, one]) => ('reason' in one ? [] : [[name, one] as const])))
+    return { nonce, output: joinOutput({ sections: printed, exitCode: reason === 'time-out' ? 124 : 0 }, nonce) }
   }

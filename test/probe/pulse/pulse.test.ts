@@ -345,6 +345,6 @@ describe('the text of a pulse', () => {
   })
 
   it('looks at processes that are known', () => {
-    expect(text).toContain(`for id in ${known.processes.map(({ id }) => id).join(' ')}; do`)
+    expect(text).toContain(`'${known.processes.map(({ id }) => id).join(' ')}'\n`)
   })
 })

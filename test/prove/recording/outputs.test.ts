@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { readOutput, splitOutput } from '../../../src/probe/read.ts'
+import { splitOutput } from '../../../src/probe/output.ts'
+import { readOutput } from '../../../src/probe/read.ts'
 import { nameOfSection, sectionsOf } from '../../../src/probe/registry.ts'
 import { answerFrom, Outputs } from '../../../src/prove/recording/outputs.ts'
 import { nonce, topology } from '../../probe/recorded.ts'

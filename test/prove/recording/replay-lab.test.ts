@@ -124,7 +124,7 @@ describe('a recording is stale', () => {
     // Loaded anew, because the digest of a section is computed once.
     vi.resetModules()
     const changed = await import('../../../src/probe/registry.ts')
-    vi.spyOn(changed.probes.site.sections.banner, 'script').mockReturnValue('cat /etc/motd')
+    Object.assign(changed.probes.site.sections.banner, { command: 'cat /etc/motd' })
     const { replayLab } = await import('../../../src/prove/recording/replay-lab.ts')
     const solved = { release: 13, states: ['solved'], locale: 'en' } as const
     expect(stale(await replayLab(original, tour, solved))).toEqual({ solved: ['section site.banner'] })

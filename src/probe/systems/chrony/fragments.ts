@@ -12,29 +12,9 @@ export interface Fragment {
   readonly lost: readonly (readonly string[])[]
 }
 
-/**
- * Prints such files, each after a line with its fault. chronyd takes names that end in `.sources` or `.conf` only. It reads
- * the sources as its own user, and drops a last line that has no end. None of this is in its log. The other sources go
- * through the parser of `chronyd -p`, because the daemon skips those that it does not understand.
- */
-export const fragmentsScript = `for file in /etc/chrony/sources.d/* /etc/chrony/conf.d/*; do
-  [ -f "$file" ] && [ "\${file##*/}" != README ] || continue
-  fault=
-  case $file in
-    */sources.d/*.sources)
-      chronyd -p -f "$file" 2>&1 >/dev/null | head -c 500
-      if ! setpriv --reuid=_chrony --regid=_chrony --clear-groups test -r "$file"; then fault=locked
-      elif [ -n "$(tail -c 1 "$file")" ]; then fault=unfinished
-      fi ;;
-    */conf.d/*.conf) ;;
-    *) fault=name ;;
-  esac
-  [ -z "$fault" ] || { echo "$fault $file"; head -c 4096 "$file"; echo; echo; }
-done; true`
-
 const heading = new RegExp(`^(?<fault>${faults.join('|')}) (?<path>/etc/chrony/\\S+)$`)
 
-/** Reads the output of that script. */
+/** Reads the output of `ignored-files.sh`. */
 export const readFragments = ({ output }: SectionOutput) => {
   const fragments: { path: string; fault: Fragment['fault']; lines: string[] }[] = []
   const errors: string[] = []

@@ -1,6 +1,6 @@
 import { hostPorts, type Topology } from '../../../topology.ts'
-import { quote } from '../../ask/shell.ts'
-import { linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+import { linesLike, linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+import { script } from '../../shell.ts'
 
 /** The result of an NTP request. */
 export const ntpAnswerWords = ['answers', 'unsynchronised', 'refused', 'silent'] as const
@@ -23,32 +23,13 @@ export interface TimeServer {
 /** The lab host's time source. */
 export const timeSource = ({ labHost }: Topology): TimeServer => ({ address: labHost, port: hostPorts.time })
 
-/** An NTP request (RFC 5905): version 4, mode 3 (client), all else 0. */
-const question = `\u0023${'\0'.repeat(47)}`
 const packetBytes = 48
 
-/** The time-out. On a local network an answer takes a thousandth of it. */
-const seconds = 0.7
-
-const targetOf = ({ address, port }: TimeServer) => `udp ${address} ${port}` as const
-
-/**
- * Sends an NTP request to each server and prints one line for each: address, port, exit code (124: no answer), time of
- * arrival, and the packet in hexadecimal digits. A dash stands for a refusal, or for a request that could not be sent.
- */
+/** Sends an NTP request to each server. On a local network an answer takes a thousandth of the time limit. */
 export const timeSection = (serversOf: (topology: Topology) => readonly TimeServer[]): ProbeSection => ({
-  command: ({ topology }) => `chronyd -Q 'server ${topology.labHost} port ${hostPorts.time} iburst'`,
-  needs: {
-    asks: ({ topology }) =>
-      serversOf(topology).map((server) => ({ to: targetOf(server), say: question, seconds, bytes: packetBytes }))
-  },
-  script: ({ topology }) => `for server in ${serversOf(topology)
-    .map(({ address, port }) => quote(`${address} ${port}`))
-    .join(' ')}; do
-  answer "udp $server"; code=$?
-  case $code:$answer in 0:*) ;; 1:*refused*) answer=- ;; *) code=124; answer=- ;; esac
-  echo "$server $code $answer"
-done`
+  command: ({ topology }) => script('systems/chrony/query-ntp.pl', 'timeout=0.7', ...serversOf(topology).map(keyOf)),
+  waits: true,
+  excerpt: linesLike(/^#/)
 })
 
 const answerLine =
@@ -61,7 +42,7 @@ export const readNtpAnswers = (
 ): ((server: TimeServer) => NtpAnswer) | undefined => {
   if (exitCode !== 0) return undefined
   const answers = new Map<string, NtpAnswer>()
-  for (const line of linesOf(output).filter((text) => text.trim() !== '')) {
+  for (const line of linesOf(output).filter((text) => text.trim() !== '' && !text.startsWith('# '))) {
     const { address, port, code, came, packet = '' } = answerLine.exec(line)?.groups ?? {}
     const key = `${address}:${port}`
     if (code === undefined || answers.has(key)) return undefined

@@ -3,10 +3,10 @@
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { packageSection } from '../../debian/packages.ts'
 import { processesSection } from '../../debian/processes.ts'
-import { unitSection } from '../../debian/systemd.ts'
+import { printNow, unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
 import { linesLike } from '../../probe.ts'
-import { fragmentsScript } from './fragments.ts'
+import { script } from '../../shell.ts'
 import { type TimeServer, timeSection, timeSource } from './ntp.ts'
 
 /** An address that no machine has (RFC 5737): if chronyd serves it, it serves everybody. */
@@ -17,6 +17,12 @@ export const shownFromHere = 'shown from here'
 
 /** The lines of chronyc's output for people that matter: reference, sources and errors. */
 const shownLines = linesLike(/^(?:Reference ID|Stratum|Leap status) |^MS Name|^[\^=#][*+x?~-] |^\d{3} \D/)
+
+const withoutComments = linesLike(/^\s*[^#\s]/)
+
+/** The files that chronyd and its unit read only at the start. */
+const readAtStart =
+  '/etc/chrony/chrony.conf /etc/chrony/conf.d /etc/chrony/conf.d/*.conf /etc/default/chrony /etc/systemd/system/chrony.service /etc/systemd/system/chrony.service.d/*.conf'
 
 const ntpPort = 123
 
@@ -36,66 +42,35 @@ export const timeServers = (topology: Topology): readonly TimeServer[] => [
 
 export const chronySections = {
   package: packageSection('chrony'),
-  unit: unitSection('chrony', 'DropInPaths', 'Environment', 'EnvironmentFiles'),
+  unit: unitSection('chrony', 'DropInPaths', 'Environment', 'EnvironmentFiles', 'ExecStart'),
   processes: processesSection('chronyd'),
   options: {
-    command: () => 'cat /run/systemd/container /etc/default/chrony',
-    // systemd writes the first file only inside a container.
-    needs: { files: { '/run/systemd/container': 64, '/etc/default/chrony': 8192 } },
-    script: () => `text_of /run/systemd/container; echo "container $text"
-text_of /etc/default/chrony; printf %s "$text"`,
-    excerpt: linesLike(/^\s*[^#\s]/)
+    // systemd writes this file only inside a container.
+    before: 'read -r container 2>/dev/null </run/systemd/container; echo "container $container"',
+    command: 'head -c 8192 /etc/default/chrony',
+    excerpt: withoutComments
   },
   configuration: {
-    command: () => 'chronyd -p; cat /etc/chrony/sources.d/*.sources',
-    script: () => `output=$(chronyd -p 2>&1); code=$?; printf '%.65000s\\nexit %s\\n' "$output" "$code"
-IFS='
-'; set -f
-for line in $output; do
-  case $line in sourcedir[!a-z]*) ;; *) continue ;; esac
-  unset IFS; set -- $line; set +f
-  for file in "$2"/*.sources; do [ -f "$file" ] && { head -c 8192 "$file"; echo; }; done
-  set -f
-done; true`,
+    find: `chronyd -p 2>/dev/null | awk '$1 == "sourcedir" { printf "%s/*.sources ", $2 } END { print "/dev/null" }'`,
+    command: `chronyd -p; echo "exit $?"; grep -ahs -D skip '' $found`,
+    after: 'true',
     excerpt: linesLike(/^(?!exit \d)\s*[^#\s]/)
   },
   changes: {
-    command: () => 'stat -c "%z %n" /etc/chrony/chrony.conf /etc/default/chrony',
-    // The times of the last changes, and two clocks: that of files, and that of process starts.
     // The kernel makes the files of a process in /proc when they are first used, so their time is the present.
-    script: () => `(read -r now </proc/self/stat; echo "now $now")
-times=$(stat -c '%.9Z %n' /proc/self/stat /etc/chrony/sources.d /etc/chrony/sources.d/*.sources /etc/chrony/chrony.conf \\
-  /etc/chrony/conf.d /etc/chrony/conf.d/*.conf /etc/default/chrony \\
-  /etc/systemd/system/chrony.service /etc/systemd/system/chrony.service.d/*.conf 2>/dev/null)
-IFS='
-'; set -f
-for line in $times; do
-  case \${line#* } in
-  /proc/*) echo "clock \${line%% *}" ;;
-  /etc/chrony/sources.d*) printf 'source %s\\n' "$line" ;;
-  *) printf 'changed %s\\n' "$line" ;;
-  esac
-done`,
-    excerpt: linesLike(/^changed /)
+    before: `${printNow}; stat -c 'clock %.9Z' /proc/self/stat`,
+    command: `stat -c 'changed %.9Z %n' ${readAtStart} 2>/dev/null`,
+    after: "stat -c 'source %.9Z %n' /etc/chrony/sources.d /etc/chrony/sources.d/*.sources 2>/dev/null; true"
   },
   daemon: {
-    command: () => "chronyc -N -m tracking 'sources -a'",
-    script: ({ topology }) => `chronyc -N -c -m tracking 'sources -a' activity ntpdata \\
-  ${[...addressesOf(topology), foreignAddress].map((address) => `'accheck ${address}'`).join(' ')} &&
-  echo '${shownFromHere}' && chronyc -N -m tracking 'sources -a'`,
-    // The reference and the sources: an excerpt has room for a few lines.
-    excerpt: (output) => shownLines(output.slice(Math.max(0, output.indexOf(shownFromHere))))
+    before: ({ topology }) => {
+      const checks = [...addressesOf(topology), foreignAddress].map((address) => `'accheck ${address}'`).join(' ')
+      return `timeout 2 chronyc -N -c -m tracking 'sources -a' activity ntpdata ${checks} && echo '${shownFromHere}'`
+    },
+    command: "timeout 2 chronyc -N -m tracking 'sources -a'",
+    excerpt: shownLines
   },
   answers: timeSection(timeServers),
-  journal: {
-    explains: true,
-    command: () => 'journalctl -u chrony -n 20 --no-pager',
-    script: () => 'journalctl -u chrony.service -n 40 -o cat --no-pager | head -c 16384; true'
-  },
-  fragments: {
-    explains: true,
-    command: () => 'for f in /etc/chrony/sources.d/*.sources; do chronyd -p -f $f; done; ls -l /etc/chrony/*.d',
-    script: () => fragmentsScript,
-    excerpt: linesLike(/^\s*[^#\s]/)
-  }
+  journal: { explains: true, command: 'journalctl -u chrony -n 40 -o cat --no-pager | head -c 16384' },
+  fragments: { explains: true, command: script('systems/chrony/ignored-files.sh'), excerpt: withoutComments }
 } satisfies Record<string, ProbeSection>

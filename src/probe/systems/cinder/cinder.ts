@@ -27,7 +27,7 @@ export const cinder = defineProbe({
   ownWords: [{ fact: 'errors', explains: ['active', 'reporting'] }],
   sections: {
     ...serviceSections(service),
-    resource: { explains: true, command: () => findResource, script: () => `${findResource} 2>&1 | head -c 2000` },
+    resource: { explains: true, command: `timeout 2 ${findResource} 2>&1 | head -c 2000` },
     // Cinder itself counts a service as down after 60 seconds without a report.
     reports: querySection(
       "select 'up', host from cinder.services where not deleted and updated_at > utc_timestamp() - interval 60 second"

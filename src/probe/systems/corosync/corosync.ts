@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { maskCorosync } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { journalSection, readStartErrors } from '../../debian/journal.ts'
@@ -62,59 +63,40 @@ export const corosync = defineProbe({
   sections: {
     package: packageSection('corosync'),
     unit: unitSection('corosync'),
-    processes: statesSection('ps -C corosync -o stat,comm', 'corosync'),
+    processes: statesSection('corosync'),
     file: {
-      command: () => `grep -v -E '^ *#|^ *$' ${configurationFile}`,
-      // The file may contain a key. It does not leave the controller.
-      needs: { files: { [configurationFile]: 65_536 } },
-      script: () =>
-        `text_of ${configurationFile} || exit 1
-case $text in *key:*) printf %s "$text" | sed 's/^\\([[:space:]]*key:\\).*/\\1 (not shown)/' ;; *) printf %s "$text" ;; esac`,
+      before: `[ -f ${configurationFile} ]`,
+      command: `head -c 65536 ${configurationFile}`,
+      mask: maskCorosync,
       excerpt: linesLike(/^\s*[^#\s]/)
     },
     validation: {
-      command: () => 'corosync -t',
       // A file that corosync started with is valid. The copy has no logs: corosync would write its verdict to them.
-      script: () => `[ -f ${configurationFile} ] || exit 0
-[ ! -e ${processFile} ] || [ ${configurationFile} -nt ${processFile} ] || exit 0
-sed -E 's/^([[:space:]]*to_(logfile|syslog)[[:space:]]*:).*/\\1 no/' ${configurationFile} |
-  timeout 2 corosync -t -c /dev/stdin 2>&1 | head -c 4000; true`,
+      before: `[ -f ${configurationFile} ] && { [ ! -e ${processFile} ] || [ ${configurationFile} -nt ${processFile} ]; } || exit 0`,
+      command: `sed -E 's/^(\\s*to_(logfile|syslog)\\s*:).*/\\1 no/' ${configurationFile} | timeout 2 corosync -t -c /dev/stdin 2>&1 | head -c 4000`,
       excerpt: (output) =>
-        errorsIn(output)
-          .filter((text) => !isAboutKey(text))
+        linesOf(output)
+          .filter((line) => errorsIn(line).some((text) => !isAboutKey(text)))
           .join('\n')
     },
     journal: journalSection('corosync'),
-    key: {
-      command: () => `stat -c '%a %U:%G %s bytes' ${keyFile}; sha256sum ${keyFile}`,
-      needs: {
-        perl: {
-          corosync_key: `-f "${keyFile}" or return 1, "${keyFile}: No such file";
-my (undef, undef, $mode, undef, $user, $group, undef, $size) = stat _;
-0, sprintf "%o %s:%s %d bytes", $mode & oct(7777), scalar getpwuid($user) // "UNKNOWN", scalar getgrgid($group) // "UNKNOWN", $size`
-        }
-      },
-      script: () => `result_of corosync_key; code=$?; echo "$result"; [ $code = 0 ] && sha256sum ${keyFile}`
-    },
+    key: { command: `stat -L -c '%a %U:%G %s bytes' ${keyFile} && [ -f ${keyFile} ] && sha256sum ${keyFile}` },
     members: {
-      command: () => `corosync-cmapctl ${runtimeKeys.join(' ')}`,
-      script: () => `${unlessStopped('corosync')}corosync-cmapctl ${runtimeKeys.join(' ')}`,
+      ...unlessStopped('corosync'),
+      command: `timeout 2 corosync-cmapctl ${runtimeKeys.join(' ')}`,
       excerpt: linesLike(/^runtime\.members\.\d+\.(?:ip|status)|^(?!runtime|totem|nodelist|quorum)/)
     },
     quorum: {
-      command: () => 'corosync-quorumtool -s -i',
+      ...unlessStopped('corosync'),
       // Without -i it would open one more connection to corosync, for the names of the members.
-      script: () => `${unlessStopped('corosync')}corosync-quorumtool -s -i`,
+      command: 'timeout 2 corosync-quorumtool -s -i',
       excerpt: linesLike(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
     },
-    links: {
-      command: () => 'corosync-cfgtool -s',
-      script: () => `${unlessStopped('corosync')}corosync-cfgtool -s`
-    },
+    links: { ...unlessStopped('corosync'), command: 'timeout 2 corosync-cfgtool -s' },
     log: {
       explains: true,
-      command: () => `tail -n 50 ${logFile} | grep -E 'error|warn'`,
-      script: () => `${logClock}; [ ! -f ${logFile} ] || tail -n 60 ${logFile} | head -c 20000`,
+      before: `${logClock}; [ -f ${logFile} ] || exit 0`,
+      command: `tail -n 60 ${logFile} | head -c 20000`,
       excerpt: (output) =>
         linesOf(linesLike(/ (?:error|warning|alert|emerg) /)(output))
           .slice(-6)
@@ -241,7 +223,7 @@ my (undef, undef, $mode, undef, $user, $group, undef, $size) = stat _;
     const version = readPackage(sections.package)
     if (version?.installed === false) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
-    const states = readStates(sections.processes)
+    const states = readStates(sections.processes, /^corosync$/)
     const key = readKey(sections.key)
     const log = readIfAsked(sections.log, readLog, [])
     if (!version || !unit || !states || !key || !log || sections.file.exitCode > 1) return notUnderstood

@@ -1,10 +1,10 @@
+import { maskServerOptions } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
-import { inPerl, perlText } from '../../ask/needs.ts'
-import { quote } from '../../ask/shell.ts'
 import { linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+import { script, words } from '../../shell.ts'
 
-/** The options that facts are made of. The values of others do not leave the controller: they may be passwords. */
+/** The options that facts are made of. The values of others are masked: they may be passwords. */
 export const options = [
   'wsrep_on',
   'wsrep_provider',
@@ -23,8 +23,6 @@ export const options = [
   'innodb_flush_log_at_trx_commit'
 ] as const
 
-const anyOption = options.map((name) => name.replaceAll('_', '[-_]')).join('|')
-
 /** The default data directory. */
 const dataDirectory = '/var/lib/mysql'
 const savedFiles = `${dataDirectory}/grastate.dat ${dataDirectory}/gvwstate.dat`
@@ -36,60 +34,21 @@ const toolsOf: Readonly<Record<string, readonly string[]>> = {
   'xtrabackup-v2': ['xtrabackup', 'socat']
 }
 
-/**
- * Shell text that runs a command which reads option files, and once more if it leaves one out because everybody may write to
- * it: MariaDB reads such a file where `/etc` is mounted read-only, and systemd mounts it so for the server
- * (`ProtectSystem=`). The mount is only seen by this command.
- */
-export const asServer = (command: string): string => `{
-  said=$(${command}); code=$?
-  case $said in *World-writable*)
-    case $(timeout 2 systemctl show mariadb --property=ProtectSystem --value) in full|strict)
-      seen=$(unshare --mount sh -c ${quote(`mount --bind --options ro /etc /etc && ${command}`)}) && said=$seen ;;
-    esac ;;
-  esac
-  printf '%s\n' "$said"; (exit "$code")
-}`
+/** A step `find` whose result stands before a program that reads option files. */
+export const likeTheServer = script('systems/galera/like-the-server.sh')
 
-/**
- * The settings that a server started now would read; the last value of an option counts. The credentials of the state
- * transfer are printed as a hash, which is enough to compare controllers. Each file with wsrep settings is printed with
- * its option groups, because some are in places that the server does not read. Options that no fact is made of are
- * printed without their values, so that a misspelt one is seen.
- */
+/** The settings that a server started now would read; the last value of an option counts. */
 export const configurationSection: ProbeSection = {
-  command: () => 'my_print_defaults --mysqld | grep -v auth',
-  ...inPerl(
-    'server_options',
-    String.raw`my ($text, $code) = said_by("my_print_defaults", "--mysqld");
-($text, $code) = said_by("sh", "-c", ${perlText(asServer('my_print_defaults --mysqld 2>&1'))}) if $text =~ /World-writable/;
-($text, $code) = said_by("my_print_defaults", "mysqld", "server") if $code && $code != 124;
-my ($errors, @lines) = (0, "exit $code");
-my ($authentication) = reverse $text =~ /^--(?:loose[-_])?wsrep[-_]sst[-_]auth=(.*)/mg;
-push @lines, "authentication " . fingerprint($authentication, 16) if length $authentication;
-for my $tool (qw(${[...new Set(Object.values(toolsOf).flat())].join(' ')})) {
-  push @lines, "tool $tool" if grep { -f "$_/$tool" && -x _ } split /:/, $ENV{PATH};
-}
-for (split /\n/, $text) {
-  s/=.*/=…/ if /^--/ && !/^--(?:loose[-_])?(?:${anyOption})(?:=|$)/;
-  push @lines, substr $_, 0, 2000 if /^--|World-writable/ || /^error:/i && !$errors++;
-}
-for my $file (grep { -f } entries("/etc/mysql"), map({ entries($_) } entries("/etc/mysql")), "/etc/my.cnf", entries("/etc/my.cnf.d")) {
-  my ($group, $number, %seen) = ("", 0);
-  for (first_lines($file, 20000)) {
-    $number++;
-    $group = substr $_, 0, 100 if /^[ \t]*\[/;
-    my ($name) = /^[ \t]*(?:loose[-_])?wsrep[-_]([a-z].*)/ or next;
-    push @lines, "provider $file:$number $group" if $name =~ /^provider[-_]options/;
-    push @lines, "written $file $group" if !$seen{$group}++;
-  }
-}
-0, join "", map { "$_\n" } @lines`
+  find: likeTheServer,
+  command: '$found my_print_defaults --mysqld',
+  after: words(
+    'echo "exit $code";',
+    script('systems/galera/describe-options.sh', ...new Set(Object.values(toolsOf).flat()))
   ),
+  mask: maskServerOptions(options),
   excerpt: (output) =>
     linesOf(output)
-      .filter((line) => /^(?:error:|warning:|written )/i.test(line) || isAboutCluster(line))
-      .map((line) => line.replace(/^written (\S+) (.*)$/, '# $1 $2'))
+      .filter((line) => /^(?:error|warning):/i.test(line) || isAboutCluster(line))
       .join('\n')
 }
 
@@ -104,9 +63,9 @@ const isAboutCluster = (line: string): boolean => {
 /** The state that the node has saved on disk, from which the cluster is restarted. */
 export const savedSection: ProbeSection = {
   explains: true,
-  command: () => `head ${savedFiles}`,
-  script: () => `[ -d ${dataDirectory} ] || exit 1
-head -c 2000 ${savedFiles} 2>/dev/null; true`
+  before: `[ -d ${dataDirectory} ]`,
+  command: `head -c 2000 ${savedFiles} 2>/dev/null`,
+  after: 'true'
 }
 
 /** Option groups that a MariaDB server reads. Those of a version, such as `[mariadb-10.11]`, only that version reads. */
@@ -157,7 +116,7 @@ export const readGaleraConfiguration = (
   version?: string
 ): GaleraConfiguration | undefined => {
   const lines = linesOf(output)
-  const code = /^exit (\d{1,3})$/.exec(lines[0] ?? '')?.[1]
+  const code = /^exit (\d{1,3})$/m.exec(output)?.[1]
   if (exitCode !== 0 || code === undefined || lines.length > maxLines) return undefined
   // On a busy machine the program may not have ended in time: then nothing is known, which is not the same as no settings.
   if (timedOut.includes(Number(code))) return undefined

@@ -68,12 +68,10 @@ const relevant =
 /** The last lines of the server's log, with their times. */
 export const logSection: ProbeSection = {
   explains: true,
-  command: () => 'journalctl -u mariadb -n 300 --no-pager | grep -E "WSREP|ERROR"',
-  script: () => `date +%s
-timeout 2 journalctl -u mariadb -n 400 -o short-unix --no-hostname -q --no-pager | grep -E '${relevant}' | cut -c 1-400`,
+  before: 'date +%s',
+  command: `timeout 2 journalctl -u mariadb -n 400 -o short-unix --no-hostname -q --no-pager | grep -E '${relevant}' | cut -c 1-400`,
   excerpt: (output) =>
     linesOf(output)
-      .slice(1)
       .filter((line) => /\[(?:ERROR|Warning)\]|failed|New COMPONENT|Synchronized|Shifting/.test(line))
       .slice(-20)
       .join('\n')

@@ -1,7 +1,7 @@
 import { type NodeName, nodeNames } from '../../../topology.ts'
-import { quote } from '../../ask/shell.ts'
 import type { ProbeContext } from '../../context.ts'
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { script } from '../../shell.ts'
 
 /** The state of the connection to another controller on port 4567. */
 export const peerWords = ['connected', 'open', 'refused', 'silent'] as const
@@ -11,41 +11,15 @@ const port = 4567
 
 const others = ({ node }: ProbeContext): readonly NodeName[] => nodeNames.filter((name) => name !== node)
 
-/** The addresses of the other controllers on both networks. */
-const targetsOf = (context: ProbeContext) =>
-  others(context).flatMap((name) => {
-    const addresses = Object.values(context.topology.nodes[name])
-    return addresses.map((address) => ({ name, address, addresses }))
-  })
-
-/**
- * The existing connections. Only controllers without one are asked, because each attempt writes a line into their log.
- */
+/** The existing connections, and an attempt to connect to each controller without one. */
 export const peersSection: ProbeSection = {
-  command: () => `ss -Htn state established '( sport = :${port} or dport = :${port} )'`,
-  needs: {
-    connections: [port],
-    asks: (context) =>
-      targetsOf(context).map(({ address, addresses }) => ({
-        to: `tcp ${address} ${port}`,
-        seconds: 0.6,
-        bytes: 0,
-        unlessConnected: addresses
-      }))
-  },
-  script: (context) => `[ "$connections_code" = 0 ] || exit "$connections_code"
-printf '%.20000s\\n' "$connections"
-for target in ${targetsOf(context)
-    .map(({ name, address }) => quote(`${name} ${address}`))
-    .join(' ')}; do
-  answer "tcp \${target#* } ${port}"
-  [ $? = 127 ] || echo "asked $target $answer"
-done
-echo done`,
-  excerpt: (output) =>
-    linesOf(output)
-      .filter((line) => /^\d|^asked /.test(line))
-      .join('\n')
+  command: `ss -Htn state established '( sport = :${port} or dport = :${port} )'`,
+  after: (context) =>
+    script(
+      'systems/galera/try-peers.sh',
+      ...others(context).map((name) => `${name}=${Object.values(context.topology.nodes[name]).join()}`)
+    ),
+  waits: true
 }
 
 /** The connections to the two other controllers. */

@@ -1,9 +1,9 @@
-import { askPackages } from '../../debian/packages.ts'
-import { overProcesses } from '../../debian/processes.ts'
+import { findProcesses } from '../../debian/processes.ts'
 import { socketsSection } from '../../debian/sockets.ts'
-import { printUnit, unitSection } from '../../debian/systemd.ts'
+import { showUnit, unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
-import { linesLike, linesOf } from '../../probe.ts'
+import { linesLike } from '../../probe.ts'
+import { script } from '../../shell.ts'
 import { configurationSection, savedSection } from './configuration.ts'
 import { logSection } from './log.ts'
 import { peersSection } from './peers.ts'
@@ -18,42 +18,27 @@ export const servicePort = 3306
 
 export const groupPort = 4567
 
-/** Finds the name of the unit: `mysql` for MySQL and Percona. On MariaDB that is an alias of `mariadb`. */
-const unitName = `unit=mariadb; [ -e /lib/systemd/system/mariadb.service ] || [ ! -e /lib/systemd/system/mysql.service ] || unit=mysql`
-
-const unit = unitSection('mariadb', 'StatusText')
+const unitProperties = ['StatusText', 'Restart']
 
 export const galeraSections = {
   package: {
-    command: () => "dpkg-query -W 'mariadb-server*' 'galera-*'",
-    ...askPackages(['mariadb-server*', 'mysql-wsrep-server*', 'percona-xtradb-cluster*', 'galera-*']),
-    excerpt: linesLike(/^(?!not-installed )./)
+    command: `dpkg-query -W -f '\${db:Status-Status} \${Package} \${Version}\\n' 'mariadb-server*' 'mysql-wsrep-server*' 'percona-xtradb-cluster*' 'galera-*'`,
+    excerpt: linesLike(/^(?!not-installed |.* matching (?:mysql|percona))./)
   },
   unit: {
-    ...unit,
-    needs: { units: ['mariadb.service'], rareUnits: ['mysql.service'] },
-    script: () => `${unitName}\n${printUnit('$unit')}`
+    ...unitSection('mariadb', ...unitProperties),
+    // The unit of MySQL and Percona. The parser takes the last value of each property.
+    after: `[ -e /lib/systemd/system/mariadb.service ] || [ ! -e /lib/systemd/system/mysql.service ] || ${showUnit('mysql', ...unitProperties)}`
   },
   socket: {
-    command: () => 'systemctl show mariadb.socket -p UnitFileState',
-    needs: { optionalSockets: ['mariadb.socket'] },
-    script: () => `unit mariadb.socket; code=$?; printf '%s\\n' "$block"; exit $code`,
-    excerpt: linesLike(/^UnitFileState=/)
+    // systemd needs a while to load a unit that is not in use.
+    before: '[ -e /etc/systemd/system/sockets.target.wants/mariadb.socket ] || exit 0',
+    command: 'systemctl show mariadb.socket -p UnitFileState'
   },
   processes: {
-    command: () => 'ps -e -o pid,stat,args | grep -E "mariadbd|mysqld|wsrep_sst"',
-    // Prints only the role in the transfer: the rest of the command line may contain secrets.
-    needs: { processes: ['mariadbd', 'mysqld', 'wsrep_sst_*'] },
-    script: () => `${overProcesses(
-      ['wsrep_sst_*'],
-      `command_line "\${line%% *}"
-  for word in $words; do case $word in joiner|donor) echo "transfer $word"; break ;; esac; done`
-    )}
-${overProcesses(['mariadbd', 'mysqld'], `printf 'process %s\\n' "$line"`)}`,
-    excerpt: (output) =>
-      linesOf(output)
-        .flatMap((line) => /^process (\d+) \((.*)\) (\S)/.exec(line)?.slice(1, 4) ?? /^transfer .*/.exec(line) ?? [])
-        .join(' ')
+    find: findProcesses('mariadbd', 'mysqld', 'wsrep_sst_*'),
+    command: 'ps -o pid,stat,comm -p $found',
+    after: script('systems/galera/describe-servers.sh', '$found')
   },
   configuration: configurationSection,
   saved: savedSection,

@@ -1,4 +1,5 @@
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { contentOf, script, words } from '../../shell.ts'
 
 /** The result of a login as root. */
 export const loginResults = [
@@ -18,95 +19,18 @@ export const clusterWords = ['Primary', 'non-Primary', 'Disconnected'] as const
 /** Values of `wsrep_local_state_comment`. The variants of `Joining` count as one. */
 export const stateWords = ['Initialized', 'Joining', 'Joined', 'Synced', 'Donor/Desynced', 'Disconnected'] as const
 
-const status = [
-  'wsrep_ready',
-  'wsrep_connected',
-  'wsrep_cluster_status',
-  'wsrep_cluster_size',
-  'wsrep_cluster_state_uuid',
-  'wsrep_cluster_conf_id',
-  'wsrep_local_state_comment',
-  'wsrep_incoming_addresses',
-  'wsrep_provider_name',
-  'wsrep_provider_version',
-  'wsrep_last_committed',
-  'wsrep_local_recv_queue',
-  'wsrep_flow_control_paused',
-  'wsrep_local_bf_aborts',
-  'wsrep_local_cert_failures',
-  'Threads_connected'
-]
-
-const variables = [
-  'version',
-  'wsrep_on',
-  'wsrep_cluster_name',
-  'wsrep_cluster_address',
-  'wsrep_node_name',
-  'wsrep_node_address',
-  'wsrep_sst_method',
-  'wsrep_provider_options',
-  'wsrep_desync',
-  'wsrep_reject_queries',
-  'wsrep_auto_increment_control',
-  'auto_increment_increment',
-  'auto_increment_offset',
-  'read_only',
-  'max_connections',
-  'binlog_format',
-  'default_storage_engine',
-  'innodb_autoinc_lock_mode',
-  'innodb_flush_log_at_trx_commit'
-]
-
-const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ')
-
-/**
- * The statements of a single call. Those that read tables are last, because a node outside of the primary component
- * rejects them.
- */
-const statements = [
-  `SHOW GLOBAL STATUS WHERE Variable_name IN (${quoted(status)})`,
-  `SHOW GLOBAL VARIABLES WHERE Variable_name IN (${quoted(variables)})`,
-  'SELECT "database", schema_name FROM information_schema.schemata ORDER BY schema_name LIMIT 200',
-  'SELECT "account", CONCAT(user, "@", host) FROM mysql.user ORDER BY user, host LIMIT 200',
-  'SELECT "openstack_hash", LEFT(CONCAT(authentication_string, "none"), 7) FROM mysql.user WHERE user = "openstack" AND host = "%" AND plugin = "mysql_native_password"'
-].join('; ')
-
 const asTable = '--connect-timeout=1 -N -B'
 
-/**
- * Shell text that puts the command of the client into `$client`. Since 11.4 MariaDB's client uses TLS even over the socket,
- * which more than doubles the processor time of a call.
- */
-const findClient = `export HOME=/root
-client='mariadb --skip-ssl'
-command -v mariadb >/dev/null || client=mysql`
+/** Shell text that asks for some status variables, for `readGaleraStatus`. `limit` is a command that limits the time. */
+export const askGaleraStatus = (names: readonly string[], limit: string): string =>
+  `client='mariadb --skip-ssl'; command -v mariadb >/dev/null || client=mysql
+HOME=/root ${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN ("${names.join('", "')}"); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
 
-/**
- * Shell text that asks for some status variables, in a form that `readGaleraStatus` reads. `limit` is a command that
- * limits the time.
- */
-export const askGaleraStatus = (names: readonly string[], limit: string): string => `${findClient}
-${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN (${quoted(names)}); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
-
-/** Printed if systemd listens on the socket and no server is running. */
-const noServer = 'no server behind mariadb.socket'
-
-/**
- * One call of the client, as root over the socket. If systemd holds the socket for a server that is not running, there
- * is no call: it would make systemd start the server.
- */
+/** One call of the client, as root over the socket. */
 export const statusSection: ProbeSection = {
-  command: () => `mariadb -e "SHOW GLOBAL STATUS LIKE 'wsrep_%'; SHOW GLOBAL VARIABLES LIKE 'wsrep_%'"`,
-  needs: { units: ['mariadb.service'], optionalSockets: ['mariadb.socket'] },
-  script: () => `unit mariadb.socket
-case $block in *ActiveState=active*)
-  unit mariadb.service
-  case $block in *ActiveState=active*) ;; *) echo '${noServer}'; exit 1 ;; esac
-esac
-${findClient}
-$client ${asTable} -e '${statements}'`,
+  before: 'export HOME=/root',
+  find: script('systems/galera/find-client.sh'),
+  command: words(`timeout 2 $found ${asTable} -e`, contentOf('systems/galera/status.sql')),
   excerpt: (output) =>
     linesOf(output)
       .filter((line) => !/^(?:database|account|wsrep_provider_options)\t/.test(line))
@@ -127,7 +51,7 @@ const signs: readonly (readonly [RegExp, LoginResult])[] = [
   [/^ERROR (?:1045|1698|1524)\b|access denied/im, 'access-denied'],
   [/^ERROR 2013\b|reading initial communication packet/im, 'silent'],
   [/^ERROR 200[23]\b.*\((?:2|111|"Connection refused"|"No such file or directory")\)/im, 'no-socket'],
-  [new RegExp(`^${noServer}$`, 'm'), 'no-socket'],
+  [/^no server behind mariadb\.socket$/m, 'no-socket'],
   [/unknown (?:variable|option)|^error: /im, 'client-options']
 ]
 

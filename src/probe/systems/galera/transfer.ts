@@ -1,4 +1,5 @@
 import { readStat } from '../../debian/processes.ts'
+import { printNow } from '../../debian/systemd.ts'
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
 
 /** The port on which a joiner waits for a full copy. */
@@ -10,16 +11,11 @@ const patience = 15
 /** The connections of a state transfer, and the process that waits for one. */
 export const transferSection: ProbeSection = {
   explains: true,
-  command: () => `ss -Htn '( sport = :${port} or dport = :${port} )'`,
-  needs: { sockets: [port] },
-  script: () => `read -r now </proc/self/stat; echo "now $now"
-timeout 2 ss -Htn '( sport = :${port} or dport = :${port} )' || exit
-waiting=$(printf '%s\\n' "$sockets" | sed -n 's/^tcp .*:${port} .*[(,]pid=\\([0-9]*\\),.*/\\1/p' | head -n 1)
-[ -z "$waiting" ] || ! read -r process <"/proc/$waiting/stat" || echo "process $process"`,
-  excerpt: (output) =>
-    linesOf(output)
-      .filter((line) => /^[A-Z]/.test(line))
-      .join('\n')
+  uses: 'sockets',
+  before: printNow,
+  command: `ss -Htn '( sport = :${port} or dport = :${port} )'`,
+  after: `id=$(echo "$sockets" | sed -n 's/^tcp .*:${port} .*[(,]pid=\\([0-9]*\\),.*/\\1/p' | head -n 1)
+[ -z "$id" ] || ! read -r process <"/proc/$id/stat" || echo "process $process"`
 }
 
 /** `isStuck`: a process has been waiting for some time, and nobody is connected. */

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { endpointAt, httpSection, readHttpAnswer } from '../../debian/endpoint.ts'
+import { endpointAt, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { en } from './api.en.ts'
 import { zhCN } from './api.zh-CN.ts'
@@ -17,7 +17,7 @@ export const api = defineProbe({
   files: ['/etc/systemd/system/lab-api.service', '/usr/local/bin/lab-api'],
   sections: {
     ...endpoint.sections,
-    vip: httpSection(({ topology }) => topology.vip, apiPort, path)
+    vip: vipHttpSection(apiPort, path)
   },
   facts: {
     ...endpoint.facts,

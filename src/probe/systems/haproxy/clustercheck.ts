@@ -17,18 +17,12 @@ const endpoint = endpointAt({
  */
 const wordsSection: ProbeSection = {
   explains: true,
-  command: () => "journalctl -u 'clustercheck*' -u 'mysqlchk*' -n 20 -o cat",
   // `cat -v` shows a carriage return as ^M.
-  script: () => `for script in /usr/local/bin/clustercheck /usr/bin/clustercheck; do
-  [ ! -f "$script" ] || { printf 'first '; head -n 1 "$script" | head -c 200 | cat -v; echo; break; }
-done
-timeout 2 journalctl -u 'clustercheck*' -u 'mysqlchk*' --since -1min -n 20 -o short-unix --no-hostname -q --no-pager |
-  grep -v -E '^[0-9.]+ systemd\\[' | cut -c 1-300 | tail -n 5; true`,
-  excerpt: (output) =>
-    linesOf(output)
-      .filter((line) => !line.startsWith('first '))
-      .map(messageOf)
-      .join('\n')
+  before: `for file in /usr/local/bin/clustercheck /usr/bin/clustercheck; do
+  [ ! -f $file ] || { echo "first $(head -n 1 $file | head -c 200 | cat -v)"; break; }
+done`,
+  command: `timeout 2 journalctl -u 'clustercheck*' -u 'mysqlchk*' --since -1min -n 20 -o short-unix --no-hostname -q --no-pager | grep -v -E '^[0-9.]+ systemd\\[' | cut -c 1-300 | tail -n 5`,
+  excerpt: (output) => linesOf(output).map(messageOf).join('\n')
 }
 
 /** A line of the journal without times and the name of the program. */

@@ -1,23 +1,18 @@
 import type { SectionOutput } from '../../probe.ts'
 import { limit, maxNames, safeName } from '../../pulse/limits.ts'
 import { defineLive } from '../../pulse/live-system.ts'
-import { file, maxFileBytes } from './configuration.ts'
+import { words } from '../../shell.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
+import { findSocket } from './socket.ts'
 import { isUp, readHaproxyState, servingOf } from './stats.ts'
 
-/** The socket in Debian's configuration. */
-const usualSocket = '/run/haproxy/admin.sock'
-
-/** Shell command that prints the path of the first socket in a configuration. */
-const findSocket = `sed -nE 's,^[[:space:]]*stats[[:space:]]+socket[[:space:]]+(unix@)?(/[A-Za-z0-9_./-]+)([[:space:]].*)?$,\\2,p' | head -n 1`
-
-/** Shell text that asks the running HAProxy for its state, in a form that `readHaproxyState` reads. */
-const askState = `socket=${usualSocket}
-[ -S "$socket" ] || socket=$(${limit} head -c ${maxFileBytes} ${file} | ${findSocket})
-${limit} socat -t 1 - "UNIX-CONNECT:$socket" <<COMMANDS
-show info;show stat
-COMMANDS`
+/** Asks the running HAProxy for its state. The socket of Debian's configuration is found without starting a program. */
+const askState = words(
+  'socket=/run/haproxy/admin.sock; [ -S $socket ] || socket=$(',
+  findSocket,
+  `)\n${limit} socat -t 1 - "UNIX-CONNECT:$socket" <<END\nshow info;show stat\nEND`
+)
 
 const read = ({ output, exitCode }: SectionOutput) => {
   const servers = exitCode === 0 ? readHaproxyState(output)?.servers : undefined

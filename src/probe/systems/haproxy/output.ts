@@ -62,7 +62,7 @@ export const readValidity = ({
 
 export const readKernel = ({ output, exitCode }: SectionOutput) => {
   const [first = '', ...lines] = linesOf(output)
-  const now = /^now ([01])$/.exec(first)?.[1]
+  const now = /^(?:net\.ipv4\.ip_nonlocal_bind =|now) ([01])$/.exec(first)?.[1]
   if (exitCode !== 0 || now === undefined) return undefined
   const settings = lines.flatMap((line) => {
     const { folder, name, value } =

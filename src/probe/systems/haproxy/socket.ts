@@ -1,8 +1,13 @@
-// The answer of HAProxy's statistics socket.
+// Asks HAProxy's statistics socket.
 
-import type { SectionOutput } from '../../probe.ts'
+import { linesOf, type SectionOutput } from '../../probe.ts'
+import { script } from '../../shell.ts'
 import type { socketWords } from './facts.ts'
 import { type HaproxyState, readHaproxyState } from './stats.ts'
+
+export const findSocket = script('systems/haproxy/find-socket.sh')
+
+export const showState = "echo 'show info;show stat' | timeout 2 socat -t 60 - UNIX-CONNECT:$found,readbytes=200000"
 
 export const readState = ({
   output,
@@ -17,13 +22,19 @@ export const readState = ({
   return { state, word: /refused/i.test(said) ? 'refused' : 'not-understood' }
 }
 
-/** The state of the servers as a table for people. */
-export const shownState = (output: string): string => {
-  const { state } = readState({ output, exitCode: 0 })
-  if (state === undefined) return output
-  return state.servers
-    .map(({ proxy, name, status, backup, check, code }) =>
-      [proxy, name, status, backup ? 'backup' : 'active', check, code].join(' ').trim()
+/** Of about 200 columns: proxy, server, status, backup, and the result of the last health check. */
+const shownColumns = [0, 1, 17, 20, 36, 37]
+
+/** The excerpt of `showState`: the heading and the rows of the servers, or the error. */
+export const showServers = (output: string): string =>
+  linesOf(output)
+    .filter((line) => /^# pxname|socat\[|^[^,]*,(?!FRONTEND,|BACKEND,)[^,]*,\d/.test(line))
+    .map((line) =>
+      line.includes('socat[')
+        ? line
+        : line
+            .split(',')
+            .filter((_, index) => shownColumns.includes(index))
+            .join()
     )
     .join('\n')
-}

@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
-import { inPerl } from '../../ask/needs.ts'
-import { addressesSection } from '../../debian/addresses.ts'
+import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
 import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
@@ -16,59 +15,25 @@ export const host = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: ['/etc/hosts', '/etc/hostname'],
   sections: {
-    identity: {
-      command: () => 'cat /proc/sys/kernel/hostname /etc/machine-id /etc/os-release',
-      ...inPerl(
-        'identity',
-        '0, join "", map { -f $_ ? beginning($_, 4096) : return 1 } qw(/proc/sys/kernel/hostname /etc/machine-id /etc/os-release)'
-      )
-    },
+    identity: { command: 'cat /proc/sys/kernel/hostname /etc/machine-id /etc/os-release' },
     addresses: addressesSection,
-    links: {
-      explains: true,
-      command: () => 'ip -oneline link show',
-      script: () => 'ip -oneline link show'
-    },
+    links: { explains: true, command: 'ip -oneline link show' },
     names: {
       explains: true,
-      command: () => `getent ahostsv4 ${nodeNames.join(' ')}`,
-      // Without a name server the resolver would wait for half a minute.
-      script: () => `export RES_OPTIONS='timeout:1 attempts:1'
-for name in ${nodeNames.join(' ')}; do echo "name $name"; getent ahostsv4 "$name"; done; true`
+      command: `for name in ${nodeNames.join(' ')}; do echo "name $name"; getent ahostsv4 $name; done`,
+      after: 'true'
     },
-    services: {
-      explains: true,
-      command: () => 'systemctl list-units --type=service --state=running',
-      // A question to systemd would take five times the processor time.
-      ...inPerl(
-        'services',
-        String.raw`0, join "", map { "$_\n" } map {
-  beginning("$_/cgroup", 8192) =~ m,^((?:0|\d+:name=systemd):.*/system\.slice/.*\.service),mg
-} grep { m,/\d+$, } entries("/proc")`
-      )
-    },
+    // Asking systemd would take five times the processor time.
+    services: { explains: true, command: "grep -hos '/system.slice/.*[.]service' /proc/[0-9]*/cgroup | sort -u" },
     units: {
       explains: true,
-      command: () => 'systemctl list-units --state=failed',
-      script: () => `echo "SystemState=$(systemctl is-system-running)"
-systemctl list-units --plain --no-legend --no-pager --full --state=failed`
+      before: 'echo "SystemState=$(systemctl is-system-running)"',
+      command: 'systemctl list-units --plain --no-legend --full --state=failed'
     },
-    memory: {
-      explains: true,
-      command: () => 'free --mebi',
-      script: () => 'head -n 5 /proc/meminfo'
-    },
-    disk: {
-      explains: true,
-      command: () => 'df -kP /',
-      script: () => 'df -kP /'
-    },
-    firewall: {
-      explains: true,
-      command: () => 'nft list ruleset',
-      // Empty output means no rules, so a failure must not look like that.
-      script: () => '{ nft list ruleset 2>&1 || echo "nft: failed"; } | head -c 65536'
-    }
+    memory: { explains: true, command: 'head -n 5 /proc/meminfo' },
+    disk: { explains: true, command: 'df -kP /' },
+    // Empty output means no rules, so a failure must not look like that.
+    firewall: { explains: true, command: '{ nft list ruleset 2>&1 || echo "nft: failed"; } | head -c 65536' }
   },
   facts: {
     identity: {
@@ -164,7 +129,7 @@ const prefixOf = ({ labHost }: Topology): string => labHost.split('.').slice(0, 
 /** The state of the cards that have the controller's addresses. */
 const linksOf = (
   { management, cluster }: Topology['nodes'][NodeName],
-  addresses: readonly OwnAddress[],
+  addresses: NonNullable<ReturnType<typeof readAddresses>>,
   carrying: ReadonlySet<string>
 ) => {
   const linkOf = (address: string): (typeof linkWords)[number] => {
@@ -195,17 +160,6 @@ const readIdentity = ({ output, exitCode }: SectionOutput) => {
   const distribution = release.get('ID')
   if (exitCode !== 0 || !name || !machineId || !/^[0-9a-f]{32}$/.test(machineId) || !distribution) return undefined
   return { name, machineId, distribution, release: release.get('VERSION_ID') ?? '' }
-}
-
-interface OwnAddress {
-  readonly card: string
-  readonly address: string
-}
-
-const readAddresses = ({ output, exitCode }: SectionOutput): readonly OwnAddress[] | undefined => {
-  const found = [...output.matchAll(/^\d+:\s+(?<card>\S+)\s+inet (?<address>\d{1,3}(?:\.\d{1,3}){3})(?:\/|\s)/gm)]
-  if (exitCode !== 0 || found.length === 0) return undefined
-  return found.map(({ groups }) => ({ card: groups?.['card'] ?? '', address: groups?.['address'] ?? '' }))
 }
 
 /** The cards that are enabled and have a carrier. */

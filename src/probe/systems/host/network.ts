@@ -21,11 +21,9 @@ export const network = defineProbe({
   words: { en, 'zh-CN': zhCN },
   sections: {
     rounds: {
-      command: (context) => `for a in ${targets(context).join(' ')}; do ping -n -q -c 3 -i 0.002 -w 1 $a; done`,
-      script: (context) => `for address in ${targets(context).join(' ')}; do
-  { answer=$(ping -n -q -c 3 -i 0.002 -w 1 "$address" 2>&1); echo "to $address
-$answer"; } &
-done; wait; true`,
+      command: (context) =>
+        `for a in ${targets(context).join(' ')}; do printf 'to %s\\n%s\\n' $a "$(ping -n -q -c 3 -i 0.002 -w 1 $a 2>&1)" & done; wait`,
+      waits: true,
       excerpt: linesLike(/^(?:to|rtt|\d+ packets) /)
     },
     time: timeSection((topology) => [timeSource(topology)])

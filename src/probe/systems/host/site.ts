@@ -24,10 +24,7 @@ const afterFile = '/root/after.txt'
 /** Far more than anybody writes into these files by hand. */
 const maxBytes = 16_384
 
-const reading = (file: string) => ({
-  command: () => `head -c ${maxBytes} ${file}`,
-  script: () => `head -c ${maxBytes} ${file}`
-})
+const reading = (file: string) => ({ command: `head -c ${maxBytes} ${file}` })
 
 /**
  * The operators' notes: the message of the day, measurements of the networks, and the host name of the API. Separate
@@ -42,11 +39,7 @@ export const site = defineProbe({
     banner: reading(bannerFile),
     baseline: reading(baselineFile),
     after: reading(afterFile),
-    api: {
-      command: () => 'getent ahostsv4 api',
-      // Without a name server the resolver would wait for half a minute.
-      script: () => "RES_OPTIONS='timeout:1 attempts:1' getent ahostsv4 api"
-    }
+    api: { command: 'getent ahostsv4 api' }
   },
   facts: {
     banner: {

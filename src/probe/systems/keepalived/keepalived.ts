@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { maskKeepalived } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
@@ -13,16 +14,11 @@ const file = '/etc/keepalived/keepalived.conf'
 /** Maximum length of the configuration; a longer one is not read. */
 const maxFileBytes = 100_000
 
-/**
- * The configuration, with hashes instead of passwords. keepalived uses only the first eight characters of a password.
- */
+/** The configuration, with fingerprints instead of passwords. */
 export const keepalivedFileSection: ProbeSection = {
-  command: () => `grep -v -E '^ *([#!]|$)' ${file}`,
-  script: () => `[ -e ${file} ] || exit 1
-timeout 1 head -c ${maxFileBytes + 1} ${file} | sed -E 's/(auth_pass[[:space:]]+)[^[:space:]}]+/\\1***/'
-echo
-timeout 1 head -c ${maxFileBytes} ${file} | sed -nE 's/^[^#!]*auth_pass[[:space:]]+"?([^"[:space:]}]{1,8}).*/\\1/p' | head -n 20 |
-  while read -r pass; do printf 'auth %s\\n' "$(printf %s "$pass" | sha256sum | cut -c 1-12)"; done`,
+  before: `[ -f ${file} ]`,
+  command: `head -c ${maxFileBytes + 1} ${file}`,
+  mask: maskKeepalived,
   excerpt: linesLike(/^(?!auth [0-9a-f]{12}$)\s*[^#!\s]/)
 }
 
@@ -30,8 +26,7 @@ timeout 1 head -c ${maxFileBytes} ${file} | sed -nE 's/^[^#!]*auth_pass[[:space:
  * Shell command that prints the journal of keepalived, the only place where its state is. Lines that it repeats every few
  * seconds are left out: they would push out the last change of the state.
  */
-export const keepalivedJournal = `timeout 2 journalctl -u keepalived -b -n 2000 -o cat --no-pager |
-  grep -v -E "an.?t send advert|skipping run$" | tail -n 200 | cut -c 1-300`
+export const keepalivedJournal = `timeout 2 journalctl -u keepalived -b -n 2000 -o cat --no-pager | grep -v -E "an.?t send advert|skipping run$" | tail -n 200 | cut -c 1-300`
 
 /** The lines since the last start of keepalived. */
 const sinceStart = (output: string): readonly string[] => {
@@ -75,8 +70,8 @@ export const keepalived = defineProbe({
     unit: unitSection('keepalived'),
     file: keepalivedFileSection,
     journal: {
-      command: () => 'journalctl -u keepalived -b -n 200 -o cat',
-      script: () => `[ -e ${file} ] || exit 0; ${keepalivedJournal}`,
+      before: `[ -e ${file} ] || exit 0`,
+      command: keepalivedJournal,
       excerpt: linesLike(/STATE|passwd|now returning|succeeded|failed|timed_out|isabl|Startup complete/)
     }
   },

@@ -1,11 +1,10 @@
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { script } from '../../shell.ts'
 
 /** Prints owners and modes, and the beginning of each key's hash. The keys never leave the controller. */
 export const keysSection: ProbeSection = {
   explains: true,
-  command: () => 'ls -la /etc/keystone/*-keys; sha256sum /etc/keystone/*-keys/*',
-  script: () => `(cd /etc/keystone && stat -L -c '%a %U %n' fernet-keys credential-keys fernet-keys/* credential-keys/*
-sha256sum fernet-keys/* credential-keys/* | cut -c 1-8,66-) 2>/dev/null | head -n 400; true`
+  command: `cd /etc/keystone && { stat -L -c '%a %U %n' fernet-keys credential-keys fernet-keys/* credential-keys/*; sha256sum fernet-keys/* credential-keys/* | cut -c 1-8,66-; } 2>/dev/null | head -n 400`
 }
 
 export const readKeys = ({ output }: SectionOutput) => {
@@ -25,18 +24,7 @@ export const readKeys = ({ output }: SectionOutput) => {
   }
 }
 
-/** Prints the timers whose service, or a script that it names, rotates the keys. */
-export const rotationSection: ProbeSection = {
-  explains: true,
-  command: () => 'systemctl list-timers --all',
-  script: () => `for timer in /etc/systemd/system/*.timer; do
-  [ -f "$timer" ] || continue
-  timer=\${timer##*/}; service=$(systemctl show "$timer" -p Unit --value)
-  starts=$(systemctl show "$service" -p ExecStart -p ExecStartPre -p ExecStartPost)
-  case $starts in *fernet_rotate*) ;; *) grep -qsI -D skip fernet_rotate $(echo "$starts" | grep -oE '/[A-Za-z0-9_./-]+') /dev/null || continue ;; esac
-  echo "$timer $(systemctl is-active "$timer") $(systemctl is-enabled "$timer")"
-done; true`
-}
+export const rotationSection: ProbeSection = { explains: true, command: script('systems/keystone/rotation-timers.sh') }
 
 export const readRotation = ({ output }: SectionOutput) => {
   const timers = linesOf(output).filter((line) => /^\S+\.timer /.test(line))

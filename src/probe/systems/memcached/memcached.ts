@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames } from '../../../topology.ts'
-import { quote } from '../../ask/shell.ts'
 import type { ProbeContext } from '../../context.ts'
 import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
@@ -23,8 +22,6 @@ const startScript = 'systemd-memcached-wrapper /etc/memcached.conf'
 const peerWords = ['answered', 'refused', 'timed-out', 'silent', 'unresolved', 'unreachable'] as const
 type PeerWord = (typeof peerWords)[number]
 
-const targetOf = (host: string) => `tcp ${host} ${servicePort}` as const
-
 export const memcached = defineProbe({
   id: 'memcached',
   words: { en, 'zh-CN': zhCN },
@@ -33,48 +30,27 @@ export const memcached = defineProbe({
   ownWords: [{ fact: 'startErrors', explains: ['active'] }],
   sections: {
     package: packageSection('memcached'),
-    unit: unitSection('memcached', 'DropInPaths', 'Environment'),
+    unit: unitSection('memcached', 'DropInPaths', 'Environment', 'ExecStart'),
     processes: processesSection('memcached'),
     file: {
-      command: () => "grep -v -E '^#|^$' /etc/memcached.conf",
-      needs: { files: { '/etc/memcached.conf': 65_536 } },
-      script: () => `text_of /etc/memcached.conf || exit 1; printf %s "$text"`,
+      before: '[ -f /etc/memcached.conf ]',
+      command: 'head -c 65536 /etc/memcached.conf',
       excerpt: linesLike(/^\s*[^#\s]/)
     },
     journal: journalSection('memcached'),
     listeners: socketsSection([servicePort], 'memcached'),
     statistics: {
       command: ({ node, topology }) =>
-        `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc ${topology.nodes[node].management} ${servicePort}`,
-      needs: {
-        asks: ({ node, topology }) => [
-          {
-            to: targetOf(topology.nodes[node].management),
-            say: 'stats settings\r\nstats\r\nquit\r\n',
-            seconds: 1,
-            bytes: 20_000
-          }
-        ]
-      },
-      script: ({ node, topology }) => `answer ${quote(targetOf(topology.nodes[node].management))}; code=$?
-printf '%s' "$answer"; exit "$code"`,
+        `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc -w 1 -v ${topology.nodes[node].management} ${servicePort} | head -c 20000`,
+      waits: true,
       excerpt: linesLike(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
     },
     peers: {
-      command: () =>
-        `for c in ${nodeNames.join(' ')}; do printf 'version\\r\\nquit\\r\\n' | nc -w 1 $c ${servicePort}; done`,
       // By name, as OpenStack services connect.
-      needs: {
-        asks: () =>
-          nodeNames.map((name) => ({ to: targetOf(name), say: 'version\r\nquit\r\n', seconds: 1, bytes: 200 }))
-      },
-      script: () => `newline='
-'
-for name in ${nodeNames.join(' ')}; do
-  answer "tcp $name ${servicePort}"
-  case $connected$answer in connected) answer='connected, but no answer within 1 s' ;; esac
-  printf '%s: %s\\n' "$name" "\${answer%%"$newline"*}"
-done`
+      command: `for c in ${nodeNames.join(' ')}; do printf '%s: %.200s\\n' $c "$(printf 'version\\r\\nquit\\r\\n' | nc -w 1 -v $c ${servicePort} 2>&1 | head -n 2 | tail -n 1)" & done | sort`,
+      // The addresses that no machine has.
+      after: 'ip -4 neighbour show nud incomplete nud failed',
+      waits: true
     }
   },
   facts: {
@@ -284,8 +260,10 @@ const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, P
     // A name that appears twice was forged by an answer.
     if (peers.has(name)) return undefined
     const answer = line.slice(at + 2)
+    const address = /\(([\d.]+)\) port/.exec(answer)?.[1]
+    const isMissing = linesOf(output).some((other) => other.startsWith(`${address} dev `))
     // Any other text means that the connection worked, but memcached did not answer.
-    peers.set(name, peerSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent')
+    peers.set(name, isMissing ? 'unreachable' : (peerSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent'))
   }
   return peers.size === nodeNames.length ? peers : undefined
 }

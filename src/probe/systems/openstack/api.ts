@@ -2,11 +2,11 @@
 
 import { z } from 'zod'
 import { nodeNames } from '../../../topology.ts'
-import { quote } from '../../ask/shell.ts'
 import type { ProbeContext } from '../../context.ts'
-import { httpSection, readHttpAnswer } from '../../debian/endpoint.ts'
+import { httpSection, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
 import { boundOf, boundWords, readSockets, socketsSection } from '../../debian/sockets.ts'
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import type { ProbeSection, SectionOutput } from '../../probe.ts'
+import { findSocket, showServers, showState } from '../haproxy/socket.ts'
 import { readHaproxyState, servingOf } from '../haproxy/stats.ts'
 
 export interface Api {
@@ -22,39 +22,24 @@ export interface Api {
 
 const ownAddress = ({ node, topology }: ProbeContext): string => topology.nodes[node].management
 
-const findSocket = `sed -nE ${quote('s,^\\s*stats\\s+socket\\s+(unix@)?(/[A-Za-z0-9_./-]+).*,\\2,p')} /etc/haproxy/haproxy.cfg | head -n 1`
-
-/** The columns of `show stat` with proxy, server, status, backup, and the result of the last health check. */
-const shownColumns = [1, 2, 18, 20, 37, 38]
-
-export const apiSections = ({ port, path, stranger }: Api) => {
-  const ask = (context: ProbeContext): string =>
-    `curl -sS -m 3 -w '\\n%{http_code}\\n' ${stranger[1]} http://${ownAddress(context)}:${port}${stranger[0]}`
-  return {
+export const apiSections = ({ port, path, stranger }: Api) =>
+  ({
     sockets: socketsSection([port]),
     answer: httpSection(ownAddress, port, path),
-    vip: { ...httpSection(({ topology }) => topology.vip, port, path), explains: true },
-    stranger: { explains: true, command: ask, script: (context) => `timeout 4 ${ask(context)} 2>&1 | tail -c 600` },
+    vip: { ...vipHttpSection(port, path), explains: true },
+    stranger: {
+      explains: true,
+      command: (context) =>
+        `curl -q -sS --max-time 3 -w '\\n%{http_code}\\n' ${stranger[1]} http://${ownAddress(context)}:${port}${stranger[0]} 2>&1 | tail -c 600`,
+      waits: true
+    },
     balancer: {
       explains: true,
-      command: () =>
-        `echo 'show stat' | socat - /run/haproxy/admin.sock | grep :${port}, | cut -d, -f ${shownColumns.join()}`,
-      script: () => `socket=/run/haproxy/admin.sock
-[ -S $socket ] || socket=$(${findSocket})
-echo 'show info;show stat' | socat -t 1 - "UNIX-CONNECT:$socket" 2>&1 | grep -E '^(Version|Uptime_sec|# px|$)|:${port},|socat'; true`,
-      excerpt: (output) =>
-        linesOf(output)
-          .filter((line) => line.includes(`:${port},`))
-          .map((line) =>
-            line
-              .split(',')
-              .filter((_, index) => shownColumns.includes(index + 1))
-              .join()
-          )
-          .join('\n')
+      find: findSocket,
+      command: `${showState} 2>&1 | grep -E '^(Version|Uptime_sec|# px|$)|:${port},|socat'`,
+      excerpt: showServers
     }
-  } satisfies Record<string, ProbeSection>
-}
+  }) satisfies Record<string, ProbeSection>
 
 export const controllers = z.array(z.enum(nodeNames))
 

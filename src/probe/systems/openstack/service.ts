@@ -1,11 +1,13 @@
 // The parts of a probe that all OpenStack services have in common: package, unit, configuration and log.
 
 import { z } from 'zod'
+import { maskLog, maskOsloFiles } from '../../../secrets/formats.ts'
 import { withUnseen } from '../../../text/unseen.ts'
 import type { Topology } from '../../../topology.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
 import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { script, words } from '../../shell.ts'
 import { readOsloConfiguration } from '../oslo/configuration.ts'
 
 export interface Service {
@@ -17,68 +19,44 @@ export interface Service {
   readonly databaseSection: string
 }
 
-/** Options whose values are evidence. Those of all others stay on the controller: any of them may be a secret. */
+/** Options whose values are evidence. Those of all others are masked: any of them may be a secret. */
 const shownOptions =
   'connection|transport_url|driver|enabled|enabled_backends|backend|backend_host|host|memcached?_servers|auth_url|rabbit_quorum_queue'
 
-/** Prints the files without comments, which are nearly all of the package's. */
-const configurationSection = ({ project }: Service): ProbeSection => {
-  const files = `/etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf`
-  return {
-    command: () => `grep -v '^#' ${files}`,
-    script: () => `set --
-for file in ${files}; do [ ! -f "$file" ] || set -- "$@" "$file"; done
-awk 'FNR == 1 { printf "\\034%s\\n", FILENAME }
-  /^[#;]|^[ \\t\\r]*$/ { if (open) print ""; open = 0; next }
-  { open = 1 }
-  !/^[ \\t]/ { shown = /^(\\[|(${shownOptions})[ \\t]*[=:])/ }
-  !shown || /^[ \\t]+[a-z_]+[ \\t]*=/ { sub(/[=:].*/, "= ***") || sub(/[ \\t][^ \\t].*/, " ***") }
-  { print }' "$@" /dev/null | sed -E 's#(//|,|^\\s+)([^:,@]*):[^,]*@#\\1\\2:***@#g; s#(password=)[^&]*#\\1***#' | head -c 65536`,
-    excerpt: linesLike(new RegExp(`^(?:.?/etc/|(?:${shownOptions})\\s*[=:])`))
-  }
-}
+const listFiles = ({ project }: Service): string =>
+  `/etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf`
+
+const maskFiles = maskOsloFiles(shownOptions)
+
+const configurationSection = (service: Service): ProbeSection => ({
+  command: `head -v -c 300000 ${listFiles(service)} 2>/dev/null`,
+  after: 'true',
+  // Nearly all lines of the package's file are comments.
+  mask: (output) => maskFiles(output).replace(/^(?:#?\n)+/gm, '\n'),
+  excerpt: linesLike(new RegExp(`^(?:==> |(?:${shownOptions})\\s*[=:])`))
+})
 
 /** Prints when the main process started, and when the files that it reads were changed. */
-const agesSection = ({ project, unit }: Service): ProbeSection => {
-  const files = `/etc/default/${unit} /etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf`
-  return {
-    explains: true,
-    command: () => `systemctl status ${unit} | grep Active; ls -l ${files}`,
-    script: () =>
-      `systemctl show ${unit} --timestamp=unix -p ExecMainStartTimestamp; stat -c '%Y %n' ${files} 2>/dev/null; true`
-  }
-}
-
-/** Logs in to the database as the service does. Its own log says only that it failed, not why. */
-const loginSection = ({ project, databaseSection }: Service): ProbeSection => ({
+const agesSection = (service: Service): ProbeSection => ({
   explains: true,
-  command: () => `mariadb -h HOST -u ${project} -p ${project}`,
-  script:
-    () => `timeout 3 python3 - /etc/${project}/${project}.conf /etc/${project}/${project}.conf.d/*.conf <<'PY' 2>/dev/null
-import configparser, sys, pymysql
-from urllib.parse import unquote, urlsplit
-options = configparser.RawConfigParser(strict=False)
-options.read(sys.argv[1:])
-url = urlsplit(options['${databaseSection}']['connection'])
-try:
-    pymysql.connect(host=url.hostname, port=url.port or 3306, user=unquote(url.username), password=unquote(url.password),
-                    database=url.path[1:], connect_timeout=2, ssl_disabled=True).close()
-except pymysql.Error as error:
-    print(error.args[-1])
-PY
-true`
+  command: `systemctl show ${service.unit} --timestamp=unix -p ExecMainStartTimestamp; stat -c '%Y %n' /etc/default/${service.unit} ${listFiles(service)} 2>/dev/null`,
+  after: 'true'
+})
+
+const loginSection = (service: Service): ProbeSection => ({
+  explains: true,
+  command: words(
+    'timeout 3',
+    script('systems/openstack/log-in.py', service.databaseSection, listFiles(service)),
+    '2>/dev/null'
+  ),
+  after: 'true'
 })
 
 const logSection = ({ project, unit }: Service): ProbeSection => ({
   explains: true,
-  command: () => `tail -n 100 /var/log/${project}/${unit}.log; journalctl -u ${unit} -n 20`,
-  // uWSGI and oslo.service write these lines when they start.
-  script:
-    () => `errors() { grep -aE 'ERROR|CRITICAL|Error|[Ff]ailed|denied|No such file|does not exist|does not contain|bind\\(\\)|Starting uWSGI|Starting [0-9]+ workers|: Started ' |
-  grep -avE '  |Traceback|Not ?Found|not find domain|not recognize|uthorization failed|Broken pipe|write error|apparmor|aa_change' |
-  sed -E 's#(//[^:/@ ]*):[^ ]*@#\\1:***@#g; s/\\[(None )?req-[^]]*\\] //' | cut -c 1-400 | tail -n 12; }
-tail -c 200000 /var/log/${project}/${unit}.log 2>/dev/null | errors
-echo journal; journalctl -u ${unit} -n 40 -q --no-pager --no-hostname | errors; true`
+  command: script('systems/openstack/errors.sh', `/var/log/${project}/${unit}.log`, unit),
+  mask: maskLog
 })
 
 /** The last errors since the start, each once. */
@@ -181,10 +159,8 @@ export const readService = (
 /** Asks the controller's own MariaDB. The first column of each row names what the others are. */
 export const querySection = (...queries: readonly string[]): ProbeSection => ({
   explains: true,
-  command: () => `mariadb -e "${queries.join('; ')}"`,
   // With --force, a missing table costs only its own rows.
-  script: () =>
-    `timeout 2 mariadb -NB --force 2>&1 <<'SQL' | grep -v '^-\\|^select\\|^$' | head -c 32768\n${queries.join(';\n')};\nSQL`
+  command: `echo "${queries.join('; ')}" | timeout 2 mariadb -NB --force 2>&1 | grep -v '^-\\|^select\\|^$' | head -c 32768`
 })
 
 /** The rows of `querySection` with one name. */

@@ -4,22 +4,20 @@
  */
 export type OsloConfiguration =
   | { readonly ok: true; readonly sections: ReadonlyMap<string, ReadonlyMap<string, string>> }
-  /** The first invalid line, and its file, unless that is the service's main file. */
+  /** The first invalid line, and its file, if the output names it. */
   | { readonly ok: false; readonly line: number; readonly text: string; readonly file?: string }
 
-/** Stands before the path of each further file in the output of a probe. Configuration files do not contain it. */
-const fileMark = '\u001c'
+/** The beginning of the line with which `head -v` names a file, or the character that earlier releases printed. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: it is in stored submissions
+const fileMark = /\u001c|^==> (?=\/.* <==$)/m
 
-/**
- * Reads the configuration file of a service, and those of its folder `SERVICE.conf.d` behind it, each after a line with
- * the mark and its path. The last value of an option counts.
- */
+/** Reads configuration files of a service as `head -v` prints them. The last value of an option counts. */
 export const readOsloConfiguration = (text: string): OsloConfiguration => {
   const sections = new Map<string, Map<string, string>>()
   for (const [index, part] of text.split(fileMark).entries()) {
     const end = part.indexOf('\n')
     const broken = addFile(sections, index === 0 ? part : part.slice(end + 1))
-    if (broken !== undefined) return index === 0 ? broken : { ...broken, file: part.slice(0, end) }
+    if (broken !== undefined) return index === 0 ? broken : { ...broken, file: part.slice(0, end).replace(/ <==$/, '') }
   }
   return { ok: true, sections }
 }

@@ -1,9 +1,10 @@
 import { z } from 'zod'
+import { maskOsloSecrets } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { withUnseen } from '../../../text/unseen.ts'
 import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../topology.ts'
-import { inPerl } from '../../ask/needs.ts'
 import { defineProbe, linesLike, linesOf, notUnderstood } from '../../probe.ts'
+import { script, words } from '../../shell.ts'
 import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
 import { commentBehind, findSlips } from './options.ts'
 import { en } from './oslo.en.ts'
@@ -98,42 +99,22 @@ export const oslo = defineProbe({
   ownWords: [{ fact: 'readerError', explains: ['wellFormed'] }],
   sections: {
     file: {
-      command: () => `grep -E '^\\[|memcache|enabled|backend' ${serviceConfiguration}`,
-      ...inPerl(
-        'oslo_files',
-        String.raw`my $file = "${serviceConfiguration}";
-my @further = grep { /\.conf$/ && -f } entries("$file.d");
-return 1, "$file: No such file or directory\n" if !-e $file && !@further;
-return 2, "$file: not a regular file\n" if -e $file && !-f _;
-0, join "", -f $file ? beginning($file, ${maxFileBytes}) // return(3) : (),
-  map { ("\n\x1c$_\n", beginning($_, 65536) // return 3) } @further`
-      ),
-      excerpt: linesLike(/^\[|memcache|enabled|backend|No such file|not a regular file/)
+      before: `set -- ${furtherFiles}; [ -e ${serviceConfiguration} ] || [ -e "$1" ] || exit 1
+[ ! -e ${serviceConfiguration} ] || [ -f ${serviceConfiguration} ] || exit 2`,
+      command: `head -v -c ${maxFileBytes} ${serviceConfiguration} ${furtherFiles} 2>/dev/null`,
+      after: 'true',
+      mask: maskOsloSecrets,
+      excerpt: linesLike(/^==> |^\[|memcache|enabled|backend/)
     },
     reader: {
       explains: true,
-      command: () => `python3 -c "from oslo_config import cfg; cfg.ConfigOpts()([], project='nova')"`,
-      // Only the reader of oslo.config: all of the library takes ten times as long to load.
-      script: () => `timeout 5 python3 - ${serviceConfiguration} ${furtherFiles} <<'PY' 2>/dev/null
-import os, sys
-from oslo_config.iniparser import BaseParser, ParseError
-
-class Reader(BaseParser):
-    section = None
-    def new_section(self, section):
-        self.section = section
-    def assignment(self, key, value):
-        if self.section is None:
-            raise ParseError('Section must be started before assignment', self.lineno, key)
-
-for path in filter(os.path.isfile, sys.argv[1:]):
-    try:
-        with open(path, encoding='utf-8') as lines:
-            Reader().parse(lines)
-    except (ParseError, UnicodeDecodeError) as error:
-        print(f'{path}: {error}')
-PY
-true`
+      command: words(
+        'timeout 5',
+        script('systems/oslo/parse-files.py', serviceConfiguration, furtherFiles),
+        '2>/dev/null'
+      ),
+      after: 'true',
+      mask: maskOsloSecrets
     }
   },
   facts: {

@@ -5,8 +5,7 @@ const wanted = 'Result of [a-z]+ operation|^Failed: |^Unable to |(crit|emerg): |
 
 export const journalSection: ProbeSection = {
   explains: true,
-  command: () => `journalctl -u pacemaker -o cat | grep -E '${wanted}'`,
-  script: () => `journalctl -u pacemaker.service -n 400 -o cat -q --no-pager | grep -E '${wanted}' | cut -c 1-400; true`
+  command: `journalctl -u pacemaker -n 400 -o cat -q --no-pager | grep -E '${wanted}' | cut -c 1-400`
 }
 
 /** The last result of each of these resources if it is an error, with the line that a fence agent printed before it. */

@@ -1,19 +1,27 @@
 import { z } from 'zod'
+import { maskCib } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
 import { defineProbe, linesLike, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { script, words } from '../../shell.ts'
 import { logClock, readLog } from '../corosync/log.ts'
-import { type CibConfiguration, type ConfiguredResource, readCib, secondsOfDuration } from './configuration.ts'
-import { configurationFile, configurationSection } from './configuration-section.ts'
+import {
+  type CibConfiguration,
+  type ConfiguredResource,
+  harmlessNames,
+  readCib,
+  secondsOfDuration
+} from './configuration.ts'
 import { journalSection, readAgentErrors, readFatalError } from './journal.ts'
 import { pacemakerLive } from './live.ts'
 import { en } from './pacemaker.en.ts'
 import { zhCN } from './pacemaker.zh-CN.ts'
 import { type ClusterStatus, type Failure, type Fencing, type RunningResource, readCrmMon } from './status.ts'
 
+const configurationFile = '/var/lib/pacemaker/cib/cib.xml'
 const logFile = '/var/log/pacemaker/pacemaker.log'
 const defaultsFile = '/etc/default/pacemaker'
 
@@ -23,7 +31,7 @@ const defaultsFile = '/etc/default/pacemaker'
 const recently = 120
 
 /** The daemons that answer `crm_mon` and `cibadmin`. */
-const askedProcesses = ['pacemakerd', 'pacemaker-based', 'pacemaker-fence*']
+const ifAnswering = unlessStopped('pacemakerd', 'pacemaker-based', 'pacemaker-fence')
 
 /** The most important elements of crm_mon's output for people, without attributes that are false or say little. */
 const essence = (output: string): string =>
@@ -50,42 +58,34 @@ export const pacemaker = defineProbe({
   sections: {
     package: packageSection('pacemaker'),
     unit: unitSection('pacemaker'),
-    processes: statesSection('ps -e -o stat,comm | grep pacemaker', 'pacemaker*'),
-    cluster: {
-      command: () => 'crm_mon --output-as=xml',
-      // Before 2.0.3 the option had another name. crm_mon exits with 64 for an unknown option.
-      script: () => `${unlessStopped(...askedProcesses)}
-crm_status=$(crm_mon --output-as=xml 2>/dev/null); code=$?
-[ $code -ne 64 ] || { crm_status=$(crm_mon --as-xml 2>/dev/null); code=$?; }
-printf '%s\\n' "$crm_status"; exit $code`,
-      excerpt: essence
+    processes: statesSection('pacemaker'),
+    cluster: { ...ifAnswering, command: 'timeout 2 crm_mon --output-as=xml 2>/dev/null', excerpt: essence },
+    configuration: {
+      ...ifAnswering,
+      command: 'timeout 2 cibadmin -Q --scope configuration 2>/dev/null',
+      mask: maskCib(harmlessNames),
+      excerpt: (output) =>
+        [/<(?:primitive|rsc_)/, /<nvpair/]
+          .map((sign) => linesLike(sign)(output))
+          .join('\n')
+          .trim()
     },
-    configuration: configurationSection(askedProcesses),
     addresses: addressesSection,
-    defaults: {
-      explains: true,
-      command: () => `grep PCMK_node_start_state ${defaultsFile}`,
-      script: () => `[ ! -f ${defaultsFile} ] || grep '^ *PCMK_node_start_state=' ${defaultsFile} | tail -n 1; true`
-    },
+    defaults: { explains: true, command: `grep -s '^ *PCMK_node_start_state=' ${defaultsFile} | tail -n 1` },
     verification: {
       explains: true,
-      command: () => 'crm_verify -L -V',
-      // The whole cluster has one configuration, and verifying it takes as long as all other sections together: only
-      // the DC does it.
-      script: () => `${unlessStopped(...askedProcesses)}
-cib=$(cibadmin -Q 2>/dev/null) || exit $?
-read -r own </proc/sys/kernel/hostname
-coordinator=$(printf '%s' "$cib" | sed -n '1s/^<cib .* dc-uuid="\\([^"]*\\)".*/\\1/p')
-case "$cib" in *"<node id=\\"$coordinator\\" uname=\\"$own\\""*) ;; *) exit 0 ;; esac
-found=$(crm_verify -L -V 2>&1); echo "verified $?"; printf '%s\\n' "$found"`,
+      // The whole cluster has one configuration, and verifying it takes as long as all other sections together.
+      ...ifAnswering,
+      before: words(`${ifAnswering.before}\n`, script('systems/pacemaker/is-coordinator.sh')),
+      command: 'timeout 3 crm_verify -L -V',
+      after: 'echo "verified $code"',
       excerpt: linesLike(/ error: /)
     },
     journal: journalSection,
     log: {
       explains: true,
-      command: () => `grep 'CPU load' ${logFile} | tail -n 3`,
-      script: () =>
-        `${logClock}; [ ! -f ${logFile} ] || tail -c 60000 ${logFile} | grep -E 'CPU load (detected|is)' | tail -n 3 | head -c 2000`,
+      before: `${logClock}; [ -f ${logFile} ] || exit 0`,
+      command: `tail -c 60000 ${logFile} | grep -E 'CPU load (detected|is)' | tail -n 3 | head -c 2000`,
       excerpt: linesLike(/CPU load/)
     }
   },
@@ -235,7 +235,7 @@ found=$(crm_verify -L -V 2>&1); echo "verified $?"; printf '%s\\n' "$found"`,
     const version = readPackage(sections.package)
     if (version?.installed === false) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
-    const processes = readStates(sections.processes)
+    const processes = readStates(sections.processes, /^pacemaker/)
     const log = readIfAsked(sections.log, readLog, [])
     const addresses = readIfAsked(sections.addresses, readAddresses, [])
     if (!version || !unit || !processes || !log || !addresses) return notUnderstood
@@ -468,8 +468,7 @@ const fencingOf = (running: readonly RunningResource[], { resources, constraints
  * Reads the errors of `crm_verify`. It exits with 0, or with 78 if it has found errors; undefined for other exit codes.
  */
 const readVerification = ({ output }: SectionOutput): string[] | undefined => {
-  const [first = '', ...lines] = linesOf(output)
-  return /^verified (?:0|78)$/.test(first)
-    ? lines.flatMap((line) => /^(?:\(\w+\)\s+)?error: (.{1,200})/.exec(line)?.[1] ?? [])
+  return /^verified (?:0|78)$/m.test(output)
+    ? linesOf(output).flatMap((line) => /^(?:\(\w+\)\s+)?error: (.{1,200})/.exec(line)?.[1] ?? [])
     : undefined
 }

@@ -9,10 +9,9 @@ import { en } from './prometheus.en.ts'
 import { zhCN } from './prometheus.zh-CN.ts'
 
 /** Asks an API, and keeps of its long answer what a filter of jq selects. */
-const apiSection = (url: string, filter: string): ProbeSection => {
-  const command = `curl -s -m 2 "$(hostname):${url}" | jq -c '${filter}'`
-  return { command: () => command, script: () => `${command} 2>/dev/null | head -c 100000` }
-}
+const apiSection = (url: string, filter: string): ProbeSection => ({
+  command: `curl -q -s --max-time 2 "$(hostname):${url}" | jq -c '${filter}' 2>/dev/null | head -c 100000`
+})
 
 const linesAs = <T>(schema: z.ZodType<T>, { output }: SectionOutput): T[] =>
   linesOf(output).flatMap((line) => readJsonAs(schema, line) ?? [])
@@ -22,7 +21,7 @@ const ruleSchema = z.object({ name: z.string(), query: z.string(), severity: z.s
 const texts = z.array(z.string())
 
 const validate =
-  'promtool check config /etc/prometheus/prometheus.yml; amtool check-config /etc/prometheus/alertmanager.yml'
+  'timeout 3 promtool check config /etc/prometheus/prometheus.yml; timeout 3 amtool check-config /etc/prometheus/alertmanager.yml'
 
 /** Prometheus and its Alertmanager. A learner may monitor without them, so their absence is a fact like any other. */
 export const prometheus = defineProbe({
@@ -46,9 +45,7 @@ export const prometheus = defineProbe({
     ),
     validation: {
       explains: true,
-      command: () => validate,
-      script: () =>
-        `{ ${validate}; } 2>&1 | grep -A 2 FAILED | grep -vE '^(--|$)|^Checking \\S+$|SUCCESS|failed to validate' | head -c 600; true`
+      command: `{ ${validate}; } 2>&1 | grep -A 2 FAILED | grep -vE '^(--|$)|^Checking \\S+$|SUCCESS|failed to validate' | head -c 600`
     }
   },
   facts: {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { nodeNames } from '../../../topology.ts'
 import type { SectionOutput } from '../../probe.ts'
-import { patience, safeName } from '../../pulse/limits.ts'
+import { limit, safeName } from '../../pulse/limits.ts'
 import { bad, defineLive, good, type PhraseOf, warning } from '../../pulse/live-system.ts'
 import { askBrokerVitals, readBrokerVitals } from './broker.ts'
 import { en } from './live.en.ts'
@@ -31,7 +31,7 @@ export const rabbitmqLive = defineLive({
   // RabbitMQ's commands have the same process name.
   processes: ['beam.smp'],
   argument: 'boot',
-  questions: { broker: { every: 4, calm: 5, script: askBrokerVitals(patience), read } },
+  questions: { broker: { every: 4, calm: 5, script: askBrokerVitals(limit), read } },
   answers: ({ broker }) => broker?.kind === 'answers',
   cell: ({ broker }) => {
     if (broker?.kind !== 'answers') return 'refuses'

@@ -1,6 +1,6 @@
-import { quote } from '../../ask/shell.ts'
 import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
-import { printStartErrors, readStartErrors } from './start-errors.ts'
+import { quote, script } from '../../shell.ts'
+import { readStartErrors } from './start-errors.ts'
 
 /** Known errors in a broker's log. */
 export const problemWords = [
@@ -62,28 +62,10 @@ const signs: Readonly<Record<Problem, string>> = {
 
 const anySign = Object.values(signs).join('|')
 
-/**
- * The lines of the logs with known errors. The broker's own log has a time in each line. Errors of its start are in the
- * logs of the unit; the one for errors has no times, so only the part about the last start is searched.
- */
+/** The lines of the logs with known errors, and the errors of the last starts. */
 export const logSection: ProbeSection = {
   explains: true,
-  command: () => 'tail -n 5 /var/log/rabbitmq/rabbit@*.log /var/log/rabbitmq/rabbitmq-server*.log',
-  script: () => `cd /var/log/rabbitmq 2>/dev/null || { date '+now %s'; exit 0; }
-known=${quote(anySign)}
-date '+now %s'
-set --
-for file in rabbit@*.log rabbitmq-server.log; do
-  case $file in *_upgrade.log) ;; *) [ -s "$file" ] && set -- "$@" "$file" ;; esac
-done
-[ $# -gt 0 ] && tail -q -c 60000 "$@" | grep -a -E "^[0-9]{4}-.*($known)"
-file=rabbitmq-server.error.log
-if [ -s "$file" ]; then
-  stat -c 'file %Y' "$file"
-  tail -c 20000 "$file" | awk '/^Crash dump is being/ { last = text; text = ""; next } { text = text $0 "\\n" }
-    END { printf "%s", text ~ /[^ \\n]/ ? text : last }' | grep -a -E "$known"
-fi
-${printStartErrors}; true`,
+  command: script('systems/rabbitmq/errors.sh', { text: quote(anySign), shown: 'PATTERN' }),
   excerpt: (output) =>
     partsOf(output)
       .known.filter((line) => !/^(?:now|file) \d+$/.test(line))

@@ -35,7 +35,9 @@ export const readBrokerProcesses = ({ output, exitCode }: SectionOutput) =>
 
 export const readCookie = ({ output, exitCode }: SectionOutput) => {
   const text = output.trim()
-  if (exitCode === 0 && text === 'absent') return { present: false, owner: undefined, mode: undefined, hash: undefined }
+  // Earlier releases printed `absent`.
+  if (text === 'absent' || /^stat: .*No such file/.test(text))
+    return { present: false, owner: undefined, mode: undefined, hash: undefined }
   const { owner, mode, hash } =
     /^(?<owner>\S{1,64}) (?<mode>[0-7]{1,4})\n(?<hash>[0-9a-f]{12})$/.exec(text)?.groups ?? {}
   return exitCode === 0 && hash !== undefined ? { present: true, owner, mode, hash } : undefined
@@ -63,7 +65,7 @@ export const readFiles = ({ output }: SectionOutput) => {
 }
 
 const neighbourSigns = [
-  [/^open$/, 'open'],
+  [/^open$|succeeded!$/, 'open'],
   [/connection refused/i, 'refused'],
   [/name or service not known|no address associated|name resolution/i, 'unresolved']
 ] as const
@@ -77,6 +79,8 @@ interface Neighbours {
 }
 
 export const noNeighbours: Neighbours = { open: [], refused: [], silent: [], unresolved: [] }
+
+const allTargets = (): readonly string[] => nodeNames.flatMap((name) => neighbourPorts.map((port) => `${name}:${port}`))
 
 export const readNeighbours = ({ output, exitCode }: SectionOutput): Neighbours | undefined => {
   const lines = linesOf(output).filter((line) => line !== '')
@@ -96,7 +100,8 @@ export const readNeighbours = ({ output, exitCode }: SectionOutput): Neighbours 
   // A port that appears twice was forged by an answer.
   if (exitCode !== 0 || known.length !== lines.length || targets.size !== expected || known.length !== expected)
     return undefined
-  const targetsOf = (word: string) => known.filter((one) => one.word === word).map(({ target }) => target)
+  const targetsOf = (word: string) =>
+    allTargets().filter((target) => known.some((one) => one.target === target && one.word === word))
   const unresolved: readonly NodeName[] = known.filter(({ word }) => word === 'unresolved').map(({ node }) => node)
   return {
     open: targetsOf('open'),

@@ -1,41 +1,16 @@
+import { maskOsloFiles } from '../../../secrets/formats.ts'
 import { nodeNames, type Topology } from '../../../topology.ts'
-import { inPerl } from '../../ask/needs.ts'
 import { linesLike, type ProbeSection, type SectionOutput } from '../../probe.ts'
 import type { Login } from './broker.ts'
 import { type Mirroring, serviceQueuesOf, serviceQueueWords } from './queues.ts'
 import { readTransport, type ServiceFile, serviceFiles, type Transport } from './transport.ts'
 
-/**
- * Prints the files line by line, so that the parser finds what the services refuse. Only options about the message queue
- * keep their values, and they lose their passwords. A value that continues in indented lines is joined to one line.
- */
+/** Prints whole files, so that the parser finds the lines that the services refuse. */
 export const serviceSection: ProbeSection = {
-  command: () => `grep -E '^\\[|^transport_url|^rabbit_|^amqp_' /etc/{nova,cinder,neutron,ceilometer}/*.conf`,
-  ...inPerl(
-    'service_files',
-    String.raw`my @files = grep { -f } qw(${serviceFiles.join(' ')}) or return 1;
-my @lines;
-for my $file (@files) {
-  push @lines, "== $file";
-  my $continued;
-  for (first_lines($file, 20000)) {
-    s/[ \t\r]+$//;
-    if (defined $continued && s/^[ \t]+//) { $lines[$continued] .= $_; push @lines, "#"; next }
-    $continued = /^(?:transport_url|rabbit_|amqp_)/ ? @lines : undef;
-    push @lines, defined $continued || /^\[/ ? $_
-      : /^[#;]/ ? "#"
-      : /[:=]/ ? s/^=/ =/r =~ s/[:=].*/= ***/r
-      : s/[ \t].*/ ***/r;
-  }
-}
-for (@lines) {
-  s#(//|,)([^:,@]*):[^,]*\@#$1$2:***\@#g;
-  s/[=:].*\@/= ***\@/ if !m,://,;
-  s/[=:].*/= ***/ if /^rabbit_pass/;
-}
-0, join "", map { substr($_, 0, 2000) . "\n" } @lines`
-  ),
-  excerpt: linesLike(/^(?:== |\[|transport_url|rabbit_|amqp_)/)
+  command: `head -v -c 400000 ${serviceFiles.join(' ')} 2>/dev/null`,
+  after: 'true',
+  mask: maskOsloFiles('transport_url|rabbit_(?!pass)\\w*|amqp_\\w*'),
+  excerpt: linesLike(/^(?:==> |\[|transport_url|rabbit_|amqp_)/)
 }
 
 /** The connection of one service to the brokers, and what the broker of its controller says to it. */
@@ -56,11 +31,11 @@ export const readServices = (
   logins: readonly (readonly Login[])[] | boolean | undefined,
   topology: Topology
 ): readonly Service[] => {
-  if (exitCode !== 0) return []
-  const text = output.startsWith('== ') ? output : `== ${serviceFiles[0]}\n${output}`
-  return text.split(/^== /m).flatMap((part) => {
+  if (exitCode !== 0 || output === '') return []
+  const text = output.startsWith('==') ? output : `== ${serviceFiles[0]}\n${output}`
+  return text.split(/^==>? /m).flatMap((part) => {
     const [name, ...lines] = part.split('\n')
-    const file = serviceFiles.find((known) => known === name)
+    const file = serviceFiles.find((known) => known === name?.replace(/ <==$/, ''))
     if (file === undefined) return []
     const transport = readTransport(lines.join('\n'), topology)
     return {

@@ -1,25 +1,4 @@
-/**
- * Shell text that prints the errors of the last starts: of each log the last messages, one a line. Errors from
- * before the broker opens its own log are in the unit's logs, whose error log has no times. All lines of one
- * message have the same time.
- */
-export const printStartErrors = `echo errors
-for file in rabbitmq-server.log rabbit@*.log; do
-  case $file in *_upgrade.log) continue ;; esac
-  [ -s "$file" ] || continue
-  tail -c 100000 "$file" | LC_ALL=C awk '
-    !/^[0-9-]+ [0-9:.]+[+-][0-9:]+ \\[(error|critical)\\] </ { next }
-    {
-      head = $1 " " $2 " " $4
-      sub(/^[^<]*<[0-9.]+> ?/, "")
-      gsub(/[ \\t\\r]+/, " ")
-      if (head != last) { if (last) print last " " text; text = $0; last = head }
-      else if (length(text) < 1500) text = text " " $0
-    }
-    END { if (last) print last " " text }' | tail -n 60
-done
-file=rabbitmq-server.error.log
-if [ -s "$file" ]; then stat -c 'file %Y' "$file"; tail -n 3 "$file" | cut -c 1-1000; fi`
+// Reads what `errors.sh` prints about the last starts of the broker.
 
 interface Message {
   /** Seconds since 1970. */

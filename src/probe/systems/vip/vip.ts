@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { printAnswer } from '../../ask/asks.ts'
-import { inPerl } from '../../ask/needs.ts'
+import { maskCib } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { script } from '../../shell.ts'
 import {
   disabledScripts,
   instanceWith,
@@ -11,6 +11,7 @@ import {
   keepalivedJournal,
   readKeepalivedFile
 } from '../keepalived/keepalived.ts'
+import { harmlessNames } from '../pacemaker/configuration.ts'
 import { colocationWords, readVipResource, startOrderWords } from './resource.ts'
 import { en } from './vip.en.ts'
 import { zhCN } from './vip.zh-CN.ts'
@@ -33,21 +34,10 @@ const answerWords = [
 /** Programs that can be configured to hold the VIP. */
 const ownerWords = ['pacemaker', 'keepalived'] as const
 
-const port = 3306
-
 /** Maximum length of the CIB that is read. */
 const maxConfigurationBytes = 300_000
 
 const configuration = '/var/lib/pacemaker/cib/cib.xml'
-
-const targetOf = ({ topology }: ProbeContext) => `tcp ${topology.vip} ${port}` as const
-
-/**
- * The first packet of a database client: a HandshakeResponse41 of the user `quorate-probe` without a password. MariaDB
- * rejects the unknown user. Without this packet it would count a connection error, and block this host after a hundred
- * of them.
- */
-const introduction = `\x2f\0\0\x01\x01\x82\0\0\0\0\0\x01\x21${'\0'.repeat(23)}quorate-probe\0\0`
 
 export const vip = defineProbe({
   id: 'vip',
@@ -57,46 +47,28 @@ export const vip = defineProbe({
   sections: {
     addresses: addressesSection,
     answer: {
-      // Newer clients end with a TLS error before the server rejects a user without a password.
-      command: ({ topology }) => `mariadb --skip-ssl --connect-timeout=1 -h ${topology.vip} -u quorate-probe`,
-      needs: {
-        asks: (context) => [{ to: targetOf(context), say: introduction, seconds: 1, bytes: 4000, binary: true }]
-      },
-      script: (context) => printAnswer(targetOf(context)),
+      before: ({ topology }) => script('systems/vip/is-on-network.sh', topology.vip),
+      command: ({ topology }) => script('systems/vip/greet-database.sh', topology.vip),
+      waits: true,
       // Without the binary parts, as `cat -v` writes them.
-      excerpt: (output) =>
-        output
-          .replace(/^connected\n/, '')
-          .replace(/\nend \d+\s*$/, '')
-          .replace(/(?:M-\^.|M-.|\^.)+/g, ' ')
+      excerpt: (output) => output.replace(/\nend \d+\s*$/, '').replace(/(?:M-\^.|M-.|\^.)+/g, ' ')
     },
     resource: {
-      command: () => 'crm configure show type:primitive type:clone type:group type:colocation type:order',
-      // Every member of the cluster has this file, whether Pacemaker is running or not. Lines with passwords do not
-      // leave the controller.
-      ...inPerl(
-        'vip_resource',
-        String.raw`my $clocks = sprintf "up %s\nnow %d\n", beginning("/proc/uptime", 100) =~ /(\S+)/, time;
--f "${configuration}" or return 0, $clocks;
-0, join "", $clocks, "changed ", (stat _)[9], "\n",
-  map { "$_\n" } grep { !/passw/i } split /\n/, beginning("${configuration}", ${maxConfigurationBytes})`
-      ),
+      // Every member of the cluster has this file, whether Pacemaker is running or not.
+      before: `read -r up _ </proc/uptime; echo "up $up"; date '+now %s'
+[ -f ${configuration} ] || exit 0; stat -c 'changed %Y' ${configuration}`,
+      command: `head -c ${maxConfigurationBytes} ${configuration}`,
+      mask: maskCib(harmlessNames),
       excerpt: (output) => shownResource(output)
     },
     keepalived: {
-      command: () => 'systemctl is-active keepalived; cat /etc/keepalived/keepalived.conf',
-      script: (context) => `[ -e /etc/keepalived/keepalived.conf ] || exit 0
-systemctl is-active keepalived
-${keepalivedFileSection.script(context)}
-echo 'journal'; ${keepalivedJournal}`,
-      excerpt: (output) => keepalivedFileSection.excerpt?.(output.replace(/^journal\n[\s\S]*$/m, '')) ?? output
+      ...keepalivedFileSection,
+      before: '[ -f /etc/keepalived/keepalived.conf ] || exit 0; systemctl is-active keepalived; true',
+      after: `printf '\\njournal\\n'; ${keepalivedJournal}`
     },
     remarks: {
-      command: () => 'crm_mon -1 --exclude=all --include=failures; keepalived --config-test',
-      needs: { files: { [configuration]: maxConfigurationBytes } },
-      script: () => `text_of ${configuration} && timeout 2 crm_mon -1 --exclude=all --include=failures
-[ ! -e /etc/keepalived/keepalived.conf ] || timeout 2 keepalived --config-test 2>&1 | head -c 8000; true`,
-      explains: true
+      explains: true,
+      command: `[ ! -f ${configuration} ] || timeout 2 crm_mon -1 --exclude=all --include=failures; [ ! -e /etc/keepalived/keepalived.conf ] || timeout 2 keepalived --config-test 2>&1 | head -c 8000`
     }
   },
   facts: {
@@ -208,7 +180,7 @@ const answerSigns: readonly (readonly [RegExp, (typeof answerWords)[number]])[] 
 
 const readAnswer = ({ output }: SectionOutput): (typeof answerWords)[number] | undefined => {
   const { said, end } = /^(?<said>[\s\S]*?)\nend (?<end>\d{1,3})\s*$/.exec(output)?.groups ?? {}
-  if (said === undefined || end === undefined) return undefined
+  if (said === undefined || end === undefined) return output.startsWith('No route') ? 'unreachable' : undefined
   const tooLate = end === '124' || end === '137'
   if (!said.startsWith('connected\n')) {
     return answerSigns.find(([sign]) => sign.test(said))?.[1] ?? (tooLate ? 'timed-out' : undefined)

@@ -64,9 +64,10 @@ describe.each(releases)('corosync on a controller with the solved lab on Debian 
     expect(strictFacts(corosync).safeParse(known(solvedCluster('controller1', release))).error).toBeUndefined()
   })
 
-  it('never prints authkey or a key in corosync.conf', () => {
-    expect(corosync.sections.key.script({} as never)).not.toMatch(/cat|base64|xxd/)
-    expect(corosync.sections.file.script({} as never)).toContain('key:')
+  it('masks a key in corosync.conf', () => {
+    expect(corosync.sections.file.mask?.('totem {\n  key: s3cret\n  token: 3000\n}')).toBe(
+      'totem {\n  key: (not shown)\n  token: 3000\n}'
+    )
   })
 })
 

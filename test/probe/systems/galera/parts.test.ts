@@ -17,7 +17,7 @@ import { providerOption, readGaleraStatus } from '../../../../src/probe/systems/
 import { readTransfer } from '../../../../src/probe/systems/galera/transfer.ts'
 import { readValidation } from '../../../../src/probe/systems/galera/validation.ts'
 import { topologyOf } from '../../../../src/topology.ts'
-import { loopback, onLinux, printed, serve } from '../../asking.ts'
+import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
 
 /** The addresses in these recordings. */
 const topology = topologyOf('10.77')
@@ -470,12 +470,12 @@ describe('the other controllers', () => {
   })
 })
 
-describe.runIf(onLinux)('a connection to the other controllers', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('a connection to the other controllers', { timeout: 30_000 }, () => {
   const here = { node: 'controller1', topology: loopback } as const
   const { controller2, controller3 } = loopback.nodes
 
   const asked = (port: number, changed = (text: string) => text) =>
-    printed(peersSection, here, (text) => changed(text.replaceAll(/(?<=[ '])4567\b/g, String(port))))
+    printed(peersSection, here, (text) => changed(text.replaceAll(/(?<=[ :])4567\b/g, String(port))))
 
   it('is not made if there is one already', async () => {
     const visitors: string[] = []
@@ -490,14 +490,16 @@ describe.runIf(onLinux)('a connection to the other controllers', { timeout: 30_0
     const section = await asked(port)
     const peers = readPeers(section, here)
     expect([peers?.namesOf('connected'), peers?.namesOf('open')]).toEqual([['controller2'], ['controller3']])
-    expect(section.output).toContain(`asked controller3 ${controller3.management} Connection refused\n`)
+    expect(section.output).toMatch(
+      new RegExp(`^asked controller3 ${controller3.management} .*Connection refused$`, 'm')
+    )
     expect(visitors).toEqual(['controller2', 'controller3'])
   })
 
   it('is not made if the existing ones are unknown', async () => {
     const visitors: unknown[] = []
     const port = await serve('0.0.0.0', 0, (socket) => visitors.push(socket))
-    const without = (text: string) => text.replace('sub SOCK_DIAG () { 4 }', 'sub SOCK_DIAG () { 99 }')
+    const without = (text: string) => text.replaceAll('ss -Htn', 'false')
     expect((await asked(port, without)).exitCode).toBe(1)
     expect(visitors).toEqual([])
   })

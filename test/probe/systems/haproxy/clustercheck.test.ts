@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { clustercheck } from '../../../../src/probe/systems/haproxy/clustercheck.ts'
 import { nodeNames } from '../../../../src/topology.ts'
-import { loopback, onLinux, printed, serve } from '../../asking.ts'
 import { withSection } from '../../recorded.ts'
+import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, having, known, solved } from './recorded.ts'
 
@@ -73,13 +73,13 @@ describe('the health check on port 9200', () => {
   })
 })
 
-describe.runIf(onLinux)('a request to port 9200', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('a request to port 9200', { timeout: 30_000 }, () => {
   const { management } = loopback.nodes.controller1
   const askedAt = async (port: number) => {
     const { output } = await printed(
       clustercheck.sections.answer,
       { node: 'controller1', topology: loopback },
-      (text) => text.replaceAll(' 9200', ` ${port}`)
+      (text) => text.replaceAll(':9200', `:${port}`)
     )
     return having('clustercheck.answer', output)
   }

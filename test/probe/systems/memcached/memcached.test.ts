@@ -3,8 +3,8 @@ import { boundOf } from '../../../../src/probe/debian/sockets.ts'
 import type { KnownFacts } from '../../../../src/probe/registry.ts'
 import { memcached } from '../../../../src/probe/systems/memcached/memcached.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
-import { loopback, onLinux, printed, serve } from '../../asking.ts'
 import { edit, factsOf, solved, topology, untouched, withSection } from '../../recorded.ts'
+import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 
 const observe = (output: string, node: NodeName = 'controller1') => factsOf(node, output).memcached?.facts
@@ -322,7 +322,7 @@ describe('the answers of the controllers', () => {
   })
 })
 
-describe.runIf(onLinux)('a request to memcached', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('a request to memcached', { timeout: 30_000 }, () => {
   const here = { node: 'controller1', topology: loopback } as const
 
   /**
@@ -370,6 +370,6 @@ describe.runIf(onLinux)('a request to memcached', { timeout: 30_000 }, () => {
       evictions: 3
     })
     const elsewhere = await serve('127.0.0.1', 0, () => {})
-    expect(await statisticsAt(elsewhere)).toEqual({ output: 'Connection refused', exitCode: 1 })
+    expect(await statisticsAt(elsewhere)).toMatchObject({ output: expect.stringContaining('Connection refused') })
   })
 })

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -9,7 +8,7 @@ import { readCrmMon } from '../../../../src/probe/systems/pacemaker/status.ts'
 import { readXml } from '../../../../src/probe/systems/pacemaker/xml.ts'
 import { releases } from '../../../../src/release.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
-import { edit, sectionOf, topology, withSection } from '../../recorded.ts'
+import { edit, sectionOf, withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 import { clusterFactsOf, inSituation, recordingOf, solvedCluster } from './recorded.ts'
 
@@ -378,13 +377,7 @@ describe('durations', () => {
 })
 
 describe('secrets', () => {
-  /** The output of the script for a CIB, made by the commands that run on a controller. */
-  const filtered = (cib: string): string => {
-    const script = pacemaker.sections.configuration.script({ node: 'controller1', topology })
-    const pipe = /printf %s "\$cib" \| (perl [\s\S]*)$/.exec(script)?.[1]
-    if (pipe === undefined) throw new Error('no filter in the script')
-    return execFileSync('sh', ['-c', pipe], { input: cib, encoding: 'utf8' })
-  }
+  const filtered = (cib: string): string => pacemaker.sections.configuration.mask?.(cib) ?? cib
   const cib = (inner: string) => `<configuration>\n  <resources>\n${inner}\n  </resources>\n</configuration>`
 
   it.each([
@@ -397,7 +390,7 @@ describe('secrets', () => {
     '<nvpair id="name=&quot;ip&quot;" name="password" value="s3cret"/>',
     '<!-- <nvpair name="ip" value="s3cret"/> -->',
     '<secret>s3cret</secret>'
-  ])('do not leave the controller: %s', (line) => {
+  ])('are masked: %s', (line) => {
     expect(filtered(cib(line))).not.toContain('s3cret')
   })
 

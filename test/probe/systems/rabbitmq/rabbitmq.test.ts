@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { rabbitmq } from '../../../../src/probe/systems/rabbitmq/rabbitmq.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
-import { onLinux, printed, serve } from '../../asking.ts'
 import { edit, nonce, sectionOf, topology, withSection } from '../../recorded.ts'
+import { canRunProbes, printed, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { editBroker, knownFrom, nodeFactsOf, recorded } from './recorded.ts'
 
@@ -255,7 +255,7 @@ describe('the ports of the other controllers', () => {
   })
 })
 
-describe.runIf(onLinux)('a connection to the other controllers', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('a connection to the other controllers', { timeout: 30_000 }, () => {
   it('has a result for each port', async () => {
     const open = await serve('127.0.0.2', 0, () => {})
     const { output } = await printed(rabbitmq.sections.neighbours, { node: 'controller1', topology }, (text) =>

@@ -2,8 +2,8 @@ import type { Socket } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import { readVipResource } from '../../../../src/probe/systems/vip/resource.ts'
 import { vip } from '../../../../src/probe/systems/vip/vip.ts'
-import { loopback, onLinux, printed, serve } from '../../asking.ts'
 import { withSection } from '../../recorded.ts'
+import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, given, having, known, recordings, solved } from '../haproxy/recorded.ts'
 
@@ -84,11 +84,11 @@ describe('the answer at the VIP', () => {
   })
 })
 
-describe.runIf(onLinux)('a connection to the VIP', { timeout: 30_000 }, () => {
+describe.runIf(canRunProbes)('a connection to the VIP', { timeout: 30_000 }, () => {
   /** The result of the probe for a server on that port. */
   const askedAt = async (port: number) => {
     const here = { node: 'controller1', topology: loopback } as const
-    const { output } = await printed(vip.sections.answer, here, (text) => text.replaceAll(' 3306', ` ${port}`))
+    const { output } = await printed(vip.sections.answer, here, (text) => text.replaceAll(':3306', `:${port}`))
     return having('vip.answer', output)['answer']
   }
   const asked = async (behave: (socket: Socket) => void) => askedAt(await serve(loopback.vip, 0, behave))

@@ -1,48 +1,36 @@
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
-import { askingCommand, type Needs } from '../../src/probe/ask/needs.ts'
 import type { ProbeContext } from '../../src/probe/context.ts'
+import { mapSteps, removeMarks, splitOutput } from '../../src/probe/output.ts'
 import type { ProbeSection, SectionOutput } from '../../src/probe/probe.ts'
+import { buildScript } from '../../src/probe/script.ts'
 import { topologyOf } from '../../src/topology.ts'
 
-/** Scripts of probes only run on Linux. */
-export const onLinux = process.platform === 'linux'
+/** Scripts of probes only run on Linux, with programs that every controller has. `.ci/run` installs them. */
+export const canRunProbes =
+  process.platform === 'linux' &&
+  ['socat', 'nc.openbsd', 'ss', 'ps', 'ping', 'perl'].every(
+    (name) => spawnSync('sh', ['-c', `command -v ${name}`]).status === 0
+  )
 
 /** A lab with loopback addresses of this machine. */
 export const loopback = topologyOf('127.0')
 
-/** Shell text that collects the data that a section needs and runs it. It exits as the section does. */
-export const commandFor = (needs: Needs | undefined, text: string, context: ProbeContext): string =>
-  `${askingCommand({
-    needs: needs ? [{ needs, system: undefined }] : [],
-    systems: [],
-    context,
-    text: `section() {\n${text}\n}\nsection`,
-    seconds: 30,
-    bytes: 1e6
-  })}\nexit $?`
-
-/**
- * The output of a section on this machine, run with the shell text that a script has for it. Standard input stays open,
- * so a command that reads from it would hang.
- */
-export const printed = (
-  { needs, script }: Pick<ProbeSection, 'needs' | 'script'>,
+/** Runs a section on this machine, and returns what its parser would get. `changed` adapts paths and ports. */
+export const printed = async (
+  section: ProbeSection,
   context: ProbeContext,
-  changed = (text: string): string => text,
-  encoding: BufferEncoding = 'utf8'
+  changed = (text: string): string => text
 ): Promise<SectionOutput> => {
-  const text = changed(commandFor(needs, script(context), context))
-  const env = { LC_ALL: 'C', PATH: process.env['PATH'], NEIGHBOUR_SECONDS: '0.25' }
-  return new Promise((resolve) => {
-    const shell = execFile('sh', ['-c', text], { env, encoding }, (_, output) => {
-      resolve({ output, exitCode: shell.exitCode ?? -1 })
-    })
-  })
+  const { text, nonce } = buildScript([{ probe: 'site', name: 'test', section }], context, 'b'.repeat(32), 25)
+  const { stdout } = await promisify(execFile)('sh', ['-c', changed(text)])
+  const { output, exitCode } = splitOutput(stdout, nonce).sections.get('site.test') ?? { output: stdout, exitCode: -1 }
+  return { output: removeMarks(mapSteps(output, section.mask ?? String)), exitCode }
 }
 
 /** Makes files until the test ends, below `root`. `moved` makes a script look there for their folders, such as `/etc/mysql`. */

@@ -1,0 +1,64 @@
+// Builds shell text from commands and from the script files of `src/probe`.
+
+import { readFileSync } from 'node:fs'
+import { basename, extname, join } from 'node:path'
+import { rootFolder } from '../root.ts'
+
+/** Shell text. People see `shown`, which has the name of a file where `text` has its content. */
+export type Shell = string | { readonly text: string; readonly shown: string }
+
+export const sentText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.text)
+export const shownText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.shown)
+
+/** Quotes any text as one word of the shell. */
+export const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
+
+/** The script files, from the root of the project. They are shipped beside the bundle. */
+export const scriptFiles = 'src/probe/**/*.{sh,pl,py,erl,sql}'
+
+const files = new Map<string, string>()
+
+/** Leaves out lines with only a comment, so that a changed comment makes no recording stale. */
+const readScript = (file: string): string => {
+  const text =
+    files.get(file) ??
+    readFileSync(join(rootFolder, 'src/probe', file), 'utf8')
+      .replaceAll('\r\n', '\n')
+      .replace(/^[ \t]*(?:(?:#|%%|--)(?:[ !].*)?)?\n/gm, '')
+  files.set(file, text)
+  return text
+}
+
+/** Files are read when a script is sent, not when the program starts. */
+const lazily = (shown: string, makeText: () => string): Shell => ({
+  shown,
+  get text() {
+    return makeText()
+  }
+})
+
+/** Joins parts of a command line with spaces. */
+export const words = (...parts: readonly Shell[]): Shell =>
+  lazily(parts.map(shownText).join(' '), () => parts.map(sentText).join(' '))
+
+/** The content of files as one word of the shell. */
+export const contentOf = (...paths: readonly string[]): Shell =>
+  lazily(`"$(cat ${paths.map((path) => basename(path)).join(' ')})"`, () => quote(paths.map(readScript).join('')))
+
+/** The text of a shell script, to run in the current shell. It replaces the positional parameters. */
+export const inlineScript = (file: string, ...args: readonly Shell[]): string =>
+  `set -- ${args.map(sentText).join(' ')}\n${readScript(file)}`
+
+/**
+ * Runs a script file, which travels with the call: nothing is installed on a controller.
+ * @param file below `src/probe`
+ * @param args words of the shell, so they need their own quotes
+ */
+export const script = (file: string, ...args: readonly Shell[]): Shell => {
+  const call = (program: string): string => [program, basename(file), ...args.map(shownText)].join(' ')
+  const run = (program: string) => (): string => sentText(words(program, contentOf(file), ...args))
+  if (extname(file) === '.pl') return lazily(call('perl'), run('perl -e'))
+  if (extname(file) === '.py') return lazily(call('python3'), run('python3 -c'))
+  // A subshell costs less than a new shell.
+  return lazily(call('sh'), () => `(${inlineScript(file, ...args)})`)
+}

@@ -1,0 +1,2 @@
+%% For the live view.
+Facts = Vitals,
