@@ -3,9 +3,9 @@ import { fillExpectation, placeholdersOf, type Values } from '../course/variable
 import type { FactValue } from '../probe/probe.ts'
 import { facts as knownFacts } from '../probe/registry.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
+import { ownWordsOf } from './error-output.ts'
 import { type ClusterFacts, type Judgement, stateOf } from './evaluate.ts'
 import { comparisonOf, meets } from './matcher.ts'
-import { ownWordsOf } from './own-words.ts'
 
 /** A known cause of a failure, on the controllers where it applies. */
 export interface Cause {

@@ -3,7 +3,7 @@
 import { Interrupted, QuorateError } from '../errors.ts'
 import type { Job } from '../job.ts'
 import { SeatOnSite } from './seats/seat.ts'
-import type { Campus } from './servers/campus.ts'
+import type { Campus } from './servers/server-pool.ts'
 import type { Learner, OpenClass, Seat } from './store.ts'
 
 /** A class with the connections to its servers. */

@@ -18,13 +18,13 @@ import { type JournalLine, parseJournal, type SubmittedJournal } from '../lab/st
 import { type NodeName, nodeNames, type Topology, topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
+import { withWitnesses } from './error-output.ts'
 import { factsOf, hasSameSections } from './evidence.ts'
 import type { Finding } from './finding.ts'
 import { type Allowance, type Grade, gradeOf } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
 import { claimedFacts } from './submit.ts'
-import { withWitnesses } from './witnesses.ts'
 
 /** The instructor's own course, with the language and time of grading. */
 export interface GradingContext {

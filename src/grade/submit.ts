@@ -1,6 +1,5 @@
 import type { Course, CourseLab } from '../course/course.ts'
 import { courseDigest } from '../course/loader.ts'
-import { redact } from '../course/redact.ts'
 import type { Values } from '../course/variables.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
 import { environmentError } from '../errors.ts'
@@ -9,14 +8,15 @@ import { readJournal, readJournalText } from '../lab/store/journal.ts'
 import { readLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
 import type { NodeFacts } from '../probe/registry.ts'
+import { redact } from '../secrets/redact.ts'
 import { topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
 import { countedRecordings, drillsPart } from './drills.ts'
+import { witnessesOf } from './error-output.ts'
 import { factsOf } from './evidence.ts'
 import type { Examined } from './examine.ts'
 import type { Grade } from './score.ts'
 import type { Submission } from './submission.ts'
-import { witnessesOf } from './witnesses.ts'
 
 export interface SubmissionParts {
   readonly home: Home

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import type { Locale } from '../i18n/locales.ts'
 import type { ProbeContext } from './context.ts'
+import type { LiveSystem } from './live/live-system.ts'
 import type {
   EvidenceSource,
   FactName,
@@ -12,7 +13,6 @@ import type {
   ProbeWords,
   SectionOutput
 } from './probe.ts'
-import type { LiveSystem } from './pulse/live-system.ts'
 import * as systems from './systems/index.ts'
 
 type Systems = typeof systems

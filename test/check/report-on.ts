@@ -1,7 +1,7 @@
 import { diagnose } from '../../src/check/diagnose.ts'
+import { ownWordsOf } from '../../src/check/error-output.ts'
 import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import type { CheckReport } from '../../src/check/outcome.ts'
-import { ownWordsOf } from '../../src/check/own-words.ts'
 import { reportLab, reportLabs } from '../../src/check/report.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'

@@ -10,7 +10,6 @@ import { nodeNames, topologyOf } from '../../topology.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 import { classFilter, classProject, inside, programVolume, seatKeys, seatNames, templateProject } from '../names.ts'
-import { type Campus, targetOf } from '../servers/campus.ts'
 import {
   type Container,
   copyTemplate,
@@ -30,6 +29,7 @@ import {
 import { ensureOnAll } from '../servers/prepare-site.ts'
 import { numericAddress, type Site } from '../servers/reach.ts'
 import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
+import { type Campus, targetOf } from '../servers/server-pool.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 

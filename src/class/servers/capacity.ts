@@ -4,9 +4,9 @@ import { poolSpace } from '../../engine/lxd/class-engine.ts'
 import { poolName } from '../../engine/lxd/names.ts'
 import { seatKeys, seatNames } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
-import type { Campus } from './campus.ts'
 import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
+import type { Campus } from './server-pool.ts'
 
 const resourcesSchema = z.object({ memory: z.object({ total: z.number(), used: z.number() }) })
 const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))

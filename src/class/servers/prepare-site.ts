@@ -20,7 +20,6 @@ import { releases } from '../../release.ts'
 import { courseForDesks } from '../exam/withheld.ts'
 import { classFilter, classProject, templateProject } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
-import type { Campus } from './campus.ts'
 import { capacityOf, isCreated } from './capacity.ts'
 import { ensure, ensureProject } from './containers.ts'
 import { checkKernel } from './kernel.ts'
@@ -28,6 +27,7 @@ import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
 import type { Site } from './reach.ts'
 import { findLowLevel, type LowLevel } from './restore-trial.ts'
+import type { Campus } from './server-pool.ts'
 
 const mark = { 'user.quorate': 'true' }
 

@@ -1,4 +1,4 @@
-import { serveLab } from '../../lab/machines/serve.ts'
+import { serveLab } from '../../lab/host-services/serve.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate serve`: runs the lab host's services. Quorate starts this process itself. */

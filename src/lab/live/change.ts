@@ -1,8 +1,8 @@
 import type { KnownState } from '../../engine/engine.ts'
 import type { PowerAction } from '../../host-services/power.ts'
-import type { Phrase } from '../../probe/pulse/live-system.ts'
-import type { LinkWord, Presence } from '../../probe/pulse/machine.ts'
-import type { SystemId } from '../../probe/pulse/systems.ts'
+import type { Phrase } from '../../probe/live/live-system.ts'
+import type { LinkWord, Presence } from '../../probe/live/machine.ts'
+import type { SystemId } from '../../probe/live/systems.ts'
 import type { NodeAddresses, NodeName } from '../../topology.ts'
 
 /** The new state of a service. */

@@ -1,6 +1,6 @@
 import type { Language } from '../../i18n/messages.ts'
-import { type Phrase, sayWith } from '../../probe/pulse/live-system.ts'
-import { liveSystem, type SystemId } from '../../probe/pulse/systems.ts'
+import { type Phrase, sayWith } from '../../probe/live/live-system.ts'
+import { liveSystem, type SystemId } from '../../probe/live/systems.ts'
 import { stripControl } from '../../text/control.ts'
 import { isNodeName, type NodeName } from '../../topology.ts'
 import type { Change, LiveEvent } from './change.ts'

@@ -12,9 +12,9 @@ import {
   type Phrase,
   quiet,
   warning
-} from '../../probe/pulse/live-system.ts'
-import { mainFinding, understood } from '../../probe/pulse/pulse.ts'
-import { liveSystem, type SystemId, systemIds } from '../../probe/pulse/systems.ts'
+} from '../../probe/live/live-system.ts'
+import { mainFinding, understood } from '../../probe/live/sample.ts'
+import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 
 /** A cell, in the language of the learner. */

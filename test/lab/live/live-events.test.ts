@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
 import { eventsBetween, maxEvents, record } from '../../../src/lab/live/live-events.ts'
 import { fingerprint, type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
-import type { Phrase } from '../../../src/probe/pulse/live-system.ts'
-import type { Pulse } from '../../../src/probe/pulse/pulse.ts'
-import type { SystemId } from '../../../src/probe/pulse/systems.ts'
+import type { Phrase } from '../../../src/probe/live/live-system.ts'
+import type { Pulse } from '../../../src/probe/live/sample.ts'
+import type { SystemId } from '../../../src/probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
-import { brokerText, clusterText, galeraText, pulseFor, timeText } from '../../probe/pulse/recorded.ts'
+import { brokerText, clusterText, galeraText, pulseFor, timeText } from '../../probe/live/recorded.ts'
 
 /** `at`: when Pacemaker was asked last. */
 const answering = (pulse: Pulse, at = 1): LiveNode => ({

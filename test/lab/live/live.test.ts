@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Channel, ChannelAnswer, MachineState } from '../../../src/engine/engine.ts'
 import { LiveCluster } from '../../../src/lab/live/live.ts'
-import { readPulse } from '../../../src/probe/pulse/pulse.ts'
+import { readPulse } from '../../../src/probe/live/sample.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
-import { outputOf } from '../../probe/pulse/recorded.ts'
+import { outputOf } from '../../probe/live/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
-vi.mock('../../../src/probe/pulse/pulse.ts', { spy: true })
+vi.mock('../../../src/probe/live/sample.ts', { spy: true })
 
 /** A controller's reaction to a question. */
 type Behaviour = 'answers' | 'says nothing' | 'refuses' | 'hangs at the door' | 'talks nonsense'

@@ -4,8 +4,8 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
 import { eventsBetween } from '../../../src/lab/live/live-events.ts'
 import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
-import type { Phrase } from '../../../src/probe/pulse/live-system.ts'
-import { questions, type SystemId, systemIds } from '../../../src/probe/pulse/systems.ts'
+import type { Phrase } from '../../../src/probe/live/live-system.ts'
+import { questions, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { asciiInPlace, paintFor } from '../../../src/terminal/paint.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
@@ -20,7 +20,7 @@ import {
   pulseFor,
   readFrom,
   timeText
-} from '../../probe/pulse/recorded.ts'
+} from '../../probe/live/recorded.ts'
 
 const messages = { en: await loadMessages('en'), 'zh-CN': await loadMessages('zh-CN') }
 const plain = paintFor(false, true)

@@ -1,6 +1,6 @@
+import { limit, maxNames, safeName } from '../../live/limits.ts'
+import { defineLive } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
-import { limit, maxNames, safeName } from '../../pulse/limits.ts'
-import { defineLive } from '../../pulse/live-system.ts'
 import { words } from '../../shell.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'

@@ -1,4 +1,4 @@
-import { defineLive } from '../../pulse/live-system.ts'
+import { defineLive } from '../../live/live-system.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
 

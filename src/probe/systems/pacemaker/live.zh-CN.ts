@@ -1,4 +1,4 @@
-import type { Translated } from '../../pulse/live-system.ts'
+import type { Translated } from '../../live/live-system.ts'
 import type { en } from './live.en.ts'
 
 const members = {

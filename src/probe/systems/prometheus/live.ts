@@ -1,4 +1,4 @@
-import { defineLive } from '../../pulse/live-system.ts'
+import { defineLive } from '../../live/live-system.ts'
 
 const words = { name: 'Prometheus' } as const
 

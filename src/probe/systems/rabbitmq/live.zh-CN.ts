@@ -1,4 +1,4 @@
-import type { Translated } from '../../pulse/live-system.ts'
+import type { Translated } from '../../live/live-system.ts'
 import type { en } from './live.en.ts'
 
 const states = { running: '运行', booting: '启动中', paused: '已暂停', stopped: '应用停' } as const

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildPulse, type Pulse, readPulse } from '../../../src/probe/pulse/pulse.ts'
-import { forSystems, type QuestionId } from '../../../src/probe/pulse/systems.ts'
+import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
+import { forSystems, type QuestionId } from '../../../src/probe/live/systems.ts'
 import { nodeNames } from '../../../src/topology.ts'
 import { nonce, topology } from '../recorded.ts'
 import {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { buildPulse, type Pulse, readPulse } from '../../../src/probe/pulse/pulse.ts'
-import { type QuestionId, questions } from '../../../src/probe/pulse/systems.ts'
+import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
+import { type QuestionId, questions } from '../../../src/probe/live/systems.ts'
 import type { NodeName } from '../../../src/topology.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
 import { recordingOf, solvedCluster } from '../systems/pacemaker/recorded.ts'

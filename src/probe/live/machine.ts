@@ -57,7 +57,7 @@ const printSigns = systems
 /** Shell text that reads the state of the machine. */
 export const askMachine = (known: KnownMachine | undefined): string => {
   const kept = known === undefined ? [] : [known.routed, known.processes.map(({ id }) => id).join(' ')]
-  return printSigns + inlineScript('pulse/machine.sh', ...[...wanted, ...kept].map(quote))
+  return printSigns + inlineScript('live/machine.sh', ...[...wanted, ...kept].map(quote))
 }
 
 type Process = NonNullable<ReturnType<typeof readStat>>

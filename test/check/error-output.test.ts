@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { ownWordsOf } from '../../src/check/error-output.ts'
 import { evaluate } from '../../src/check/evaluate.ts'
-import { ownWordsOf } from '../../src/check/own-words.ts'
 import { facts as knownFacts, probeIds, probeOf } from '../../src/probe/registry.ts'
 import { check, given, solved } from './facts.ts'
 

@@ -1,5 +1,5 @@
-import type { CourseFile } from './schema.ts'
-import type { Values } from './variables.ts'
+import type { CourseFile } from '../course/schema.ts'
+import type { Values } from '../course/variables.ts'
 
 const redacted = '***'
 
