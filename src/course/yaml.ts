@@ -78,7 +78,7 @@ export interface Places {
   readonly ofKey: (path: Path) => SourceLocation
 }
 
-/** The document with positions is parsed at the first question. */
+/** The document with positions is parsed at the first query. */
 export const placesOf = (source: SourceFile): Places => {
   const lines = new LineCounter()
   let document: Document | undefined

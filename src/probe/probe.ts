@@ -76,7 +76,7 @@ export interface ProbeSection {
   readonly excerpt?: (output: string) => string
   /**
    * The section only explains failures: it runs after a check has failed, or when a check expects one of its facts.
-   * Otherwise the parser gets `notAsked`.
+   * Otherwise the parser gets `notRun`.
    */
   readonly explains?: true
 }
@@ -85,11 +85,11 @@ export interface ProbeSection {
 export const timedOut = [124, 137]
 
 /** The output of a section that did not run. */
-export const notAsked: SectionOutput = { output: '', exitCode: 0 }
+export const notRun: SectionOutput = { output: '', exitCode: 0 }
 
 /** Parses the output of a section that explains failures; `before` is the result if the section did not run. */
-export const readIfAsked = <T, N>(section: SectionOutput, read: (section: SectionOutput) => T, before: N): T | N =>
-  section === notAsked ? before : read(section)
+export const readIfRun = <T, N>(section: SectionOutput, read: (section: SectionOutput) => T, before: N): T | N =>
+  section === notRun ? before : read(section)
 
 /** The schemas of the facts, grouped by the section whose output shows them. */
 type FactGroups<S extends string> = { readonly [section in S]?: z.ZodRawShape }

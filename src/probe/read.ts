@@ -3,7 +3,7 @@ import { joinOutput, mapSteps, removeMarks, splitOutput, splitSteps } from './ou
 import {
   type EvidenceSource,
   type Facts,
-  notAsked,
+  notRun,
   type ProbeSection,
   resolveStep,
   type SectionOutput,
@@ -36,7 +36,7 @@ export interface Reply {
  * gives unknown facts, never an exception.
  */
 export const readReplies = (replies: readonly Reply[]): NodeFacts => {
-  const asked = replies.flatMap(({ script, output }): readonly AskedSection[] => {
+  const asked = replies.flatMap(({ script, output }): readonly SentSection[] => {
     const { sections, exitCode } = splitOutput(output, script.nonce)
     const ifMissing: UnknownReason =
       exitCode !== undefined && timedOut.includes(exitCode) ? 'time-out' : 'not-understood'
@@ -79,14 +79,14 @@ const observationsOf = (probes: readonly ProbeId[], observation: (id: ProbeId) =
   Object.fromEntries(probes.map((id) => [id, observation(id)]))
 
 /** A section that a script ran, and its output. */
-interface AskedSection extends NamedSection {
+interface SentSection extends NamedSection {
   readonly context: ProbeContext
   readonly printed: SectionOutput | undefined
   /** The reason to give if `printed` is missing. */
   readonly ifMissing: UnknownReason
 }
 
-const observe = (id: ProbeId, asked: readonly AskedSection[]): Observation => {
+const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   const own = asked.flatMap((one) => (one.printed === undefined ? [] : [{ ...one, printed: one.printed }]))
   const evidence = Object.fromEntries(
     own.flatMap(({ name, section, printed, context }) => {
@@ -100,7 +100,7 @@ const observe = (id: ProbeId, asked: readonly AskedSection[]): Observation => {
     return { facts: { kind: 'unknown', reason: missing?.ifMissing ?? 'not-understood' }, evidence }
   }
   const sections = Object.fromEntries([
-    ...Object.keys(probeOf(id).sections).map((name) => [name, notAsked] as const),
+    ...Object.keys(probeOf(id).sections).map((name) => [name, notRun] as const),
     ...own.map(({ name, printed }) => [name, { ...printed, output: removeMarks(printed.output) }] as const)
   ])
   return { facts: withReason(probeOf(id).parse(sections, first.context), own), evidence }

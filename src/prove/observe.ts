@@ -7,7 +7,7 @@ import { type CourseLab, factChecksOf } from '../course/course.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
-import { type AskSections, FactsReader, runProbes } from '../lab/inspect/facts-reader.ts'
+import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-reader.ts'
 import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
@@ -58,7 +58,7 @@ export const passes = async (
 }
 
 /** Asks for the sections of all probes that have no output yet: a later check or diagnosis may need them. */
-const askForTheRest = (ask: AskSections, outputs: Outputs): Promise<unknown> =>
+const runOtherSections = (ask: RunSections, outputs: Outputs): Promise<unknown> =>
   forEachNode(async (node) => {
     const asked = sectionsOf(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
     await ask(node, asked)
@@ -83,7 +83,7 @@ const observeOnce = async (
   let outputs = new Outputs()
   let hasFailed = false
   let described: Observed['described']
-  const ask: AskSections = async (node, sections) => {
+  const ask: RunSections = async (node, sections) => {
     const reply = await reader.ask(node, sections)
     outputs.note(node, sections.map(nameOfSection), reply)
     return reply
@@ -92,7 +92,7 @@ const observeOnce = async (
   /** Runs before the first experiment, which changes the state. */
   const complete = async (): Promise<void> => {
     if (hasFailed && compares) described = await forEachNode((node) => describeNode(open, node, comparedProbes(lab)))
-    if (records) await askForTheRest(ask, outputs)
+    if (records) await runOtherSections(ask, outputs)
   }
   const run: ExperimentOptions['run'] = async (_lab, check) => {
     if (experiments.size === 0) await complete()

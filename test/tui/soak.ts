@@ -47,7 +47,7 @@ const landmarks: Readonly<Record<string, RegExp>> = {
   'a lesson': /· \d+\/\d+ p/,
   'a failed check': /controller1: 127\.0/,
   hints: /Hint 1 of|提示 1/,
-  questions: /Question \d|第 \d/,
+  queries: /Query \d|第 \d/,
   keys: /all keys|全部按键/,
   actions: /Part of the name|输入名称/,
   'the setup': /Three controllers|三个控制节点/,

@@ -1,6 +1,6 @@
 /**
  * Limits the work that one learner gives the engine, which runs outside the limits of containers. Calls beyond it wait.
- * In plain questions: so many at once, and so many a second after that.
+ * In plain queries: so many at once, and so many a second after that.
  */
 const allowed = { atOnce: 1000, aSecond: 60 } as const
 

@@ -24,7 +24,7 @@ export type Decision =
   | { readonly kind: 'refuse' }
   /** The gate answers by itself. */
   | { readonly kind: 'answer'; readonly metadata: unknown }
-  /** `cost` is the engine's work, in plain questions. `snapshotOf` is the controller that would get another snapshot. */
+  /** `cost` is the engine's work, in plain queries. `snapshotOf` is the controller that would get another snapshot. */
   | { readonly kind: 'pass'; readonly call: Call; readonly cost: number; readonly snapshotOf?: string }
 
 const controller = 'q-[0-9a-f]{8}-g\\d{1,3}-controller[123]'
@@ -86,12 +86,12 @@ interface Rule {
   readonly body?: (seat: GateSeat) => z.ZodType
 }
 
-const cost = { question: 1, command: 10, change: 20 } as const
+const cost = { query: 1, command: 10, change: 20 } as const
 
 const rules: readonly Rule[] = [
-  { method: 'GET', path: `/1\\.0/storage-pools/${poolName}/resources`, cost: cost.question },
-  { method: 'GET', path: '/1\\.0/instances\\?recursion=1', cost: cost.question },
-  { method: 'GET', path: `${instance}(?:\\?recursion=1|/snapshots(?:/${snapshotName})?)?`, cost: cost.question },
+  { method: 'GET', path: `/1\\.0/storage-pools/${poolName}/resources`, cost: cost.query },
+  { method: 'GET', path: '/1\\.0/instances\\?recursion=1', cost: cost.query },
+  { method: 'GET', path: `${instance}(?:\\?recursion=1|/snapshots(?:/${snapshotName})?)?`, cost: cost.query },
   // Only for the operations of this desk (operations.ts). Events would show those of the instructor, too.
   { method: 'GET', path: `${operation}/(?:wait\\?timeout=-1|websocket\\?secret=[0-9a-f]{1,128})`, cost: 0.2 },
   { method: 'POST', path: `${instance}/exec`, cost: cost.command, body: () => command },

@@ -73,7 +73,7 @@ const bodyOf = async (request: http.IncomingMessage, largest = maxBodyBytes): Pr
 /** Serves until the signal aborts. */
 export const runGate = async (settings: GateSettings, socketPath: string, signal: AbortSignal): Promise<void> => {
   const engine = new LxdClient(settings)
-  // Only questions use a connection again: the engine may just have closed it, and a change cannot be repeated.
+  // Only queries use a connection again: the engine may just have closed it, and a change cannot be repeated.
   const agents = [true, false].map(
     (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )

@@ -22,7 +22,7 @@ import { forEachNode } from '../../topology.ts'
  */
 const secondsFor = (probes: number): number => 3 + 2 * probes
 
-/** Additional time for the transport of question and answer, in milliseconds. */
+/** Additional time for the transport of query and answer, in milliseconds. */
 const transportTime = 1000
 
 const reasonOf = {
@@ -34,9 +34,9 @@ const reasonOf = {
 } as const satisfies Record<MachineState, UnknownReason>
 
 /** The part of `Controllers` that is enough to ask them. */
-type Askable = Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'>
+type Reachable = Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'>
 
-/** The raw answers to the first question of a probe run. Grading makes facts of them again. */
+/** The raw answers to the first query of a probe run. Grading makes facts of them again. */
 export interface RecordedProbeRun {
   readonly at: string
   /** The names of the sections that were asked for. */
@@ -48,11 +48,11 @@ export interface RecordedProbeRun {
 export type RecordedReply = { readonly nonce: string; readonly output: string } | { readonly reason: UnknownReason }
 
 /** Runs sections on a controller, or takes their output from a recording. */
-export type AskSections = (node: NodeName, sections: readonly NamedSection[]) => Promise<RecordedReply>
+export type RunSections = (node: NodeName, sections: readonly NamedSection[]) => Promise<RecordedReply>
 
 /** One probe run on all controllers; the facts of one that cannot be asked are unknown, with the reason. */
 export const runProbes = async (
-  ask: AskSections,
+  ask: RunSections,
   topology: Topology,
   { facts, toExplain }: WantedFacts
 ): Promise<ProbeRun & { readonly recorded: RecordedProbeRun }> => {
@@ -97,13 +97,13 @@ export const runProbes = async (
 
 /** Reads facts from the controllers, in one round trip each, over channels that stay open. */
 export class FactsReader {
-  readonly #controllers: Askable
+  readonly #controllers: Reachable
   /** The factor for time limits. A reader that stays open for hours is given the present one from time to time. */
   slowness: number
   readonly #channels = new Map<NodeName, Channel>()
   #isClosed = false
 
-  constructor(controllers: Askable, slowness: number) {
+  constructor(controllers: Reachable, slowness: number) {
     this.#controllers = controllers
     this.slowness = slowness
   }

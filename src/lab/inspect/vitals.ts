@@ -55,7 +55,7 @@ export interface WhenToRead {
   readonly whenBooted?: boolean
 }
 
-/** Reads vitals over channels that stay open, because opening one takes much longer than a question. */
+/** Reads vitals over channels that stay open, because opening one takes much longer than a query. */
 export class VitalsReader {
   readonly #controllers: Controllers
   readonly #slowness: number

@@ -4,7 +4,7 @@ import type { QuorateError } from '../../errors.ts'
 import type { Page } from '../../host-services/pages.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import { type Pulse, understood } from '../../probe/live/sample.ts'
-import { liveSystem, questions, type SystemId } from '../../probe/live/systems.ts'
+import { liveSystem, queries, type SystemId } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { LiveEvent } from './change.ts'
 
@@ -12,7 +12,7 @@ import type { LiveEvent } from './change.ts'
 export type LiveNode =
   /** It has not answered yet, or Quorate failed to read its answer. */
   | { readonly kind: 'unseen' }
-  /** `askedAt`: the time of the last answer to each question. */
+  /** `askedAt`: the time of the last answer to each query. */
   | {
       readonly kind: 'answering'
       readonly pulse: Pulse
@@ -76,7 +76,7 @@ export const clusterView = (system: SystemId, nodes: LiveNodes): object | undefi
     const node = nodes[name]
     if (node.kind !== 'answering') return []
     const view = cluster.view(understood(node.pulse.findings[system]))
-    return view === undefined ? [] : [{ view, at: node.askedAt.get(`${system}.${cluster.question}`) ?? 0 }]
+    return view === undefined ? [] : [{ view, at: node.askedAt.get(`${system}.${cluster.query}`) ?? 0 }]
   })
   const newest = views.toSorted((a, b) => b.at - a.at)
   return (newest.find(({ view }) => cluster.isQuorate(view)) ?? newest[0])?.view
@@ -91,11 +91,11 @@ const essence = (node: LiveNode): unknown => {
 
 /**
  * Whether something changed that may concern other controllers, too. That a daemon answers late, or again, is no such news:
- * a busy host would get even busier by more questions.
+ * a busy host would get even busier by more queries.
  */
 export const hasNews = (before: Pulse, after: Pulse): boolean =>
   JSON.stringify({ ...before.machine, known: undefined }) !== JSON.stringify({ ...after.machine, known: undefined }) ||
-  questions.some(({ system, name }) => {
+  queries.some(({ system, name }) => {
     const [was, is] = [before.findings[system][name], after.findings[system][name]]
     return typeof was === 'object' && typeof is === 'object' && !isDeepStrictEqual(was, is)
   })

@@ -4,7 +4,7 @@ import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { defect, messageOf } from '../../errors.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import { buildPulse, type Pulse, readPulse } from '../../probe/live/sample.ts'
-import { liveSystem, type QuestionId, questions, type SystemQuestion, systemIds } from '../../probe/live/systems.ts'
+import { liveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readFencing } from '../host-services/fencing.ts'
 import { readPager } from '../host-services/pager.ts'
@@ -18,10 +18,10 @@ const paces = {
   hidden: { period: 5000, patience: 3000 }
 } as const
 
-/** A controller that has not answered for this long while a question is open counts as silent. */
+/** A controller that has not answered for this long while a query is open counts as silent. */
 const silentAfter = 3000
 
-/** Time limit after which a question is given up, in milliseconds. */
+/** Time limit after which a query is given up, in milliseconds. */
 const givenUpAfter = 10_000
 
 /** From this slowness of the lab host on, controllers are asked half as often. */
@@ -36,7 +36,7 @@ const unsettledFor = 20_000
 /** Maximum number of daemons that are asked together while nothing changes: more of them take more processes each. */
 const maxTogether = 2
 
-/** Period of questions to daemons while nobody looks and nothing changes, in milliseconds. */
+/** Period of queries to daemons while nobody looks and nothing changes, in milliseconds. */
 const hiddenEvery = 60_000
 
 /** After this time without a change and without anybody at work, all periods are `factor` times as long. */
@@ -52,11 +52,11 @@ const gathering = 40
 interface Connection {
   channel: Channel | undefined
   node: LiveNode
-  /** The next question asks for everything, because something has changed. */
+  /** The next query asks for everything, because something has changed. */
   isHurried: boolean
   answeredAt: number
   processesAt: number
-  readonly askedAt: Map<QuestionId, number>
+  readonly askedAt: Map<QueryId, number>
 }
 
 export interface LiveOptions {
@@ -74,7 +74,7 @@ export interface LiveOptions {
 }
 
 /**
- * Watches the controllers, each over a channel that stays open, with one question at a time. A controller that does not
+ * Watches the controllers, each over a channel that stays open, with one query at a time. A controller that does not
  * answer is shown as silent, and delays nothing.
  */
 export class LiveCluster {
@@ -227,30 +227,29 @@ export class LiveCluster {
     return readPulse(script, answer.text, last)
   }
 
-  /** The questions that are due, the most urgent first. */
-  #due(connection: Connection, { machine }: Pulse): readonly SystemQuestion[] {
+  /** The queries that are due, the most urgent first. */
+  #due(connection: Connection, { machine }: Pulse): readonly SystemQuery[] {
     const now = Date.now()
-    const due = questions
-      .flatMap((question) => {
-        if (machine.services[question.system].kind === 'running')
-          return [{ question, at: this.#dueAt(connection, question) }]
-        connection.askedAt.delete(question.id)
+    const due = queries
+      .flatMap((query) => {
+        if (machine.services[query.system].kind === 'running') return [{ query, at: this.#dueAt(connection, query) }]
+        connection.askedAt.delete(query.id)
         return []
       })
       .filter(({ at }) => at <= now)
       .toSorted((one, other) => one.at - other.at)
     const isUrgent = this.#isUnsettled || due[0]?.at === 0
-    return due.slice(0, isUrgent ? undefined : maxTogether).map(({ question }) => question)
+    return due.slice(0, isUrgent ? undefined : maxTogether).map(({ query }) => query)
   }
 
-  /** The time from which a question is due; 0 if it has to be asked at once. */
-  #dueAt({ askedAt, isHurried }: Connection, question: SystemQuestion): number {
-    const { id, system, name } = question
+  /** The time from which a query is due; 0 if it has to be asked at once. */
+  #dueAt({ askedAt, isHurried }: Connection, query: SystemQuery): number {
+    const { id, system, name } = query
     const own = askedAt.get(id)
     if (own === undefined || isHurried) return 0
     // A little early is better than a whole period late.
-    const pause = this.#periodOf(question) * this.#factor - 200
-    if (this.#isUnsettled || liveSystem(system).cluster?.question !== name) return own + pause
+    const pause = this.#periodOf(query) * this.#factor - 200
+    if (this.#isUnsettled || liveSystem(system).cluster?.query !== name) return own + pause
     // Every member has the same answer, so they are asked in turn.
     const all = nodeNames.flatMap((node) => this.#connections[node].askedAt.get(id) ?? [])
     return own === Math.min(...all) ? Math.max(...all) + pause : Number.POSITIVE_INFINITY
@@ -276,8 +275,8 @@ export class LiveCluster {
     return Date.now() - this.#changedAt < unsettledFor
   }
 
-  /** The period of a question, in milliseconds. */
-  #periodOf({ every, calm }: SystemQuestion): number {
+  /** The period of a query, in milliseconds. */
+  #periodOf({ every, calm }: SystemQuery): number {
     if (this.#isUnsettled) return every * 1000
     return this.#isShown ? calm * 1000 : hiddenEvery
   }
@@ -406,7 +405,7 @@ export class LiveCluster {
     })
   }
 
-  /** Waits until the next question is due, counted from the begin of the last one, or until somebody begins to look. */
+  /** Waits until the next query is due, counted from the begin of the last one, or until somebody begins to look. */
   async #rest(begun: number): Promise<void> {
     if (this.#isOver) return
     const { period } = paces[this.#isShown ? 'shown' : 'hidden']

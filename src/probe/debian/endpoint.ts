@@ -136,12 +136,13 @@ const readOwnUnit = ({ output, exitCode }: SectionOutput) => {
 const socatMessage = /\d{4}\/\d\d\/\d\d [\d:]+ socat\[\d+\] .*\n?/g
 
 /** The response, or why there was no connection; undefined if socat did not run. */
-const splitAnswer = ({ output, exitCode }: SectionOutput): { heard: string } | { failure: string } | undefined => {
+const splitAnswer = ({ output, exitCode }: SectionOutput): { response: string } | { failure: string } | undefined => {
   // The client of earlier releases, whose submissions are still graded.
-  const { connected, said } = /^(?<connected>connected\n)?(?<said>[\s\S]*)\nend \d{1,3}\s*$/.exec(output)?.groups ?? {}
-  if (said !== undefined) return connected ? { heard: said } : { failure: said }
+  const { connected, received } =
+    /^(?<connected>connected\n)?(?<received>[\s\S]*)\nend \d{1,3}\s*$/.exec(output)?.groups ?? {}
+  if (received !== undefined) return connected ? { response: received } : { failure: received }
   if (exitCode > 1) return undefined
-  return /socat\[\d+\] [EW] connect/.test(output) ? { failure: output } : { heard: output.replace(socatMessage, '') }
+  return /socat\[\d+\] [EW] connect/.test(output) ? { failure: output } : { response: output.replace(socatMessage, '') }
 }
 
 /** Reads the output of `httpSection`. */
@@ -150,9 +151,9 @@ export const readHttpAnswer = (section: SectionOutput): HttpAnswer | undefined =
   if (read === undefined) return undefined
   const only = (answer: HttpAnswer['answer']): HttpAnswer => ({ answer, status: undefined, text: undefined })
   if ('failure' in read) return only(/refused/i.test(read.failure) ? 'refused' : 'unreachable')
-  const { heard } = read
-  if (heard.trim() === '') return only('silent')
-  const { status, rest } = /^HTTP\/1\.[01] (?<status>\d{3})\b(?<rest>[\s\S]*)$/.exec(heard)?.groups ?? {}
+  const { response } = read
+  if (response.trim() === '') return only('silent')
+  const { status, rest } = /^HTTP\/1\.[01] (?<status>\d{3})\b(?<rest>[\s\S]*)$/.exec(response)?.groups ?? {}
   if (status === undefined || rest === undefined) return only('not-http')
   const at = rest.search(/\r?\n\r?\n/)
   const text = at < 0 ? '' : rest.slice(at).trim().replace(/\s+/g, ' ').slice(0, 200)

@@ -67,8 +67,8 @@ export const quiet = <const Text>(text: Text): Cell<Text> => ({ text, tone: 'qui
 /** The daemon runs, but did not answer in time, or the parser did not understand the answer. */
 export type Unanswered = 'silent' | 'unclear'
 
-/** One question to a daemon. */
-export interface Question<Finding extends object = object> {
+/** One query to a daemon. */
+export interface Query<Finding extends object = object> {
   /** Period in seconds, soon after a change. */
   readonly every: number
   /** Period in seconds while nothing changes. */
@@ -79,10 +79,10 @@ export interface Question<Finding extends object = object> {
   read(section: SectionOutput, context: ProbeContext): Finding | Unanswered | undefined
 }
 
-type Questions = Readonly<Record<string, Question>>
+type Queries = Readonly<Record<string, Query>>
 
-/** The answers that were understood, by question. */
-type Found<Q extends Questions> = { readonly [K in keyof Q]: Extract<ReturnType<Q[K]['read']>, object> | undefined }
+/** The answers that were understood, by query. */
+type Found<Q extends Queries> = { readonly [K in keyof Q]: Extract<ReturnType<Q[K]['read']>, object> | undefined }
 
 /** A change that the members of a cluster report about each other. */
 export interface ClusterChange<Text = Phrase> {
@@ -105,9 +105,9 @@ export interface ClusterRow<Text = string | Phrase> {
 }
 
 /** For a system in which every member knows the state of the whole cluster. */
-interface ClusterPart<Q extends Questions, View, P> {
-  /** The name of the question whose answer has this state. */
-  readonly question: keyof Q & string
+interface ClusterPart<Q extends Queries, View, P> {
+  /** The name of the query whose answer has this state. */
+  readonly query: keyof Q & string
   /** Returns undefined if the controller is not a member. */
   view(found: Found<Q>): View | undefined
   /** Members with quorum are believed before others. */
@@ -118,7 +118,7 @@ interface ClusterPart<Q extends Questions, View, P> {
 }
 
 /** The part of a system in the live view. */
-interface Definition<W extends Words, Q extends Questions, View, P = PhraseOf<W>> {
+interface Definition<W extends Words, Q extends Queries, View, P = PhraseOf<W>> {
   readonly words: Readonly<Record<Locale, Translated<W>>> & { readonly en: W }
   /** The position of its row; systems are in the order of the course. */
   readonly row: number
@@ -134,8 +134,8 @@ interface Definition<W extends Words, Q extends Questions, View, P = PhraseOf<W>
   readonly sign?: string
   /** It can move the virtual address. */
   readonly movesVip?: true
-  /** Questions to its daemon. The first one decides whether the daemon counts as answering. */
-  readonly questions: Q
+  /** Queries to its daemon. The first one decides whether the daemon counts as answering. */
+  readonly queries: Q
   /** Returns false for an answer that only refuses to answer. */
   answers?(found: Found<Q>): boolean
   /** The cell of a controller whose daemon has answered. Without it, the cell says that the daemon runs. */
@@ -146,11 +146,11 @@ interface Definition<W extends Words, Q extends Questions, View, P = PhraseOf<W>
 }
 
 /** The live part of any system. */
-export interface LiveSystem extends Omit<Definition<Words, Questions, object, Phrase>, 'words'> {
+export interface LiveSystem extends Omit<Definition<Words, Queries, object, Phrase>, 'words'> {
   readonly words: Readonly<Record<Locale, Words>>
 }
 
 /** Checks the live part of a system and infers its types. */
-export const defineLive = <W extends Words, Q extends Questions, View extends object = never>(
+export const defineLive = <W extends Words, Q extends Queries, View extends object = never>(
   system: Definition<W, Q, View>
 ): Definition<W, Q, View> => system

@@ -55,7 +55,7 @@ const printSigns = systems
   .join('')
 
 /** Shell text that reads the state of the machine. */
-export const askMachine = (known: KnownMachine | undefined): string => {
+export const queryMachine = (known: KnownMachine | undefined): string => {
   const kept = known === undefined ? [] : [known.routed, known.processes.map(({ id }) => id).join(' ')]
   return printSigns + inlineScript('live/machine.sh', ...[...wanted, ...kept].map(quote))
 }

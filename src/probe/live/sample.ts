@@ -4,13 +4,13 @@ import { timedOut } from '../probe.ts'
 import { path } from '../script.ts'
 import { sentText } from '../shell.ts'
 import type { Unanswered } from './live-system.ts'
-import { askMachine, type KnownMachine, type Machine, readMachine } from './machine.ts'
-import { forSystems, questions, type SystemId, type SystemQuestion } from './systems.ts'
+import { type KnownMachine, type Machine, queryMachine, readMachine } from './machine.ts'
+import { forSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
 
 /** The script that asks a controller for its state, with everything that is needed to read the output. */
 export interface PulseScript {
   readonly text: string
-  readonly asked: readonly SystemQuestion[]
+  readonly asked: readonly SystemQuery[]
   readonly context: ProbeContext
   /** Random text that begins each mark between sections, so that no output can forge a mark. */
   readonly nonce: string
@@ -18,10 +18,10 @@ export interface PulseScript {
   readonly bytes: number
 }
 
-/** The answer to a question; undefined if the daemon does not run or has not been asked yet. */
+/** The answer to a query; undefined if the daemon does not run or has not been asked yet. */
 type Finding = object | Unanswered | undefined
 
-/** The answers of each system, by the name of the question. */
+/** The answers of each system, by the name of the query. */
 export type Findings = Readonly<Record<SystemId, Readonly<Record<string, Finding>>>>
 
 /** The state of a controller at one moment. */
@@ -31,7 +31,7 @@ export interface Pulse {
   readonly findings: Findings
 }
 
-/** The answer to the first question, which decides whether a daemon counts as answering. */
+/** The answer to the first query, which decides whether a daemon counts as answering. */
 export const mainFinding = (system: SystemId, findings: Findings): Finding => Object.values(findings[system])[0]
 
 /** The answers of one system that the parser understood. */
@@ -40,7 +40,7 @@ export const understood = (findings: Findings[SystemId]): Readonly<Record<string
     Object.entries(findings).map(([name, finding]) => [name, typeof finding === 'object' ? finding : undefined])
   )
 
-/** Up to this number, questions are asked one after the other: that takes fewer processes, but longer if daemons hang. */
+/** Up to this number, queries are asked one after the other: that takes fewer processes, but longer if daemons hang. */
 const maxInTurn = 2
 
 /** Far more than a healthy controller prints. */
@@ -64,7 +64,7 @@ const atOnce = (scripts: readonly string[]): string =>
  * @param known facts of the last answer that need not be searched for again
  */
 export const buildPulse = (
-  asked: readonly SystemQuestion[],
+  asked: readonly SystemQuery[],
   known: KnownMachine | undefined,
   context: ProbeContext,
   nonce: string
@@ -73,7 +73,7 @@ export const buildPulse = (
   return {
     text: [
       `export PATH=${path} LC_ALL=C`,
-      `echo "${nonce} begin machine"; { ${askMachine(known)}\n} 2>&1; echo; echo "${nonce} end 0"`,
+      `echo "${nonce} begin machine"; { ${queryMachine(known)}\n} 2>&1; echo; echo "${nonce} end 0"`,
       ...(daemons.length > maxInTurn ? [atOnce(daemons)] : daemons)
     ].join('\n'),
     asked,
@@ -96,18 +96,18 @@ export const readPulse = (
   const own = sections.get('machine')
   const machine = own && readMachine(own, context, before?.machine)
   if (machine === undefined) return undefined
-  const answerTo = (question: SystemQuestion): Finding => {
-    if (!asked.includes(question)) return before?.findings[question.system][question.name]
-    const found = sections.get(question.id)
+  const answerTo = (query: SystemQuery): Finding => {
+    if (!asked.includes(query)) return before?.findings[query.system][query.name]
+    const found = sections.get(query.id)
     if (found === undefined) return 'unclear'
-    return timedOut.includes(found.exitCode) ? 'silent' : (question.read(found, context) ?? 'unclear')
+    return timedOut.includes(found.exitCode) ? 'silent' : (query.read(found, context) ?? 'unclear')
   }
   return {
     machine,
     findings: forSystems((system) => {
       if (machine.services[system].kind !== 'running') return {}
-      const its = questions.filter((question) => question.system === system)
-      return Object.fromEntries(its.map((question) => [question.name, answerTo(question)]))
+      const its = queries.filter((query) => query.system === system)
+      return Object.fromEntries(its.map((query) => [query.name, answerTo(query)]))
     })
   }
 }

@@ -1,5 +1,5 @@
 import { type ProbeId, probeIds, probeOf, type probes } from '../registry.ts'
-import type { LiveSystem, Question } from './live-system.ts'
+import type { LiveSystem, Query } from './live-system.ts'
 
 type LiveOf<P extends ProbeId> = NonNullable<(typeof probes)[P]['live']>
 
@@ -25,22 +25,22 @@ export const systemIds: readonly SystemId[] = probeIds
 export const forSystems = <T>(make: (id: SystemId) => T): Readonly<Record<SystemId, T>> =>
   Object.fromEntries(systemIds.map((id) => [id, make(id)])) as Record<SystemId, T>
 
-/** The unique name of a question, such as `corosync.quorum`. */
-export type QuestionId = { [S in SystemId]: `${S}.${keyof LiveOf<S>['questions'] & string}` }[SystemId]
+/** The unique name of a query, such as `corosync.quorum`. */
+export type QueryId = { [S in SystemId]: `${S}.${keyof LiveOf<S>['queries'] & string}` }[SystemId]
 
-/** A question with the system that it belongs to. */
-export interface SystemQuestion extends Question {
-  readonly id: QuestionId
+/** A query with the system that it belongs to. */
+export interface SystemQuery extends Query {
+  readonly id: QueryId
   readonly system: SystemId
   /** The name within its system. */
   readonly name: string
 }
 
-/** Every question, in the order in which they are asked. */
-export const questions: readonly SystemQuestion[] = systemIds.flatMap((system) =>
-  Object.entries(liveSystem(system).questions).map(([name, question]) => ({
-    ...question,
-    id: `${system}.${name}` as QuestionId,
+/** Every query, in the order in which they are asked. */
+export const queries: readonly SystemQuery[] = systemIds.flatMap((system) =>
+  Object.entries(liveSystem(system).queries).map(([name, query]) => ({
+    ...query,
+    id: `${system}.${name}` as QueryId,
     system,
     name
   }))

@@ -1,7 +1,7 @@
 // Takes the replies of controllers apart by section, and puts them together again for a replay.
 
 import { randomBytes } from 'node:crypto'
-import type { AskSections, RecordedReply } from '../../lab/inspect/facts-reader.ts'
+import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
 import { nameOfSection, probeIds, sectionsOf } from '../../probe/registry.ts'
@@ -45,7 +45,7 @@ export class Outputs {
  * @param onStale is told of each section that is asked for, and was recorded with another script or not at all
  */
 export const answerFrom =
-  (recorded: Sections, topology: Topology, onStale: (part: string) => void): AskSections =>
+  (recorded: Sections, topology: Topology, onStale: (part: string) => void): RunSections =>
   async (node, sections) => {
     const outputs = sections.map((section): readonly [string, Output] => {
       const name = nameOfSection(section)

@@ -11,7 +11,7 @@ import { nonce, topology } from '../../probe/recorded.ts'
 
 vi.mock('../../../src/probe/live/sample.ts', { spy: true })
 
-/** A controller's reaction to a question. */
+/** A controller's reaction to a query. */
 type Behaviour = 'answers' | 'says nothing' | 'refuses' | 'hangs at the door' | 'talks nonsense'
 
 /** Controllers without machines, which answer as told. */
@@ -146,7 +146,7 @@ describe('the live cluster', () => {
     expect(live.getSnapshot().events).toEqual([])
   })
 
-  it('asks each controller once a second over one channel, and dear questions seldom', async () => {
+  it('asks each controller once a second over one channel, and dear queries seldom', async () => {
     const { asked, log } = start()
     await pass(500)
     asked.length = 0

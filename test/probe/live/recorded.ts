@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
-import { type QuestionId, questions } from '../../../src/probe/live/systems.ts'
+import { type QueryId, queries } from '../../../src/probe/live/systems.ts'
 import type { NodeName } from '../../../src/topology.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
 import { recordingOf, solvedCluster } from '../systems/pacemaker/recorded.ts'
@@ -78,7 +78,7 @@ const machineText = (node: NodeName, difference: MachineDifference = {}): string
 /** The variables that `readGaleraStatus` needs besides a recorded status. */
 const variables = 'version\t10.11.19-MariaDB-0+deb12u1\nwsrep_on\tON\nwsrep_sst_method\trsync\n'
 
-/** A recorded status of Galera as the question gets it. */
+/** A recorded status of Galera as the query gets it. */
 export const galeraText = (recording: string): string => {
   const wanted = /^wsrep_(?:ready|cluster_status|cluster_size|cluster_state_uuid|local_state_comment)\t.*\n/gm
   return `${(fixture(`galera/${recording}.status.tsv`).match(wanted) ?? []).join('')}${variables}`
@@ -110,7 +110,7 @@ const tracking = (address: string): string =>
 export const timeText = { labHost: tracking('0A630001'), ownClock: tracking('7F7F0101') } as const
 
 /** Everything that a controller prints where all labs are solved. */
-const solvedParts = (node: NodeName): Partial<Record<QuestionId, Printed>> => ({
+const solvedParts = (node: NodeName): Partial<Record<QueryId, Printed>> => ({
   'galera.status': { text: galeraText('healthy.controller1') },
   'corosync.quorum': { text: sectionOf(solvedCluster(node), 'corosync.quorum') },
   'corosync.links': { text: sectionOf(solvedCluster(node), 'corosync.links') },
@@ -120,8 +120,8 @@ const solvedParts = (node: NodeName): Partial<Record<QuestionId, Printed>> => ({
   'chrony.tracking': { text: timeText.labHost }
 })
 
-/** The questions of which there are recorded answers. */
-export const recordedQuestions = questions.filter(({ id }) => solvedParts('controller1')[id] !== undefined)
+/** The queries of which there are recorded answers. */
+export const recordedQueries = queries.filter(({ id }) => solvedParts('controller1')[id] !== undefined)
 
 const part = (name: string, { text, exitCode = 0 }: Printed): string =>
   `\n${nonce} begin ${name}\n${text}\n${nonce} end ${exitCode}\n`
@@ -129,7 +129,7 @@ const part = (name: string, { text, exitCode = 0 }: Printed): string =>
 /** A whole output. */
 export const outputOf = (
   node: NodeName,
-  parts: Partial<Record<QuestionId, Printed>> = {},
+  parts: Partial<Record<QueryId, Printed>> = {},
   machine: MachineDifference = {}
 ): string => {
   const all = { ...solvedParts(node), ...parts }
@@ -139,7 +139,7 @@ export const outputOf = (
   ].join('')
 }
 
-export const scriptFor = (node: NodeName, asked = recordedQuestions) =>
+export const scriptFor = (node: NodeName, asked = recordedQueries) =>
   buildPulse(asked, undefined, { node, topology }, nonce)
 
 /** The pulse that is parsed from an output. */
@@ -148,7 +148,7 @@ export const readFrom = (node: NodeName, output: string): Pulse | undefined => r
 /** The pulse of a controller where all labs are solved, with differences. */
 export const pulseFor = (
   node: NodeName,
-  parts: Partial<Record<QuestionId, Printed>> = {},
+  parts: Partial<Record<QueryId, Printed>> = {},
   machine: MachineDifference = {}
 ): Pulse => {
   const pulse = readFrom(node, outputOf(node, parts, machine))
@@ -156,12 +156,12 @@ export const pulseFor = (
   return pulse
 }
 
-/** The finding when one question is answered like this. */
-export const found = (id: QuestionId, printed: Printed, node: NodeName = 'controller1') =>
+/** The finding when one query is answered like this. */
+export const found = (id: QueryId, printed: Printed, node: NodeName = 'controller1') =>
   findingOf(pulseFor(node, { [id]: printed }), id)
 
-/** A controller's answer to a question. */
-export const findingOf = ({ findings }: Pulse, wanted: QuestionId) => {
-  const question = questions.find(({ id }) => id === wanted)
-  return question && findings[question.system][question.name]
+/** A controller's answer to a query. */
+export const findingOf = ({ findings }: Pulse, wanted: QueryId) => {
+  const query = queries.find(({ id }) => id === wanted)
+  return query && findings[query.system][query.name]
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
-import { forSystems, type QuestionId } from '../../../src/probe/live/systems.ts'
+import { forSystems, type QueryId } from '../../../src/probe/live/systems.ts'
 import { nodeNames } from '../../../src/topology.ts'
 import { nonce, topology } from '../recorded.ts'
 import {
@@ -16,7 +16,7 @@ import {
   outputOf,
   pulseFor,
   readFrom,
-  recordedQuestions,
+  recordedQueries,
   scriptFor,
   timeText
 } from './recorded.ts'
@@ -218,11 +218,11 @@ describe('what daemons in trouble say', () => {
     expect(found('chrony.tracking', { text: '506 Cannot talk to daemon\n', exitCode: 1 })).toBe('unclear')
   })
 
-  it.each(recordedQuestions.map(({ id }) => id))('is silence where %s ran out of time', (id) => {
+  it.each(recordedQueries.map(({ id }) => id))('is silence where %s ran out of time', (id) => {
     expect(found(id, { text: '', exitCode: 124 })).toBe('silent')
   })
 
-  it.each(recordedQuestions.map(({ id }) => id))(
+  it.each(recordedQueries.map(({ id }) => id))(
     'is unclear where %s is spoken in another language, or not at all',
     (id) => {
       const unclear = (text: string, exitCode: number) => {
@@ -237,7 +237,7 @@ describe('what daemons in trouble say', () => {
 })
 
 /** The least that each answer of a healthy cluster contains. */
-const healthy: Partial<Record<QuestionId, object>> = {
+const healthy: Partial<Record<QueryId, object>> = {
   'chrony.tracking': {},
   'galera.status': { status: 'Primary' },
   'rabbitmq.broker': { kind: 'answers' },
@@ -248,7 +248,7 @@ const healthy: Partial<Record<QuestionId, object>> = {
 }
 
 const healthyIn = (pulse: Pulse): readonly string[] =>
-  recordedQuestions.flatMap(({ id }) => {
+  recordedQueries.flatMap(({ id }) => {
     const finding = findingOf(pulse, id)
     const isHealthy =
       typeof finding === 'object' &&
@@ -266,7 +266,7 @@ describe('an output that is not whole', () => {
       fc.property(fc.nat({ max: output.length - 1 }), (length) => {
         const pulse = readFrom('controller1', output.slice(0, length))
         if (pulse === undefined) return
-        for (const { id } of recordedQuestions) {
+        for (const { id } of recordedQueries) {
           const finding = findingOf(pulse, id)
           if (finding !== 'unclear') expect(finding).toEqual(findingOf(whole, id))
         }
@@ -292,7 +292,7 @@ describe('an output that is not whole', () => {
     fc.assert(
       fc.property(noise, fc.constantFrom(0, 1, 2, 127), (text, exitCode) => {
         const printed = { text: text.replaceAll(nonce, ''), exitCode }
-        const parts = Object.fromEntries(recordedQuestions.map(({ id }) => [id, printed]))
+        const parts = Object.fromEntries(recordedQueries.map(({ id }) => [id, printed]))
         expect(healthyIn(pulseFor('controller1', parts))).toEqual([])
       }),
       { numRuns: 150 }
@@ -304,7 +304,7 @@ describe('an output that is not whole', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(lines, { minLength: lines.length >> 1 }), (mixed) => {
         const pulse = readFrom('controller1', mixed.join('\n'))
-        if (pulse !== undefined) expect(healthyIn(pulse).length).toBeLessThan(recordedQuestions.length)
+        if (pulse !== undefined) expect(healthyIn(pulse).length).toBeLessThan(recordedQueries.length)
       }),
       { numRuns: 60 }
     )
@@ -323,14 +323,14 @@ describe('an output that is not whole', () => {
 
 describe('the text of a pulse', () => {
   const { known } = pulseFor('controller1').machine
-  const { text } = buildPulse(recordedQuestions, known, { node: 'controller1', topology }, nonce)
+  const { text } = buildPulse(recordedQueries, known, { node: 'controller1', topology }, nonce)
 
   it('writes to no file', () => {
     const targets = [...text.matchAll(/>\s*("?[/$][^\s;|)]*)/g)].map(([, target]) => target)
     expect(new Set(targets)).toEqual(new Set(['/dev/null']))
   })
 
-  it('bounds every question to a daemon in time', () => {
+  it('bounds every query to a daemon in time', () => {
     for (const program of [
       'corosync-quorumtool',
       'corosync-cfgtool',

@@ -5,7 +5,7 @@ import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
 import { eventsBetween } from '../../../src/lab/live/live-events.ts'
 import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
-import { questions, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
+import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { asciiInPlace, paintFor } from '../../../src/terminal/paint.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
@@ -248,7 +248,7 @@ const nodeOf = (node: NodeName): fc.Arbitrary<LiveNode> => {
     .record({
       parts: fc.record(
         Object.fromEntries(
-          questions.map(({ id }) => [
+          queries.map(({ id }) => [
             id,
             fc.constantFrom<Printed>(...(troubles[id] ?? []), { text: '', exitCode: 124 }, { text: 'x' })
           ])

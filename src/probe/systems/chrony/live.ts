@@ -25,7 +25,7 @@ export const chronyLive = defineLive({
   rank: 9,
   units: ['chrony'],
   processes: ['chronyd'],
-  questions: { tracking: { every: 4, calm: 5, script: `${limit} chronyc -N -c -m tracking`, read } },
+  queries: { tracking: { every: 4, calm: 5, script: `${limit} chronyc -N -c -m tracking`, read } },
   cell: ({ tracking }) => {
     if (tracking === undefined) return 'unclear'
     const { reference, controller, synchronised } = tracking

@@ -7,15 +7,7 @@ import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import {
-  defineProbe,
-  linesLike,
-  linesOf,
-  notUnderstood,
-  readIfAsked,
-  type SectionOutput,
-  timedOut
-} from '../../probe.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood, readIfRun, type SectionOutput, timedOut } from '../../probe.ts'
 import {
   type ConfiguredNode,
   type CorosyncConfiguration,
@@ -225,7 +217,7 @@ export const corosync = defineProbe({
     const unit = readUnit(sections.unit)
     const states = readStates(sections.processes, /^corosync$/)
     const key = readKey(sections.key)
-    const log = readIfAsked(sections.log, readLog, [])
+    const log = readIfRun(sections.log, readLog, [])
     if (!version || !unit || !states || !key || !log || sections.file.exitCode > 1) return notUnderstood
     const suspended = states.some(isStopped)
     const running = states.length > 0

@@ -25,7 +25,7 @@ export const corosyncLive = defineLive({
   processes: ['corosync'],
   // Corosync saves the number of each new membership in these files, in binary.
   sign: `for ring in /var/lib/corosync/ringid_*; do read -r number <"$ring"; printf '%d ' "'$number"; done`,
-  questions: {
+  queries: {
     quorum: { every: 1, calm: 5, script: `${limit} corosync-quorumtool -s`, read: readVotes },
     links: { every: 4, calm: 5, script: `${limit} corosync-cfgtool -s`, read: readReached }
   },

@@ -1,7 +1,7 @@
 import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, notUnderstood, readIfAsked } from '../../probe.ts'
+import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
 import { lacksOf, nothingSaved, readGaleraConfiguration, readMembers, readSaved, uuidOf } from './configuration.ts'
 import { galeraFacts } from './facts.ts'
 import { en } from './galera.en.ts'
@@ -62,9 +62,9 @@ export const galera = defineProbe({
     const socketEnabled = readSocketEnabled(sections.socket)
     const sockets = readSockets(sections.listeners)
     const configuration = readGaleraConfiguration(sections.configuration, versionOf(server?.version))
-    const saved = readIfAsked(sections.saved, readSaved, nothingSaved)
+    const saved = readIfRun(sections.saved, readSaved, nothingSaved)
     const peers = readPeers(sections.peers, context)
-    const log = readIfAsked(sections.log, readLog, nothingLogged)
+    const log = readIfRun(sections.log, readLog, nothingLogged)
     const validation = readValidation(sections.validation)
     if (!server || !processes || !unit || !sockets || !configuration || !saved || !peers || !log) return notUnderstood
     if (socketEnabled === undefined) return notUnderstood

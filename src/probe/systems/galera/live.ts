@@ -4,7 +4,7 @@ import { bad, defineLive, good, type PhraseOf, warning } from '../../live/live-s
 import type { SectionOutput } from '../../probe.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
-import { askGaleraStatus, clusterWords, readGaleraStatus, readState, readValues } from './status.ts'
+import { clusterWords, queryGaleraStatus, readGaleraStatus, readState, readValues } from './status.ts'
 
 const read = (section: SectionOutput) => {
   const { word, values } = readGaleraStatus(section)
@@ -28,11 +28,11 @@ export const galeraLive = defineLive({
   rank: 3,
   units: ['mariadb', 'mysql'],
   processes: ['mariadbd', 'mysqld'],
-  questions: {
+  queries: {
     status: {
       every: 2,
       calm: 3,
-      script: askGaleraStatus(
+      script: queryGaleraStatus(
         [
           'wsrep_ready',
           'wsrep_cluster_status',

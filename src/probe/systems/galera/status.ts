@@ -22,7 +22,7 @@ export const stateWords = ['Initialized', 'Joining', 'Joined', 'Synced', 'Donor/
 const asTable = '--connect-timeout=1 -N -B'
 
 /** Shell text that asks for some status variables, for `readGaleraStatus`. `limit` is a command that limits the time. */
-export const askGaleraStatus = (names: readonly string[], limit: string): string =>
+export const queryGaleraStatus = (names: readonly string[], limit: string): string =>
   `client='mariadb --skip-ssl'; command -v mariadb >/dev/null || client=mysql
 HOME=/root ${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN ("${names.join('", "')}"); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
 

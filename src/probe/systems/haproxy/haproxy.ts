@@ -2,7 +2,7 @@ import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { readUnit } from '../../debian/systemd.ts'
-import { defineProbe, notUnderstood, readIfAsked } from '../../probe.ts'
+import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
 import { readClients } from './clients.ts'
 import { readHaproxyConfiguration } from './configuration.ts'
 import { isAtVip, serviceAt, writtenApiFacts, writtenFacts } from './configured.ts'
@@ -99,8 +99,8 @@ export const haproxy = defineProbe({
         uptime: state?.uptime,
         ...runningFacts(state, servers, database, context),
         ...runningApiFacts(state, apiServers, api, context),
-        remarks: readIfAsked(sections.remarks, readRemarks, undefined),
-        firstAlert: readIfAsked(sections.journal, firstAlert, undefined),
+        remarks: readIfRun(sections.remarks, readRemarks, undefined),
+        firstAlert: readIfRun(sections.journal, firstAlert, undefined),
         ...choiceFacts(state, servers, database, context),
         ...limitFacts(state, servers, database, configuration.maxConnections),
         strayClients: strayClients(readClients(sections.clients, context), servers, database, context),

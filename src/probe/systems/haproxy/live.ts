@@ -8,7 +8,7 @@ import { findSocket } from './socket.ts'
 import { isUp, readHaproxyState, servingOf } from './stats.ts'
 
 /** Asks the running HAProxy for its state. The socket of Debian's configuration is found without starting a program. */
-const askState = words(
+const queryState = words(
   'socket=/run/haproxy/admin.sock; [ -S $socket ] || socket=$(',
   findSocket,
   `)\n${limit} socat -t 1 - "UNIX-CONNECT:$socket" <<END\nshow info;show stat\nEND`
@@ -31,7 +31,7 @@ export const haproxyLive = defineLive({
   rank: 6,
   units: ['haproxy'],
   processes: ['haproxy'],
-  questions: { servers: { every: 2, calm: 3, script: askState, read } },
+  queries: { servers: { every: 2, calm: 3, script: queryState, read } },
   cell: ({ servers = [] }) => {
     const up = servers.filter((server) => server.up).length
     const text = { key: 'servers', count: `${up}/${servers.length}` } as const

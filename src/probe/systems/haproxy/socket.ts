@@ -13,13 +13,13 @@ export const readState = ({
   output,
   exitCode
 }: SectionOutput): { readonly state: HaproxyState | undefined; readonly word: (typeof socketWords)[number] } => {
-  const { said = '', end } = /^(?<said>[\s\S]*)^end (?<end>\d{1,3})\s*$/m.exec(output)?.groups ?? {}
-  const state = end === '0' ? readHaproxyState(said) : undefined
+  const { received = '', end } = /^(?<received>[\s\S]*)^end (?<end>\d{1,3})\s*$/m.exec(output)?.groups ?? {}
+  const state = end === '0' ? readHaproxyState(received) : undefined
   if (state !== undefined) return { state, word: 'answered' }
   if (exitCode === 3) return { state, word: 'not-configured' }
   if (exitCode === 4) return { state, word: 'absent' }
-  if (end === '124' || end === '137' || (end !== undefined && said === '')) return { state, word: 'silent' }
-  return { state, word: /refused/i.test(said) ? 'refused' : 'not-understood' }
+  if (end === '124' || end === '137' || (end !== undefined && received === '')) return { state, word: 'silent' }
+  return { state, word: /refused/i.test(received) ? 'refused' : 'not-understood' }
 }
 
 /** Of about 200 columns: proxy, server, status, backup, and the result of the last health check. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
-import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
 import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
 import { zhCN } from './host.zh-CN.ts'
@@ -98,12 +98,12 @@ export const host = defineProbe({
   parse: (sections, { node, topology }) => {
     const identity = readIdentity(sections.identity)
     const addresses = readAddresses(sections.addresses)
-    const links = readIfAsked(sections.links, readLinks, 'unasked')
-    const names = readIfAsked(sections.names, readNames, 'unasked')
-    const services = readIfAsked(sections.services, readServices, {})
-    const units = readIfAsked(sections.units, readUnits, {})
-    const memory = readIfAsked(sections.memory, readMemory, {})
-    const disk = readIfAsked(sections.disk, readDisk, {})
+    const links = readIfRun(sections.links, readLinks, 'unasked')
+    const names = readIfRun(sections.names, readNames, 'unasked')
+    const services = readIfRun(sections.services, readServices, {})
+    const units = readIfRun(sections.units, readUnits, {})
+    const memory = readIfRun(sections.memory, readMemory, {})
+    const disk = readIfRun(sections.disk, readDisk, {})
     if (!identity || !addresses || !links || !names || !services || !units || !memory || !disk) return notUnderstood
     return {
       kind: 'known',
@@ -117,7 +117,7 @@ export const host = defineProbe({
         ...services,
         ...memory,
         ...disk,
-        ...readIfAsked(sections.firewall, (section) => readFirewall(section, prefixOf(topology)), {})
+        ...readIfRun(sections.firewall, (section) => readFirewall(section, prefixOf(topology)), {})
       }
     }
   }

@@ -9,5 +9,5 @@ export const keepalivedLive = defineLive({
   units: ['keepalived'],
   processes: ['keepalived'],
   movesVip: true,
-  questions: {}
+  queries: {}
 })

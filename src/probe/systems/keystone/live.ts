@@ -10,5 +10,5 @@ export const keystoneLive = defineLive({
   units: ['keystone'],
   processes: ['uwsgi_python3', 'uwsgi_python311', 'uwsgi_python313'],
   argument: '/etc/keystone/keystone-uwsgi.ini',
-  questions: {}
+  queries: {}
 })

@@ -8,5 +8,5 @@ export const memcachedLive = defineLive({
   rank: 10,
   units: ['memcached'],
   processes: ['memcached'],
-  questions: {}
+  queries: {}
 })

@@ -128,12 +128,12 @@ export const pacemakerLive = defineLive({
   movesVip: true,
   // The number of the last saved configuration; it includes which members are on standby.
   sign: 'read -r version </var/lib/pacemaker/cib/cib.last; printf %s "$version"',
-  questions: { cluster: { every: 4, calm: 5, script: `${limit} crm_mon --output-as=xml`, read } },
+  queries: { cluster: { every: 4, calm: 5, script: `${limit} crm_mon --output-as=xml`, read } },
   answers: ({ cluster }) => cluster?.kind === 'member',
   cell: ({ cluster }, node) =>
     cluster?.kind === 'member' ? memberCell(cluster, node) : bad({ key: 'member', state: 'apart' }),
   cluster: {
-    question: 'cluster',
+    query: 'cluster',
     view: ({ cluster }) => (cluster?.kind === 'member' ? cluster : undefined),
     isQuorate: ({ quorate }: Cluster) => quorate,
     cell: memberCell,

@@ -5,7 +5,7 @@ import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesLike, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import { logClock, readLog } from '../corosync/log.ts'
 import {
@@ -236,8 +236,8 @@ export const pacemaker = defineProbe({
     if (version?.installed === false) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const processes = readStates(sections.processes, /^pacemaker/)
-    const log = readIfAsked(sections.log, readLog, [])
-    const addresses = readIfAsked(sections.addresses, readAddresses, [])
+    const log = readIfRun(sections.log, readLog, [])
+    const addresses = readIfRun(sections.addresses, readAddresses, [])
     if (!version || !unit || !processes || !log || !addresses) return notUnderstood
     const suspended = processes.filter(isStopped).map(({ name }) => name)
     const status = readCrmMon(sections.cluster.output)

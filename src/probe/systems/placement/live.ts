@@ -10,5 +10,5 @@ export const placementLive = defineLive({
   units: ['placement-api'],
   processes: ['uwsgi_python3', 'uwsgi_python311', 'uwsgi_python313'],
   argument: '/etc/placement/placement-api-uwsgi.ini',
-  questions: {}
+  queries: {}
 })

@@ -8,5 +8,5 @@ export const prometheusLive = defineLive({
   rank: 13,
   units: ['prometheus'],
   processes: ['prometheus'],
-  questions: {}
+  queries: {}
 })

@@ -12,13 +12,13 @@ const evaluate = (file: string, timeLimit: string, ...urls: readonly string[]): 
 }
 
 /** The steps that ask the broker for all facts. The passwords in `$urls` are never printed. */
-export const askBroker = {
+export const queryBroker = {
   before: words('urls=$(', script('systems/rabbitmq/transport-urls.pl', ...serviceFiles), ')'),
   command: evaluate('facts', 'timeout -k 1 3', '"$urls"')
 }
 
 /** Asks only for the facts that change when brokers come and go. `limit` is a command that limits the time. */
-export const askBrokerVitals = (limit: string): Shell => evaluate('vitals', limit)
+export const queryBrokerVitals = (limit: string): Shell => evaluate('vitals', limit)
 
 /** Node names, such as `rabbit@controller1`. */
 const nodes = z.array(z.string().max(200)).max(20)
@@ -115,7 +115,7 @@ const readAnswer = <T>({ output, exitCode }: SectionOutput, schema: z.ZodType<T>
     : undefined
 }
 
-/** Reads the output of `askBroker`; undefined if it is not understood. */
+/** Reads the output of `queryBroker`; undefined if it is not understood. */
 export const readBroker = (section: SectionOutput): BrokerAnswer | undefined => readAnswer(section, broker)
 
 const vitalsOfBroker = broker.pick({
@@ -127,7 +127,7 @@ const vitalsOfBroker = broker.pick({
   alarms: true
 })
 
-/** Reads the output of `askBrokerVitals`; undefined if it is not understood. */
+/** Reads the output of `queryBrokerVitals`; undefined if it is not understood. */
 export const readBrokerVitals = (section: SectionOutput): BrokerAnswer<z.infer<typeof vitalsOfBroker>> | undefined =>
   readAnswer(section, vitalsOfBroker)
 

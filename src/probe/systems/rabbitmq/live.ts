@@ -3,7 +3,7 @@ import { nodeNames } from '../../../topology.ts'
 import { limit, safeName } from '../../live/limits.ts'
 import { bad, defineLive, good, type PhraseOf, warning } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
-import { askBrokerVitals, readBrokerVitals } from './broker.ts'
+import { queryBrokerVitals, readBrokerVitals } from './broker.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
 
@@ -31,7 +31,7 @@ export const rabbitmqLive = defineLive({
   // RabbitMQ's commands have the same process name.
   processes: ['beam.smp'],
   argument: 'boot',
-  questions: { broker: { every: 4, calm: 5, script: askBrokerVitals(limit), read } },
+  queries: { broker: { every: 4, calm: 5, script: queryBrokerVitals(limit), read } },
   answers: ({ broker }) => broker?.kind === 'answers',
   cell: ({ broker }) => {
     if (broker?.kind !== 'answers') return 'refuses'

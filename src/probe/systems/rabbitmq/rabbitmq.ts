@@ -3,7 +3,7 @@ import { readPackage } from '../../debian/packages.ts'
 import { isStopped } from '../../debian/processes.ts'
 import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, notUnderstood, readIfAsked } from '../../probe.ts'
+import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
 import { distributionPort, loginBarriers, readBroker } from './broker.ts'
 import { rabbitmqFacts } from './facts.ts'
 import { rabbitmqLive } from './live.ts'
@@ -54,10 +54,10 @@ export const rabbitmq = defineProbe({
     const sockets = readSockets(sections.listeners)
     const cookie = readCookie(sections.cookie)
     const answer = readBroker(sections.broker)
-    const neighbours = readIfAsked(sections.neighbours, readNeighbours, noNeighbours)
+    const neighbours = readIfRun(sections.neighbours, readNeighbours, noNeighbours)
     const log =
       unit &&
-      readIfAsked(sections.log, (text) => readLog(text, relevantSeconds(unit), startedAgo(unit)), {
+      readIfRun(sections.log, (text) => readLog(text, relevantSeconds(unit), startedAgo(unit)), {
         problems: [],
         startErrors: []
       })

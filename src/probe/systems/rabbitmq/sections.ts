@@ -7,7 +7,7 @@ import { socketsSection } from '../../debian/sockets.ts'
 import { unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
 import { script } from '../../shell.ts'
-import { askBroker, distributionPort } from './broker.ts'
+import { distributionPort, queryBroker } from './broker.ts'
 import { logSection } from './log.ts'
 import { serviceSection } from './services.ts'
 import { amqpPort } from './transport.ts'
@@ -36,7 +36,7 @@ done 2>/dev/null`
   },
   files: { explains: true, command: script('systems/rabbitmq/describe-files.sh') },
   listeners: socketsSection([epmdPort, amqpPort, distributionPort]),
-  broker: { ...askBroker, excerpt: (output) => output.replaceAll(/,(?="[a-z]+":)/gi, '\n').slice(0, 8000) },
+  broker: { ...queryBroker, excerpt: (output) => output.replaceAll(/,(?="[a-z]+":)/gi, '\n').slice(0, 8000) },
   log: logSection,
   service: serviceSection,
   neighbours: {

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { maskCib } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
-import { defineProbe, linesOf, notUnderstood, readIfAsked, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import {
   disabledScripts,
@@ -149,7 +149,7 @@ export const vip = defineProbe({
         colocation: resource?.colocation ?? 'none',
         startOrder: resource?.startOrder ?? 'none',
         tracked: [...keepalived.tracked],
-        remarks: readIfAsked(
+        remarks: readIfRun(
           sections.remarks,
           (section) => readRemarks(section, context.node, resource?.ids ?? []),
           undefined
@@ -179,17 +179,17 @@ const answerSigns: readonly (readonly [RegExp, (typeof answerWords)[number]])[] 
 ]
 
 const readAnswer = ({ output }: SectionOutput): (typeof answerWords)[number] | undefined => {
-  const { said, end } = /^(?<said>[\s\S]*?)\nend (?<end>\d{1,3})\s*$/.exec(output)?.groups ?? {}
-  if (said === undefined || end === undefined) return output.startsWith('No route') ? 'unreachable' : undefined
+  const { received, end } = /^(?<received>[\s\S]*?)\nend (?<end>\d{1,3})\s*$/.exec(output)?.groups ?? {}
+  if (received === undefined || end === undefined) return output.startsWith('No route') ? 'unreachable' : undefined
   const tooLate = end === '124' || end === '137'
-  if (!said.startsWith('connected\n')) {
-    return answerSigns.find(([sign]) => sign.test(said))?.[1] ?? (tooLate ? 'timed-out' : undefined)
+  if (!received.startsWith('connected\n')) {
+    return answerSigns.find(([sign]) => sign.test(received))?.[1] ?? (tooLate ? 'timed-out' : undefined)
   }
-  const heard = said.slice('connected\n'.length)
-  if (greeting.test(heard)) return 'greeted'
-  if (refusal.test(heard)) return 'turned-away'
+  const response = received.slice('connected\n'.length)
+  if (greeting.test(response)) return 'greeted'
+  if (refusal.test(response)) return 'turned-away'
   // A connection that was closed in the middle of a packet gave no answer.
-  if (heard.trim() === '' || /reset by peer|broken pipe/i.test(heard)) return tooLate ? 'silent' : 'closed'
+  if (response.trim() === '' || /reset by peer|broken pipe/i.test(response)) return tooLate ? 'silent' : 'closed'
   return 'other'
 }
 

@@ -84,11 +84,11 @@ describe.runIf(canRunProbes)('an NTP request', { timeout: 30_000 }, () => {
     for (const socket of sockets.splice(0)) socket.close()
   })
 
-  const serve = async (address: string, port: number, reply: ((question: Buffer) => Buffer) | undefined) => {
+  const serve = async (address: string, port: number, reply: ((query: Buffer) => Buffer) | undefined) => {
     const socket = createSocket('udp4')
     sockets.push(socket)
-    socket.on('message', (question, from) => {
-      if (reply !== undefined) socket.send(reply(question), from.port, from.address)
+    socket.on('message', (query, from) => {
+      if (reply !== undefined) socket.send(reply(query), from.port, from.address)
     })
     socket.bind(port, address)
     await once(socket, 'listening')
@@ -102,9 +102,9 @@ describe.runIf(canRunProbes)('an NTP request', { timeout: 30_000 }, () => {
     )
 
   it('distinguishes a time, a refusal and silence, and waits for all servers at once', async () => {
-    const questions: Buffer[] = []
-    const right = await serve('127.0.0.1', 0, (question) => {
-      questions.push(question)
+    const queries: Buffer[] = []
+    const right = await serve('127.0.0.1', 0, (query) => {
+      queries.push(query)
       return answer(Date.now() / 1000)
     })
     const silent = await serve('127.0.0.2', 0, undefined)
@@ -114,7 +114,7 @@ describe.runIf(canRunProbes)('an NTP request', { timeout: 30_000 }, () => {
     const answers = readNtpAnswers(await asked(servers), servers)
     expect(servers.map((server) => answers?.(server).word)).toEqual(['silent', 'answers', 'refused', 'silent'])
     expect(Math.abs(answers?.(right).ahead ?? Number.NaN)).toBeLessThan(5000)
-    expect(questions.map((question) => [question.length, question[0]])).toEqual([[48, 0x23]])
+    expect(queries.map((query) => [query.length, query[0]])).toEqual([[48, 0x23]])
   })
 
   it('limits the length of the answer', async () => {

@@ -75,8 +75,11 @@ describe('the answer at the VIP', () => {
     ['bash: connect: Connection refused\nbash: line 1: /dev/tcp/10.99.0.10/3306: Connection refused', 1, 'refused'],
     ['bash: connect: No route to host', 1, 'unreachable'],
     ['', 124, 'timed-out']
-  ])('«%s» (%d) is %s', (said, code, word) => {
-    expect(having('vip.answer', `${said}\nend ${code}\n`)).toMatchObject({ answer: word, answers: word === 'greeted' })
+  ])('«%s» (%d) is %s', (received, code, word) => {
+    expect(having('vip.answer', `${received}\nend ${code}\n`)).toMatchObject({
+      answer: word,
+      answers: word === 'greeted'
+    })
   })
 
   it('is unknown if it was cut off', () => {
@@ -106,17 +109,17 @@ describe.runIf(canRunProbes)('a connection to the VIP', { timeout: 30_000 }, () 
   })
 
   it('sends a user name and waits for the answer', async () => {
-    let heard = ''
+    let response = ''
     await asked((socket) => {
       socket.write(greeting)
       socket.once('data', (data) => {
-        heard = data.toString('latin1')
+        response = data.toString('latin1')
         socket.end('refused')
       })
     })
-    expect(heard).toContain('quorate-probe\0')
+    expect(response).toContain('quorate-probe\0')
     // The length in the header is that of the rest.
-    expect(heard.charCodeAt(0)).toBe(heard.length - 4)
+    expect(response.charCodeAt(0)).toBe(response.length - 4)
   })
 })
 
