@@ -14,13 +14,13 @@ import { type LiveNodes, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { nowhere } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
-import type { Pulse } from '../../src/probe/live/sample.ts'
+import type { Sample } from '../../src/probe/live/sample.ts'
 import { rootFolder } from '../../src/root.ts'
 import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import type { NodeName } from '../../src/topology.ts'
 import { openUi } from '../../src/tui/open.tsx'
-import { galeraText, pulseFor } from '../probe/live/recorded.ts'
+import { galeraText, sampleFor } from '../probe/live/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
 
 /** The memory use after some time, in megabytes. */
@@ -144,23 +144,23 @@ const forNodes = <T>(call: (node: NodeName) => T): Record<NodeName, T> => ({
 const outcomes: readonly Outcome[] = ['fail', 'fail', 'fail', 'pass', 'fail', 'not-yet', 'error', 'blocked']
 
 const parts = { 'galera.status': { text: galeraText('partition-minority.controller3') } }
-const solved = forNodes((node) => pulseFor(node))
+const solved = forNodes((node) => sampleFor(node))
 /** The states of the cluster, one after the other. */
-const situations: readonly Readonly<Record<NodeName, Pulse | undefined>>[] = [
+const situations: readonly Readonly<Record<NodeName, Sample | undefined>>[] = [
   solved,
-  { ...solved, controller1: pulseFor('controller1', {}, { without: ['haproxy'] }) },
-  { ...solved, controller3: pulseFor('controller3', parts, { cut: ['eth1'] }) },
+  { ...solved, controller1: sampleFor('controller1', {}, { without: ['haproxy'] }) },
+  { ...solved, controller3: sampleFor('controller3', parts, { cut: ['eth1'] }) },
   { ...solved, controller2: undefined }
 ]
 
 /** Another situation every ten seconds. */
 const nodesAt = (time: number): LiveNodes => {
-  const pulses = situations[Math.floor(time / 10) % situations.length] ?? solved
+  const samples = situations[Math.floor(time / 10) % situations.length] ?? solved
   return forNodes((node) => {
-    const pulse = pulses[node]
-    return pulse === undefined
-      ? { kind: 'silent', since: time, machine: 'stopped', pulse: solved[node] }
-      : { kind: 'answering', pulse, askedAt: new Map() }
+    const sample = samples[node]
+    return sample === undefined
+      ? { kind: 'silent', since: time, machine: 'stopped', sample: solved[node] }
+      : { kind: 'answering', sample, askedAt: new Map() }
   })
 }
 

@@ -4,7 +4,14 @@ import { type Findings, mainFinding, understood } from '../../probe/live/sample.
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import { nodeNames } from '../../topology.ts'
 import type { Change, LiveEvent, ServiceWord } from './change.ts'
-import { clusterView, type LiveNode, type LiveNodes, type LiveSnapshot, pulseOf, vipHolders } from './live-snapshot.ts'
+import {
+  clusterView,
+  findSample,
+  type LiveNode,
+  type LiveNodes,
+  type LiveSnapshot,
+  vipHolders
+} from './live-snapshot.ts'
 
 /** Maximum number of events that are kept. */
 export const maxEvents = 50
@@ -96,14 +103,14 @@ const changesOf = (before: LiveNode, after: LiveNode): readonly Change[] => {
     }
     return before.kind === 'answering' ? [{ kind: 'answers', answers: false }] : []
   }
-  const last = before.kind === 'unseen' ? undefined : before.pulse
+  const last = before.kind === 'unseen' ? undefined : before.sample
   const back: Change[] = before.kind === 'silent' ? [{ kind: 'answers', answers: true }] : []
   if (last === undefined) return back
-  if (last.machine.bootedAt !== after.pulse.machine.bootedAt) return [{ kind: 'booted' }]
+  if (last.machine.bootedAt !== after.sample.machine.bootedAt) return [{ kind: 'booted' }]
   return [
     ...back,
-    ...changesOfMachine(last.machine, after.pulse.machine),
-    ...changesOfFindings(last.findings, after.pulse.findings)
+    ...changesOfMachine(last.machine, after.sample.machine),
+    ...changesOfFindings(last.findings, after.sample.findings)
   ]
 }
 
@@ -151,7 +158,7 @@ const changesOfReport = (system: SystemId, before: Findings, after: Findings): r
 const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
   const [from, to] = [vipHolders(before), vipHolders(after)]
   // Its place is unknown before the first answer, and while an answer cannot be read.
-  const isFirst = nodeNames.some((name) => before[name].kind === 'unseen' && pulseOf(after[name])?.machine.holdsVip)
+  const isFirst = nodeNames.some((name) => before[name].kind === 'unseen' && findSample(after[name])?.machine.holdsVip)
   if (isFirst || from.some((name) => after[name].kind === 'unseen') || isDeepStrictEqual(from, to)) return []
   return [{ nodes: to.length > 0 ? to : from, change: { kind: 'vip', from, to } }]
 }

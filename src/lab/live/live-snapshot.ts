@@ -3,7 +3,7 @@ import type { KnownState } from '../../engine/engine.ts'
 import type { QuorateError } from '../../errors.ts'
 import type { Page } from '../../host-services/pages.ts'
 import type { PowerAction } from '../../host-services/power.ts'
-import { type Pulse, understood } from '../../probe/live/sample.ts'
+import { type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, queries, type SystemId } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { LiveEvent } from './change.ts'
@@ -15,17 +15,17 @@ export type LiveNode =
   /** `askedAt`: the time of the last answer to each query. */
   | {
       readonly kind: 'answering'
-      readonly pulse: Pulse
+      readonly sample: Sample
       readonly askedAt: ReadonlyMap<string, number>
     }
-  /** It does not answer. `machine` is the state that the engine reports, and `pulse` is the last answer. */
+  /** It does not answer. `machine` is the state that the engine reports, and `sample` is the last answer. */
   | {
       readonly kind: 'silent'
       readonly since: number
       readonly machine: KnownState | undefined
       /** It is frozen because a snapshot is being saved. */
       readonly isSaving?: true
-      readonly pulse: Pulse | undefined
+      readonly sample: Sample | undefined
     }
 
 /** The controllers at a moment. */
@@ -56,15 +56,15 @@ export const noNodes: LiveNodes = {
 export const noSnapshot: LiveSnapshot = { at: 0, nodes: noNodes, fencing: [], events: [] }
 
 /** The answer of a controller; undefined while it is silent. */
-export const pulseOf = (node: LiveNode): Pulse | undefined => (node.kind === 'answering' ? node.pulse : undefined)
+export const findSample = (node: LiveNode): Sample | undefined => (node.kind === 'answering' ? node.sample : undefined)
 
 /** Controllers with the virtual address. A silent one keeps it until another one has it. */
 export const vipHolders = (nodes: LiveNodes): readonly NodeName[] => {
-  const having = nodeNames.filter((name) => pulseOf(nodes[name])?.machine.holdsVip)
+  const having = nodeNames.filter((name) => findSample(nodes[name])?.machine.holdsVip)
   if (having.length > 0) return having
   return nodeNames.filter((name) => {
     const node = nodes[name]
-    return node.kind === 'silent' && node.pulse?.machine.holdsVip === true
+    return node.kind === 'silent' && node.sample?.machine.holdsVip === true
   })
 }
 
@@ -75,7 +75,7 @@ export const clusterView = (system: SystemId, nodes: LiveNodes): object | undefi
   const views = nodeNames.flatMap((name) => {
     const node = nodes[name]
     if (node.kind !== 'answering') return []
-    const view = cluster.view(understood(node.pulse.findings[system]))
+    const view = cluster.view(understood(node.sample.findings[system]))
     return view === undefined ? [] : [{ view, at: node.askedAt.get(`${system}.${cluster.query}`) ?? 0 }]
   })
   const newest = views.toSorted((a, b) => b.at - a.at)
@@ -85,7 +85,7 @@ export const clusterView = (system: SystemId, nodes: LiveNodes): object | undefi
 const essence = (node: LiveNode): unknown => {
   if (node.kind === 'unseen') return node.kind
   if (node.kind === 'silent') return node.machine ?? node.kind
-  const { machine, findings } = node.pulse
+  const { machine, findings } = node.sample
   return [{ ...machine, known: undefined }, findings]
 }
 
@@ -93,7 +93,7 @@ const essence = (node: LiveNode): unknown => {
  * Whether something changed that may concern other controllers, too. That a daemon answers late, or again, is no such news:
  * a busy host would get even busier by more queries.
  */
-export const hasNews = (before: Pulse, after: Pulse): boolean =>
+export const hasNews = (before: Sample, after: Sample): boolean =>
   JSON.stringify({ ...before.machine, known: undefined }) !== JSON.stringify({ ...after.machine, known: undefined }) ||
   queries.some(({ system, name }) => {
     const [was, is] = [before.findings[system][name], after.findings[system][name]]

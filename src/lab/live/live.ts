@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { defect, messageOf } from '../../errors.ts'
 import type { PowerAction } from '../../host-services/power.ts'
-import { buildPulse, type Pulse, readPulse } from '../../probe/live/sample.ts'
+import { buildSampleScript, readSample, type Sample } from '../../probe/live/sample.ts'
 import { liveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readFencing } from '../host-services/fencing.ts'
@@ -147,7 +147,7 @@ export class LiveCluster {
       await this.#ask(name, connection)
       const isNew =
         connection.node.kind === 'answering' &&
-        this.#due(connection, connection.node.pulse).some(({ id }) => !connection.askedAt.has(id))
+        this.#due(connection, connection.node.sample).some(({ id }) => !connection.askedAt.has(id))
       // After the first sign of a change the daemons are asked without a pause.
       const isUrgent = connection.isHurried && !wasHurried
       if (!isNew && !isUrgent) await this.#rest(begun)
@@ -176,11 +176,11 @@ export class LiveCluster {
     const timer = setTimeout(() => setImmediate(() => isOwed && this.#fallSilent(connection)), owed)
     try {
       const wasOpen = connection.channel !== undefined
-      let pulse = await this.#pulse(name, connection)
+      let sample = await this.#sample(name, connection)
       // A reboot or a restored snapshot has closed the channel: try a new one, once.
       const isClosed = wasOpen && connection.channel === undefined && !this.#isOver
-      if (pulse === undefined && isClosed) pulse = await this.#pulse(name, connection)
-      if (pulse !== undefined) this.#hear(connection, pulse)
+      if (sample === undefined && isClosed) sample = await this.#sample(name, connection)
+      if (sample !== undefined) this.#hear(connection, sample)
       else if (connection.channel === undefined || Date.now() - connection.answeredAt >= silentAfter)
         this.#fallSilent(connection)
     } catch (error) {
@@ -196,7 +196,7 @@ export class LiveCluster {
   }
 
   /** Asks once; undefined without an answer that can be understood. Then the channel may be gone. */
-  async #pulse(name: NodeName, connection: Connection): Promise<Pulse | undefined> {
+  async #sample(name: NodeName, connection: Connection): Promise<Sample | undefined> {
     const { controllers } = this.#options
     if (connection.channel === undefined) {
       // An error of the engine is no answer either.
@@ -206,7 +206,7 @@ export class LiveCluster {
       if (connection.channel === undefined) return undefined
     }
     const now = Date.now()
-    const last = connection.node.kind === 'answering' ? connection.node.pulse : undefined
+    const last = connection.node.kind === 'answering' ? connection.node.sample : undefined
     const asked = last === undefined ? [] : this.#due(connection, last)
     const isMissing = systemIds.some((id) => last?.machine.services[id].kind === 'stopped')
     const pause = searchEvery[isMissing || this.#isUnsettled ? 'missing' : 'complete']
@@ -214,7 +214,7 @@ export class LiveCluster {
     const known = isSearch ? undefined : last?.machine.known
     connection.isHurried = false
     const context = { node: name, topology: controllers.identity.topology }
-    const script = buildPulse(asked, known, context, randomBytes(16).toString('hex'))
+    const script = buildSampleScript(asked, known, context, randomBytes(16).toString('hex'))
     for (const { id } of asked) connection.askedAt.set(id, now)
     const answer = await connection.channel
       .ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes })
@@ -224,11 +224,11 @@ export class LiveCluster {
       return undefined
     }
     if (isSearch) connection.processesAt = now
-    return readPulse(script, answer.text, last)
+    return readSample(script, answer.text, last)
   }
 
   /** The queries that are due, the most urgent first. */
-  #due(connection: Connection, { machine }: Pulse): readonly SystemQuery[] {
+  #due(connection: Connection, { machine }: Sample): readonly SystemQuery[] {
     const now = Date.now()
     const due = queries
       .flatMap((query) => {
@@ -255,13 +255,13 @@ export class LiveCluster {
     return own === Math.min(...all) ? Math.max(...all) + pause : Number.POSITIVE_INFINITY
   }
 
-  #hear(connection: Connection, pulse: Pulse): void {
+  #hear(connection: Connection, sample: Sample): void {
     if (this.#isOver) return
     const before = connection.node
-    connection.node = { kind: 'answering', pulse, askedAt: new Map(connection.askedAt) }
+    connection.node = { kind: 'answering', sample, askedAt: new Map(connection.askedAt) }
     connection.answeredAt = Date.now()
     // A change on one controller may be seen by all.
-    if (before.kind === 'answering' && hasNews(before.pulse, pulse)) this.#hurry()
+    if (before.kind === 'answering' && hasNews(before.sample, sample)) this.#hurry()
     this.#gather()
   }
 
@@ -283,8 +283,8 @@ export class LiveCluster {
 
   #fallSilent(connection: Connection): void {
     if (this.#isOver || connection.node.kind === 'silent') return
-    const pulse = connection.node.kind === 'answering' ? connection.node.pulse : undefined
-    connection.node = { kind: 'silent', since: Date.now(), machine: undefined, pulse }
+    const sample = connection.node.kind === 'answering' ? connection.node.sample : undefined
+    connection.node = { kind: 'silent', since: Date.now(), machine: undefined, sample }
     connection.askedAt.clear()
     connection.processesAt = 0
     this.#hurry()
@@ -308,8 +308,8 @@ export class LiveCluster {
       const connection = this.#connections[name]
       if (connection.node.kind !== 'silent') continue
       const state = stateOf(name)
-      const { since, pulse } = connection.node
-      const known = { kind: 'silent', since, pulse, machine: state === 'unknown' ? undefined : state } as const
+      const { since, sample } = connection.node
+      const known = { kind: 'silent', since, sample, machine: state === 'unknown' ? undefined : state } as const
       connection.node = state === 'frozen' && isSaving ? { ...known, isSaving } : known
     }
     this.#gather()

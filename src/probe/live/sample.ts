@@ -8,7 +8,7 @@ import { type KnownMachine, type Machine, queryMachine, readMachine } from './ma
 import { forSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
 
 /** The script that asks a controller for its state, with everything that is needed to read the output. */
-export interface PulseScript {
+export interface SampleScript {
   readonly text: string
   readonly asked: readonly SystemQuery[]
   readonly context: ProbeContext
@@ -25,7 +25,7 @@ type Finding = object | Unanswered | undefined
 export type Findings = Readonly<Record<SystemId, Readonly<Record<string, Finding>>>>
 
 /** The state of a controller at one moment. */
-export interface Pulse {
+export interface Sample {
   readonly machine: Machine
   /** Daemons that were not asked this time have their former answers. */
   readonly findings: Findings
@@ -63,12 +63,12 @@ const atOnce = (scripts: readonly string[]): string =>
  * Builds the script. It changes nothing, and ends after little more than two seconds, whatever hangs.
  * @param known facts of the last answer that need not be searched for again
  */
-export const buildPulse = (
+export const buildSampleScript = (
   asked: readonly SystemQuery[],
   known: KnownMachine | undefined,
   context: ProbeContext,
   nonce: string
-): PulseScript => {
+): SampleScript => {
   const daemons = asked.map(({ id, script }) => section(nonce, id, sentText(script)))
   return {
     text: [
@@ -87,11 +87,11 @@ export const buildPulse = (
  * Reads the output of the script; undefined without the state of the machine.
  * @param before the last answer, for everything that was not asked this time
  */
-export const readPulse = (
-  { asked, context, nonce }: PulseScript,
+export const readSample = (
+  { asked, context, nonce }: SampleScript,
   output: string,
-  before?: Pulse
-): Pulse | undefined => {
+  before?: Sample
+): Sample | undefined => {
   const { sections } = splitOutput(output, nonce)
   const own = sections.get('machine')
   const machine = own && readMachine(own, context, before?.machine)

@@ -3,7 +3,7 @@ import { isOpen } from '../../lab/host-services/pager.ts'
 import type { LiveEvent } from '../../lab/live/change.ts'
 import { phraseText, systemName } from '../../lab/live/event-words.ts'
 import { doesAnswer } from '../../lab/live/live-events.ts'
-import { clusterView, type LiveNode, type LiveSnapshot, pulseOf, vipHolders } from '../../lab/live/live-snapshot.ts'
+import { clusterView, findSample, type LiveNode, type LiveSnapshot, vipHolders } from '../../lab/live/live-snapshot.ts'
 import {
   bad,
   type Cell as CellOf,
@@ -45,9 +45,9 @@ const machineCell = (node: LiveNode, now: number, { machine, saving }: Language[
 }
 
 const linksCell = (node: LiveNode, { links }: Language['messages']['live']): Cell => {
-  const pulse = pulseOf(node)
-  if (pulse === undefined) return nothing
-  const { management, cluster } = pulse.machine.links
+  const sample = findSample(node)
+  if (sample === undefined) return nothing
+  const { management, cluster } = sample.machine.links
   const which = (word: 'cut' | 'no-address'): keyof typeof links.cut | undefined => {
     if (management === word && cluster === word) return 'both'
     return management === word ? 'management' : cluster === word ? 'cluster' : undefined
@@ -79,23 +79,23 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   const { nodes } = snapshot
   const { answers, services } = language.messages.live
   const { cell, cluster } = liveSystem(system)
-  const pulse = pulseOf(nodes[name])
-  if (pulse === undefined) {
+  const sample = findSample(nodes[name])
+  if (sample === undefined) {
     // The other members report on one that does not answer.
     const view = clusterView(system, nodes)
     return view && cluster ? translated(system, cluster.cell(view, name), language) : nothing
   }
-  const { kind } = pulse.machine.services[system]
+  const { kind } = sample.machine.services[system]
   if (kind === 'absent') return nothing
   if (kind !== 'running') return bad(services[kind])
   if (cell === undefined) return good(services.running)
-  const finding = mainFinding(system, pulse.findings)
+  const finding = mainFinding(system, sample.findings)
   if (finding === undefined) return quiet(answers.waiting)
   if (typeof finding === 'string') return bad(answers[finding])
-  const shown = cell(understood(pulse.findings[system]), name)
+  const shown = cell(understood(sample.findings[system]), name)
   if (shown === 'refuses' && isStarting(system, name, snapshot)) {
     const isAnswered = nodeNames.some((other) => {
-      const findings = pulseOf(nodes[other])?.findings
+      const findings = findSample(nodes[other])?.findings
       return other !== name && findings !== undefined && doesAnswer(system, findings) === true
     })
     return warning(isAnswered ? answers.joining : answers.starting)
@@ -151,7 +151,7 @@ export const tableOf = (snapshot: LiveSnapshot, now: number, language: Language)
   const words = language.messages.live
   const known = nodeNames.flatMap((name) => {
     const node = nodes[name]
-    return node.kind === 'unseen' ? [] : (node.pulse ?? [])
+    return node.kind === 'unseen' ? [] : (node.sample ?? [])
   })
   const present = systemIds.filter((id) => known.some(({ machine }) => machine.services[id].kind !== 'absent'))
   const ofSystems = present.map(

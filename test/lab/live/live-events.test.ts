@@ -4,15 +4,15 @@ import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
 import { eventsBetween, maxEvents, record } from '../../../src/lab/live/live-events.ts'
 import { fingerprint, type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
-import type { Pulse } from '../../../src/probe/live/sample.ts'
+import type { Sample } from '../../../src/probe/live/sample.ts'
 import type { SystemId } from '../../../src/probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
-import { brokerText, clusterText, galeraText, pulseFor, timeText } from '../../probe/live/recorded.ts'
+import { brokerText, clusterText, galeraText, sampleFor, timeText } from '../../probe/live/recorded.ts'
 
 /** `at`: when Pacemaker was asked last. */
-const answering = (pulse: Pulse, at = 1): LiveNode => ({
+const answering = (sample: Sample, at = 1): LiveNode => ({
   kind: 'answering',
-  pulse,
+  sample,
   askedAt: new Map([['pacemaker.cluster', at]])
 })
 
@@ -22,9 +22,9 @@ const snapshotOf = (nodes: Partial<Record<NodeName, LiveNode>>, at = 1000): Live
   ...noSnapshot,
   at,
   nodes: {
-    controller1: answering(pulseFor('controller1')),
-    controller2: answering(pulseFor('controller2')),
-    controller3: answering(pulseFor('controller3')),
+    controller1: answering(sampleFor('controller1')),
+    controller2: answering(sampleFor('controller2')),
+    controller3: answering(sampleFor('controller3')),
     ...nodes
   }
 })
@@ -39,7 +39,7 @@ const silent = (name: NodeName, machine?: 'stopped' | 'frozen' | 'running'): Liv
   kind: 'silent',
   since: 1500,
   machine,
-  pulse: pulseFor(name)
+  sample: sampleFor(name)
 })
 
 describe('what changed between two looks', () => {
@@ -50,7 +50,7 @@ describe('what changed between two looks', () => {
 
   it('is the size, the component and the state of Galera', () => {
     const galera = { text: galeraText('partition-minority.controller3') }
-    expect(changes({ controller3: answering(pulseFor('controller3', { 'galera.status': galera })) })).toEqual([
+    expect(changes({ controller3: answering(sampleFor('controller3', { 'galera.status': galera })) })).toEqual([
       { nodes: ['controller3'], change: report('galera', { key: 'status', status: 'non-Primary' }) },
       { nodes: ['controller3'], change: report('galera', { key: 'size', from: 3, to: 1 }) },
       { nodes: ['controller3'], change: report('galera', { key: 'state', state: 'Initialized' }) }
@@ -59,7 +59,7 @@ describe('what changed between two looks', () => {
 
   it('is quorum and votes', () => {
     const quorum = clusterText('corosync', 'no-quorum-stop', 'controller1', 'quorumtool')
-    expect(changes({ controller1: answering(pulseFor('controller1', { 'corosync.quorum': quorum })) })).toEqual([
+    expect(changes({ controller1: answering(sampleFor('controller1', { 'corosync.quorum': quorum })) })).toEqual([
       { nodes: ['controller1'], change: report('corosync', { key: 'quorumLost' }) },
       { nodes: ['controller1'], change: report('corosync', { key: 'votes', from: 3, to: 1, expected: 3 }) }
     ])
@@ -67,7 +67,7 @@ describe('what changed between two looks', () => {
 
   it('is a network of the cluster', () => {
     const rings = clusterText('corosync', 'two-links-link0-cut', 'controller1', 'cfgtool')
-    const node = answering(pulseFor('controller1', { 'corosync.links': rings }, { cut: ['eth0'] }))
+    const node = answering(sampleFor('controller1', { 'corosync.links': rings }, { cut: ['eth0'] }))
     expect(changes({ controller1: node })).toEqual([
       { nodes: ['controller1'], change: { kind: 'link', network: 'management', state: 'cut' } },
       { nodes: ['controller1'], change: report('corosync', { key: 'link', link: 0, reached: 2, of: 3 }) }
@@ -75,17 +75,17 @@ describe('what changed between two looks', () => {
   })
 
   it('is services that stop or are halted together, and one that is another process', () => {
-    const node = answering(pulseFor('controller2', {}, { without: ['memcached', 'mariadbd'], halted: ['corosync'] }))
+    const node = answering(sampleFor('controller2', {}, { without: ['memcached', 'mariadbd'], halted: ['corosync'] }))
     expect(changes({ controller2: node })).toEqual([
       { nodes: ['controller2'], change: { kind: 'services', state: 'stopped', services: ['memcached', 'galera'] } },
       { nodes: ['controller2'], change: { kind: 'services', state: 'suspended', services: ['corosync'] } }
     ])
-    const restarted = changes({ controller2: answering(pulseFor('controller2', {}, { startedAt: 9_000_000 })) })
+    const restarted = changes({ controller2: answering(sampleFor('controller2', {}, { startedAt: 9_000_000 })) })
     expect(restarted).toMatchObject([{ change: { kind: 'services', state: 'restarted' } }])
   })
 
   it('is a daemon that hangs', () => {
-    const node = answering(pulseFor('controller2', { 'galera.status': { text: '', exitCode: 124 } }))
+    const node = answering(sampleFor('controller2', { 'galera.status': { text: '', exitCode: 124 } }))
     expect(changes({ controller2: node })).toEqual([
       { nodes: ['controller2'], change: { kind: 'daemon', service: 'galera', answers: false } }
     ])
@@ -93,10 +93,10 @@ describe('what changed between two looks', () => {
 
   it('is the state of brokers, and how many run', () => {
     const paused = answering(
-      pulseFor('controller3', { 'rabbitmq.broker': { text: brokerText('paused', 'controller3') } })
+      sampleFor('controller3', { 'rabbitmq.broker': { text: brokerText('paused', 'controller3') } })
     )
     const two = brokerText('solved', 'controller1').replace(/("running":\[[^\]]*),"rabbit@controller3"/, '$1')
-    const left = answering(pulseFor('controller1', { 'rabbitmq.broker': { text: two } }))
+    const left = answering(sampleFor('controller1', { 'rabbitmq.broker': { text: two } }))
     expect(changes({ controller3: paused, controller1: left })).toEqual([
       { nodes: ['controller1'], change: report('rabbitmq', { key: 'nodes', from: 3, to: 2 }) },
       { nodes: ['controller3'], change: report('rabbitmq', { key: 'became', state: 'paused' }) }
@@ -104,7 +104,7 @@ describe('what changed between two looks', () => {
   })
 
   it('is whom the clock follows', () => {
-    const node = answering(pulseFor('controller1', { 'chrony.tracking': { text: timeText.ownClock } }))
+    const node = answering(sampleFor('controller1', { 'chrony.tracking': { text: timeText.ownClock } }))
     expect(changes({ controller1: node })).toEqual([
       { nodes: ['controller1'], change: report('chrony', { key: 'follows', state: 'own-clock' }) }
     ])
@@ -125,13 +125,13 @@ describe('what changed between two looks', () => {
   it('is a controller that answers again, or has booted meanwhile', () => {
     const before = snapshotOf({ controller2: silent('controller2', 'frozen') })
     expect(changes({}, before)).toEqual([{ nodes: ['controller2'], change: { kind: 'answers', answers: true } }])
-    const booted = answering(pulseFor('controller2', {}, { bootedAt: 8_000_000, without: ['mariadbd'] }))
+    const booted = answering(sampleFor('controller2', {}, { bootedAt: 8_000_000, without: ['mariadbd'] }))
     expect(changes({ controller2: booted }, before)).toEqual([{ nodes: ['controller2'], change: { kind: 'booted' } }])
   })
 
   it('is the virtual address, once, however it moves', () => {
-    const gone = answering(pulseFor('controller1', {}, { vip: false }))
-    const there = answering(pulseFor('controller2', {}, { vip: true }))
+    const gone = answering(sampleFor('controller1', {}, { vip: false }))
+    const there = answering(sampleFor('controller2', {}, { vip: true }))
     const vip = (from: readonly NodeName[], to: readonly NodeName[]): Change => ({ kind: 'vip', from, to })
     expect(changes({ controller1: gone, controller2: there })).toEqual([
       { nodes: ['controller2'], change: vip(['controller1'], ['controller2']) }
@@ -149,12 +149,12 @@ describe('what changed between two looks', () => {
   })
 
   it('is what the newest word of a quorate member says of members and resources, once', () => {
-    const standby = pulseFor('controller2', {
+    const standby = sampleFor('controller2', {
       'pacemaker.cluster': clusterText('pacemaker', 'standby', 'controller1', 'crm_mon')
     })
     const before = snapshotOf({
       controller1: answering(
-        pulseFor('controller1', {
+        sampleFor('controller1', {
           'pacemaker.cluster': clusterText('pacemaker', 'healthy-fencing', 'controller1', 'crm_mon')
         })
       )
@@ -168,7 +168,7 @@ describe('what changed between two looks', () => {
       }
     })
     expect(new Set(seen.map(({ change }) => JSON.stringify(change))).size).toBe(seen.length)
-    const minority = pulseFor('controller1', {
+    const minority = sampleFor('controller1', {
       'pacemaker.cluster': clusterText('pacemaker', 'no-quorum-stop', 'controller1', 'crm_mon')
     })
     expect(changes({ controller1: answering(minority, 9) })).toEqual([])
@@ -266,9 +266,9 @@ describe('the fingerprint of the cluster', () => {
     const others = [
       snapshotOf({ controller2: silent('controller2') }),
       snapshotOf({ controller2: silent('controller2', 'stopped') }),
-      snapshotOf({ controller2: answering(pulseFor('controller2', {}, { without: ['memcached'] })) }),
+      snapshotOf({ controller2: answering(sampleFor('controller2', {}, { without: ['memcached'] })) }),
       snapshotOf({
-        controller2: answering(pulseFor('controller2', { 'chrony.tracking': { text: timeText.ownClock } }))
+        controller2: answering(sampleFor('controller2', { 'chrony.tracking': { text: timeText.ownClock } }))
       }),
       {
         ...solved,

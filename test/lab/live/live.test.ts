@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Channel, ChannelAnswer, MachineState } from '../../../src/engine/engine.ts'
 import { LiveCluster } from '../../../src/lab/live/live.ts'
-import { readPulse } from '../../../src/probe/live/sample.ts'
+import { readSample } from '../../../src/probe/live/sample.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
 import { outputOf } from '../../probe/live/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
@@ -122,15 +122,15 @@ describe('the live cluster', () => {
   it('reports a bug of a parser as a defect, and calls no controller silent for it', async () => {
     const { live, node, kinds } = start()
     await pass(500)
-    vi.mocked(readPulse).mockImplementation(() => {
+    vi.mocked(readSample).mockImplementation(() => {
       throw new TypeError('a bug')
     })
-    onTestFinished(() => void vi.mocked(readPulse).mockReset())
+    onTestFinished(() => void vi.mocked(readSample).mockReset())
     await pass(10_000)
     expect(live.getSnapshot().defect).toMatchObject({ kind: 'defect', cause: { message: 'a bug' } })
     expect(nodeNames.map((name) => node(name).kind)).toEqual(['unseen', 'unseen', 'unseen'])
     expect(kinds()).toEqual([])
-    vi.mocked(readPulse).mockReset()
+    vi.mocked(readSample).mockReset()
     await pass(2000)
     expect(node('controller1').kind).toBe('answering')
   })
@@ -141,7 +141,7 @@ describe('the live cluster', () => {
     for (const name of nodeNames)
       expect(node(name)).toMatchObject({
         kind: 'answering',
-        pulse: { findings: { corosync: { quorum: { votes: 3 } } } }
+        sample: { findings: { corosync: { quorum: { votes: 3 } } } }
       })
     expect(live.getSnapshot().events).toEqual([])
   })

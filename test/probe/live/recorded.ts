@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
+import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
 import { type QueryId, queries } from '../../../src/probe/live/systems.ts'
 import type { NodeName } from '../../../src/topology.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
@@ -96,7 +96,7 @@ export const clusterText = (
   return found
 }
 
-/** The part of the broker's recorded answer that a pulse asks for. */
+/** The part of the broker's recorded answer that a sample asks for. */
 export const brokerText = (recording: string, node: NodeName): string =>
   sectionOf(fixture(`rabbitmq/${recording}.${node}.txt`), 'rabbitmq.broker')
 
@@ -140,28 +140,28 @@ export const outputOf = (
 }
 
 export const scriptFor = (node: NodeName, asked = recordedQueries) =>
-  buildPulse(asked, undefined, { node, topology }, nonce)
+  buildSampleScript(asked, undefined, { node, topology }, nonce)
 
-/** The pulse that is parsed from an output. */
-export const readFrom = (node: NodeName, output: string): Pulse | undefined => readPulse(scriptFor(node), output)
+/** The sample that is parsed from an output. */
+export const readFrom = (node: NodeName, output: string): Sample | undefined => readSample(scriptFor(node), output)
 
-/** The pulse of a controller where all labs are solved, with differences. */
-export const pulseFor = (
+/** The sample of a controller where all labs are solved, with differences. */
+export const sampleFor = (
   node: NodeName,
   parts: Partial<Record<QueryId, Printed>> = {},
   machine: MachineDifference = {}
-): Pulse => {
-  const pulse = readFrom(node, outputOf(node, parts, machine))
-  if (pulse === undefined) throw new Error('the output is not understood')
-  return pulse
+): Sample => {
+  const sample = readFrom(node, outputOf(node, parts, machine))
+  if (sample === undefined) throw new Error('the output is not understood')
+  return sample
 }
 
 /** The finding when one query is answered like this. */
 export const found = (id: QueryId, printed: Printed, node: NodeName = 'controller1') =>
-  findingOf(pulseFor(node, { [id]: printed }), id)
+  findingOf(sampleFor(node, { [id]: printed }), id)
 
 /** A controller's answer to a query. */
-export const findingOf = ({ findings }: Pulse, wanted: QueryId) => {
+export const findingOf = ({ findings }: Sample, wanted: QueryId) => {
   const query = queries.find(({ id }) => id === wanted)
   return query && findings[query.system][query.name]
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildPulse, type Pulse, readPulse } from '../../../src/probe/live/sample.ts'
+import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
 import { forSystems, type QueryId } from '../../../src/probe/live/systems.ts'
 import { nodeNames } from '../../../src/topology.ts'
 import { nonce, topology } from '../recorded.ts'
@@ -14,18 +14,18 @@ import {
   galeraText,
   type MachineDifference,
   outputOf,
-  pulseFor,
   readFrom,
   recordedQueries,
+  sampleFor,
   scriptFor,
   timeText
 } from './recorded.ts'
 
 const patience = { timeout: 60_000 }
 
-describe('the pulse of a controller where everything is solved', () => {
+describe('the sample of a controller where everything is solved', () => {
   it.each(nodeNames)('is seen as it is on %s', (node) => {
-    const { machine, findings } = pulseFor(node)
+    const { machine, findings } = sampleFor(node)
     expect(machine).toMatchObject({
       holdsVip: node === 'controller1',
       links: { management: 'up', cluster: 'up' },
@@ -54,7 +54,7 @@ describe('the pulse of a controller where everything is solved', () => {
   })
 
   it('names members, resources and servers', () => {
-    const { pacemaker, rabbitmq, haproxy } = pulseFor('controller1').findings
+    const { pacemaker, rabbitmq, haproxy } = sampleFor('controller1').findings
     expect(pacemaker).toMatchObject({ cluster: { members: nodeNames.map((name) => ({ name, state: 'online' })) } })
     expect(rabbitmq).toMatchObject({ broker: { running: nodeNames.map((name) => `rabbit@${name}`) } })
     expect(haproxy).toEqual({ servers: expect.arrayContaining([expect.objectContaining({ up: true, serving: true })]) })
@@ -62,7 +62,7 @@ describe('the pulse of a controller where everything is solved', () => {
 })
 
 describe('the machine', () => {
-  const machineOf = (difference: MachineDifference) => pulseFor('controller2', {}, difference).machine
+  const machineOf = (difference: MachineDifference) => sampleFor('controller2', {}, difference).machine
 
   it('has services that are absent, stopped, halted by a signal, or run', () => {
     const { services } = machineOf({
@@ -85,13 +85,13 @@ describe('the machine', () => {
 
   it('says nothing of daemons that do not run, whatever was known of them', () => {
     const output = outputOf('controller2', {}, { without: ['mariadbd', 'corosync'] })
-    const before = pulseFor('controller2')
-    const after = readPulse(scriptFor('controller2', []), output, before)
+    const before = sampleFor('controller2')
+    const after = readSample(scriptFor('controller2', []), output, before)
     expect(after?.findings).toEqual({ ...before.findings, galera: {}, corosync: {} })
   })
 
   describe('whose addresses and processes are known', () => {
-    const before = pulseFor('controller2')
+    const before = sampleFor('controller2')
     const { known } = before.machine
     const states = known.processes.map(({ id, name }) => `${id} ${name === 'corosync' ? 'T' : 'S'}`).join(' ')
     const short = (routed: string) =>
@@ -100,7 +100,7 @@ describe('the machine', () => {
         .replace(/^routed .*$/m, `routed${routed}\nstates ${states}`)
 
     it('has them as they were, and the processes in their new states', () => {
-      const { machine } = readPulse(scriptFor('controller2'), short(known.routed), before) ?? {}
+      const { machine } = readSample(scriptFor('controller2'), short(known.routed), before) ?? {}
       expect(machine).toMatchObject({
         links: before.machine.links,
         holdsVip: before.machine.holdsVip,
@@ -109,14 +109,14 @@ describe('the machine', () => {
     })
 
     it('is not to be understood where they are other ones now, or nobody knew them', () => {
-      expect(readPulse(scriptFor('controller2'), short(' 10.9.9.9'), before)).toBeUndefined()
-      expect(readPulse(scriptFor('controller2'), short(known.routed))).toBeUndefined()
+      expect(readSample(scriptFor('controller2'), short(' 10.9.9.9'), before)).toBeUndefined()
+      expect(readSample(scriptFor('controller2'), short(known.routed))).toBeUndefined()
     })
   })
 
   it('is all that is known where its daemons were not asked', () => {
     const output = outputOf('controller1')
-    const findings = readPulse(scriptFor('controller1', []), output)?.findings
+    const findings = readSample(scriptFor('controller1', []), output)?.findings
     expect(findings).toEqual(forSystems(() => ({})))
   })
 })
@@ -247,9 +247,9 @@ const healthy: Partial<Record<QueryId, object>> = {
   'haproxy.servers': {}
 }
 
-const healthyIn = (pulse: Pulse): readonly string[] =>
+const healthyIn = (sample: Sample): readonly string[] =>
   recordedQueries.flatMap(({ id }) => {
-    const finding = findingOf(pulse, id)
+    const finding = findingOf(sample, id)
     const isHealthy =
       typeof finding === 'object' &&
       Object.entries(healthy[id] ?? {}).every(([key, value]) => Reflect.get(finding, key) === value) &&
@@ -259,15 +259,15 @@ const healthyIn = (pulse: Pulse): readonly string[] =>
 
 describe('an output that is not whole', () => {
   const output = outputOf('controller1')
-  const whole = pulseFor('controller1')
+  const whole = sampleFor('controller1')
 
   it('says what its whole parts say, and nothing of the others', patience, () => {
     fc.assert(
       fc.property(fc.nat({ max: output.length - 1 }), (length) => {
-        const pulse = readFrom('controller1', output.slice(0, length))
-        if (pulse === undefined) return
+        const sample = readFrom('controller1', output.slice(0, length))
+        if (sample === undefined) return
         for (const { id } of recordedQueries) {
-          const finding = findingOf(pulse, id)
+          const finding = findingOf(sample, id)
           if (finding !== 'unclear') expect(finding).toEqual(findingOf(whole, id))
         }
       }),
@@ -293,7 +293,7 @@ describe('an output that is not whole', () => {
       fc.property(noise, fc.constantFrom(0, 1, 2, 127), (text, exitCode) => {
         const printed = { text: text.replaceAll(nonce, ''), exitCode }
         const parts = Object.fromEntries(recordedQueries.map(({ id }) => [id, printed]))
-        expect(healthyIn(pulseFor('controller1', parts))).toEqual([])
+        expect(healthyIn(sampleFor('controller1', parts))).toEqual([])
       }),
       { numRuns: 150 }
     )
@@ -303,8 +303,8 @@ describe('an output that is not whole', () => {
     const lines = output.split('\n')
     fc.assert(
       fc.property(fc.shuffledSubarray(lines, { minLength: lines.length >> 1 }), (mixed) => {
-        const pulse = readFrom('controller1', mixed.join('\n'))
-        if (pulse !== undefined) expect(healthyIn(pulse).length).toBeLessThan(recordedQueries.length)
+        const sample = readFrom('controller1', mixed.join('\n'))
+        if (sample !== undefined) expect(healthyIn(sample).length).toBeLessThan(recordedQueries.length)
       }),
       { numRuns: 60 }
     )
@@ -321,9 +321,9 @@ describe('an output that is not whole', () => {
   })
 })
 
-describe('the text of a pulse', () => {
-  const { known } = pulseFor('controller1').machine
-  const { text } = buildPulse(recordedQueries, known, { node: 'controller1', topology }, nonce)
+describe('the text of a sample', () => {
+  const { known } = sampleFor('controller1').machine
+  const { text } = buildSampleScript(recordedQueries, known, { node: 'controller1', topology }, nonce)
 
   it('writes to no file', () => {
     const targets = [...text.matchAll(/>\s*("?[/$][^\s;|)]*)/g)].map(([, target]) => target)

@@ -17,8 +17,8 @@ import {
   type MachineDifference,
   outputOf,
   type Printed,
-  pulseFor,
   readFrom,
+  sampleFor,
   timeText
 } from '../../probe/live/recorded.ts'
 
@@ -28,11 +28,11 @@ const colour = paintFor(true, true)
 
 const answering = (
   node: NodeName,
-  parts: Parameters<typeof pulseFor>[1] = {},
+  parts: Parameters<typeof sampleFor>[1] = {},
   machine: MachineDifference = {}
 ): LiveNode => ({
   kind: 'answering',
-  pulse: pulseFor(node, parts, machine),
+  sample: sampleFor(node, parts, machine),
   askedAt: new Map()
 })
 
@@ -118,7 +118,7 @@ describe('the live cluster as rows', () => {
   })
 
   it('shows who is silent, for how long or why, and what the others say of it', () => {
-    const lost = { kind: 'silent', since: at - 7000, machine: undefined, pulse: pulseFor('controller1') } as const
+    const lost = { kind: 'silent', since: at - 7000, machine: undefined, sample: sampleFor('controller1') } as const
     const rows = drawn(snapshotOf({ controller1: lost, controller3: { ...lost, machine: 'frozen' } }))
     expect(row(rows, 'Machine')).toMatch(/! silent 7s\s+✔ up\s+✖ frozen/)
     expect(row(rows, 'VIP')).toMatch(/! last here/)
@@ -244,7 +244,7 @@ const troubles: Readonly<Record<string, readonly Printed[]>> = {
 const processes = ['chronyd', 'memcached', 'mariadbd', 'beam.smp', 'corosync', 'pacemakerd', 'haproxy'] as const
 
 const nodeOf = (node: NodeName): fc.Arbitrary<LiveNode> => {
-  const pulse = fc
+  const sample = fc
     .record({
       parts: fc.record(
         Object.fromEntries(
@@ -266,9 +266,9 @@ const nodeOf = (node: NodeName): fc.Arbitrary<LiveNode> => {
     .map(({ parts, machine }) => readFrom(node, outputOf(node, parts, machine)))
   return fc.oneof(
     fc.constant<LiveNode>({ kind: 'unseen' }),
-    pulse.map(
+    sample.map(
       (known): LiveNode =>
-        known === undefined ? { kind: 'unseen' } : { kind: 'answering', pulse: known, askedAt: new Map() }
+        known === undefined ? { kind: 'unseen' } : { kind: 'answering', sample: known, askedAt: new Map() }
     ),
     fc
       .record({
@@ -280,9 +280,9 @@ const nodeOf = (node: NodeName): fc.Arbitrary<LiveNode> => {
           'absent' as const,
           undefined
         ),
-        known: pulse
+        known: sample
       })
-      .map(({ since, machine, known }): LiveNode => ({ kind: 'silent', since, machine, pulse: known }))
+      .map(({ since, machine, known }): LiveNode => ({ kind: 'silent', since, machine, sample: known }))
   )
 }
 
