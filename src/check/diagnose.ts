@@ -3,7 +3,7 @@ import { fillExpectation, placeholdersOf, type Values } from '../course/variable
 import type { FactValue } from '../probe/probe.ts'
 import { facts as knownFacts } from '../probe/registry.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
-import { ownWordsOf } from './error-output.ts'
+import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, type Judgement, stateOf } from './evaluate.ts'
 import { comparisonOf, meets } from './matcher.ts'
 
@@ -34,7 +34,7 @@ export const diagnose = (
     .map((definition): Fit => ({ definition, nodes: fittingNodes(definition, facts, values) }))
     .filter(({ nodes }) => nodes.length > 0)
     .sort((one, other) => likelier(one.definition, other.definition))
-  const ownWords = ownWordsOf(judgements, facts)
+  const ownWords = collectErrorOutput(judgements, facts)
   const shown = new Set<Fit>()
   const found = new Map<Judgement, readonly Cause[]>()
   for (const failure of failures) {

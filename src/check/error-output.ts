@@ -1,25 +1,25 @@
 import type { FactValue } from '../probe/probe.ts'
 import { probeOf, probesOf } from '../probe/registry.ts'
 import { type ClusterFacts, evidenceOf, type Judgement, stateOf } from './evaluate.ts'
-import type { OwnWords } from './outcome.ts'
+import type { ErrorOutput } from './outcome.ts'
 import { excerptOf } from './text.ts'
 
 const textOf = (value: FactValue): string =>
   typeof value === 'object' ? value.join('\n') : value === undefined ? '' : String(value)
 
 /** The systems' own messages about failed checks. Each text is shown once, under the first check that it explains. */
-export const ownWordsOf = (
+export const collectErrorOutput = (
   judgements: readonly Judgement[],
   facts: ClusterFacts
-): ReadonlyMap<Judgement, readonly OwnWords[]> => {
+): ReadonlyMap<Judgement, readonly ErrorOutput[]> => {
   const shown = new Set<string>()
-  const wordsFor = ({ outcome, nodes }: Judgement): readonly OwnWords[] =>
+  const wordsFor = ({ outcome, nodes }: Judgement): readonly ErrorOutput[] =>
     outcome !== 'fail'
       ? []
       : nodes.flatMap(({ node, facts: judged }) => {
           const failed = judged.flatMap(({ fact, outcome: one }) => (one === 'fail' ? [fact] : []))
           return probesOf(failed).flatMap((id) =>
-            (probeOf(id).ownWords ?? []).flatMap(({ fact, explains }) => {
+            (probeOf(id).errorOutput ?? []).flatMap(({ fact, explains }) => {
               const key = `${id}.${fact}`
               if (!explains.some((name) => failed.includes(`${id}.${name}`))) return []
               const state = stateOf(key, facts[node])

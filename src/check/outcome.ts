@@ -26,7 +26,7 @@ export interface Diagnosis {
 }
 
 /** A system's own message about a failure, without control characters. */
-export interface OwnWords {
+export interface ErrorOutput {
   readonly node: NodeName
   /** The command that shows it. */
   readonly command: string
@@ -68,7 +68,7 @@ export interface CheckResult {
   readonly observed?: string
   readonly evidence?: readonly Evidence[]
   readonly diagnoses?: readonly Diagnosis[]
-  readonly ownWords?: readonly OwnWords[]
+  readonly ownWords?: readonly ErrorOutput[]
   readonly blockedBy?: string
   /** The controllers on which it failed. */
   readonly failedOn?: readonly NodeName[]

@@ -8,7 +8,7 @@ import type { FactJudgement, Judgement, NodeJudgement } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
 import { comparisonOf } from './matcher.ts'
-import type { CheckReport, CheckResult, Diagnosis, Evidence, LabResult, Outcome, OwnWords } from './outcome.ts'
+import type { CheckReport, CheckResult, Diagnosis, ErrorOutput, Evidence, LabResult, Outcome } from './outcome.ts'
 import { excerptOf, oneLine } from './text.ts'
 
 /** A judged check, with the known causes of its failure. */
@@ -16,7 +16,7 @@ export interface JudgedCheck {
   readonly judgement: Judgement
   readonly durationMs: number
   readonly causes: readonly Cause[]
-  readonly ownWords: readonly OwnWords[]
+  readonly ownWords: readonly ErrorOutput[]
 }
 
 export interface JudgedBehaviour {

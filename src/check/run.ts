@@ -3,7 +3,7 @@ import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, FactCheck } from '../course/schema.ts'
 import { probesOf } from '../probe/registry.ts'
 import { diagnose, explainedBy } from './diagnose.ts'
-import { ownWordsOf } from './error-output.ts'
+import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf } from './experiment.ts'
 import type { CheckReport, LabResult, Outcome } from './outcome.ts'
@@ -54,7 +54,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
     labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values))
   const judgedIn = ({ judgements, facts, knownAfter }: Settled): readonly JudgedCheck[] => {
     const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
-    const ownWords = ownWordsOf(judgements, facts)
+    const ownWords = collectErrorOutput(judgements, facts)
     return judgements.map((judgement, index) => ({
       judgement,
       durationMs: knownAfter[index] ?? 0,

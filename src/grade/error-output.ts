@@ -1,32 +1,32 @@
 import type { CheckReport } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
-import { maxWitnesses, type Submission } from './submission.ts'
+import { maxErrorEntries, type Submission } from './submission.ts'
 
-type Witnesses = NonNullable<Submission['witnesses']>
+type ErrorEntry = NonNullable<Submission['witnesses']>
 
 const clean = (text: string): string => oneLine(text, 400)
 
 /** The systems' own words and the differences at failed checks, for a submission. Only the learner's machine can find them. */
-export const witnessesOf = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): Witnesses => {
+export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): ErrorEntry => {
   const line = (text: string): string => clean(withoutSecrets(text))
-  const lines = (all: readonly string[]): string[] => all.slice(0, maxWitnesses).map(line)
+  const lines = (all: readonly string[]): string[] => all.slice(0, maxErrorEntries).map(line)
   return labs
     .flatMap(({ checks }) => checks)
     .filter(({ ownWords, differences }) => ownWords !== undefined || differences !== undefined)
-    .slice(0, maxWitnesses)
+    .slice(0, maxErrorEntries)
     .map(({ id, ownWords = [], differences = [] }) => ({
       check: id,
       ownWords: ownWords
-        .slice(0, maxWitnesses)
+        .slice(0, maxErrorEntries)
         .map((one) => ({ ...one, command: clean(one.command), lines: lines(one.lines) })),
       differences: differences
-        .slice(0, maxWitnesses)
+        .slice(0, maxErrorEntries)
         .map((one) => ({ ...one, place: clean(one.place), here: lines(one.here), there: lines(one.there) }))
     }))
 }
 
 /** Adds the witnesses of a submission to the checks that fail. They are shown, and decide nothing. */
-export const withWitnesses = (report: CheckReport, witnesses: Witnesses = []): CheckReport => ({
+export const withWitnesses = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport => ({
   ...report,
   labs: report.labs.map((lab) => ({
     ...lab,

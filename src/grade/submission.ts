@@ -59,14 +59,14 @@ const experiment = z.strictObject({
 })
 
 /** Most checks with witnesses, most witnesses of a kind at a check, and most lines of each. */
-export const maxWitnesses = 40
+export const maxErrorEntries = 40
 
 const line = z.string().max(2000)
-const lines = z.array(line).max(maxWitnesses)
+const lines = z.array(line).max(maxErrorEntries)
 
 const witnesses = z.strictObject({
   check: checkId,
-  ownWords: z.array(z.strictObject({ node: z.enum(nodeNames), command: line, lines })).max(maxWitnesses),
+  ownWords: z.array(z.strictObject({ node: z.enum(nodeNames), command: line, lines })).max(maxErrorEntries),
   differences: z
     .array(
       z
@@ -80,7 +80,7 @@ const witnesses = z.strictObject({
         })
         .refine(({ from, since }) => from === 'others' || since !== undefined)
     )
-    .max(maxWitnesses)
+    .max(maxErrorEntries)
 })
 
 /** Characters. An ordinary journal has a hundredth of it, but one that grew for thousands of checks may reach it. */
@@ -112,7 +112,7 @@ export const submissionSchema = z.strictObject({
   /** Configuration files without secrets, for instructors to read. */
   files: perNode(z.array(z.strictObject({ path: z.string().max(4096), text: z.string().max(20_000) })).max(60)),
   /** The systems' own words and the differences that the learner saw at failed checks. */
-  witnesses: z.array(witnesses).max(maxWitnesses).optional(),
+  witnesses: z.array(witnesses).max(maxErrorEntries).optional(),
   /** Results on the learner's side. They are compared, but do not count. */
   claimed: z.strictObject({
     points,

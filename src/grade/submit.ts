@@ -12,7 +12,7 @@ import { redact } from '../secrets/redact.ts'
 import { topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
 import { countedRecordings, drillsPart } from './drills.ts'
-import { witnessesOf } from './error-output.ts'
+import { collectErrorEntries } from './error-output.ts'
 import { factsOf } from './evidence.ts'
 import type { Examined } from './examine.ts'
 import type { Grade } from './score.ts'
@@ -49,7 +49,7 @@ export const submissionOf = async ({
   const files = (of: Submission['files'][keyof Submission['files']]) =>
     of.map(({ path, text }) => ({ path, text: redact(text, course.file.variables, values) }))
   const facts = factsOf(evidence.looks, labs, topologyOf(record.prefix))
-  const witnesses = witnessesOf(report, (text) => redact(text, course.file.variables, values))
+  const witnesses = collectErrorEntries(report, (text) => redact(text, course.file.variables, values))
   const drills = grade.labs.some(({ id }) => id === drillsPart)
     ? countedRecordings({
         course,

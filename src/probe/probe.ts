@@ -126,7 +126,7 @@ export interface HealthSign<Name extends string = string> {
  * A system's own message about a failure: the output of its validator, or the first error since its last start. It is
  * shown word for word where one of the facts in `explains` failed, so it helps with faults that no diagnosis knows.
  */
-export interface OwnWords<Name extends string = string> {
+export interface ErrorOutput<Name extends string = string> {
   /** A fact with a text, or with a list of lines. Its section only explains failures. */
   readonly fact: Name
   readonly explains: readonly Name[]
@@ -145,7 +145,7 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
    */
   readonly files?: readonly string[]
   readonly health?: HealthSign<Extract<keyof Shape<G>, string>>
-  readonly ownWords?: readonly OwnWords<Extract<keyof Shape<G>, string>>[]
+  readonly errorOutput?: readonly ErrorOutput<Extract<keyof Shape<G>, string>>[]
   readonly sections: Readonly<Record<S, ProbeSection>>
   readonly facts: G
   /**

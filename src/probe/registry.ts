@@ -3,12 +3,12 @@ import type { Locale } from '../i18n/locales.ts'
 import type { ProbeContext } from './context.ts'
 import type { LiveSystem } from './live/live-system.ts'
 import type {
+  ErrorOutput,
   EvidenceSource,
   FactName,
   Facts,
   FactValue,
   HealthSign,
-  OwnWords,
   ProbeSection,
   ProbeWords,
   SectionOutput
@@ -50,7 +50,7 @@ export interface AnyProbe {
   readonly words: Readonly<Record<Locale, ProbeWords>>
   readonly files?: readonly string[]
   readonly health?: HealthSign
-  readonly ownWords?: readonly OwnWords[]
+  readonly errorOutput?: readonly ErrorOutput[]
   readonly live?: LiveSystem
   readonly sections: Readonly<Record<string, ProbeSection>>
   readonly facts: Readonly<Record<string, z.ZodRawShape>>

@@ -73,7 +73,7 @@ const judgeRed = (result: LabResult): Proof =>
 const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome === 'pass')
 
 /** The lines that a failed check shows beside its causes: own words of the system, and differences between controllers. */
-export const witnessesOf = ({ ownWords = [], differences = [] }: CheckResult): readonly string[] => [
+export const listShownLines = ({ ownWords = [], differences = [] }: CheckResult): readonly string[] => [
   ...ownWords.flatMap(({ lines }) => lines),
   ...differences.flatMap(({ here, there }) => [...here, ...there])
 ]
@@ -87,7 +87,7 @@ export const judgeMistakes = (
   const noError = checks.every(({ outcome }) => outcome !== 'error')
   const failed = checks
     .filter(({ outcome }) => isFailure(outcome))
-    .map((check) => ({ id: nameOf(check.id), diagnoses: check.diagnoses, lines: witnessesOf(check) }))
+    .map((check) => ({ id: nameOf(check.id), diagnoses: check.diagnoses, lines: listShownLines(check) }))
   return mistakes.map(({ name, diagnosis, shows, fails }) => {
     const own = failed.filter(({ id }) => fails.includes(id) || !allExpected.includes(id))
     const caught = own.map(({ id }) => id).sort()

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ownWordsOf } from '../../src/check/error-output.ts'
+import { collectErrorOutput } from '../../src/check/error-output.ts'
 import { evaluate } from '../../src/check/evaluate.ts'
 import { facts as knownFacts, probeIds, probeOf } from '../../src/probe/registry.ts'
 import { check, given, solved } from './facts.ts'
@@ -19,7 +19,7 @@ describe('what a system itself says', () => {
       'oslo.readerError': 'nova.conf:3: No section header'
     })
     const checks = [check('file', { 'oslo.wellFormed': true }), check('cache', { 'oslo.wellFormed': true })]
-    const shown = [...ownWordsOf(evaluate(checks, failing, {}), failing).values()]
+    const shown = [...collectErrorOutput(evaluate(checks, failing, {}), failing).values()]
     expect(shown.map((words) => words.map(({ node, lines }) => [node, ...lines]))).toEqual([
       [['controller2', 'nova.conf:3: No section header']],
       []
@@ -29,6 +29,6 @@ describe('what a system itself says', () => {
   it('is not shown for checks that pass', () => {
     const active = check('active', { 'memcached.active': true })
     const judgements = evaluate([active], solved, {})
-    expect([...ownWordsOf(judgements, given(solved, 'controller1', {})).values()]).toEqual([[]])
+    expect([...collectErrorOutput(judgements, given(solved, 'controller1', {})).values()]).toEqual([[]])
   })
 })

@@ -1,5 +1,5 @@
 import { diagnose } from '../../src/check/diagnose.ts'
-import { ownWordsOf } from '../../src/check/error-output.ts'
+import { collectErrorOutput } from '../../src/check/error-output.ts'
 import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import type { CheckReport } from '../../src/check/outcome.ts'
 import { reportLab, reportLabs } from '../../src/check/report.ts'
@@ -23,7 +23,7 @@ export const reportOn = (facts: ClusterFacts, localization = english): CheckRepo
   if (lab === undefined) throw new Error('fixture')
   const judgements = evaluate(factChecksOf(lab), facts, values)
   const causes = diagnose(judgements, course.diagnoses, facts, values)
-  const ownWords = ownWordsOf(judgements, facts)
+  const ownWords = collectErrorOutput(judgements, facts)
   const judged = judgements.map((judgement) => ({
     judgement,
     durationMs: 12.3,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
-import { withWitnesses, witnessesOf } from '../../src/grade/error-output.ts'
+import { collectErrorEntries, withWitnesses } from '../../src/grade/error-output.ts'
 import { submissionSchema } from '../../src/grade/submission.ts'
 
 const reportOf = (more: Partial<CheckResult>): CheckReport => {
@@ -10,7 +10,7 @@ const reportOf = (more: Partial<CheckResult>): CheckReport => {
 }
 const said = (...lines: string[]) => [{ node: 'controller2' as const, command: 'journalctl', lines }]
 const handedIn = (report: CheckReport) =>
-  submissionSchema.shape.witnesses.parse(witnessesOf(report, (text) => text.replaceAll('hunter2', '***')))
+  submissionSchema.shape.witnesses.parse(collectErrorEntries(report, (text) => text.replaceAll('hunter2', '***')))
 
 describe('the witnesses of a failed check', () => {
   const differences = [

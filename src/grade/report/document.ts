@@ -1,4 +1,4 @@
-import type { CheckReport, CheckResult, Diagnosis, Difference, Evidence, OwnWords } from '../../check/outcome.ts'
+import type { CheckReport, CheckResult, Diagnosis, Difference, ErrorOutput, Evidence } from '../../check/outcome.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { gradedLabs } from '../../course/exam.ts'
@@ -17,7 +17,7 @@ export interface GradedItem extends Credit {
   readonly observed?: string
   readonly evidence?: readonly Evidence[]
   readonly diagnoses?: readonly Diagnosis[]
-  readonly ownWords?: readonly OwnWords[]
+  readonly ownWords?: readonly ErrorOutput[]
   readonly differences?: readonly Difference[]
   /** `<lab>.<name>` */
   readonly blockedBy?: string

@@ -5,7 +5,7 @@ import type { Release } from '../../release.ts'
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
 import type { Observed, ProofContext } from '../observe.ts'
-import { judgeLab, nameOf, witnessesOf } from '../proofs.ts'
+import { judgeLab, listShownLines, nameOf } from '../proofs.ts'
 import { type State, statesToProve } from '../states.ts'
 import { makeStates } from '../verify.ts'
 import { type Digests, digestOfDescription, digestOfExperiment, digestsOfState } from './digests.ts'
@@ -75,7 +75,9 @@ const recordingOf = (
 
 /** Everything in a result that a proof judges. */
 const verdictOf = ({ checks }: LabResult): string =>
-  JSON.stringify(checks.map((one) => [one.id, one.outcome, one.diagnoses?.map(({ code }) => code), witnessesOf(one)]))
+  JSON.stringify(
+    checks.map((one) => [one.id, one.outcome, one.diagnoses?.map(({ code }) => code), listShownLines(one)])
+  )
 
 /**
  * Stores a recording in place of the earlier ones of its states.

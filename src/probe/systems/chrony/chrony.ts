@@ -39,7 +39,7 @@ export const chrony = defineProbe({
     '/etc/systemd/system/chrony.service.d/*.conf'
   ],
   health: { service: 'chrony', sign: ['reference', 'time-source'], same: [] },
-  ownWords: [
+  errorOutput: [
     {
       fact: 'firstError',
       explains: ['active', 'answers', 'reference', 'stratum', 'leap', 'sourceState', 'partnersMissing', 'servedBy']

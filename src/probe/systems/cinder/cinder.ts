@@ -24,7 +24,7 @@ export const cinder = defineProbe({
   id: 'cinder',
   words: { en, 'zh-CN': zhCN },
   files: serviceFiles(service),
-  ownWords: [{ fact: 'errors', explains: ['active', 'reporting'] }],
+  errorOutput: [{ fact: 'errors', explains: ['active', 'reporting'] }],
   sections: {
     ...serviceSections(service),
     resource: { explains: true, command: `timeout 2 ${findResource} 2>&1 | head -c 2000` },

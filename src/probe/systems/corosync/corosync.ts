@@ -45,7 +45,7 @@ export const corosync = defineProbe({
   words: { en, 'zh-CN': zhCN },
   live: corosyncLive,
   files: [configurationFile, '/etc/systemd/system/corosync.service.d/*.conf'],
-  ownWords: [
+  errorOutput: [
     {
       fact: 'configurationErrors',
       explains: ['active', 'configurationErrors', 'wellFormed', 'onManagement', 'onCluster', 'notLoaded']

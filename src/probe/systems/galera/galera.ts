@@ -29,7 +29,7 @@ export const galera = defineProbe({
   ],
   health: { service: 'mariadb', sign: ['ready', true], same: ['clusterSize'] },
   sections: galeraSections,
-  ownWords: [
+  errorOutput: [
     {
       fact: 'complaints',
       explains: [

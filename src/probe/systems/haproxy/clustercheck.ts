@@ -34,7 +34,7 @@ export const clustercheck = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: ['/etc/clustercheck.cnf', '/usr/local/bin/clustercheck', '/etc/xinetd.d/mysqlchk'],
   sections: { ...endpoint.sections, words: wordsSection },
-  ownWords: [{ fact: 'errors', explains: ['status', 'answer'] }],
+  errorOutput: [{ fact: 'errors', explains: ['status', 'answer'] }],
   facts: {
     ...endpoint.facts,
     answer: {

@@ -19,7 +19,7 @@ export const haproxy = defineProbe({
   id: 'haproxy',
   words: { en, 'zh-CN': zhCN },
   live: haproxyLive,
-  ownWords: [
+  errorOutput: [
     { fact: 'remarks', explains: ['configuration', 'writers', 'idleTimeout', 'connectTimeout', 'databaseMode'] },
     { fact: 'firstAlert', explains: ['active', 'listensAtVip', 'socket'] }
   ],

@@ -9,7 +9,7 @@ import { zhCN } from './site.zh-CN.ts'
 const bannerWords = ['right', 'others', 'incomplete', 'absent'] as const
 
 /** The name and addresses of a controller. */
-const ownWords = ['name', 'management', 'cluster'] as const
+const errorOutput = ['name', 'management', 'cluster'] as const
 
 /** The state of a file with the output of `ping`. */
 const measurementWords = ['whole', 'incomplete', 'absent'] as const
@@ -46,7 +46,7 @@ export const site = defineProbe({
       /** `right`: `/etc/motd` names this controller and both of its addresses, and no other controller. */
       banner: z.enum(bannerWords),
       /** The name or addresses of this controller that are missing there. */
-      bannerLacks: z.array(z.enum(ownWords)),
+      bannerLacks: z.array(z.enum(errorOutput)),
       /** Other controllers whose name or address is there. */
       bannerOthers: z.array(z.enum(nodeNames))
     },
@@ -109,13 +109,13 @@ const readBanner = (section: SectionOutput, { node, topology }: ProbeContext) =>
     .toLowerCase()
     .split(/[^\w.-]+/)
     .map((word) => word.replace(/\.$/, ''))
-  const own = (name: NodeName): Readonly<Record<(typeof ownWords)[number], boolean>> => ({
+  const own = (name: NodeName): Readonly<Record<(typeof errorOutput)[number], boolean>> => ({
     name: words.some((word) => word === name || word.startsWith(`${name}.`)),
     management: words.includes(topology.nodes[name].management),
     cluster: words.includes(topology.nodes[name].cluster)
   })
   const said = own(node)
-  const lacks = ownWords.filter((word) => !said[word])
+  const lacks = errorOutput.filter((word) => !said[word])
   const others = nodeNames.filter((name) => name !== node && Object.values(own(name)).includes(true))
   const word = bannerWord(lacks.length, others.length)
   return { word, lacks, others }
@@ -124,7 +124,7 @@ const readBanner = (section: SectionOutput, { node, topology }: ProbeContext) =>
 const bannerWord = (lacks: number, others: number): (typeof bannerWords)[number] => {
   if (others > 0) return 'others'
   if (lacks === 0) return 'right'
-  return lacks === ownWords.length ? 'absent' : 'incomplete'
+  return lacks === errorOutput.length ? 'absent' : 'incomplete'
 }
 
 const readMeasurements = (section: SectionOutput, { node, topology }: ProbeContext) => {

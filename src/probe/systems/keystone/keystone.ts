@@ -45,7 +45,7 @@ export const keystone = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: serviceFiles(service),
   health: { service: service.unit, sign: ['answers', true], same: [] },
-  ownWords: [{ fact: 'errors', explains: ['active', 'answers', 'strangerStatus'] }],
+  errorOutput: [{ fact: 'errors', explains: ['active', 'answers', 'strangerStatus'] }],
   live: keystoneLive,
   sections: {
     ...serviceSections(service),

@@ -27,7 +27,7 @@ export const memcached = defineProbe({
   words: { en, 'zh-CN': zhCN },
   live: memcachedLive,
   files: ['/etc/memcached.conf', '/etc/systemd/system/memcached.service.d/*.conf'],
-  ownWords: [{ fact: 'startErrors', explains: ['active'] }],
+  errorOutput: [{ fact: 'startErrors', explains: ['active'] }],
   sections: {
     package: packageSection('memcached'),
     unit: unitSection('memcached', 'DropInPaths', 'Environment', 'ExecStart'),

@@ -96,7 +96,7 @@ export const oslo = defineProbe({
   id: 'oslo',
   words: { en, 'zh-CN': zhCN },
   files: [serviceConfiguration, furtherFiles],
-  ownWords: [{ fact: 'readerError', explains: ['wellFormed'] }],
+  errorOutput: [{ fact: 'readerError', explains: ['wellFormed'] }],
   sections: {
     file: {
       before: `set -- ${furtherFiles}; [ -e ${serviceConfiguration} ] || [ -e "$1" ] || exit 1

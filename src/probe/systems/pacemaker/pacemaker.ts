@@ -49,7 +49,7 @@ export const pacemaker = defineProbe({
   words: { en, 'zh-CN': zhCN },
   live: pacemakerLive,
   files: [configurationFile, defaultsFile],
-  ownWords: [
+  errorOutput: [
     { fact: 'fatalError', explains: ['active'] },
     { fact: 'agentErrors', explains: ['started', 'fenceReady', 'reaching'] },
     { fact: 'verifyErrors', explains: ['hasCoordinator', 'started', 'fenceReady', 'fenceFailed', 'reaching'] }

@@ -27,7 +27,7 @@ export const placement = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: serviceFiles(service),
   health: { service: service.unit, sign: ['answers', true], same: [] },
-  ownWords: [{ fact: 'errors', explains: ['active', 'answers', 'strangerStatus'] }],
+  errorOutput: [{ fact: 'errors', explains: ['active', 'answers', 'strangerStatus'] }],
   live: placementLive,
   sections: {
     ...serviceSections(service),

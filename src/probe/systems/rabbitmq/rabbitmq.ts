@@ -39,7 +39,7 @@ export const rabbitmq = defineProbe({
     '/etc/systemd/system/rabbitmq-server.service.d/*.conf'
   ],
   health: { service: 'rabbitmq-server', sign: ['state', 'running'], same: ['runningMembers'] },
-  ownWords: [{ fact: 'startErrors', explains: ['active', 'state', 'bound'] }],
+  errorOutput: [{ fact: 'startErrors', explains: ['active', 'state', 'bound'] }],
   sections: rabbitmqSections,
   // The facts of `broker` come from one Erlang expression (broker.ts), written for RabbitMQ 3.10.8 and 4.0.5. A fact is
   // undefined if the broker does not answer, or does not know it in its state.

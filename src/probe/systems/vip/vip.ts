@@ -43,7 +43,7 @@ export const vip = defineProbe({
   id: 'vip',
   words: { en, 'zh-CN': zhCN },
   files: ['/etc/haproxy/haproxy.cfg', '/etc/keepalived/keepalived.conf', '/var/lib/pacemaker/cib/cib.xml'],
-  ownWords: [{ fact: 'remarks', explains: ['holds', 'answers', 'followsHaproxy'] }],
+  errorOutput: [{ fact: 'remarks', explains: ['holds', 'answers', 'followsHaproxy'] }],
   sections: {
     addresses: addressesSection,
     answer: {
