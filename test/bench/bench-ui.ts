@@ -13,7 +13,7 @@ import { soak } from './soak.ts'
 
 const size = { columns: 120, rows: 36 }
 /** In milliseconds: who waits longer has found a defect. */
-const patience = 60_000
+const timeout = 60_000
 
 /** Of the UI without machines: with the record of a lab, which nobody reaches for, it does not begin with the setup. */
 const environment = environmentOf('bench-ui-home')
@@ -25,7 +25,7 @@ const theUi = (): Terminal => {
   return ui
 }
 
-const shows = (isSo: (screen: string) => boolean): Promise<void> => theUi().until(isSo, patience)
+const shows = (isSo: (screen: string) => boolean): Promise<void> => theUi().until(isSo, timeout)
 
 const closeUi = async (): Promise<void> => {
   ui?.kill('SIGTERM')

@@ -12,7 +12,7 @@ import type { LogEntry } from '../../src/drill/judge/log.ts'
 
 const host = '127.0.0.1'
 const account = { user: 'user', password: 'secret', name: 'openstack' }
-const patience = { timeout: 20_000 }
+const timeout = { timeout: 20_000 }
 
 const listening = async (server: Server) => {
   const sockets = new Set<Socket>()
@@ -40,7 +40,7 @@ const running = (name: OperationName, make: (log: (entry: LogEntry) => void) => 
   }
   onTestFinished(end)
   const sees = (entry: object) =>
-    vi.waitFor(() => expect(entries).toContainEqual(expect.objectContaining(entry)), patience)
+    vi.waitFor(() => expect(entries).toContainEqual(expect.objectContaining(entry)), timeout)
   return { entries, sees, end }
 }
 
@@ -72,7 +72,7 @@ describe('the client', () => {
       const client = running(name, (log) => make(port, log), 0.05)
       await client.sees({ result: 'failed', error: expect.stringMatching(/^no answer within/) })
       await client.end()
-      await vi.waitFor(() => expect(sockets.size).toBe(0), patience)
+      await vi.waitFor(() => expect(sockets.size).toBe(0), timeout)
       expect(client.entries.filter(({ entry }) => entry === 'acknowledged')).toEqual([])
     }
   )

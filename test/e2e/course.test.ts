@@ -113,7 +113,7 @@ describe('a drill', () => {
 })
 
 /** How long a look at everything may take when nothing answers, in milliseconds. */
-const patience = 90_000
+const timeout = 90_000
 
 /** Every check that does not pass says why: what was seen, or what stands in its way. */
 const unexplained = (checks: readonly CheckResult[]) =>
@@ -124,7 +124,7 @@ const unexplained = (checks: readonly CheckResult[]) =>
 const checkInTime = async (): Promise<readonly CheckResult[]> => {
   const began = Date.now()
   const checks = await check(all, 1)
-  expect(Date.now() - began).toBeLessThan(patience)
+  expect(Date.now() - began).toBeLessThan(timeout)
   return checks
 }
 

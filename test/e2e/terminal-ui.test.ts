@@ -15,11 +15,11 @@ const enter = '\r'
 const tab = '\t'
 
 /** Packages may have to be installed meanwhile. */
-const patience = 180_000
+const timeout = 180_000
 
 /** The screen as one line: what is looked for may be broken over rows, with the other pane between them. */
 const shows = (terminal: Terminal, wanted: string | RegExp): Promise<void> =>
-  terminal.until((text) => (typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text)), patience)
+  terminal.until((text) => (typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text)), timeout)
 
 /** Opens the shell of a controller and types a line there; waits until it is done, and goes back to the lesson. */
 const typeOn = async (terminal: Terminal, node: NodeName, line: string): Promise<void> => {
@@ -29,7 +29,7 @@ const typeOn = async (terminal: Terminal, node: NodeName, line: string): Promise
   terminal.press(`${line}; echo ended-$((6 * 7))${enter}`)
   await shows(terminal, 'ended-42')
   terminal.press(`clear${enter}`)
-  await terminal.until((text) => !text.includes('ended-42'), patience)
+  await terminal.until((text) => !text.includes('ended-42'), timeout)
   terminal.press(leaveShell)
 }
 
@@ -114,7 +114,7 @@ describe.each(windows)('the lab memcached by typing, in $locale at $columns x $r
     await shows(terminal, tui.check.steps)
     terminal.press('e')
     await shows(terminal, tui.check.underWay)
-    await terminal.until((text) => !text.includes(tui.check.underWay), patience)
+    await terminal.until((text) => !text.includes(tui.check.underWay), timeout)
     await shows(terminal, /^✔/m)
     terminal.press('q', 'q', 'q')
     expect(await terminal.ended).toBe(0)

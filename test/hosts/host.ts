@@ -21,7 +21,7 @@ const [architecture, node] = [architectureOf(processor), nodePackageFor('linux',
 if (architecture === undefined || node === undefined) throw new Error('HOST_ARCH is x64 or arm64')
 
 /** The longest that one step takes where the processor is emulated. */
-export const patience = 45 * 60_000
+export const timeout = 45 * 60_000
 
 const emulators = {
   amd64: { package: 'qemu-system-x86', options: ['-cpu', 'Nehalem'], console: 'ttyS0' },
@@ -130,7 +130,7 @@ export const newHost = async () => {
       // It ends with this process.
       running = spawn('setpriv', ['--pdeathsig', 'KILL', qemu, ...options], { stdio: ['ignore', 'ignore', 'inherit'] })
       const isUp = async () => (await execa('ssh', ['-oConnectTimeout=60', ...ssh, 'true'], { reject: false })).exitCode
-      await vi.waitUntil(async () => (await isUp()) === 0, { timeout: patience, interval: 3000 })
+      await vi.waitUntil(async () => (await isUp()) === 0, { timeout: timeout, interval: 3000 })
     },
     /** As a laptop sleeps: the processors stop for a moment, and afterwards the clock is an hour later. */
     sleep: async (): Promise<void> => {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { valuesOf } from '../../src/course/variables.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
-import { newHost, patience, type TestHost } from './host.ts'
+import { newHost, type TestHost, timeout } from './host.ts'
 
 let host: TestHost
 
@@ -30,7 +30,7 @@ const npmStart = () => {
   const text = (): string => terminal.text().replace(/\s+/g, ' ')
   /** Fails at once where the setup does. */
   const shows = async (wanted: string): Promise<string> => {
-    await terminal.until(() => text().includes(wanted) || /Enter (?:tries|examines) again/.test(text()), patience)
+    await terminal.until(() => text().includes(wanted) || /Enter (?:tries|examines) again/.test(text()), timeout)
     expect(text()).toContain(wanted)
     return text()
   }
@@ -86,7 +86,7 @@ describe('a student on a stock Debian 13', () => {
   it('is told that the machine has slept', async () => {
     await host.sleep()
     const said = async () => (await quorate('status')).stderr
-    await expect.poll(said, { timeout: patience, interval: 5000 }).toContain('This machine slept for 6')
+    await expect.poll(said, { timeout: timeout, interval: 5000 }).toContain('This machine slept for 6')
   })
 
   it('is told of a power cut at the next start, and has lost nothing', async () => {

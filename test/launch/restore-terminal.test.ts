@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { openTerminal } from '../../src/dev/terminal.ts'
 
-const patience = 20_000
+const timeout = 20_000
 const moduleOf = (name: string): string => JSON.stringify(pathToFileURL(`src/launch/${name}.js`).href)
 
 const fullScreen = `
@@ -25,11 +25,11 @@ describe('a program that has the whole screen', () => {
   it('leaves the terminal clean also when it is killed, through the one that started it', async () => {
     const terminal = openTerminal(['--input-type=module', '--eval', parent], { columns: 80, rows: 24 }, process.env)
     onTestFinished(() => terminal.kill('SIGKILL'))
-    await terminal.until((text) => text.includes('the whole screen'), patience)
+    await terminal.until((text) => text.includes('the whole screen'), timeout)
     expect(terminal.isFullScreen()).toBe(true)
     const child = Number(readFileSync(`/proc/${terminal.pid}/task/${terminal.pid}/children`, 'utf8').trim())
     process.kill(child, 'SIGKILL')
-    await terminal.until((text) => text.includes('ended with 137'), patience)
+    await terminal.until((text) => text.includes('ended with 137'), timeout)
     expect(terminal.isFullScreen()).toBe(false)
     expect(terminal.text()).toMatch(/[ ;]icanon/)
     expect(terminal.text()).toMatch(/[ ;\n]echo /)

@@ -10,7 +10,7 @@ const script = scriptFor('controller1')
 const healthyFacts = factsOf('controller1', healthy)
 
 /** Long enough for a busy machine. */
-const patience = { timeout: 60_000 }
+const timeout = { timeout: 60_000 }
 
 /** A probe may only know facts if all of its sections are undamaged. */
 const knows = (facts: NodeFacts): readonly string[] => probeIds.filter((id) => facts[id]?.facts.kind === 'known')
@@ -20,7 +20,7 @@ describe('the output of a script', () => {
     expect(knows(healthyFacts)).toEqual(['host', 'memcached', 'oslo'])
   })
 
-  it('gives facts only from complete sections, if it was cut off', patience, () => {
+  it('gives facts only from complete sections, if it was cut off', timeout, () => {
     for (let length = 0; length < healthy.length; length += 97) {
       const facts = factsOf('controller1', healthy.slice(0, length))
       for (const id of probeIds) {
@@ -56,7 +56,7 @@ describe('the output of a script', () => {
     expect(splitOutput(`${nonce} exit 0\n${nonce} exit 0\n`, nonce).exitCode).toBeUndefined()
   })
 
-  it('never throws', patience, () => {
+  it('never throws', timeout, () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.constantFrom('\n', '\u0000', '\u001b[2J', '\ufffd', nonce),
@@ -69,7 +69,7 @@ describe('the output of a script', () => {
     )
   })
 
-  it('gives unknown, absent or valid facts if a section is damaged', patience, () => {
+  it('gives unknown, absent or valid facts if a section is damaged', timeout, () => {
     const names = [...healthy.matchAll(/begin (\S+)/g)].map(([, name]) => String(name))
     const damage = fc.oneof(
       fc.constant(''),
@@ -88,7 +88,7 @@ describe('the output of a script', () => {
     )
   })
 
-  it('is read quickly even if it is very long', patience, () => {
+  it('is read quickly even if it is very long', timeout, () => {
     const line = 'tcp LISTEN 0 1024 10.99.0.11:11211 0.0.0.0:* users:(("memcached",pid=1,fd=22))\n'
     const started = performance.now()
     for (const text of [

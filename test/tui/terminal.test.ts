@@ -10,7 +10,7 @@ import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 
 // The built program in a real terminal, started from a real shell. It needs no controllers.
 
-const patience = 20_000
+const timeout = 20_000
 const size = { columns: 100, rows: 30 }
 const right = '\u001b[C'
 const ctrlZ = '\u001a'
@@ -23,7 +23,7 @@ const isClean = (terminal: Terminal): Promise<void> => {
   }
   expect(written.lastIndexOf('\u001b[?25h')).toBeGreaterThan(written.lastIndexOf('\u001b[?25l'))
   terminal.press("stty -a | grep -o ' echo \\|-echo \\|icanon'; echo it is $((40 + 2))\r")
-  return terminal.until((text) => / ?icanon\n(?: echo|.*\n echo) ?\n/.test(text) && text.includes('it is 42'), patience)
+  return terminal.until((text) => / ?icanon\n(?: echo|.*\n echo) ?\n/.test(text) && text.includes('it is 42'), timeout)
 }
 
 const openShell = async (): Promise<{ terminal: Terminal; folder: string }> => {
@@ -41,14 +41,14 @@ const openShell = async (): Promise<{ terminal: Terminal; folder: string }> => {
     await terminal.ended
     await rm(folder, { recursive: true, force: true, maxRetries: 5 })
   })
-  await terminal.until((text) => text.includes('$'), patience)
+  await terminal.until((text) => text.includes('$'), timeout)
   return { terminal, folder }
 }
 
 const command = (...argv: readonly string[]): string => ['node', programFile, ...argv].join(' ')
 
 const isOpen = (terminal: Terminal): Promise<void> =>
-  terminal.until((text) => text.includes('1/') && text.includes('Lesson'), patience)
+  terminal.until((text) => text.includes('1/') && text.includes('Lesson'), timeout)
 
 /** The lesson of a lab that needs no machines. */
 const openUi = async (...argv: readonly string[]): Promise<{ terminal: Terminal; folder: string }> => {
@@ -64,7 +64,7 @@ const programIn = ({ pid }: Terminal): number =>
 
 /** The shell again, and nothing of the UI on its screen. */
 const isLeft = async (terminal: Terminal): Promise<void> => {
-  await terminal.until((text) => !terminal.isFullScreen() && /\$ $|\$$/.test(text.trimEnd()), patience)
+  await terminal.until((text) => !terminal.isFullScreen() && /\$ $|\$$/.test(text.trimEnd()), timeout)
 }
 
 describe('in a real terminal, the UI', () => {
@@ -80,22 +80,22 @@ describe('in a real terminal, the UI', () => {
         (rows[0]?.length ?? 0) === 110 &&
         /\? all keys$/.test(rows[25] ?? '')
       )
-    }, patience)
+    }, timeout)
     terminal.press(right)
-    await terminal.until((text) => text.includes('2/'), patience)
+    await terminal.until((text) => text.includes('2/'), timeout)
   })
 
   it('stops by Ctrl-Z, leaves the shell its terminal, and goes on where it was by fg', async () => {
     const { terminal } = await openUi()
     terminal.press(right)
-    await terminal.until((text) => text.includes('2/'), patience)
+    await terminal.until((text) => text.includes('2/'), timeout)
     terminal.press(ctrlZ)
-    await terminal.until((text) => text.includes('Stopped') && !terminal.isFullScreen(), patience)
+    await terminal.until((text) => text.includes('Stopped') && !terminal.isFullScreen(), timeout)
     await isClean(terminal)
     terminal.press('fg\r')
-    await terminal.until((text) => terminal.isFullScreen() && text.includes('2/'), patience)
+    await terminal.until((text) => terminal.isFullScreen() && text.includes('2/'), timeout)
     terminal.press(right)
-    await terminal.until((text) => text.includes('3/'), patience)
+    await terminal.until((text) => text.includes('3/'), timeout)
     terminal.press('q', 'q')
     await isLeft(terminal)
     await isClean(terminal)
@@ -104,13 +104,13 @@ describe('in a real terminal, the UI', () => {
   it('has saved what was answered when its terminal hangs up', async () => {
     const { terminal, folder } = await openUi()
     terminal.press('a')
-    await terminal.until((text) => text.includes('Question 1'), patience)
+    await terminal.until((text) => text.includes('Question 1'), timeout)
     terminal.press('158', '\r')
-    await terminal.until((text) => text.includes('Enter goes on'), patience)
+    await terminal.until((text) => text.includes('Enter goes on'), timeout)
     const pid = programIn(terminal)
     terminal.kill('SIGHUP')
     await terminal.ended
-    await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), { timeout: patience })
+    await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), { timeout: timeout })
     expect(await readFile(homeOf({ QUORATE_HOME: folder }).journal, 'utf8')).toContain('"event":"answered"')
     expect(existsSync(homeOf({ QUORATE_HOME: folder }).uiLock)).toBe(false)
   })
@@ -137,6 +137,6 @@ describe('in a real terminal, the UI', () => {
   it('reads on a terminal that says it has no columns', async () => {
     const { terminal } = await openShell()
     terminal.press(`stty cols 0 rows 0; ${command('read', 'concepts')} | cat -; ${command('labs')}\r`)
-    await terminal.until((text) => text.includes('haproxy'), patience)
+    await terminal.until((text) => text.includes('haproxy'), timeout)
   })
 })

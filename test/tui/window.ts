@@ -28,7 +28,7 @@ const folderOf = (course: string): string =>
   fileURLToPath(new URL(course === 'shipped' ? '../../labs' : `../fixtures/courses/${course}`, import.meta.url))
 
 /** Longer than the pause between two runs of the checks, and shorter than what a test may take. */
-const patience = { timeout: 20_000, interval: 10 }
+const timeout = { timeout: 20_000, interval: 10 }
 
 /** A terminal as a program sees it from inside: keys come in, and what is written shows on a screen that can be read. */
 export class Screen {
@@ -302,13 +302,13 @@ export class Window {
         const isThere = typeof text === 'string' ? this.screen.text.includes(text) : text.test(this.screen.text)
         if (!isThere) throw new Error(`no «${text}» in:\n${this.screen.text}`)
       }
-    }, patience)
+    }, timeout)
   }
 
   async waitFor(condition: () => boolean): Promise<void> {
     await vi.waitFor(() => {
       if (!condition()) throw new Error(`not so; the screen:\n${this.screen.text}`)
-    }, patience)
+    }, timeout)
   }
 }
 

@@ -35,7 +35,7 @@ const left = (): string[] =>
     .filter((name) => /^q-[0-9a-f]{8}-/.test(name))
 
 /** How long a cluster gets to see what happened: the slowest machines are a hundred times slower than the fastest. */
-const patience = { timeout: 5 * 60_000, interval: 2000 }
+const timeout = { timeout: 5 * 60_000, interval: 2000 }
 
 describe('the course on virtual machines', () => {
   beforeAll(async () => {
@@ -130,9 +130,9 @@ describe('the course on virtual machines', () => {
       return (await quorate(['exec', 'controller1', '--', 'mariadb', '-N', '-e', query])).stdout.trim()
     }
     await withMachines((controllers) => controllers.cutLinks('controller3'))
-    await expect.poll(clusterSize, patience).toMatch(/2$/)
+    await expect.poll(clusterSize, timeout).toMatch(/2$/)
     expect((await quorate(['exec', 'controller3', '--', 'true'])).code).toBe(0)
     await withMachines((controllers) => controllers.healLinks('controller3'))
-    await expect.poll(clusterSize, patience).toMatch(/3$/)
+    await expect.poll(clusterSize, timeout).toMatch(/3$/)
   })
 })

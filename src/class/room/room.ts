@@ -33,7 +33,7 @@ export interface RoomRow extends Standing {
 
 /** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
 const most = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
-const patience = 5000
+const timeout = 5000
 
 /** Prints hand, drill and the size of the journal on a line each, and then the journal from a byte on. A damaged desk has the size -1. */
 const question = (offset: number): string => `for file in ${deskHome.hand} ${deskHome.drill}; do
@@ -150,7 +150,7 @@ export class Room {
     this.#channels.set(id, channel)
     const known = this.#heard.get(id)
     const before = known?.offset ? known : nothingHeard
-    const answer = await channel.ask(question(before.offset), { milliseconds: patience, bytes: most.atOnce + 10_000 })
+    const answer = await channel.ask(question(before.offset), { milliseconds: timeout, bytes: most.atOnce + 10_000 })
     if (answer.kind === 'silent') {
       this.#channels.delete(id)
       return 'silent'

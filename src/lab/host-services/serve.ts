@@ -27,10 +27,10 @@ const bmcUser = 'admin'
 const pollInterval = 2000
 
 /** How long a power action waits while the engine restarts, in milliseconds. */
-const enginePatience = 15_000
+const engineTimeout = 15_000
 
 /** How long a power action waits for a save or a restore, in milliseconds. Pacemaker waits as long for fencing. */
-const ownWorkPatience = 60_000
+const ownWorkTimeout = 60_000
 
 /** How long running power actions may still take when the services end, in milliseconds. */
 const lastActions = 8000
@@ -105,8 +105,8 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
     operation: async () => (signal.aborted ? 'ending' : operationOf(await readPending(home))),
     record: (action) => inOrder(() => recordFencing(paths.fencing, action)),
     onFailure: (error) => log('power', reasonOf(error)),
-    engineLimit: enginePatience,
-    operationLimit: ownWorkPatience
+    engineLimit: engineTimeout,
+    operationLimit: ownWorkTimeout
   })
   const seed = (await readLearner(home)).seed
   const certificate = await keptCertificate(paths, topology.labHost)

@@ -14,8 +14,8 @@ import { hasNews, type LiveNode, type LiveSnapshot, noSnapshot } from './live-sn
 
 /** How often each controller is asked, and the time limit for its answer, in milliseconds. */
 const paces = {
-  shown: { period: 1000, patience: 1000 },
-  hidden: { period: 5000, patience: 3000 }
+  shown: { period: 1000, timeout: 1000 },
+  hidden: { period: 5000, timeout: 3000 }
 } as const
 
 /** A controller that has not answered for this long while a query is open counts as silent. */
@@ -169,8 +169,8 @@ export class LiveCluster {
   }
 
   async #ask(name: NodeName, connection: Connection): Promise<void> {
-    const { patience } = paces[this.#isShown ? 'shown' : 'hidden']
-    const owed = Math.max(patience, connection.answeredAt + silentAfter - Date.now())
+    const { timeout } = paces[this.#isShown ? 'shown' : 'hidden']
+    const owed = Math.max(timeout, connection.answeredAt + silentAfter - Date.now())
     // If the whole program was stopped, the time is up before the answer is read: read it first.
     let isOwed = true
     const timer = setTimeout(() => setImmediate(() => isOwed && this.#fallSilent(connection)), owed)

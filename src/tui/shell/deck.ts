@@ -68,13 +68,13 @@ export class ShellDeck {
 
 /** Calls `use` as soon as the shell waits for input, unless it cannot be opened. */
 export const whenWaiting = (shell: EmbeddedShell, use: () => void): void => {
-  let patience: NodeJS.Timeout | undefined
+  let timeout: NodeJS.Timeout | undefined
   const look = (): void => {
     const { state, takesLines, age } = shell
     if (state.kind === 'opening') return
-    clearTimeout(patience)
+    clearTimeout(timeout)
     if (state.kind === 'open' && !takesLines && age < promptTimeout) {
-      patience = setTimeout(look, promptTimeout - age)
+      timeout = setTimeout(look, promptTimeout - age)
       return
     }
     end()

@@ -21,7 +21,7 @@ import {
   timeText
 } from './recorded.ts'
 
-const patience = { timeout: 60_000 }
+const timeout = { timeout: 60_000 }
 
 describe('the sample of a controller where everything is solved', () => {
   it.each(nodeNames)('is seen as it is on %s', (node) => {
@@ -261,7 +261,7 @@ describe('an output that is not whole', () => {
   const output = outputOf('controller1')
   const whole = sampleFor('controller1')
 
-  it('says what its whole parts say, and nothing of the others', patience, () => {
+  it('says what its whole parts say, and nothing of the others', timeout, () => {
     fc.assert(
       fc.property(fc.nat({ max: output.length - 1 }), (length) => {
         const sample = readFrom('controller1', output.slice(0, length))
@@ -283,7 +283,7 @@ describe('an output that is not whole', () => {
     expect(readFrom('controller1', output.replace(/^init .*\n/m, ''))).toBeUndefined()
   })
 
-  it('never looks well where noise stands for an answer, and never throws', patience, () => {
+  it('never looks well where noise stands for an answer, and never throws', timeout, () => {
     const noise = fc.oneof(
       fc.string({ maxLength: 300 }),
       fc.string({ unit: 'binary', maxLength: 300 }),
@@ -299,7 +299,7 @@ describe('an output that is not whole', () => {
     )
   })
 
-  it('never throws where lines of it are mixed up', patience, () => {
+  it('never throws where lines of it are mixed up', timeout, () => {
     const lines = output.split('\n')
     fc.assert(
       fc.property(fc.shuffledSubarray(lines, { minLength: lines.length >> 1 }), (mixed) => {

@@ -12,7 +12,7 @@ import { openPrepared, PreparedShell } from './prepared.ts'
 import { plain } from './pty.ts'
 
 /** As long as other tests of the UI wait: the machine may be busy. */
-const patience = { timeout: 20_000, interval: 5 }
+const timeout = { timeout: 20_000, interval: 5 }
 
 const area = { x: 2, y: 1, columns: 50, rows: 7 }
 
@@ -37,7 +37,7 @@ const openPane = async (shell: EmbeddedShell, more: Partial<ShellPaneProps> = {}
   const options = { stdin, stdout, interactive: true, alternateScreen: true, incrementalRendering: true, maxFps: 60 }
   const instance = render(pane(more), { ...options, exitOnCtrlC: false, patchConsole: false })
   onTestFinished(() => instance.unmount())
-  const shows = (text: string): Promise<void> => vi.waitFor(() => expect(screen.text).toContain(text), patience)
+  const shows = (text: string): Promise<void> => vi.waitFor(() => expect(screen.text).toContain(text), timeout)
   return { screen, shows, change: (changed: Partial<ShellPaneProps>) => instance.rerender(pane(changed)) }
 }
 
@@ -57,7 +57,7 @@ describe('the pane of a shell', () => {
       '  one',
       '  仲裁 $'
     ])
-    await vi.waitFor(() => expect(screen.cursor).toEqual({ x: 9, y: 3 }), patience)
+    await vi.waitFor(() => expect(screen.cursor).toEqual({ x: 9, y: 3 }), timeout)
     expect(screen.isCursorHidden).toBe(false)
     aligned(screen)
   })
@@ -68,18 +68,18 @@ describe('the pane of a shell', () => {
     const { screen, shows, change } = await openPane(shell)
     prepared.say('$ ')
     await shows('$')
-    await vi.waitFor(() => expect(screen.isCursorHidden).toBe(false), patience)
+    await vi.waitFor(() => expect(screen.isCursorHidden).toBe(false), timeout)
     change({ isFocused: false })
-    await vi.waitFor(() => expect(screen.isCursorHidden).toBe(true), patience)
+    await vi.waitFor(() => expect(screen.isCursorHidden).toBe(true), timeout)
   })
 
   it('gives the shell the size that it has', async () => {
     const prepared = new PreparedShell()
     const { shell } = await openPrepared([prepared])
     const { change } = await openPane(shell)
-    await vi.waitFor(() => expect(prepared.sizes.at(-1)).toEqual([50, 6]), patience)
+    await vi.waitFor(() => expect(prepared.sizes.at(-1)).toEqual([50, 6]), timeout)
     change({ area: { ...area, columns: 30, rows: 4 } })
-    await vi.waitFor(() => expect(prepared.sizes.at(-1)).toEqual([30, 3]), patience)
+    await vi.waitFor(() => expect(prepared.sizes.at(-1)).toEqual([30, 3]), timeout)
   })
 
   it('marks the controllers on which a program runs', async () => {

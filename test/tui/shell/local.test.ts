@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 
-const patience = { timeout: 10_000, interval: 5 }
+const timeout = { timeout: 10_000, interval: 5 }
 const prompt = /\$$/
 
 describe('a shell in a pane', () => {
@@ -21,7 +21,7 @@ describe('a shell in a pane', () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'ls -d --color=always /usr /etc/hosts\r')
-    await vi.waitFor(() => expect(shell.getSnapshot().rows.join('\n')).toContain('\u001b[1;34m/usr\u001b[0m'), patience)
+    await vi.waitFor(() => expect(shell.getSnapshot().rows.join('\n')).toContain('\u001b[1;34m/usr\u001b[0m'), timeout)
   })
 
   it('has room for a pager, which takes keys and gives the screen back', async () => {
@@ -44,12 +44,12 @@ describe('a shell in a pane', () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'vim -u NONE -N +"set noswapfile" 2>/dev/null || less /etc/hosts\r')
-    await vi.waitFor(() => expect(shell.isFullScreen).toBe(true), patience)
+    await vi.waitFor(() => expect(shell.isFullScreen).toBe(true), timeout)
     type(shell, 'i仲裁\u001b')
-    await vi.waitFor(() => expect(shell.getSnapshot().rows[0]).toMatch(/仲裁|127/), patience)
+    await vi.waitFor(() => expect(shell.getSnapshot().rows[0]).toMatch(/仲裁|127/), timeout)
     expect(shell.getSnapshot().rows.map(widthOf)).toEqual(Array.from({ length: 24 }, () => 80))
     type(shell, ':q!\rq')
-    await vi.waitFor(() => expect(shell.isFullScreen).toBe(false), patience)
+    await vi.waitFor(() => expect(shell.isFullScreen).toBe(false), timeout)
   })
 
   it('tells programs when the pane gets another size', async () => {
@@ -65,9 +65,9 @@ describe('a shell in a pane', () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'sleep 1000\r')
-    await vi.waitFor(() => expect(shell.isRunning).toBe(true), patience)
+    await vi.waitFor(() => expect(shell.isRunning).toBe(true), timeout)
     type(shell, '\u0003')
-    await vi.waitFor(() => expect(shell.isRunning).toBe(false), patience)
+    await vi.waitFor(() => expect(shell.isRunning).toBe(false), timeout)
     type(shell, 'echo code $?\r')
     await shows(shell, 'code 130')
   })
@@ -79,7 +79,7 @@ describe('a shell in a pane', () => {
     await shows(shell, /^\$\n\$\n\$$/m)
     expect(onCommandEnd).not.toHaveBeenCalled()
     type(shell, 'false\r')
-    await vi.waitFor(() => expect(onCommandEnd).toHaveBeenCalledTimes(1), patience)
+    await vi.waitFor(() => expect(onCommandEnd).toHaveBeenCalledTimes(1), timeout)
     // The mark does not cost the person the exit code.
     type(shell, 'echo code $?\r')
     await shows(shell, 'code 1')
@@ -89,7 +89,7 @@ describe('a shell in a pane', () => {
     const { shell, onCommandEnd } = openLocalShell({ command: ['sh'], environment: {} })
     await shows(shell, prompt)
     type(shell, 'echo done\r')
-    await vi.waitFor(() => expect(onCommandEnd).toHaveBeenCalledTimes(1), patience)
+    await vi.waitFor(() => expect(onCommandEnd).toHaveBeenCalledTimes(1), timeout)
     expect(shell.isRunning).toBe(false)
   })
 
@@ -102,7 +102,7 @@ describe('a shell in a pane', () => {
     await shows(shell, /^2955\n/)
     expect(shell.getSnapshot()).toMatchObject({ back: 23, cursor: undefined })
     shell.scroll(-99_999)
-    await vi.waitFor(() => expect(shell.getSnapshot().back).toBe(1000), patience)
+    await vi.waitFor(() => expect(shell.getSnapshot().back).toBe(1000), timeout)
     type(shell, 'x')
     await shows(shell, /\$ x$/)
     expect(shell.getSnapshot().back).toBe(0)
@@ -129,7 +129,7 @@ describe('a shell in a pane', () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'echo last words; exit 3\r')
-    await vi.waitFor(() => expect(shell.state).toEqual({ kind: 'ended', exitCode: 3 }), patience)
+    await vi.waitFor(() => expect(shell.state).toEqual({ kind: 'ended', exitCode: 3 }), timeout)
     await shows(shell, 'last words')
     shell.resize({ columns: 70, rows: 20 })
     type(shell, 'nobody hears this\r')

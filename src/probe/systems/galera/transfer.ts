@@ -6,7 +6,7 @@ import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
 const port = 4444
 
 /** A donor needs some seconds to lock its tables before it connects. */
-const patience = 15
+const timeout = 15
 
 /** The connections of a state transfer, and the process that waits for one. */
 export const transferSection: ProbeSection = {
@@ -24,6 +24,6 @@ export const readTransfer = ({ output }: SectionOutput): { readonly isStuck: boo
   const after = (word: string) =>
     lines.flatMap((line) => (line.startsWith(`${word} `) ? (readStat(line.slice(word.length + 1)) ?? []) : []))
   const now = after('now')[0]?.startedAt ?? 0
-  const isOld = after('process').some(({ startedAt }) => now - startedAt >= patience)
+  const isOld = after('process').some(({ startedAt }) => now - startedAt >= timeout)
   return { isStuck: isOld && !lines.some((line) => line.startsWith('ESTAB')) }
 }

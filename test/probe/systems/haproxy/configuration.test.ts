@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readHaproxyConfiguration, splitHaproxyLine } from '../../../../src/probe/systems/haproxy/configuration.ts'
 
 /** Long enough for a busy machine. */
-const patience = { timeout: 60_000 }
+const timeout = { timeout: 60_000 }
 
 const proxy = (text: string, name = 'galera') => {
   const found = readHaproxyConfiguration(text).proxies.find((one) => one.name === name)
@@ -151,7 +151,7 @@ describe('haproxy.cfg', () => {
     expect(proxy('listen galera\n mode tcp')).toMatchObject({ statistics: false })
   })
 
-  it('never makes the parser throw, or find a healthy proxy in random text', patience, () => {
+  it('never makes the parser throw, or find a healthy proxy in random text', timeout, () => {
     const word = fc.oneof(
       fc.constantFrom(
         'listen',
@@ -182,7 +182,7 @@ describe('haproxy.cfg', () => {
     )
   })
 
-  it('is read quickly even if it is very long', patience, () => {
+  it('is read quickly even if it is very long', timeout, () => {
     const began = performance.now()
     readHaproxyConfiguration('\\"'.repeat(100_000))
     readHaproxyConfiguration('a '.repeat(100_000))

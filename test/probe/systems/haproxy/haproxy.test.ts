@@ -14,7 +14,7 @@ import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, given, having, known, own, recordings, solved } from './recorded.ts'
 
 /** Long enough for a busy machine. */
-const patience = { timeout: 60_000 }
+const timeout = { timeout: 60_000 }
 
 const state = (name: string) => `${fixture(`haproxy/state.${name}.txt`)}end 0\n`
 
@@ -286,7 +286,7 @@ describe('the running HAProxy', () => {
     expect(await asked(named)).toBe('not-understood')
   })
 
-  it('is not understood if its table is incomplete', patience, () => {
+  it('is not understood if its table is incomplete', timeout, () => {
     const whole = state('healthy').replace(/end 0\n$/, '')
     expect(readHaproxyState(whole)).toBeDefined()
     for (let length = 0; length < whole.length - 1; length += 7) {
@@ -294,7 +294,7 @@ describe('the running HAProxy', () => {
     }
   })
 
-  it('is not understood if its table is damaged', patience, () => {
+  it('is not understood if its table is damaged', timeout, () => {
     const whole = state('no-clustercheck').replace(/end 0\n$/, '')
     fc.assert(
       fc.property(fc.nat(whole.length), fc.string({ unit: 'binary', maxLength: 30 }), (at, text) => {
@@ -453,7 +453,7 @@ describe('the statistics page', () => {
 })
 
 describe('a damaged recording', () => {
-  it('gives unknown, absent or valid facts', patience, () => {
+  it('gives unknown, absent or valid facts', timeout, () => {
     const healthy = solved()
     const names = [...healthy.matchAll(/begin (\S+)/g)].map(([, name]) => String(name))
     const damage = fc.oneof(
@@ -472,7 +472,7 @@ describe('a damaged recording', () => {
     )
   })
 
-  it('is read even if it is very long', patience, () => {
+  it('is read even if it is very long', timeout, () => {
     for (const name of [
       'haproxy.state',
       'haproxy.file',
