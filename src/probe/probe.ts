@@ -161,7 +161,7 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
   ) => Facts<z.infer<z.ZodObject<Shape<G>>>>
 }
 
-/** The system's row in the live view, if it has one: `sample/live-system.ts`. */
+/** The system's row in the live view, if it has one: `live/live-system.ts`. */
 interface Live<L extends object> {
   readonly live?: L
 }

@@ -82,7 +82,7 @@ const responseLimit = (): number => Math.round(60_000 * hostSlowness())
 
 /**
  * Refusals that soon pass: something else is still being done to an instance, perhaps for a program that was killed; or,
- * while a network is created, the card of some other container disappeared.
+ * while a network is created, the NIC of some other container disappeared.
  */
 const busyMessage = /instance is busy running|bridge children interfaces: .*device "?\S+"? does not exist/i
 

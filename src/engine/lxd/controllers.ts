@@ -308,7 +308,7 @@ export class LxdControllers implements Controllers {
           () => this.space(),
           () => retryWhileFull(restore)
         )
-        // The snapshot may have the hardware addresses of an earlier generation, and newer daemons start no card with the
+        // The snapshot may have the hardware addresses of an earlier generation, and newer daemons start no NIC with the
         // address of another.
         const config = { 'volatile.eth0.hwaddr': '', 'volatile.eth1.hwaddr': '' }
         if (this.identity.generations[node] > 1) await this.#client.change('PATCH', this.#path(node), { config })

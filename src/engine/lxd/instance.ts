@@ -39,8 +39,8 @@ export const stateOf = (status: string): MachineState => states[status] ?? 'unkn
 /** The IPv4 addresses of an instance that runs. */
 export const addressesOf = (instance: Instance): string[] =>
   Object.entries(instance.state?.network ?? {})
-    .filter(([card]) => card !== 'lo')
-    .flatMap(([, card]) => card.addresses)
+    .filter(([nic]) => nic !== 'lo')
+    .flatMap(([, nic]) => nic.addresses)
     .filter((address) => address.family === 'inet' && address.scope === 'global')
     .map((address) => address.address)
     .sort()

@@ -16,7 +16,7 @@ import type { PackageOrder } from './fetch.ts'
 const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-controller.sh')
 
 /**
- * As `fetchPackages`, for a lab host without apt: a virtual machine fetches them over Vagrant's own card.
+ * As `fetchPackages`, for a lab host without apt: a virtual machine fetches them over Vagrant's own NIC.
  * @throws environment error `lab-packages-not-fetched`
  */
 export const fetchOnController = async (

@@ -27,7 +27,7 @@ const scripts = {
   disk: join(boxFolder, 'disk.sh')
 } as const
 
-/** The kernel for clouds is a third of the size, but has no drivers for the disk and the cards of VirtualBox. */
+/** The kernel for clouds is a third of the size, but has no drivers for the disk and the NICs of VirtualBox. */
 const kernels = { libvirt: 'linux-image-cloud-amd64', virtualbox: 'linux-image-amd64' } as const
 
 /** Packages and scripts that a virtual machine needs beyond those of a container, to boot and to let Vagrant in. */

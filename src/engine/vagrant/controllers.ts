@@ -48,7 +48,7 @@ const isThere = (path: string): Promise<boolean> =>
     () => false
   )
 
-/** Prints all addresses but that of Vagrant's own card, over which this connection comes. */
+/** Prints all addresses but that of Vagrant's own NIC, over which this connection comes. */
 const addressScript = `echo ready
 for address in $(ip -4 -o addr show scope global | awk '{ split($4, part, "/"); print part[1] }'); do
   case " $SSH_CONNECTION " in *" $address "*) ;; *) echo "$address" ;; esac

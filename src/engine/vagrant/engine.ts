@@ -26,7 +26,7 @@ import { libvirtMachines, libvirtUri } from './libvirt.ts'
 import type { BoxProvider } from './public-box.ts'
 import { SshConnections } from './ssh.ts'
 import { Vagrant } from './vagrant.ts'
-import { cards, macOf, renderVagrantfile } from './vagrantfile.ts'
+import { macOf, nics, renderVagrantfile } from './vagrantfile.ts'
 import { virtualboxMachines } from './virtualbox.ts'
 
 const template = join(rootFolder, 'Vagrantfile.tpl')
@@ -114,7 +114,7 @@ export class VagrantEngine implements Engine {
     const connections = new SshConnections(folder, {
       sshConfig: (node) => vagrant.sshConfig(node),
       isRunning: async (node) => (await hypervisor.state(node)) === 'running',
-      addressesOf: (node) => cards.map((card) => macOf(identity, node, card))
+      addressesOf: (node) => nics.map((nic) => macOf(identity, node, nic))
     })
     return new VagrantControllers(identity, {
       folder,

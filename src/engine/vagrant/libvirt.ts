@@ -4,7 +4,7 @@ import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
 import { failureOf } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { cards, machinePrefix, macOf, networkNames } from './vagrantfile.ts'
+import { machinePrefix, macOf, networkNames, nics } from './vagrantfile.ts'
 
 /** Vagrant's own network to the machines. The plug-in creates it once for the host. */
 const vagrantNetwork = 'vagrant-libvirt'
@@ -73,7 +73,7 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
     await ask('vol-delete', `${nameOf(node)}.img`, '--pool', pool)
   }
   const setLinks = async (node: NodeName, state: 'down' | 'up'): Promise<void> => {
-    for (const card of cards) await act('domif-setlink', nameOf(node), macOf(identity, node, card), state)
+    for (const nic of nics) await act('domif-setlink', nameOf(node), macOf(identity, node, nic), state)
   }
   const domains = async (): Promise<readonly string[]> => {
     const all = lines((await ask('list', '--all', '--name')) ?? '')

@@ -79,7 +79,7 @@ export interface ReachableMachines {
   /** The output of `vagrant ssh-config`. */
   sshConfig(node: NodeName): Promise<string>
   isRunning(node: NodeName): Promise<boolean>
-  /** The hardware addresses of a machine's cards in the lab. Unlike its host name, a learner does not change them. */
+  /** The hardware addresses of a machine's NICs in the lab. Unlike its host name, a learner does not change them. */
   addressesOf(node: NodeName): readonly string[]
 }
 

@@ -15,14 +15,14 @@ export interface MachineSettings {
   readonly publicKey: string
 }
 
-/** The network cards for the lab's two networks. Vagrant has a third card. */
-export const cards = ['management', 'cluster'] as const
-type Card = (typeof cards)[number]
+/** The network cards for the lab's two networks. Vagrant has a third NIC. */
+export const nics = ['management', 'cluster'] as const
+type Card = (typeof nics)[number]
 
-/** The MAC address of a card, from the range for local use. It differs between the labs of a host. */
-export const macOf = ({ id }: LabIdentity, node: NodeName, card: Card): string => {
+/** The MAC address of a NIC, from the range for local use. It differs between the labs of a host. */
+export const macOf = ({ id }: LabIdentity, node: NodeName, nic: Card): string => {
   const bytes = id.match(/../g) ?? []
-  const last = nodeNames.indexOf(node) * cards.length + cards.indexOf(card) + 1
+  const last = nodeNames.indexOf(node) * nics.length + nics.indexOf(nic) + 1
   return ['02', ...bytes, last.toString(16).padStart(2, '0')].join(':')
 }
 
@@ -38,7 +38,7 @@ export const networkNames = ({ id }: LabIdentity): Readonly<Record<Card, string>
 /** Seconds for a machine to boot. An emulated one takes some minutes on a busy host. */
 const bootTimeout = { hardware: 300, emulated: 1200 } as const
 
-const addressOf = ({ nodes }: Topology, node: NodeName, card: Card): string => nodes[node][card]
+const addressOf = ({ nodes }: Topology, node: NodeName, nic: Card): string => nodes[node][nic]
 
 /** The port of this host that leads to a machine's ssh, where a provider forwards one. Labs differ by their prefix. */
 const sshPortOf = ({ topology }: LabIdentity, node: NodeName): number =>
@@ -59,10 +59,7 @@ const labDocument = (identity: LabIdentity, { box, archive, hardware, publicKey 
     name,
     sshPort: sshPortOf(identity, name),
     ...Object.fromEntries(
-      cards.map((card) => [
-        card,
-        { address: addressOf(identity.topology, name, card), mac: macOf(identity, name, card) }
-      ])
+      nics.map((nic) => [nic, { address: addressOf(identity.topology, name, nic), mac: macOf(identity, name, nic) }])
     )
   }))
 })

@@ -98,7 +98,7 @@ export const virtualboxMachines = (
   const boot = (node: NodeName): Promise<void> => act('startvm', node, '--type', 'headless')
   /** Card 1 is Vagrant's own. */
   const setLinks = async (node: NodeName, link: 'on' | 'off'): Promise<void> => {
-    for (const card of [2, 3]) await act('controlvm', node, `setlinkstate${card}`, link)
+    for (const nic of [2, 3]) await act('controlvm', node, `setlinkstate${nic}`, link)
   }
   const present = async (): Promise<readonly NodeName[]> => {
     const found = await Promise.all(nodeNames.map(wordOf))

@@ -7,8 +7,8 @@ export const addressesSection: ProbeSection = { command: 'ip -4 -oneline address
 export const readAddresses = ({ output, exitCode }: SectionOutput) => {
   const found = [
     ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d{1,2}))?(?: peer \S+)?\s/gm)
-  ].map(([, card = '', address = '', length]) => ({
-    card,
+  ].map(([, nic = '', address = '', length]) => ({
+    nic,
     address,
     prefixLength: length === undefined ? 32 : Number(length)
   }))

@@ -15,7 +15,7 @@ export type Presence =
   /** `startedAt` in seconds since boot: another one is another process. */
   | { readonly kind: 'running'; readonly startedAt: number }
 
-/** The state of a network on the machine. `no-address`: no card has the address of the controller. */
+/** The state of a network on the machine. `no-address`: no NIC has the address of the controller. */
 export const linkWords = ['up', 'cut', 'no-address'] as const
 export type LinkWord = (typeof linkWords)[number]
 
@@ -27,7 +27,7 @@ export interface Machine {
   /** The output of each system's `sign`. */
   readonly signs: readonly string[]
   readonly links: Readonly<Record<keyof NodeAddresses, LinkWord>>
-  /** The virtual address is on one of its cards. */
+  /** The virtual address is on one of its NICs. */
   readonly holdsVip: boolean
   readonly known: KnownMachine
 }
@@ -78,8 +78,8 @@ export const readMachine = (
   const bootedAt = states === undefined ? readStat(after('init')[0] ?? '')?.startedAt : before?.bootedAt
   const routed = ` ${after('routed')[0] ?? ''}`
   const addresses = readAddresses(section) ?? (routed === before?.known.routed ? before.known.addresses : undefined)
-  const cards = new Map(after('card').map((line) => [line.slice(0, line.lastIndexOf(' ')), line.endsWith(' 1')]))
-  if (bootedAt === undefined || addresses === undefined || cards.size === 0) return undefined
+  const nics = new Map(after('card').map((line) => [line.slice(0, line.lastIndexOf(' ')), line.endsWith(' 1')]))
+  if (bootedAt === undefined || addresses === undefined || nics.size === 0) return undefined
   const units = after('unit')
   const withArgument = <P extends Process>(one: P) => ({ ...one, argument: after(`argument ${one.id}`)[0] })
   const found =
@@ -95,9 +95,9 @@ export const readMachine = (
     return { kind: system.units.some((unit) => units.includes(unit)) ? 'stopped' : 'absent' }
   }
   const linkOf = (wanted: string): LinkWord => {
-    const card = addresses.find(({ address }) => address === wanted)?.card
-    if (card === undefined) return 'no-address'
-    return cards.get(card.replace(/@.*/, '')) === true ? 'up' : 'cut'
+    const nic = addresses.find(({ address }) => address === wanted)?.nic
+    if (nic === undefined) return 'no-address'
+    return nics.get(nic.replace(/@.*/, '')) === true ? 'up' : 'cut'
   }
   const { management, cluster } = topology.nodes[node]
   return {

@@ -63,7 +63,7 @@ it('a controller counts as started if it runs, also where the result of its star
   expect(engine.instances.get(name)?.status).toBe('Running')
 })
 
-it('a change is repeated if the card of another container disappeared meanwhile', async () => {
+it('a change is repeated if the NIC of another container disappeared meanwhile', async () => {
   engine.busy = 1
   engine.busyWords =
     'Failed to delete bridge children interfaces: Failed to run: ip -d -j link show veth1: exit status 1 (Device "veth1" does not exist.)'

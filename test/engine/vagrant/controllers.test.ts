@@ -27,7 +27,7 @@ exec bash -c "$last"
 `,
   sudo: '#!/bin/sh\nshift 2\nexec "$@"\n',
   systemctl: '#!/bin/sh\n[ "$1" != poweroff ] || : >"$QUORATE_TEST_FOLDER/off"\n',
-  // Stands for the cards of a machine: they are those that are asked for, until a test says otherwise.
+  // Stands for the NICs of a machine: they are those that are asked for, until a test says otherwise.
   grep: '#!/bin/sh\n[ ! -e "$QUORATE_TEST_FOLDER/another" ]\n',
   date: '#!/bin/sh\n',
   sync: '#!/bin/sh\n'

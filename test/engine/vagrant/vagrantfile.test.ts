@@ -49,7 +49,7 @@ describe('renderVagrantfile', () => {
 })
 
 describe('macOf', () => {
-  it('gives every card of a lab a unique address from the range for local use', () => {
+  it('gives every NIC of a lab a unique address from the range for local use', () => {
     const all = nodeNames.flatMap((node) => [macOf(identity, node, 'management'), macOf(identity, node, 'cluster')])
     expect(new Set(all).size).toBe(6)
     for (const address of all) expect(address).toMatch(/^02:0a:1b:2c:3d:0[1-6]$/)

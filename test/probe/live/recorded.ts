@@ -57,16 +57,16 @@ const machineText = (node: NodeName, difference: MachineDifference = {}): string
     ['eth0', management, ''],
     ...(vip ? [['eth0', topology.vip, 'secondary ']] : []),
     ['eth1', cluster, '']
-  ].filter(([card = '']) => !bare.includes(card))
+  ].filter(([nic = '']) => !bare.includes(nic))
   return [
     `init ${statOf(1, 'systemd', 'S', bootedAt)}`,
     ...units.filter((unit) => !uninstalled.includes(unit)).map((unit) => `unit ${unit}`),
-    ...['eth0', 'eth1', 'lo'].map((card) => `card ${card} ${cut.includes(card) ? 0 : 1}`),
+    ...['eth0', 'eth1', 'lo'].map((nic) => `card ${nic} ${cut.includes(nic) ? 0 : 1}`),
     `routed ${addresses.map(([, address]) => address).join(' ')}`,
     `1: lo    inet 127.0.0.1/8 scope host lo\\       ${forever}`,
     ...addresses.map(
-      ([card, address, what]) =>
-        `5063: ${card}    inet ${address}/24 brd 10.99.0.255 scope global ${what}${card}\\       ${forever}`
+      ([nic, address, what]) =>
+        `5063: ${nic}    inet ${address}/24 brd 10.99.0.255 scope global ${what}${nic}\\       ${forever}`
     ),
     ...running
       .filter((name) => !without.includes(name))

@@ -6,7 +6,7 @@ import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
 import { zhCN } from './host.zh-CN.ts'
 
-/** The state of the network card with an address of the lab; `absent`: no card has the address. */
+/** The state of the network card with an address of the lab; `absent`: no NIC has the address. */
 const linkWords = ['up', 'down', 'absent'] as const
 
 /** The machine itself. Parses the output of Debian 12: iproute2 6.1, systemd 252, coreutils 9.1, nftables 1.0.6. */
@@ -51,9 +51,9 @@ export const host = defineProbe({
       addresses: z.array(z.string())
     },
     links: {
-      /** The card with the management address (`ip link`). `up`: enabled, and with a carrier. */
+      /** The NIC with the management address (`ip link`). `up`: enabled, and with a carrier. */
       managementLink: z.enum(linkWords).optional(),
-      /** The card with the cluster address. */
+      /** The NIC with the cluster address. */
       clusterLink: z.enum(linkWords).optional()
     },
     names: {
@@ -126,15 +126,15 @@ export const host = defineProbe({
 /** The first half of the lab's addresses. */
 const prefixOf = ({ labHost }: Topology): string => labHost.split('.').slice(0, 2).join('.')
 
-/** The state of the cards that have the controller's addresses. */
+/** The state of the NICs that have the controller's addresses. */
 const linksOf = (
   { management, cluster }: Topology['nodes'][NodeName],
   addresses: NonNullable<ReturnType<typeof readAddresses>>,
   carrying: ReadonlySet<string>
 ) => {
   const linkOf = (address: string): (typeof linkWords)[number] => {
-    const card = addresses.find((own) => own.address === address)?.card
-    return card === undefined ? 'absent' : carrying.has(card) ? 'up' : 'down'
+    const nic = addresses.find((own) => own.address === address)?.nic
+    return nic === undefined ? 'absent' : carrying.has(nic) ? 'up' : 'down'
   }
   return { managementLink: linkOf(management), clusterLink: linkOf(cluster) }
 }
@@ -162,9 +162,9 @@ const readIdentity = ({ output, exitCode }: SectionOutput) => {
   return { name, machineId, distribution, release: release.get('VERSION_ID') ?? '' }
 }
 
-/** The cards that are enabled and have a carrier. */
+/** The NICs that are enabled and have a carrier. */
 const readLinks = ({ output, exitCode }: SectionOutput): ReadonlySet<string> | undefined => {
-  const found = [...output.matchAll(/^\d+:\s+(?<card>[^\s:@]+)\S*\s+<(?<flags>[A-Z0-9_,-]*)>/gm)]
+  const found = [...output.matchAll(/^\d+:\s+(?<nic>[^\s:@]+)\S*\s+<(?<flags>[A-Z0-9_,-]*)>/gm)]
   if (exitCode !== 0 || found.length === 0) return undefined
   const carrying = found.filter(({ groups }) => {
     const flags = groups?.['flags']?.split(',') ?? []

@@ -310,7 +310,7 @@ const namesWhere = <T extends { readonly name: string }>(
 const isUnsolved = ({ target, status }: Fencing, { nodes }: ClusterStatus): boolean =>
   status === 'failed' && nodes.some(({ name, online, unclean }) => name === target && (!online || unclean))
 
-/** The addresses of resources that are on this controller but should not, or not on this card. */
+/** The addresses of resources that are on this controller but should not, or not on this NIC. */
 const addressesOf = (
   own: NonNullable<ReturnType<typeof readAddresses>>,
   running: readonly RunningResource[],
@@ -325,14 +325,14 @@ const addressesOf = (
   const runsHere = (resource: string): boolean =>
     running.some(({ name, started, nodes }) => name === resource && started && nodes.includes(here))
   const network = (address: string): string => address.slice(0, address.lastIndexOf('.'))
-  /** The card with this controller's own address in the same network. */
+  /** The NIC with this controller's own address in the same network. */
   const cardFor = (address: string): string | undefined =>
-    own.find((one) => [management, cluster].includes(one.address) && network(one.address) === network(address))?.card
+    own.find((one) => [management, cluster].includes(one.address) && network(one.address) === network(address))?.nic
   return {
     addressesBeside: held.filter(({ name }) => !runsHere(name)).map(({ name, address }) => `${name} ${address}`),
     addressesAstray: held
-      .filter(({ address, card }) => card !== (cardFor(address) ?? card))
-      .map(({ name, card }) => `${name} on ${card}`)
+      .filter(({ address, nic }) => nic !== (cardFor(address) ?? nic))
+      .map(({ name, nic }) => `${name} on ${nic}`)
   }
 }
 

@@ -77,7 +77,7 @@ export const vip = defineProbe({
       holds: z.boolean(),
       network: z.enum(networkWords),
       prefixLength: z.number().optional(),
-      /** The resource's `nic` is the card with the management address, or not set. */
+      /** The resource's `nic` is the NIC with the management address, or not set. */
       nicFits: z.boolean()
     },
     answer: {
@@ -124,25 +124,25 @@ export const vip = defineProbe({
     const resource = pacemaker.resource
     const held = resource !== undefined && resource.ids.length > 0
     if (own.length === 0 && !held && !keepalived.owns) return { kind: 'absent' }
-    const cardOf = (wanted: string) => addresses.find(({ address }) => address === wanted)?.card
-    const networkOf = (card: string): (typeof networkWords)[number] => {
-      if (card === cardOf(management)) return 'management'
-      if (card === cardOf(cluster)) return 'cluster'
-      return card === 'lo' ? 'loopback' : 'elsewhere'
+    const findNic = (wanted: string) => addresses.find(({ address }) => address === wanted)?.nic
+    const networkOf = (nic: string): (typeof networkWords)[number] => {
+      if (nic === findNic(management)) return 'management'
+      if (nic === findNic(cluster)) return 'cluster'
+      return nic === 'lo' ? 'loopback' : 'elsewhere'
     }
     return {
       kind: 'known',
       changedSecondsAgo: Math.max(0, pacemaker.changedSecondsAgo),
       facts: {
         holds: own.length > 0,
-        network: own[0] === undefined ? 'nowhere' : networkOf(own[0].card),
+        network: own[0] === undefined ? 'nowhere' : networkOf(own[0].nic),
         prefixLength: own[0]?.prefixLength,
         answers: answer === 'greeted',
         answer,
         owners: [...(held ? (['pacemaker'] as const) : []), ...(keepalived.owns ? (['keepalived'] as const) : [])],
         resources: [...(resource?.ids ?? [])],
         nic: resource?.nic,
-        nicFits: resource?.nic === undefined || resource.nic === cardOf(management),
+        nicFits: resource?.nic === undefined || resource.nic === findNic(management),
         netmask: resource?.netmask,
         balancer: resource?.balancer,
         balancerCloned: resource?.balancerCloned ?? false,

@@ -326,7 +326,7 @@ describe('the address on the controllers', () => {
     expect(byHand).toMatchObject({ addressesBeside: ['vip 10.99.0.10'], addressesAstray: [] })
   })
 
-  it('may be on the card of another network', () => {
+  it('may be on the NIC of another network', () => {
     const astray = held((text) => text.replace(/eth0( +inet 10\.99\.0\.10)/, 'eth1$1'))
     expect(astray).toMatchObject({ addressesBeside: [], addressesAstray: ['vip on eth1'] })
   })

@@ -42,7 +42,7 @@ describe('the network card of the VIP', () => {
     )
   })
 
-  it('is absent if nothing is configured to hold the VIP, and no card has it', () => {
+  it('is absent if nothing is configured to hold the VIP, and no NIC has it', () => {
     const nobody = withSection(solved('controller2'), 'vip.resource', 'up 100\nnow 1795372000\n')
     expect(factsOf(nobody, 'controller2').vip?.facts).toEqual({ kind: 'absent' })
     const held = withSection(solved(), 'vip.resource', 'up 100\nnow 1795372000\n')
@@ -171,7 +171,7 @@ describe("Pacemaker's configuration of the VIP", () => {
     expect(cib(address() + clone, order('other', 'ip'))?.startOrder).toBe('none')
   })
 
-  it('has nic and netmask', () => {
+  it('has NIC and netmask', () => {
     const more = '<nvpair id="n" name="nic" value="eth7"/><nvpair id="m" name="cidr_netmask" value="16"/>'
     expect(cib(address(more))).toMatchObject({ ids: ['ip'], nic: 'eth7', netmask: '16', balancer: undefined })
     expect(cib(primitive('ip', 'IPaddr2', '<nvpair id="a" name="ip" value="10.99.0.99"/>'))?.ids).toEqual([])
