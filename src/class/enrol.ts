@@ -28,7 +28,10 @@ export const newPassword = (): string =>
  * Chooses machines for so many learners, among those that answer.
  * @throws environment error `class-full`, or that of a server that does not answer where the others are too small
  */
-export const chooseSites = async ({ open: { record }, campus }: ClassWork, count: number): Promise<readonly Site[]> => {
+export const chooseSites = async (
+  { open: { record }, serverPool }: ClassWork,
+  count: number
+): Promise<readonly Site[]> => {
   if (count === 0) return []
   const capacities = new Map<Site, Capacity>()
   const failures: unknown[] = []
@@ -37,9 +40,9 @@ export const chooseSites = async ({ open: { record }, campus }: ClassWork, count
     failures.push(error)
     return []
   }
-  const sites = await Promise.all(record.servers.map((server) => campus.sitesOf(server).catch(note)))
+  const sites = await Promise.all(record.servers.map((server) => serverPool.sitesOf(server).catch(note)))
   for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await capacityOf(campus, site, record).then((capacity) => capacities.set(site, capacity), note)
+    await capacityOf(serverPool, site, record).then((capacity) => capacities.set(site, capacity), note)
   const chosen = place(capacities, count, record)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]

@@ -48,12 +48,12 @@ export const removeAbandoned = async (work: ClassWork): Promise<readonly Quorate
 }
 
 /** Removes what a class without seats has on a server, the trust in the instructor last. Template and pool stay for the next. */
-export const leaveServer = async ({ open, campus, job: { signal } }: ClassWork, server: Server): Promise<void> => {
+export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWork, server: Server): Promise<void> => {
   const name = classProject(open.record.id)
-  const sites = await campus.sitesOf(server)
+  const sites = await serverPool.sitesOf(server)
   for (const site of sites) {
     await onServer(site.name, async () => {
-      const [shared, own] = [campus.client(site), campus.client(site, name)]
+      const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
         for (const instance of await instancesOf(own)) await removeInstance(own, instance.name, signal)
         await drop(own, `${volumesPath}/${programVolume}`, signal)

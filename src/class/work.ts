@@ -3,21 +3,21 @@
 import { Interrupted, QuorateError } from '../errors.ts'
 import type { Job } from '../job.ts'
 import { SeatOnSite } from './seats/seat.ts'
-import type { Campus } from './servers/server-pool.ts'
+import type { ServerPool } from './servers/server-pool.ts'
 import type { Learner, OpenClass, Seat } from './store.ts'
 
 /** A class with the connections to its servers. */
 export interface ClassWork {
   readonly open: OpenClass
-  readonly campus: Campus
+  readonly serverPool: ServerPool
   readonly job: Job
 }
 
 export const atSeat = <T>(
-  { open, campus, job }: ClassWork,
+  { open, serverPool, job }: ClassWork,
   seat: Seat,
   work: (seat: SeatOnSite) => Promise<T>
-): Promise<T> => campus.at(seat, (site) => work(new SeatOnSite(campus, site, open.record, seat, job.signal)))
+): Promise<T> => serverPool.at(seat, (site) => work(new SeatOnSite(serverPool, site, open.record, seat, job.signal)))
 
 export type Done<T> =
   | { readonly learner: Learner; readonly result: T }

@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises'
 import { classProject, deskHome } from '../../src/class/names.ts'
 import { Room } from '../../src/class/room/room.ts'
 import { putFiles } from '../../src/class/seats/home-copy.ts'
-import { Campus } from '../../src/class/servers/server-pool.ts'
+import { ServerPool } from '../../src/class/servers/server-pool.ts'
 import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { type ClassWork, forLearners } from '../../src/class/work.ts'
 import { loadCourse } from '../../src/course/loader.ts'
@@ -29,8 +29,8 @@ const openServer = async () => {
   const withWork = async <T>(use: (work: ClassWork) => Promise<T>): Promise<T> => {
     const home = homeOf(instructor.environment)
     const open = new OpenClass(home, await requireClass(home))
-    const campus = new Campus(open.record)
-    return use({ open, campus, job }).finally(() => campus.close())
+    const serverPool = new ServerPool(open.record)
+    return use({ open, serverPool, job }).finally(() => serverPool.close())
   }
   return { ...instructor, withWork, end: () => instructor.remove().then(stopListening) }
 }
@@ -69,7 +69,7 @@ const withUi = (isAtWork: boolean) => async (): Promise<number> =>
     const { record } = work.open
     const { seat } = record.learners.at(-1) ?? {}
     if (seat === undefined) throw new Error('no learner')
-    const client = work.campus.client(await work.campus.siteOf(seat), classProject(record.id))
+    const client = work.serverPool.client(await work.serverPool.siteOf(seat), classProject(record.id))
     const ui = await client.startSession(`desk-${seat.id}`, ['quorate', 'learn', 'first'], {
       terminal: { columns: 120, rows: 36 },
       environment: { HOME: '/root', LANG: 'C.UTF-8', TERM: 'xterm-256color' }

@@ -115,7 +115,7 @@ export class Room {
         return { student: learner.student, name: learner.name, desk, ...standing, ...now, exam }
       })
     )
-    if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.campus.forget()
+    if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.serverPool.forget()
     return rows
   }
 

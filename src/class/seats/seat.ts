@@ -29,7 +29,7 @@ import {
 import { ensureOnAll } from '../servers/prepare-site.ts'
 import { numericAddress, type Site } from '../servers/reach.ts'
 import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
-import { type Campus, targetOf } from '../servers/server-pool.ts'
+import { type ServerPool, targetOf } from '../servers/server-pool.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 
@@ -51,14 +51,14 @@ export class SeatOnSite {
   readonly #own: LxdClient
   readonly #signal: AbortSignal
 
-  constructor(campus: Campus, site: Site, record: ClassRecord, seat: Seat, signal: AbortSignal) {
+  constructor(serverPool: ServerPool, site: Site, record: ClassRecord, seat: Seat, signal: AbortSignal) {
     this.site = site
     this.#seat = seat
     this.#record = record
     this.#names = seatNames(seat.id)
-    this.#server = campus.client(site)
-    this.#class = campus.client(site, classProject(record.id))
-    this.#own = campus.client(site, this.#names.project)
+    this.#server = serverPool.client(site)
+    this.#class = serverPool.client(site, classProject(record.id))
+    this.#own = serverPool.client(site, this.#names.project)
     this.#signal = signal
   }
 

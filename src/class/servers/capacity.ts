@@ -6,7 +6,7 @@ import { seatKeys, seatNames } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
 import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
-import type { Campus } from './server-pool.ts'
+import type { ServerPool } from './server-pool.ts'
 
 const resourcesSchema = z.object({ memory: z.object({ total: z.number(), used: z.number() }) })
 const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))
@@ -16,9 +16,9 @@ export const isCreated = (found: unknown): boolean =>
   z.object({ status: z.literal('Created') }).safeParse(found).success
 
 /** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
-export const capacityOf = (campus: Campus, site: Site, record: ClassRecord): Promise<Capacity> =>
+export const capacityOf = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<Capacity> =>
   onServer(site.name, async () => {
-    const [server, machine] = [campus.client(site), campus.client(site, 'default')]
+    const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
     const { memory } = resourcesSchema.parse(await machine.get('/1.0/resources'))
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
     const hasPool = isCreated(await server.find(`/1.0/storage-pools/${poolName}`))

@@ -27,7 +27,7 @@ import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
 import type { Site } from './reach.ts'
 import { findLowLevel, type LowLevel } from './restore-trial.ts'
-import type { Campus } from './server-pool.ts'
+import type { ServerPool } from './server-pool.ts'
 
 const mark = { 'user.quorate': 'true' }
 
@@ -69,14 +69,14 @@ export const ensureOnAll = async (
 }
 
 /** The pool is a sparse file, with room for as many learners as the memory of its machine has. */
-const ensurePool = (campus: Campus, site: Site, record: ClassRecord): Promise<void> =>
+const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<void> =>
   ensureOnAll(
     site,
     '/1.0/storage-pools',
     { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
     async (member) => {
       if (!site.hasBtrfs) return {}
-      const { memory } = await capacityOf(campus, { ...site, member }, record)
+      const { memory } = await capacityOf(serverPool, { ...site, member }, record)
       const seats = Math.max(1, Math.floor((memory - spare.memory) / record.memory))
       return { size: String(Math.ceil(spare.disk + seats * record.disk) * gibibyte) }
     }
@@ -90,7 +90,7 @@ const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPref
 
 /** Can be repeated, and then only brings the program and the course up to date. @returns what its seats have to allow */
 export const prepareSite = async (
-  campus: Campus,
+  serverPool: ServerPool,
   site: Site,
   record: ClassRecord,
   shipment: Shipment,
@@ -103,12 +103,12 @@ export const prepareSite = async (
       has: site.architecture,
       own: target.architecture.engine
     })
-  await ensurePool(campus, site, record)
+  await ensurePool(serverPool, site, record)
   const templates = templateProject(site.member)
-  await ensureProject(campus.client(site), templates, mark, job.signal)
-  await ensureProject(campus.client(site), classProject(record.id), mark, job.signal)
+  await ensureProject(serverPool.client(site), templates, mark, job.signal)
+  await ensureProject(serverPool.client(site), classProject(record.id), mark, job.signal)
   const filter = { name: classFilter(record.id), ingress: withinLab, egress: withinLab }
-  await ensure(campus.client(site), '/1.0/network-acls', filter, job.signal)
+  await ensure(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
   const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
@@ -117,14 +117,14 @@ export const prepareSite = async (
     target,
     user: thisHost(runProgram).user
   }
-  const preparation = { client: campus.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
+  const preparation = { client: serverPool.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
   await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
-  const client = campus.client(site, classProject(record.id))
+  const client = serverPool.client(site, classProject(record.id))
   const here = record.learners.filter(
     ({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member
   )
   await checkKernel(client, { site, hash, seats: here.length }, job.signal)
   await shipProgram(client, site, shipment, job)
   const project = `${classProject(record.id)}-trial`
-  return findLowLevel(campus.client(site), { project, member: site.member, templates, hash }, job.signal)
+  return findLowLevel(serverPool.client(site), { project, member: site.member, templates, hash }, job.signal)
 }

@@ -7,7 +7,7 @@ import { onServer, type Site, sitesOf } from './reach.ts'
 export const targetOf = ({ remote, member }: Site, project: string): RemoteTarget => ({ remote, project, member })
 
 /** All servers of a class. Each is asked once which machines it has, and only when one of them is needed. */
-export class Campus {
+export class ServerPool {
   readonly #record: ClassRecord
   readonly #sites = new Map<string, Promise<readonly Site[]>>()
   readonly #clients = new Map<string, LxdClient>()

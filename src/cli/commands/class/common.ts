@@ -5,7 +5,7 @@ import { type AdjustmentsOf, readClassAdjustments } from '../../../class/adjustm
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { prepareSite, shipmentOf } from '../../../class/servers/prepare-site.ts'
 import type { LowLevel } from '../../../class/servers/restore-trial.ts'
-import { Campus } from '../../../class/servers/server-pool.ts'
+import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import type { Course } from '../../../course/course.ts'
@@ -25,11 +25,11 @@ export const refuseInDesk = (): void => {
 export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> => {
   refuseInDesk()
   const open = new OpenClass(context.home, await requireClass(context.home))
-  const campus = new Campus(open.record)
+  const serverPool = new ServerPool(open.record)
   try {
-    return await use({ open, campus, job: context.job })
+    return await use({ open, serverPool, job: context.job })
   } finally {
-    campus.close()
+    serverPool.close()
   }
 }
 
@@ -105,7 +105,7 @@ export const sitePreparer = async (
   context: CliContext,
   work: ClassWork
 ): Promise<(seat: SeatOnSite, learner: Learner) => Promise<Building>> => {
-  const { open, campus, job } = work
+  const { open, serverPool, job } = work
   const { adjustmentsOf } = await rulesOf(context, work)
   const shipment = await shipmentOf(context.home, open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<LowLevel>>()
@@ -117,7 +117,7 @@ export const sitePreparer = async (
     if (preparing === undefined) {
       preparing = last.then(async () => {
         context.remark(context.messages.class.preparing(site.name))
-        const lowLevel = await prepareSite(campus, site, open.record, shipment, job)
+        const lowLevel = await prepareSite(serverPool, site, open.record, shipment, job)
         if (lowLevel === 'allow') context.remark(context.messages.class.lowLevel(site.name))
         return lowLevel
       })

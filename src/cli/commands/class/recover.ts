@@ -10,7 +10,7 @@ import { changingClass, conclude, eachLearner, sitePreparer } from './common.ts'
 
 /** A server that no longer trusts the instructor is not lost: its error ends the command. */
 const isLost = (work: ClassWork, { seat }: Learner): Promise<boolean> =>
-  work.campus.siteOf(seat).then(
+  work.serverPool.siteOf(seat).then(
     () => false,
     (error: unknown) => {
       if (error instanceof QuorateError && ['class-server-silent', 'class-server-other'].includes(error.code))
