@@ -1,10 +1,10 @@
 import type { DiagnosisDefinition } from '../course/schema.ts'
-import { fillExpectation, placeholdersOf, type Values } from '../course/variables.ts'
+import { fillExpectation, findPlaceholders, type Values } from '../course/variables.ts'
 import type { FactValue } from '../probe/probe.ts'
 import { facts as knownFacts } from '../probe/registry.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
 import { collectErrorOutput } from './error-output.ts'
-import { type ClusterFacts, type Judgement, stateOf } from './evaluate.ts'
+import { type ClusterFacts, type Judgement, lookUpFact } from './evaluate.ts'
 import { comparisonOf, meets } from './matcher.ts'
 
 /** A known cause of a failure, on the controllers where it applies. */
@@ -96,12 +96,12 @@ const likelier = (one: DiagnosisDefinition, other: DiagnosisDefinition): number 
 const fittingNodes = ({ on, when }: DiagnosisDefinition, facts: ClusterFacts, values: Values): readonly NodeName[] => {
   const expectation = Object.entries(fillExpectation(when, values))
   const seen = (fact: string, node: NodeName): FactValue => {
-    const state = stateOf(fact, facts[node])
+    const state = lookUpFact(fact, facts[node])
     return state.kind === 'value' ? state.value : undefined
   }
   const fits = (node: NodeName): boolean =>
     expectation.every(([fact, matcher]) => {
-      const others = nodeNames.filter((other) => other !== node && stateOf(fact, facts[other]).kind === 'value')
+      const others = nodeNames.filter((other) => other !== node && lookUpFact(fact, facts[other]).kind === 'value')
       return meets(
         matcher,
         seen(fact, node),
@@ -111,7 +111,9 @@ const fittingNodes = ({ on, when }: DiagnosisDefinition, facts: ClusterFacts, va
   const nodes = nodeNames.filter(fits)
   if (on === 'each') return nodes.length === nodeNames.length ? nodes : []
   if (on === 'several') return nodes.length > 1 ? nodes : []
-  const allSeen = nodeNames.every((node) => expectation.every(([fact]) => stateOf(fact, facts[node]).kind === 'value'))
+  const allSeen = nodeNames.every((node) =>
+    expectation.every(([fact]) => lookUpFact(fact, facts[node]).kind === 'value')
+  )
   return on !== 'cluster' || allSeen ? nodes : []
 }
 
@@ -122,12 +124,12 @@ const causesOf = (
   facts: ClusterFacts
 ): readonly Cause[] => {
   const texts = [definition.message.en, definition.message['zh-CN'], definition.look ?? '']
-  const mentions = texts.flatMap(placeholdersOf).filter((name) => knownFacts.has(name))
+  const mentions = texts.flatMap(findPlaceholders).filter((name) => knownFacts.has(name))
   const groups = new Map<string, { nodes: NodeName[]; mentioned: Readonly<Record<string, FactValue>> }>()
   for (const node of nodes) {
     const mentioned = Object.fromEntries(
       mentions.map((fact) => {
-        const state = stateOf(fact, facts[node])
+        const state = lookUpFact(fact, facts[node])
         return [fact, state.kind === 'value' ? state.value : undefined]
       })
     )

@@ -1,8 +1,8 @@
 import type { FactValue } from '../probe/probe.ts'
 import { probeOf, probesOf } from '../probe/registry.ts'
-import { type ClusterFacts, evidenceOf, type Judgement, stateOf } from './evaluate.ts'
+import { type ClusterFacts, type Judgement, lookUpEvidence, lookUpFact } from './evaluate.ts'
 import type { ErrorOutput } from './outcome.ts'
-import { excerptOf } from './text.ts'
+import { makeExcerpt } from './text.ts'
 
 const textOf = (value: FactValue): string =>
   typeof value === 'object' ? value.join('\n') : value === undefined ? '' : String(value)
@@ -22,11 +22,11 @@ export const collectErrorOutput = (
             (probeOf(id).errorOutput ?? []).flatMap(({ fact, explains }) => {
               const key = `${id}.${fact}`
               if (!explains.some((name) => failed.includes(`${id}.${name}`))) return []
-              const state = stateOf(key, facts[node])
-              const text = state.kind === 'value' ? excerptOf(textOf(state.value)) : ''
+              const state = lookUpFact(key, facts[node])
+              const text = state.kind === 'value' ? makeExcerpt(textOf(state.value)) : ''
               if (text === '' || shown.has(`${node} ${text}`)) return []
               shown.add(`${node} ${text}`)
-              return [{ node, command: evidenceOf(key, facts[node])?.command ?? '', lines: text.split('\n') }]
+              return [{ node, command: lookUpEvidence(key, facts[node])?.command ?? '', lines: text.split('\n') }]
             })
           )
         })

@@ -153,10 +153,10 @@ const judgeFact = (
   scope: readonly NodeName[],
   facts: ClusterFacts
 ): FactJudgement => {
-  const state = stateOf(fact, facts[node])
+  const state = lookUpFact(fact, facts[node])
   const others = () =>
     scope.flatMap((other) => {
-      const seen = stateOf(fact, facts[other])
+      const seen = lookUpFact(fact, facts[other])
       return other === node || seen.kind !== 'value' ? [] : [seen.value]
     })
   const outcome =
@@ -167,12 +167,12 @@ const judgeFact = (
         : meets(matcher, state.value, comparisonOf(matcher) === undefined ? [] : others())
           ? 'pass'
           : 'fail'
-  const evidence = evidenceOf(fact, facts[node])
+  const evidence = lookUpEvidence(fact, facts[node])
   return { fact, matcher, state, outcome, ...(evidence === undefined ? {} : { evidence }) }
 }
 
 /** The state of a fact on a controller. It is unknown where no probe has the fact, which `lint` reports. */
-export const stateOf = (fact: string, facts: NodeFacts): FactState => {
+export const lookUpFact = (fact: string, facts: NodeFacts): FactState => {
   const description = knownFacts.get(fact)
   const observed = description && facts[description.probe]?.facts
   if (description === undefined || observed === undefined) return { kind: 'unknown', reason: 'not-understood' }
@@ -181,7 +181,7 @@ export const stateOf = (fact: string, facts: NodeFacts): FactState => {
 }
 
 /** The command that shows a fact, and its output. */
-export const evidenceOf = (fact: string, facts: NodeFacts): EvidenceSource | undefined => {
+export const lookUpEvidence = (fact: string, facts: NodeFacts): EvidenceSource | undefined => {
   const description = knownFacts.get(fact)
   if (description === undefined) return undefined
   const observation = facts[description.probe]

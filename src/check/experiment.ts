@@ -36,7 +36,7 @@ export type BehaviourJudgement =
 const notLooked: readonly (number | undefined)[] = [3, 126, 127, undefined]
 
 /** Judges a step. A failure on one controller outweighs others that gave no result. */
-export const verdictOf = (results: readonly StepResult[]): 'held' | 'failed' | 'not-looked' => {
+export const judgeStepResults = (results: readonly StepResult[]): 'held' | 'failed' | 'not-looked' => {
   if (results.every(({ exitCode }) => exitCode === 0)) return 'held'
   const isFailed = results.some(({ exitCode }) => exitCode !== 0 && !notLooked.includes(exitCode))
   return isFailed ? 'failed' : 'not-looked'
@@ -58,7 +58,7 @@ export const lastLinesOf = (output: string): string =>
     .join('\n')
 
 /** The controllers that a step runs on; undefined where it needs a kept name and there is none. */
-export const nodesOf = (on: ExperimentStep['on'], kept: Kept): readonly NodeName[] | undefined => {
+export const selectNodes = (on: ExperimentStep['on'], kept: Kept): readonly NodeName[] | undefined => {
   if (on === 'each') return nodeNames
   if (!('kept' in on || 'others' in on)) return nodeNames.filter((node) => on.includes(node))
   const name = kept['kept' in on ? on.kept : on.others]

@@ -5,7 +5,7 @@ import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
  * A report as JUnit XML: a lab is a test suite, a check a test case. `not-yet` and `blocked` become skipped tests.
  * @param student whose work it is, for a folder with the files of a class
  */
-export const junitOf = (report: CheckReport, student?: string): string =>
+export const toJunit = (report: CheckReport, student?: string): string =>
   `<?xml version="1.0" encoding="UTF-8"?>\n${element('testsuites', { name: ['quorate', student].filter(Boolean).join(' '), ...countsOf(report.labs.flatMap(({ checks }) => checks)), time: seconds(report.durationMs) }, report.labs.map(suite))}\n`
 
 const suite = (lab: LabResult): string =>

@@ -2,11 +2,11 @@ import { expectationsOfChecks, isBehaviour } from '../course/course.ts'
 import { lintContent } from '../course/lint.ts'
 import { type ParsedCourse, parseCourse } from '../course/parse.ts'
 import { forDisplay, type Problem, type SourceLocation } from '../course/problem.ts'
-import { type ReportProblem, unknownOf } from '../course/report-problem.ts'
+import { describeUnknown, type ReportProblem } from '../course/report-problem.ts'
 import type { CourseFile, Expectation, Literal, WrittenMatcher } from '../course/schema.ts'
 import { readSources } from '../course/sources.ts'
-import { isNumeric, placeholdersOf, topologyVariables, wholePlaceholderOf } from '../course/variables.ts'
-import { type Path, type Places, placesOf } from '../course/yaml.ts'
+import { findPlaceholders, isNumeric, topologyVariables, wholePlaceholderOf } from '../course/variables.ts'
+import { locateValues, type Path, type Places } from '../course/yaml.ts'
 import { callError, messageOf } from '../errors.ts'
 import { locales } from '../i18n/messages.ts'
 import { type FactType, facts } from '../probe/registry.ts'
@@ -31,7 +31,7 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
   const report: ReportProblem = (place, detail) => problems.push({ ...detail, place })
   const variables = parsed.file?.content.variables ?? {}
   for (const { lab, source } of parsed.labs) {
-    const places = placesOf(source)
+    const places = locateValues(source)
     for (const [index, check] of lab.checks.entries()) {
       if (isBehaviour(check)) continue
       for (const key of expectationsOfChecks) {
@@ -40,11 +40,11 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
     }
   }
   for (const { definitions, source } of parsed.diagnoses) {
-    const places = placesOf(source)
+    const places = locateValues(source)
     for (const [index, { when, explains, message, look }] of definitions.entries()) {
       lintExpectation(when, variables, places, [index, 'when'], report)
       for (const [at, fact] of explains.entries()) {
-        if (!facts.has(fact)) report(places.of([index, 'explains', at]), unknownOf('fact', fact, known))
+        if (!facts.has(fact)) report(places.of([index, 'explains', at]), describeUnknown('fact', fact, known))
       }
       for (const locale of locales) lintMentions(message[locale], places.of([index, 'message', locale]), report)
       if (look !== undefined) lintMentions(look, places.of([index, 'look']), report)
@@ -56,8 +56,8 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
 const known = [...facts.keys()]
 
 const lintMentions = (text: string, place: SourceLocation, report: ReportProblem): void => {
-  for (const name of placeholdersOf(text)) {
-    if (name.includes('.') && !facts.has(name)) report(place, unknownOf('fact', name, known))
+  for (const name of findPlaceholders(text)) {
+    if (name.includes('.') && !facts.has(name)) report(place, describeUnknown('fact', name, known))
   }
 }
 
@@ -70,7 +70,7 @@ const lintExpectation = (
 ): void => {
   for (const [fact, matcher] of Object.entries(expectation)) {
     const description = facts.get(fact)
-    if (description === undefined) report(places.ofKey([...path, fact]), unknownOf('fact', fact, known))
+    if (description === undefined) report(places.ofKey([...path, fact]), describeUnknown('fact', fact, known))
     else lintMatcher(fact, matcher, description.type, variables, places.of([...path, fact]), report)
   }
 }
@@ -90,7 +90,7 @@ const lintMatcher = (
     if (of.kind === 'list') cannotApply(String(value))
     else if (of.kind === 'word' && kind === 'text') {
       const text = String(value)
-      if (placeholdersOf(text).length > 0 || of.words.includes(text)) return
+      if (findPlaceholders(text).length > 0 || of.words.includes(text)) return
       report(place, { code: 'fact-value', fact, found: text, values: of.words })
     } else if (kind !== of.kind) cannotApply(String(value))
   }

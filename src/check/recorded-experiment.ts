@@ -1,7 +1,7 @@
 import type { BehaviourCheck, ExperimentStep } from '../course/schema.ts'
 import { fillText, type Values } from '../course/variables.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
-import { type ExperimentEnd, verdictOf } from './experiment.ts'
+import { type ExperimentEnd, judgeStepResults } from './experiment.ts'
 
 /** An experiment as submissions and recorded proofs keep it. */
 export interface RecordedExperiment {
@@ -42,7 +42,7 @@ const judgeSteps = (
       stdout: '',
       printed
     }))
-    const verdict = verdictOf(results)
+    const verdict = judgeStepResults(results)
     const wrong = results.filter(({ exitCode }) => exitCode !== 0)
     if (verdict !== 'held') return { kind: verdict, says, script: step.run, results: wrong }
   }

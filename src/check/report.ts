@@ -9,7 +9,7 @@ import { type BehaviourJudgement, type ExperimentEnd, lastLineOf, lastLinesOf } 
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
 import { comparisonOf } from './matcher.ts'
 import type { CheckReport, CheckResult, Diagnosis, ErrorOutput, Evidence, LabResult, Outcome } from './outcome.ts'
-import { excerptOf, oneLine } from './text.ts'
+import { makeExcerpt, oneLine } from './text.ts'
 
 /** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
@@ -98,7 +98,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
     evidence: end.results.map(({ node, printed }) => ({
       node,
       command: oneLine(end.script),
-      excerpt: excerptOf(lastLinesOf(printed))
+      excerpt: makeExcerpt(lastLinesOf(printed))
     }))
   }
 }
@@ -186,7 +186,7 @@ const evidenceOf = (shown: readonly ShownFact[]): readonly Evidence[] => {
   for (const { node, judged } of shown.flatMap(({ judgements }) => judgements)) {
     if (judged.evidence === undefined) continue
     const { command, output } = judged.evidence
-    byCommand.set(`${node} ${command}`, { node, command, excerpt: excerptOf(output) })
+    byCommand.set(`${node} ${command}`, { node, command, excerpt: makeExcerpt(output) })
   }
   return [...byCommand.values()].sort((one, other) => (one.node < other.node ? -1 : one.node > other.node ? 1 : 0))
 }

@@ -8,7 +8,7 @@ interface Bounds {
 const excerptBounds: Bounds = { lines: 12, columns: 200 }
 
 /** The beginning of an output, without control characters. A last line `…` means that there was more. */
-export const excerptOf = (output: string, { lines, columns }: Bounds = excerptBounds): string => {
+export const makeExcerpt = (output: string, { lines, columns }: Bounds = excerptBounds): string => {
   // Only the beginning of a huge output is processed.
   const beginning = output.slice(0, lines * columns * 4)
   const shown = stripControl(beginning)

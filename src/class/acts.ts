@@ -7,7 +7,7 @@ import type { Adjustment } from '../grade/finding.ts'
 import { appendJournal, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
-import { progressOf } from '../lab/study/progress.ts'
+import { computeProgress } from '../lab/study/progress.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
 import { deskHome } from './names.ts'
 import { briefDesk } from './seats/briefing.ts'
@@ -112,8 +112,8 @@ export const buildSeat = async (
 }
 
 /** The lab that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
-export const labToResume = (course: Course, journal: Parameters<typeof progressOf>[1]): string | undefined => {
-  const progress = progressOf(course.labs, journal)
+export const labToResume = (course: Course, journal: Parameters<typeof computeProgress>[1]): string | undefined => {
+  const progress = computeProgress(course.labs, journal)
   const closed = closedLabs(course, Date.now())
   const labs = course.labs.filter(
     (lab, index, all) => !isOfQuestions(lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))

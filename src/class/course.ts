@@ -58,7 +58,7 @@ export interface CourseChange {
 }
 
 /** Undefined where only texts and scripts differ, or nothing. */
-export const changeOf = (before: Course, after: Course): CourseChange | undefined => {
+export const compareCourses = (before: Course, after: Course): CourseChange | undefined => {
   const pointsIn = ({ labs }: Course) => new Map(labs.map(({ id, points }) => [id, points]))
   const [old, now] = [pointsIn(before), pointsIn(after)]
   const rulesOf = ({ file }: Course) => {

@@ -5,7 +5,7 @@ import { environmentError, QuorateError } from '../errors.ts'
 import { comparable } from '../grade/names.ts'
 import type { Enrolled } from '../grade/roster.ts'
 import { makeCertificate } from '../host-services/certificate.ts'
-import { capacityOf } from './servers/capacity.ts'
+import { fetchCapacity } from './servers/capacity.ts'
 import { type Capacity, place, seatsLeft } from './servers/placement.ts'
 import type { Site } from './servers/reach.ts'
 import type { Learner, Seat } from './store.ts'
@@ -42,7 +42,7 @@ export const chooseSites = async (
   }
   const sites = await Promise.all(record.servers.map((server) => serverPool.sitesOf(server).catch(note)))
   for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await capacityOf(serverPool, site, record).then((capacity) => capacities.set(site, capacity), note)
+    await fetchCapacity(serverPool, site, record).then((capacity) => capacities.set(site, capacity), note)
   const chosen = place(capacities, count, record)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]

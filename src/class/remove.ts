@@ -7,7 +7,7 @@ import { QuorateError } from '../errors.ts'
 import { readJournal } from '../lab/store/journal.ts'
 import { classFilter, classProject, programVolume } from './names.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import { drop, instancesOf, volumesPath } from './servers/containers.ts'
+import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
 import { onServer } from './servers/reach.ts'
 import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
 import { atSeat, type ClassWork } from './work.ts'
@@ -55,7 +55,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
     await onServer(site.name, async () => {
       const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
-        for (const instance of await instancesOf(own)) await removeInstance(own, instance.name, signal)
+        for (const instance of await fetchInstances(own)) await removeInstance(own, instance.name, signal)
         await drop(own, `${volumesPath}/${programVolume}`, signal)
       }
       if (site !== sites.at(-1)) return

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { deskPrefix } from '../desk.ts'
 import { ClassEngine } from '../engine/lxd/class-engine.ts'
 import { environmentError } from '../errors.ts'
-import { signingKeyOf } from '../grade/key.ts'
+import { loadSigningKey } from '../grade/key.ts'
 import type { LabContext } from '../lab/machines/session.ts'
 import { isRollbackDue } from '../lab/snapshots/rollback.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
@@ -51,7 +51,7 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     const home: Home = { ...homeOf({ QUORATE_HOME: folder }), cache: context.home.cache }
     const fetched = fetchedHome(context.home, learner)
     // All submissions of a learner have the same key.
-    await signingKeyOf(fetched)
+    await loadSigningKey(fetched)
     await cp(fetched.folder, folder, { recursive: true })
     await fetchHome(seat, home)
     const record = await readRecord(home)

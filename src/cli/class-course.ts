@@ -1,4 +1,4 @@
-import { changeOf, keepCourse, keptCourse } from '../class/course.ts'
+import { compareCourses, keepCourse, keptCourse } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
 import { findExam } from '../course/exam.ts'
 import { loadCourse } from '../course/loader.ts'
@@ -27,7 +27,7 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   const { exam } = open.record
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
-  const change = kept !== undefined && open.record.learners.length > 0 && changeOf(await loadCourse(kept), course)
+  const change = kept !== undefined && open.record.learners.length > 0 && compareCourses(await loadCourse(kept), course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
     if (context.interactive && !(await confirm(context, texts.question))) return false

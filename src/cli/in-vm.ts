@@ -4,13 +4,13 @@ import { existsSync } from 'node:fs'
 import { exitCodeOf, QuorateError } from '../errors.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { Launcher } from '../vm/launcher.ts'
-import { changeOptions, placeOf, redirectOutputs } from '../vm/route.ts'
+import { changeOptions, redirectOutputs, routeCommand } from '../vm/route.ts'
 import type { VmManager } from '../vm/vm.ts'
 import { confirm } from './confirm.ts'
 import type { CliContext } from './context.ts'
 import { writeOut } from './out.ts'
 
-export const launcherOf = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
+export const createLauncher = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
   new Launcher(manager, home, (call) => remark(paint('quiet', `$ ${call}`)))
 
 /** A call, with the options of every command apart. */
@@ -63,10 +63,10 @@ export const runInVm = async (
   manager: VmManager,
   { command, globals, rest }: TypedCall
 ): Promise<number | undefined> => {
-  const place = placeOf(command, rest)
+  const place = routeCommand(command, rest)
   // A lab on this computer is one of Vagrant.
   if (place === 'here' || context.engine === 'vagrant' || existsSync(context.home.record)) return undefined
-  const launcher = launcherOf(context, manager)
+  const launcher = createLauncher(context, manager)
   const state = await launcher.state()
   if (state === 'absent') {
     const onlyPrints = command === 'learn' && !context.interactive

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 import { CommanderError } from 'commander'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../errors.ts'
 import { setEngine, setInvocation } from '../i18n/invocation.ts'
-import { loadMessages, localeOf } from '../i18n/locale.ts'
+import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { homeOf } from '../lab/store/home.ts'
 import { rootFolder } from '../root.ts'
@@ -18,7 +18,7 @@ import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { type GlobalOptions, languageIn, splitArguments } from './global-options.ts'
 import { type Output, outputFor } from './output.ts'
-import { callErrorOf, programOf } from './program.ts'
+import { buildProgram, translateCallError } from './program.ts'
 import { progressOn } from './progress.ts'
 
 /** The exit code of an interrupted program in a shell: 128 + SIGINT. */
@@ -40,7 +40,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     // The reader has ended, as in `quorate labs | head -1`: no error.
     if (error.code === 'EPIPE') process.exit(exitCode)
   })
-  const program = programOf({
+  const program = buildProgram({
     messages,
     invocation: ownInvocation,
     columns: () => windowSizeOf(stdout).columns,
@@ -66,7 +66,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       output.remark(unfinished === undefined ? messages.cli.interruptedOnly : messages.cli.interrupted)
       return interruptedCode
     }
-    const known = error instanceof CommanderError ? callErrorOf(error, program) : explained(error, homeOf(env).folder)
+    const known =
+      error instanceof CommanderError ? translateCallError(error, program) : explained(error, homeOf(env).folder)
     printError(known, messages, output, globals)
     return exitCodeOf[known.kind]
   } finally {
@@ -84,7 +85,7 @@ const callIn = (args: readonly string[]) => {
 
 /** A terminal that is not UTF-8 gets English, unless Chinese is asked for. */
 const localeFor = (asked: string | undefined, unicode: boolean): Locale =>
-  asked === undefined && !unicode ? 'en' : localeOf(asked, process.env)
+  asked === undefined && !unicode ? 'en' : chooseLocale(asked, process.env)
 
 /** Aborts at the first signal to end, so that the command can tidy up. A second one ends the program at once. */
 const interruptionSignal = (): AbortSignal => {

@@ -25,7 +25,7 @@ interface ProgramOptions {
 }
 
 /** Makes commander's parser for the tables of commands and global options, with help in the language of the messages. */
-export const programOf = ({ messages, invocation, columns, print, execute }: ProgramOptions): Command => {
+export const buildProgram = ({ messages, invocation, columns, print, execute }: ProgramOptions): Command => {
   const texts = messages.cli
   const program = new Command('quorate')
 
@@ -37,7 +37,7 @@ export const programOf = ({ messages, invocation, columns, print, execute }: Pro
         styleTitle: (title) => texts.helpTitles[title as keyof typeof texts.helpTitles] ?? title,
         styleUsage: (usage) => usage.replace(/^quorate/, invocation)
       })
-      // Errors are thrown, and worded by `callErrorOf`.
+      // Errors are thrown, and worded by `translateCallError`.
       .configureOutput({ writeOut: print, writeErr: () => undefined, getOutHelpWidth: columns })
       .exitOverride()
 
@@ -90,7 +90,7 @@ const unknownCommand = (
 }
 
 /** An error of commander's as one of ours, which has a text in every language. */
-export const callErrorOf = ({ code, message }: CommanderError, program: Command): QuorateError => {
+export const translateCallError = ({ code, message }: CommanderError, program: Command): QuorateError => {
   const name = /'([^']*)'/.exec(message)?.[1] ?? ''
   const detail = message.replace(/^error: /, '')
   switch (code) {

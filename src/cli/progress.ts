@@ -1,7 +1,7 @@
 import { stepText } from '../engine/amounts.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { ProgressEvent, Report } from '../job.ts'
-import { barOf } from '../terminal/bar.ts'
+import { drawBar } from '../terminal/bar.ts'
 import { widthOf } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'
 
@@ -30,7 +30,7 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
   const line = (event: ProgressEvent): string => {
     const seconds = Math.floor((Date.now() - began) / 1000)
     const texts = stepText(event, messages) + (event.node === undefined ? '' : ` ${event.node}`)
-    const bar = event.done === undefined ? '' : ` ${barOf(event.done, paint)}`
+    const bar = event.done === undefined ? '' : ` ${drawBar(event.done, paint)}`
     const text = `${texts}${bar}${seconds > 0 ? paint('quiet', ` ${seconds} s`) : ''}`
     return widthOf(text) < target.columns ? text : texts
   }

@@ -48,7 +48,7 @@ export const findingLines = (
 }
 
 /** How many submissions were graded, how many of these are withheld, and how many were refused. */
-export const countsOf = (all: readonly ComparedSubmission[]) => {
+export const countSubmissions = (all: readonly ComparedSubmission[]) => {
   const refused = all.filter(({ kind }) => kind === 'refused').length
   const withheld = all.filter(({ findings }) => heaviest(findings) === 'withheld').length
   return { graded: all.length - refused, withheld, refused }

@@ -1,6 +1,6 @@
 import type { ProbeId } from '../probe/registry.ts'
 import { buildSetupScript, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
-import { linesOf } from './lines.ts'
+import { normalizeLines } from './lines.ts'
 
 /**
  * The setup of a controller, as lines by place: configuration files by their path, and `places`. Secrets are replaced.
@@ -28,7 +28,7 @@ const packagesIn = (text: string): readonly string[] =>
   })
 
 const rulesIn = (text: string): readonly string[] =>
-  linesOf(text.replace(/ packets \d+ bytes \d+/g, '')).filter((line) => !/^(?:.* )?\}$/.test(line))
+  normalizeLines(text.replace(/ packets \d+ bytes \d+/g, '')).filter((line) => !/^(?:.* )?\}$/.test(line))
 
 const unitsIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => /^\S+\.\S+ +\S+/.exec(line)?.[0].replace(/ +/, ' ') ?? [])
@@ -57,7 +57,7 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
 export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
     raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
-      if (word === 'file') return [[first, [`(${about})`, ...linesOf(withoutSecrets(content))]]]
+      if (word === 'file') return [[first, [`(${about})`, ...normalizeLines(withoutSecrets(content))]]]
       return isPlace(word) ? [[word, readers[word](first)]] : []
     })
   )

@@ -9,7 +9,7 @@ const indentOf = (line: string): number => /^[ \t]*/.exec(line)?.[0].length ?? 0
  * The lines of a configuration file that mean something, each with the heading that it stands under: `[mysqld] port = 3306`,
  * `listen galera: balance source`, `totem: version: 2`.
  */
-export const linesOf = (text: string): readonly string[] => {
+export const normalizeLines = (text: string): readonly string[] => {
   const lines = text.split('\n').filter((line) => !/^[ \t\r]*$/.test(line) && !isComment(line))
   const blocks: string[] = []
   let section = ''

@@ -1,7 +1,7 @@
 // The dates of a course.
 
 import type { Locale } from '../i18n/messages.ts'
-import { type MomentOptions, momentOf, needsTimeZone } from './moment.ts'
+import { type MomentOptions, needsTimeZone, parseMoment } from './moment.ts'
 import type { Grading } from './schema.ts'
 
 /** The deadline of a lab, if the course has deadlines. */
@@ -26,7 +26,7 @@ export const withOffsets = (written: Grading): { readonly grading: Grading; read
   let isAssumed = false
   const read = (text: string, day: MomentOptions['day'] = 'end'): string => {
     isAssumed ||= timeZone === undefined && needsTimeZone(text)
-    return momentOf(text, { timeZone, day }) ?? text
+    return parseMoment(text, { timeZone, day }) ?? text
   }
   const readAll = (dates: Readonly<Record<string, string>>, day?: MomentOptions['day']) =>
     Object.fromEntries(Object.entries(dates).map(([lab, text]) => [lab, read(text, day)]))

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { avoidedWords } from '../i18n/zh-CN/glossary.ts'
-import { codeBlocksOf } from './lesson.ts'
+import { findCodeBlocks } from './lesson.ts'
 import type { WordAdvice } from './problem.ts'
 import { readSources } from './sources.ts'
 import type { SourceFile } from './yaml.ts'
@@ -51,7 +51,7 @@ const positionsOf = (word: string, text: string): readonly number[] => {
 /** The lines inside code blocks, from 1. Diagrams are not code, because they contain words. */
 const codeLinesOf = (text: string): ReadonlySet<number> =>
   new Set(
-    codeBlocksOf(text)
+    findCodeBlocks(text)
       .filter(({ info }) => info !== 'diagram')
       .flatMap((block) => block.text.split('\n').map((_, index) => block.line + 1 + index))
   )

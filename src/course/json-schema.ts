@@ -14,7 +14,7 @@ export const jsonSchemas = {
 }
 
 /** A schema as JSON text, in draft 7, which editors support best. */
-export const jsonSchemaOf = (schema: z.ZodType): string => {
+export const toJsonSchema = (schema: z.ZodType): string => {
   const made = z.toJSONSchema(schema, {
     target: 'draft-7',
     io: 'input',

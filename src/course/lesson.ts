@@ -54,7 +54,7 @@ export interface FencedCode {
 }
 
 /** The fenced blocks of code of a Markdown text, in order. */
-export const codeBlocksOf = (markdown: string): readonly FencedCode[] => {
+export const findCodeBlocks = (markdown: string): readonly FencedCode[] => {
   const blocks: { info: string; lines: string[]; line: number }[] = []
   for (const [index, { text, inCode, opens, closes }] of lessonLines(markdown).entries()) {
     if (opens !== undefined) blocks.push({ info: opens, lines: [], line: index + 1 })

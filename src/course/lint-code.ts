@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { codeInfoOf, codeKinds } from '../text/code-kind.ts'
+import { codeKinds, parseCodeInfo } from '../text/code-kind.ts'
 import { nearest } from '../text/nearest.ts'
 import { filesMadeBy, invocationsIn, shellBuiltins } from './commands.ts'
-import { codeBlocksOf } from './lesson.ts'
+import { findCodeBlocks } from './lesson.ts'
 import type { SourceLocation } from './problem.ts'
-import { type ReportProblem, unknownOf } from './report-problem.ts'
+import { describeUnknown, type ReportProblem } from './report-problem.ts'
 import { commandsSchema } from './schema.ts'
 import { parseScript } from './shell.ts'
-import { placesOf, readYaml } from './yaml.ts'
+import { locateValues, readYaml } from './yaml.ts'
 
 /** The commands that `commands.yaml` declares; none where there is no such file. */
 export const knownCommands = async (folder: string, report: ReportProblem): Promise<readonly string[]> => {
@@ -20,7 +20,7 @@ export const knownCommands = async (folder: string, report: ReportProblem): Prom
     for (const { place, ...detail } of reading.problems) report(place, detail)
     return []
   }
-  const places = placesOf({ file, text })
+  const places = locateValues({ file, text })
   const known: string[] = []
   for (const [name, commands] of Object.entries(reading.value)) {
     for (const [index, command] of commands.entries()) {
@@ -34,9 +34,9 @@ export const knownCommands = async (folder: string, report: ReportProblem): Prom
 /** Checks the code blocks of a lesson: each has a known kind, and commands to type exist. */
 export const lintCode = (markdown: string, commands: readonly string[], file: string, report: ReportProblem): void => {
   const known = [...shellBuiltins, ...commands]
-  for (const { info, text, line } of codeBlocksOf(markdown)) {
+  for (const { info, text, line } of findCodeBlocks(markdown)) {
     const place: SourceLocation = { file, line, column: 1 }
-    const kind = codeInfoOf(info)?.kind
+    const kind = parseCodeInfo(info)?.kind
     if (kind === undefined) {
       const near = nearest(info, codeKinds)
       const meant = info === '' || near === undefined ? {} : { nearest: near }
@@ -48,7 +48,7 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
     known.push(...script.functions, ...filesMadeBy(script))
     const here = kind === 'host' ? ['quorate', ...known] : known
     for (const { name, line: within } of invocationsIn(script)) {
-      if (!here.includes(name)) report({ ...place, line: line + 1 + within }, unknownOf('command', name, here))
+      if (!here.includes(name)) report({ ...place, line: line + 1 + within }, describeUnknown('command', name, here))
     }
   }
 }
@@ -59,8 +59,8 @@ export const lintSameCode = (
   second: { readonly file: string; readonly text: string },
   report: ReportProblem
 ): void => {
-  const others = codeBlocksOf(first.text)
-  for (const [index, block] of codeBlocksOf(second.text).entries()) {
+  const others = findCodeBlocks(first.text)
+  for (const [index, block] of findCodeBlocks(second.text).entries()) {
     const other = others[index]
     if (other === undefined || (other.info === block.info && (block.info === 'diagram' || other.text === block.text)))
       continue

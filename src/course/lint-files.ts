@@ -3,14 +3,14 @@ import { basename, join } from 'node:path'
 import { type Locale, locales } from '../i18n/messages.ts'
 import { defaultPrefix, topologyOf } from '../topology.ts'
 import { isOfQuestions, type Lesson } from './course.ts'
-import { codeBlocksOf, lessonFile, parseLesson } from './lesson.ts'
+import { findCodeBlocks, lessonFile, parseLesson } from './lesson.ts'
 import { knownCommands, lintCode, lintSameCode } from './lint-code.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
-import { type ReportProblem, unknownOf } from './report-problem.ts'
+import { describeUnknown, type ReportProblem } from './report-problem.ts'
 import { mistakeScript, scriptFolders, taskOfScript } from './scripts.ts'
 import { namesIn, recordingsFolder } from './sources.ts'
-import { builtInVariables, placeholdersOf } from './variables.ts'
+import { builtInVariables, findPlaceholders } from './variables.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */
 export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Promise<void> => {
@@ -86,7 +86,7 @@ const lintLabFiles = async (
     for (const name of await namesIn(folder)) {
       const task = taskOfScript(name)
       if (task === undefined) stray(shown(join(folder, name)), report)
-      else if (!tasks.includes(task)) report({ file: shown(join(folder, name)) }, unknownOf('task', task, tasks))
+      else if (!tasks.includes(task)) report({ file: shown(join(folder, name)) }, describeUnknown('task', task, tasks))
       else if (done.includes(task))
         report({ file: shown(join(folder, name)) }, { code: 'duplicate', of: 'task', id: task })
       else done.push(task)
@@ -153,7 +153,7 @@ const lintLessons = async (
     const taught = sections.flatMap(({ task, heading }) => (task === undefined ? [] : [{ task, heading }]))
     for (const [index, { task, heading }] of taught.entries()) {
       const place = { file, line: lineOf(heading), column: 1 }
-      if (!tasks.includes(task)) report(place, unknownOf('task', task, tasks))
+      if (!tasks.includes(task)) report(place, describeUnknown('task', task, tasks))
       if (taught.findIndex((other) => other.task === task) < index)
         report(place, { code: 'duplicate', of: 'task', id: task })
     }
@@ -178,8 +178,8 @@ const compareLessons = (first: ReadLesson, second: ReadLesson, report: ReportPro
   for (const [index, section] of second.sections.entries()) {
     const model = first.sections[index]
     if (model === undefined) continue
-    const expected = codeBlocksOf(model.markdown).length
-    const found = codeBlocksOf(section.markdown).length
+    const expected = findCodeBlocks(model.markdown).length
+    const found = findCodeBlocks(section.markdown).length
     if (found !== expected) {
       sameCount = false
       const detail = { heading: section.heading, found, expected, other: basename(first.file) }
@@ -189,8 +189,8 @@ const compareLessons = (first: ReadLesson, second: ReadLesson, report: ReportPro
       [model, section, first],
       [section, model, second]
     ] as const) {
-      const others = placeholdersOf(other.markdown)
-      for (const name of placeholdersOf(one.markdown).filter((used) => !others.includes(used))) {
+      const others = findPlaceholders(other.markdown)
+      for (const name of findPlaceholders(one.markdown).filter((used) => !others.includes(used))) {
         report({ file: lesson.file }, { code: 'one-language-variable', name, locale: lesson.locale })
       }
     }

@@ -4,10 +4,17 @@ import { expectationsOfChecks, isBehaviour } from './course.ts'
 import { evaluateFormula, NotAFormula, parseFormula, variablesOf } from './formula.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
 import type { SourceLocation } from './problem.ts'
-import { type ReportProblem, unknownOf } from './report-problem.ts'
+import { describeUnknown, type ReportProblem } from './report-problem.ts'
 import type { VariableDefinition } from './schema.ts'
-import { builtInVariables, isNumeric, placeholdersOf, type Values, valuesOf, wholePlaceholderOf } from './variables.ts'
-import { type Path, type Places, placesOf } from './yaml.ts'
+import {
+  builtInVariables,
+  drawValues,
+  findPlaceholders,
+  isNumeric,
+  type Values,
+  wholePlaceholderOf
+} from './variables.ts'
+import { locateValues, type Path, type Places } from './yaml.ts'
 
 /** Seeds for sample values, with which each formula must give a number. */
 const sampleSeeds = ['first', 'second', 'third']
@@ -27,23 +34,23 @@ export const lintTexts = (parsed: ParsedCourse, report: ReportProblem): void => 
   const vocabulary: Vocabulary = {
     variables: [...builtIn, ...Object.keys(definitions)],
     definitions,
-    samples: sampleSeeds.map((seed) => valuesOf(definitions, seed, topology))
+    samples: sampleSeeds.map((seed) => drawValues(definitions, seed, topology))
   }
   if (parsed.file !== undefined) {
-    const places = placesOf(parsed.file.source)
+    const places = locateValues(parsed.file.source)
     for (const name of Object.keys(definitions).filter((one) => builtIn.includes(one))) {
       report(places.ofKey(['variables', name]), { code: 'duplicate', of: 'variable', id: name })
     }
     const passwords = Object.keys(definitions).filter((name) => definitions[name]?.kind === 'password')
     for (const [name, one] of Object.entries(definitions)) {
       if (one.kind === 'mysql-hash' && !passwords.includes(one.of)) {
-        report(places.of(['variables', name, 'of']), unknownOf('variable', one.of, passwords))
+        report(places.of(['variables', name, 'of']), describeUnknown('variable', one.of, passwords))
       }
     }
   }
   for (const lab of parsed.labs) lintLabTexts(lab, vocabulary, report)
   for (const { definitions: all, source } of parsed.diagnoses) {
-    const places = placesOf(source)
+    const places = locateValues(source)
     for (const [index, diagnosis] of all.entries()) {
       // Names with a dot are facts, which `check/lint.ts` checks.
       const check = (text: string, path: Path): void =>
@@ -70,8 +77,8 @@ export const lintPlaceholders = (
   report: ReportProblem,
   concerns: (name: string) => boolean = () => true
 ): void => {
-  for (const name of placeholdersOf(text).filter(concerns)) {
-    if (!known.includes(name)) report(place, unknownOf('variable', name, known))
+  for (const name of findPlaceholders(text).filter(concerns)) {
+    if (!known.includes(name)) report(place, describeUnknown('variable', name, known))
   }
 }
 
@@ -86,15 +93,15 @@ const lintTranslation = (
   if (text.en === text['zh-CN'] && words.length > 4) report(placeOf('zh-CN'), { code: 'same-text' })
   for (const locale of locales) {
     const [other] = locales.filter((one) => one !== locale)
-    const others = placeholdersOf(text[other ?? locale])
-    for (const name of placeholdersOf(text[locale])) {
+    const others = findPlaceholders(text[other ?? locale])
+    for (const name of findPlaceholders(text[locale])) {
       if (!others.includes(name)) report(placeOf(locale), { code: 'one-language-variable', name, locale })
     }
   }
 }
 
 const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report: ReportProblem): void => {
-  const places = placesOf(source)
+  const places = locateValues(source)
   const check = (text: LocalizedText, ...path: Path): void => {
     const placeOf = (locale: Locale): SourceLocation => places.of([...path, locale])
     lintTranslation(text, placeOf, report)
@@ -186,7 +193,7 @@ const lintAnswer = (
   try {
     const formula = parseFormula(answer)
     const unknown = variablesOf(formula).filter((name) => !vocabulary.variables.includes(name))
-    for (const name of unknown) report(place, unknownOf('variable', name, vocabulary.variables))
+    for (const name of unknown) report(place, describeUnknown('variable', name, vocabulary.variables))
     const isNumber = vocabulary.samples.every((values) => Number.isFinite(evaluateFormula(formula, values)))
     if (unknown.length === 0 && !isNumber) report(place, { code: 'formula-value', formula: answer.slice(0, 80) })
   } catch (error) {

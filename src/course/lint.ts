@@ -4,8 +4,8 @@ import { lintFiles } from './lint-files.ts'
 import { lintTexts } from './lint-texts.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
 import type { Problem, Referent, SourceLocation } from './problem.ts'
-import { type ReportProblem, unknownOf } from './report-problem.ts'
-import { placesOf } from './yaml.ts'
+import { describeUnknown, type ReportProblem } from './report-problem.ts'
+import { locateValues } from './yaml.ts'
 
 /** Everything about a course that can be wrong without its shape being wrong: what refers to what, files and texts. */
 export const lintContent = async (parsed: ParsedCourse): Promise<readonly Problem[]> => {
@@ -25,18 +25,19 @@ export const lintContent = async (parsed: ParsedCourse): Promise<readonly Proble
 
 const lintCourseFile = ({ file }: ParsedCourse, report: ReportProblem): void => {
   if (file === undefined) return
-  const places = placesOf(file.source)
+  const places = locateValues(file.source)
   const { labs, drills = [], grading } = file.content
   lintDuplicates('drill', drills, (index) => places.of(['drills', index]), report)
   for (const [index, id] of (grading?.exam?.drills ?? []).entries()) {
-    if (!drills.includes(id)) report(places.of(['grading', 'exam', 'drills', index]), unknownOf('drill', id, drills))
+    if (!drills.includes(id))
+      report(places.of(['grading', 'exam', 'drills', index]), describeUnknown('drill', id, drills))
   }
   lintDuplicates('lab', labs, (index) => places.of(['labs', index]), report)
   for (const [index, id] of (grading?.exam?.labs ?? []).entries()) {
-    if (!labs.includes(id)) report(places.of(['grading', 'exam', 'labs', index]), unknownOf('lab', id, labs))
+    if (!labs.includes(id)) report(places.of(['grading', 'exam', 'labs', index]), describeUnknown('lab', id, labs))
   }
   for (const id of Object.keys(grading?.late?.labs ?? {})) {
-    if (!labs.includes(id)) report(places.ofKey(['grading', 'late', 'labs', id]), unknownOf('lab', id, labs))
+    if (!labs.includes(id)) report(places.ofKey(['grading', 'late', 'labs', id]), describeUnknown('lab', id, labs))
   }
 }
 
@@ -47,7 +48,7 @@ const lintDiagnoses = ({ diagnoses }: ParsedCourse, report: ReportProblem): void
   const codes = all.map(({ code }) => code)
   for (const [at, { code, source, index }] of all.entries()) {
     if (codes.indexOf(code) < at)
-      report(placesOf(source).of([index, 'code']), { code: 'duplicate', of: 'diagnosis', id: code })
+      report(locateValues(source).of([index, 'code']), { code: 'duplicate', of: 'diagnosis', id: code })
   }
 }
 
@@ -63,7 +64,7 @@ const lintDuplicates = (
 }
 
 const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: ReportProblem): void => {
-  const places = placesOf(source)
+  const places = locateValues(source)
   const ids = <T extends { readonly id: string }>(all: readonly T[]): readonly string[] => all.map(({ id }) => id)
   const names = <T extends { readonly name: string }>(all: readonly T[]): readonly string[] =>
     all.map(({ name }) => name)
@@ -71,7 +72,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   const checks = ids(lab.checks)
   const codes = parsed.diagnoses.flatMap(({ definitions }) => definitions.map(({ code }) => code))
   const refer = (of: Referent, id: string, known: readonly string[], path: readonly (string | number)[]): void => {
-    if (!known.includes(id)) report(places.of(path), unknownOf(of, id, known))
+    if (!known.includes(id)) report(places.of(path), describeUnknown(of, id, known))
   }
 
   lintDuplicates('task', tasks, (index) => places.of(['tasks', index, 'id']), report)

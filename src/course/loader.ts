@@ -31,9 +31,9 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
   const kept = file === undefined ? undefined : await readCache(file)
   if (kept?.digest === digest) return kept.course
 
-  const { courseOf, parseCourse } = await import('./parse.ts')
+  const { parseWholeCourse, parseCourse } = await import('./parse.ts')
   const parsed = parseCourse(sources)
-  const course = courseOf(parsed)
+  const course = parseWholeCourse(parsed)
   if (course === undefined) throw callError('course-broken', { problems: forDisplay(parsed.problems) })
   if (file !== undefined) await writeCache(file, { digest, course })
   return course

@@ -36,7 +36,7 @@ export interface MomentOptions {
  * Reads a date as people type it, year first.
  * @returns the form of ISO 8601 with an offset, or undefined
  */
-export const momentOf = (text: string, { timeZone, day: edge = 'end' }: MomentOptions = {}): string | undefined => {
+export const parseMoment = (text: string, { timeZone, day: edge = 'end' }: MomentOptions = {}): string | undefined => {
   const [, year, month = '', day = '', hour, minute, second = '00', zone] =
     typed.exec(text.normalize('NFKC').trim()) ?? []
   if (year === undefined) return undefined

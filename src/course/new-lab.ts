@@ -13,7 +13,7 @@ import {
   exampleLessons,
   exampleScripts
 } from './example-lab.ts'
-import { jsonSchemaOf, jsonSchemas } from './json-schema.ts'
+import { jsonSchemas, toJsonSchema } from './json-schema.ts'
 import { lessonFile } from './lesson.ts'
 import { commandsSchema, courseSchema, diagnosesSchema, labSchema } from './schema.ts'
 import { type CourseSources, namesIn, readSources } from './sources.ts'
@@ -75,7 +75,7 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   // Existing schemas may be from another version.
   for (const [name, schema] of schemas === ownSchemas ? [] : Object.entries(jsonSchemas)) {
     const file = join(schemas, `${name}.json`)
-    const text = jsonSchemaOf(schema)
+    const text = toJsonSchema(schema)
     const old = await readFile(file, 'utf8').catch(() => undefined)
     if (old === undefined) created.set(file, text)
     else if (old !== text) changed.set(file, text)

@@ -4,7 +4,7 @@ import type { Problem } from './problem.ts'
 import { scheduleProblems } from './schedule-problems.ts'
 import { type CourseFile, courseSchema, type DiagnosisDefinition, diagnosesSchema, labSchema } from './schema.ts'
 import type { CourseSources, LabSource } from './sources.ts'
-import { placesOf, readYaml, type SourceFile } from './yaml.ts'
+import { locateValues, readYaml, type SourceFile } from './yaml.ts'
 
 export interface ParsedLab {
   readonly lab: CourseLab
@@ -40,7 +40,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
       problems.push({ code: 'duplicate', of: 'lab', id: source.id, place: { file: source.file } })
     }
     if (lab.id !== source.id) {
-      problems.push({ code: 'id-differs', found: lab.id, folder: source.id, place: placesOf(source).of(['id']) })
+      problems.push({ code: 'id-differs', found: lab.id, folder: source.id, place: locateValues(source).of(['id']) })
     }
     return [{ lab: { ...lab, folder: source.folder }, source }]
   })
@@ -52,7 +52,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 
   for (const [index, id] of (content?.labs ?? []).entries()) {
     if (sources.folders.includes(id) || sources.course === undefined) continue
-    problems.push({ code: 'folder-missing', lab: id, place: placesOf(sources.course).of(['labs', index]) })
+    problems.push({ code: 'folder-missing', lab: id, place: locateValues(sources.course).of(['labs', index]) })
   }
 
   const order = content?.labs ?? []
@@ -69,7 +69,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 }
 
 /** The course, or undefined where it has any problem. */
-export const courseOf = (parsed: ParsedCourse): Course | undefined => {
+export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
   if (parsed.file === undefined || parsed.problems.length > 0) return undefined
   const { content } = parsed.file
   const { grading, assumedZone } = content.grading ? withOffsets(content.grading) : {}

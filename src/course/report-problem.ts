@@ -5,7 +5,7 @@ import type { ProblemDetail, Referent, SourceLocation } from './problem.ts'
 export type ReportProblem = (place: SourceLocation, detail: ProblemDetail) => void
 
 /** Details for an unknown name, with the most similar known one. */
-export const unknownOf = (of: Referent, id: string, known: readonly string[]): ProblemDetail => {
+export const describeUnknown = (of: Referent, id: string, known: readonly string[]): ProblemDetail => {
   const near = nearest(id, known)
   return { code: 'unknown', of, id, ...(near === undefined ? {} : { nearest: near }) }
 }

@@ -2,9 +2,9 @@ import { type CourseLab, neededFor } from './course.ts'
 import { withOffsets } from './due.ts'
 import { startingLabs } from './exam.ts'
 import type { Problem } from './problem.ts'
-import { unknownOf } from './report-problem.ts'
+import { describeUnknown } from './report-problem.ts'
 import type { CourseFile } from './schema.ts'
-import { placesOf, type SourceFile } from './yaml.ts'
+import { locateValues, type SourceFile } from './yaml.ts'
 
 /** Mistakes in exams and opening dates. A course with one does not load: a mistyped lab would stay open, with its solution. */
 export const scheduleProblems = (
@@ -14,10 +14,10 @@ export const scheduleProblems = (
 ): readonly Problem[] => {
   if (file.grading === undefined) return []
   const { opens = {}, exams = [] } = withOffsets(file.grading).grading
-  const places = placesOf(source)
+  const places = locateValues(source)
   const problems: Problem[] = Object.keys(opens)
     .filter((id) => !file.labs.includes(id))
-    .map((id) => ({ ...unknownOf('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
+    .map((id) => ({ ...describeUnknown('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
   for (const [index, exam] of exams.entries()) {
     const placeOf = (...path: readonly PropertyKey[]) => places.of(['grading', 'exams', index, ...path])
     // Labs, drills and exams share the columns of a gradebook.
@@ -26,7 +26,8 @@ export const scheduleProblems = (
     if (Date.parse(exam.closes) <= Date.parse(exam.opens))
       problems.push({ code: 'exam-times', place: placeOf('closes') })
     for (const [at, id] of exam.labs.entries())
-      if (!file.labs.includes(id)) problems.push({ ...unknownOf('lab', id, file.labs), place: placeOf('labs', at) })
+      if (!file.labs.includes(id))
+        problems.push({ ...describeUnknown('lab', id, file.labs), place: placeOf('labs', at) })
     for (const lab of startingLabs({ labs }, exam))
       if (neededFor({ labs }, lab).some(({ id }) => exam.labs.includes(id)))
         problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { releases } from '../release.ts'
 import { nodeNames } from '../topology.ts'
-import { isTimeZone, momentOf } from './moment.ts'
+import { isTimeZone, parseMoment } from './moment.ts'
 import type { Form } from './problem.ts'
 
 /**
@@ -329,7 +329,7 @@ const variable = z.discriminatedUnion(
 
 const moment = z
   .string(form('moment'))
-  .refine((typed) => momentOf(typed) !== undefined, form('moment'))
+  .refine((typed) => parseMoment(typed) !== undefined, form('moment'))
   .describe('A date with the year first, such as 2026-03-01, 2026-03-01 14:30 or 2026-03-01T14:30:00+01:00')
 
 const scheduledExam = z.strictObject({

@@ -37,7 +37,7 @@ export const builtInVariables = (topology: Topology): readonly string[] => [
  * The values of one learner. The same seed gives the same values on every machine.
  * @param exam the id of an exam, in which each variable of the course has another value than in the homework
  */
-export const valuesOf = (
+export const drawValues = (
   definitions: CourseFile['variables'],
   seed: string,
   topology: Topology,
@@ -134,7 +134,7 @@ const pick = <T>(from: readonly T[], random: Random): T => {
 const placeholder = /\{\{(?!\s*[$.])\s*(?<name>[^{}]*?)\s*\}\}/g
 
 /** The names between `{{` and `}}` in a text, each once. */
-export const placeholdersOf = (text: string): readonly string[] => [
+export const findPlaceholders = (text: string): readonly string[] => [
   ...new Set([...text.matchAll(placeholder)].map((match) => match.groups?.['name'] ?? ''))
 ]
 

@@ -45,7 +45,7 @@ export const readYaml = <T>(source: SourceFile, schema: z.ZodType<T>): Reading<T
   }
   const result = schema.safeParse(written, { error: legalKeysAsMessage })
   if (result.success) return { ok: true, value: result.data }
-  const places = placesOf(source)
+  const places = locateValues(source)
   const problems = result.error.issues.flatMap((issue) => explain(issue, written, places))
   return { ok: false, problems }
 }
@@ -79,7 +79,7 @@ export interface Places {
 }
 
 /** The document with positions is parsed at the first query. */
-export const placesOf = (source: SourceFile): Places => {
+export const locateValues = (source: SourceFile): Places => {
   const lines = new LineCounter()
   let document: Document | undefined
   const contents = (): Document => {

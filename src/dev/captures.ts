@@ -7,7 +7,7 @@ import { locales } from '../i18n/messages.ts'
 import { rootFolder } from '../root.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { environmentOf, programFile, runProgram } from './program.ts'
-import { frameOf, movingSvgOf, svgOf } from './svg.ts'
+import { drawFrame, drawMovingSvg, drawSvg } from './svg.ts'
 import { openTerminal } from './terminal.ts'
 
 preventDeadlockAtExit()
@@ -39,7 +39,7 @@ const captureDrill = async (): Promise<void> => {
       (screen) => /disk space alarm[^$]*controller1:~#/i.test(screen) && screen.includes('$.'),
       limit
     )
-    writeFileSync(join(folder, `drill.${locale}.svg`), svgOf(terminal.buffer, size))
+    writeFileSync(join(folder, `drill.${locale}.svg`), drawSvg(terminal.buffer, size))
     terminal.kill('SIGTERM')
     await terminal.ended
   }
@@ -54,12 +54,12 @@ const captureReplay = async (): Promise<void> => {
     const terminal = openTerminal([programFile, ...replay], window, environment)
     await terminal.until((screen) => screen.trim() !== '', limit)
     const frames: (readonly string[])[] = []
-    const timer = setInterval(() => frames.push(frameOf(terminal.buffer, window)), seconds * 1000)
+    const timer = setInterval(() => frames.push(drawFrame(terminal.buffer, window)), seconds * 1000)
     await terminal.ended
     clearInterval(timer)
     // The result stays for five seconds.
-    const last = Array.from({ length: 5 / seconds }, () => frameOf(terminal.buffer, window))
-    writeFileSync(join(folder, `replay.${locale}.svg`), movingSvgOf([...frames, ...last], seconds, window))
+    const last = Array.from({ length: 5 / seconds }, () => drawFrame(terminal.buffer, window))
+    writeFileSync(join(folder, `replay.${locale}.svg`), drawMovingSvg([...frames, ...last], seconds, window))
   }
 }
 
@@ -75,7 +75,7 @@ try {
   for (const locale of locales) {
     const terminal = openTerminal([programFile, 'memcached', '--lang', locale], size, environment)
     const capture = (name: string): void =>
-      writeFileSync(join(folder, `${name}.${locale}.svg`), svgOf(terminal.buffer, size))
+      writeFileSync(join(folder, `${name}.${locale}.svg`), drawSvg(terminal.buffer, size))
     const shows = (text: string): Promise<void> => terminal.until((screen) => screen.includes(text), limit)
     const isJudged = (screen: string): boolean => screen.includes('✖') && screen.includes('✔')
     /** After a start, the cluster warns until the clocks are synchronized. */

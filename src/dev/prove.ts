@@ -7,7 +7,7 @@ import { performance } from 'node:perf_hooks'
 import { loadDrills } from '../course/drills/read.ts'
 import { loadCourse } from '../course/loader.ts'
 import { runProgram } from '../process/run.ts'
-import { rehearsalsOf } from '../prove/prove-drills.ts'
+import { planRehearsals } from '../prove/prove-drills.ts'
 import { statesToRecord } from '../prove/recording/record-lab.ts'
 import { replayRehearsal } from '../prove/recording/replay-drill.ts'
 import { replayLab } from '../prove/recording/replay-lab.ts'
@@ -50,7 +50,7 @@ for (const target of targets.toSorted(
 
 const drillCalls: Call[] = []
 for (const drill of drills.filter(isAsked)) {
-  const proofs = await Promise.all(rehearsalsOf(drill, 1, '').map((rehearsal) => replayRehearsal(course, rehearsal)))
+  const proofs = await Promise.all(planRehearsals(drill, 1, '').map((rehearsal) => replayRehearsal(course, rehearsal)))
   if (!proofs.every(({ ok }) => ok)) drillCalls.push(['drill', 'verify', '--record', drill.id])
 }
 

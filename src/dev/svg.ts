@@ -92,7 +92,7 @@ const drawn = ({ x, cells, text, color, background, isBold }: TextRun, row: numb
 }
 
 /** The rows of the screen, drawn. Every character is in its cell, whatever the font. */
-export const frameOf = (buffer: xterm.IBuffer, { columns, rows }: TerminalSize): readonly string[] =>
+export const drawFrame = (buffer: xterm.IBuffer, { columns, rows }: TerminalSize): readonly string[] =>
   Array.from({ length: rows }, (_, row) => {
     const line = buffer.getLine(buffer.baseY + row)
     return line === undefined
@@ -116,10 +116,10 @@ const pictureOf = (lines: readonly string[], { columns, rows }: TerminalSize): s
 }
 
 /** Draws the screen of a terminal. */
-export const svgOf = (buffer: xterm.IBuffer, size: TerminalSize): string => pictureOf(frameOf(buffer, size), size)
+export const drawSvg = (buffer: xterm.IBuffer, size: TerminalSize): string => pictureOf(drawFrame(buffer, size), size)
 
 /** Shows frames one after the other, each for so many seconds, in a loop. A viewer without animation shows the last one. */
-export const movingSvgOf = (frames: readonly (readonly string[])[], seconds: number, size: TerminalSize): string => {
+export const drawMovingSvg = (frames: readonly (readonly string[])[], seconds: number, size: TerminalSize): string => {
   // A row that several frames have is drawn once.
   const lines = [...new Set(frames.flat())].map((line) => {
     const states = frames.map((frame) => (frame.includes(line) ? 'visible' : 'hidden'))

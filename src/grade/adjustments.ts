@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { isSeq, LineCounter, parseDocument } from 'yaml'
 import { z } from 'zod'
-import { momentOf } from '../course/moment.ts'
+import { parseMoment } from '../course/moment.ts'
 import { callError, messageOf } from '../errors.ts'
 import type { Adjustment } from './finding.ts'
 import type { GradedPart } from './parts.ts'
@@ -26,7 +26,7 @@ const entrySchema = (timeZone: string | undefined): z.ZodType<Adjustment> =>
         lab: text,
         due: z
           .string()
-          .transform((typed) => momentOf(typed, { timeZone }))
+          .transform((typed) => parseMoment(typed, { timeZone }))
           .pipe(z.string())
       })
       .transform((entry) => ({ ...entry, kind: 'due' as const })),

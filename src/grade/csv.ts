@@ -12,7 +12,7 @@ const sanitized = (cell: CsvValue): CsvValue =>
  * them; a file for another program is without, because there it would belong to the text. Excel needs the byte order mark
  * to read Chinese.
  */
-export const csvOf = (
+export const toCsv = (
   header: readonly string[],
   rows: readonly (readonly CsvValue[])[],
   { isForPrograms = false }: { readonly isForPrograms?: boolean } = {}

@@ -1,10 +1,10 @@
 import type { Course } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { gradedDrills, pointsOfDrill } from '../course/exam.ts'
-import { causeOf } from '../drill/judge/draw.ts'
-import { type DrillRecording, digestOf } from '../drill/judge/recording.ts'
-import { countedRun, runsOf } from '../drill/judge/runs.ts'
-import { type Score, scoreOf } from '../drill/judge/score.ts'
+import { drawCause } from '../drill/judge/draw.ts'
+import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
+import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import { type Score, scoreRun } from '../drill/judge/score.ts'
 import type { JournalLine } from '../lab/store/journal.ts'
 import type { Finding } from './finding.ts'
 
@@ -41,7 +41,7 @@ export const countedRecordings = ({
   journal,
   recordings
 }: Omit<DrillWork, 'drills' | 'seed'>): DrillRecording[] => {
-  const runs = runsOf(journal)
+  const runs = listRuns(journal)
   return gradedDrills(course).flatMap((id) => recordings.filter(({ run }) => run === countedRun(course, runs, id)?.run))
 }
 
@@ -53,25 +53,25 @@ export const gradeDrills = (
   work: DrillWork
 ): { readonly graded: readonly GradedDrill[]; readonly findings: readonly Finding[] } => {
   const { course, drills, seed, journal, recordings } = work
-  const runs = runsOf(journal)
+  const runs = listRuns(journal)
   const findings: Finding[] = []
   const graded = gradedDrills(course).map((id): GradedDrill => {
     const open = { id, possible: pointsOfDrill(course) }
     const drill = drills.find((one) => one.id === id)
     const { run, attempt = 0, ended } = countedRun(course, runs, id) ?? {}
     if (drill === undefined || ended === undefined) return open
-    const cause = causeOf(drill, { seed, attempt })
+    const cause = drawCause(drill, { seed, attempt })
     const recording = recordings.find((one) => one.run === run)
     if (
       recording === undefined ||
-      digestOf(recording) !== ended.digest ||
+      hashRecording(recording) !== ended.digest ||
       recording.drill !== id ||
       recording.cause !== cause.id
     ) {
       findings.push({ code: 'drill', drill: id })
       return open
     }
-    const { total: score, verdict, outageMs, isAccepted } = scoreOf(recording, drill, cause)
+    const { total: score, verdict, outageMs, isAccepted } = scoreRun(recording, drill, cause)
     const { rows, messages, notes } = recording
     const result = {
       score,

@@ -39,7 +39,7 @@ export const hasSameSections = (
  * Parses facts from recorded output again, for each probe from the last probe run that asked it. The labs decide which
  * sections are needed, not the submission: where one is missing, the facts of its probe are unknown.
  */
-export const factsOf = (
+export const parseRecordedFacts = (
   looks: readonly RecordedProbeRun[],
   labs: readonly CourseLab[],
   topology: Topology,

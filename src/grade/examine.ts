@@ -4,17 +4,17 @@ import { type CourseLab, isBehaviour, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam, gradedDrills, gradedLabs } from '../course/exam.ts'
-import { valuesOf } from '../course/variables.ts'
+import { drawValues } from '../course/variables.ts'
 import { isInDesk } from '../desk.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
 import { callError } from '../errors.ts'
 import type { Locale, LocalizedText } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
-import { configurationOf } from '../lab/inspect/configuration.ts'
+import { fetchConfiguration } from '../lab/inspect/configuration.ts'
 import { FactsReader, type RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import { withRollback } from '../lab/snapshots/rollback.ts'
-import { endOf, findSnapshot } from '../lab/snapshots/snapshot-names.ts'
+import { endSnapshotName, findSnapshot } from '../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot } from '../lab/snapshots/snapshots.ts'
 import type { Home } from '../lab/store/home.ts'
 import { readJournal } from '../lab/store/journal.ts'
@@ -24,12 +24,12 @@ import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
 import { noteChecked } from '../lab/study/results.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
-import { examRunning, labOf, type Study } from '../lab/study/study.ts'
+import { examRunning, requireCourseLab, type Study } from '../lab/study/study.ts'
 import { probesOf } from '../probe/registry.ts'
 import { defaultPrefix, forEachNode, topologyOf } from '../topology.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
 import { factsToGrade, machineFacts } from './evidence.ts'
-import { type Allowance, type Grade, gradeOf } from './score.ts'
+import { type Allowance, computeGrade, type Grade } from './score.ts'
 import type { Submission } from './submission.ts'
 
 /** The results of the checks for a grade, with their evidence. */
@@ -56,7 +56,7 @@ export const labsToGrade = ({ course }: Pick<Study, 'course'>, ids: readonly str
   const counting = gradedLabs(course)
   const other = ids
     .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)
-    .map((id) => labOf({ ...course, labs: [...counting, ...course.labs] }, id))
+    .map((id) => requireCourseLab({ ...course, labs: [...counting, ...course.labs] }, id))
     .find((lab) => !counting.includes(lab))
   if (other !== undefined) {
     throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
@@ -85,7 +85,7 @@ export const studyToGrade = async (home: Home, study: Study, ids: readonly strin
   if (isInDesk()) throw callError('exam-graded-by-instructor', {})
   if (!attempts.has(exam)) throw callError('exam-not-taken', { exam })
   const topology = topologyOf((await readRecord(home))?.prefix ?? defaultPrefix)
-  return { ...study, values: valuesOf(course.file.variables, seed, topology, exam) }
+  return { ...study, values: drawValues(course.file.variables, seed, topology, exam) }
 }
 
 /** The drills of the course if they are to be graded: without names, or where `drills` is named. */
@@ -111,7 +111,7 @@ export const examine = async (open: OpenLab, options: ExamineOptions): Promise<E
   const examineOn = (lab: OpenLab): Promise<Examined> => examineNow(lab, { ...options, labs })
   const exam = findExam(options.study.course, labs[0]?.id)
   if (exam !== undefined) {
-    const saved = findSnapshot(open.record, endOf(exam))
+    const saved = findSnapshot(open.record, endSnapshotName(exam))
     return withRollback(open, options.job, async (lab) =>
       examineOn((await restoreSnapshot(lab, saved, options.job)).lab)
     )
@@ -165,7 +165,7 @@ const examineNow = async (lab: OpenLab, { study, labs, locale, job, onStep }: Ex
     })
     const report = await openDifferenceFinder(lab, study).explain(checked)
     const probes = probesOf(factsToGrade(labs))
-    const files = await forEachNode(async (node) => [...(await configurationOf(controllers, node, probes))])
+    const files = await forEachNode(async (node) => [...(await fetchConfiguration(controllers, node, probes))])
     await noteChecked(home, report)
     return { report, at, evidence: { looks: looks.map(writable), experiments, files } }
   } finally {
@@ -193,5 +193,5 @@ export const gradeExamined = async (
   const journal = await readJournal(open.home)
   const recordings = (await readRecordings(open.home)).filter(isOfDrill)
   const graded = drills.length === 0 ? [] : gradeDrills({ course, drills, seed, journal, recordings }).graded
-  return gradeOf({ labs, drills: graded, grading: course.file.grading, values, journal, report, at, allowance })
+  return computeGrade({ labs, drills: graded, grading: course.file.grading, values, journal, report, at, allowance })
 }

@@ -1,10 +1,10 @@
 import { type ComparedSubmission, studentOf } from './compare.ts'
-import { type CsvValue, csvOf } from './csv.ts'
+import { type CsvValue, toCsv } from './csv.ts'
 import { type Adjustment, type Finding, heaviest } from './finding.ts'
 import { comparable } from './names.ts'
 import type { GradedPart } from './parts.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
-import { type Grade, type LabGrade, sumOf } from './score.ts'
+import { addSums, type Grade, type LabGrade } from './score.ts'
 
 /**
  * The state of a student's grade. `graded`: ready to use; `withheld`: a person has to look first; `missing`: the
@@ -49,7 +49,7 @@ export const labGradeOf = ({ grade, graded }: GradebookRow, lab: string): LabGra
   graded.includes(lab) ? grade?.labs.find(({ id }) => id === lab) : undefined
 
 /** Makes a gradebook of submissions. Without a roster, all students who submitted something are in it. */
-export const gradebookOf = (
+export const buildGradebook = (
   all: readonly ComparedSubmission[],
   roster: readonly Enrolled[] | undefined,
   { parts, adjustments }: Scope
@@ -135,7 +135,7 @@ const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[], scope: Scop
     enrolled,
     standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded',
     ...(newest && { file: newest.file, submittedAt: newest.regraded.createdAt }),
-    grade: { ...sumOf(labs), labs },
+    grade: { ...addSums(labs), labs },
     graded,
     findings
   }
@@ -147,7 +147,7 @@ export const csvOfGradebook = (
   labs: readonly Pick<GradedPart, 'id'>[],
   words: { readonly finding: (finding: Finding) => string }
 ): string =>
-  csvOf(
+  toCsv(
     [
       'student',
       'name',

@@ -6,7 +6,7 @@ import { version } from '../version.ts'
 import type { GradingContext } from './regrade.ts'
 
 /** Loads the instructor's own course for grading. */
-export const gradingContextOf = async (
+export const loadGradingContext = async (
   home: Home,
   courseFolder: string,
   messages: Messages,

@@ -11,7 +11,7 @@ const keySchema = z.object({
 })
 
 /** The learner's signing key. The first call creates it, readable only for the learner. */
-export const signingKeyOf = async (home: Home): Promise<KeyObject> => {
+export const loadSigningKey = async (home: Home): Promise<KeyObject> => {
   const known = await readJson(home.key, keySchema)
   if (known !== undefined) return keyIn(home, known)
   const { privateKey } = generateKeyPairSync('ed25519')

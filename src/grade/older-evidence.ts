@@ -1,4 +1,4 @@
-import { type NamedSection, nameOfSection, sectionsOf } from '../probe/registry.ts'
+import { listSections, type NamedSection, nameOfSection } from '../probe/registry.ts'
 
 /**
  * The sections that checks need today and that an earlier version of Quorate did not record, each with those that it
@@ -12,5 +12,7 @@ const notRecorded: ReadonlyMap<string, Readonly<Record<string, readonly string[]
 export const recordedBy = (version: string, needed: readonly NamedSection[]): readonly NamedSection[] =>
   needed.flatMap((section) => {
     const instead = notRecorded.get(version)?.[nameOfSection(section)]
-    return instead === undefined ? [section] : sectionsOf([section.probe]).filter(({ name }) => instead.includes(name))
+    return instead === undefined
+      ? [section]
+      : listSections([section.probe]).filter(({ name }) => instead.includes(name))
   })

@@ -2,12 +2,12 @@ import type { Course } from '../course/course.ts'
 import { gradedLabs } from '../course/exam.ts'
 import { callError } from '../errors.ts'
 import { locales } from '../i18n/messages.ts'
-import { csvOf } from './csv.ts'
+import { toCsv } from './csv.ts'
 import { drillsPart } from './drills.ts'
 import { type Gradebook, type GradebookRow, labGradeOf } from './gradebook.ts'
 import { comparable } from './names.ts'
-import { columnKey, columnsOf, withoutHash } from './table/columns.ts'
-import { moodleColumnsOf, saysNo } from './table/moodle-columns.ts'
+import { columnKey, findColumns, withoutHash } from './table/columns.ts'
+import { findMoodleColumns, saysNo } from './table/moodle-columns.ts'
 import { fillTable, type TableFile, underHeader } from './table/table-file.ts'
 
 /**
@@ -202,13 +202,13 @@ export const fillCanvas = (
  */
 export const fillMoodleWorksheet = (file: TableFile, gradebook: Gradebook): Filled => {
   // Excel may have saved it with semicolons, which older versions of Moodle do not read.
-  const table = { ...underHeader(file, (cells) => (moodleColumnsOf(cells) === undefined ? 0 : 1)), delimiter: ',' }
+  const table = { ...underHeader(file, (cells) => (findMoodleColumns(cells) === undefined ? 0 : 1)), delimiter: ',' }
   const { path, header } = table
-  const columns = moodleColumnsOf(header)
+  const columns = findMoodleColumns(header)
   if (columns === undefined) throw callError('moodle-columns', { path })
   const { grade, maximum, changeable, identifier } = columns
   if (maximum < 0) throw callError('moodle-scale', { path })
-  const students = columnsOf(header, 'number', 'idNumber', 'username', 'email').filter((at) => at !== identifier)
+  const students = findColumns(header, 'number', 'idNumber', 'username', 'email').filter((at) => at !== identifier)
   if (students.length === 0) throw callError('moodle-students', { path })
   for (const cells of table.rows) scaleOf(cells[maximum], path, cells[identifier])
   return fillByStudent(table, gradebook, [students], (row, cells) => {
@@ -243,7 +243,7 @@ export const fillBrightspace = (
     const meaning = item === undefined ? meaningOf(course, one.name, only) : isNamed ? { lab: undefined } : undefined
     return meaning === undefined ? [] : [{ ...one, ...meaning }]
   })
-  const students = columnsOf(table.header, 'number', 'username', 'email')
+  const students = findColumns(table.header, 'number', 'username', 'email')
   if (targets.length === 0 || students.length === 0)
     throw callError('brightspace-columns', {
       path: table.path,
@@ -291,7 +291,7 @@ export const moodleGradebook = (
     return [username, email, student, scaled(score, '100', ''), feedback(score)]
   })
   return {
-    text: csvOf(['username', 'email', 'idnumber', `${item} (%)`, `${item} feedback`], written, { isForPrograms: true }),
+    text: toCsv(['username', 'email', 'idnumber', `${item} (%)`, `${item} feedback`], written, { isForPrograms: true }),
     absent: graded.filter((one) => !isSafe(one)).map(({ enrolled }) => enrolled.student)
   }
 }

@@ -6,12 +6,12 @@ import { runChecks } from '../check/run.ts'
 import { concerns, type Description } from '../compare/description.ts'
 import { fromOthers } from '../compare/differences.ts'
 import { probesOfCheck, withDifferences } from '../compare/explain.ts'
-import { linesOf } from '../compare/lines.ts'
+import { normalizeLines } from '../compare/lines.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { findExam, gradedLabs } from '../course/exam.ts'
 import { Localization } from '../course/localization.ts'
-import { type Values, valuesOf } from '../course/variables.ts'
+import { drawValues, type Values } from '../course/variables.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { withExamsAsLabs } from '../lab/store/attempts.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../lab/store/journal.ts'
@@ -19,9 +19,9 @@ import { type NodeName, nodeNames, type Topology, topologyOf } from '../topology
 import { version } from '../version.ts'
 import { drillsPart, gradeDrills } from './drills.ts'
 import { withWitnesses } from './error-output.ts'
-import { factsOf, hasSameSections } from './evidence.ts'
+import { hasSameSections, parseRecordedFacts } from './evidence.ts'
 import type { Finding } from './finding.ts'
-import { type Allowance, type Grade, gradeOf } from './score.ts'
+import { type Allowance, computeGrade, type Grade } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
 import { claimedFacts } from './submit.ts'
@@ -80,13 +80,13 @@ export const regrade = async (
   const topology = topologyOf(submission.lab.prefix)
   // An exam is handed in alone, because it has values of its own.
   const exam = findExam(course, submission.labs[0])
-  const values = valuesOf(course.file.variables, submission.seed, topology, exam?.id)
+  const values = drawValues(course.file.variables, submission.seed, topology, exam?.id)
   const chained = journalOf(submission, findings)
   const labs = gradedLabs(course)
   const handedIn = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
   const submitted = labs.filter(({ id }) => handedIn.includes(id))
   const journal = withExamsAsLabs(chained.lines)
-  const facts = factsOf(submission.looks, submitted, topology, submission.quorate)
+  const facts = parseRecordedFacts(submission.looks, submitted, topology, submission.quorate)
   const machines = machinesIn(facts)
   const judged = await judgeAgain(submission.experiments, facts, submitted, values, grading, findings)
   const files = descriptionsOf(submission)
@@ -102,7 +102,7 @@ export const regrade = async (
     journal: submission.labs.includes(drillsPart) ? chained.lines : [],
     recordings: submission.drills ?? []
   })
-  const grade = gradeOf({
+  const grade = computeGrade({
     labs,
     drills: drills.graded,
     grading: course.file.grading,
@@ -134,7 +134,7 @@ export const regrade = async (
 /** The configuration files that were handed in. */
 const descriptionsOf = ({ files }: Submission): Readonly<Record<NodeName, Description>> => {
   const read = (node: NodeName): Description =>
-    Object.fromEntries(files[node].map(({ path, text }) => [path, linesOf(text)]))
+    Object.fromEntries(files[node].map(({ path, text }) => [path, normalizeLines(text)]))
   return { controller1: read('controller1'), controller2: read('controller2'), controller3: read('controller3') }
 }
 

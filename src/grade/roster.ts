@@ -1,8 +1,8 @@
 import { callError } from '../errors.ts'
 import { leftStatuses, staffRoles, studentRoles, totalWords } from '../i18n/column-names.ts'
 import { comparable } from './names.ts'
-import { columnKey, columnsOf, keysIn, type Meaning, meaningOf, withoutHash } from './table/columns.ts'
-import { moodleColumnsOf } from './table/moodle-columns.ts'
+import { columnKey, findColumns, keysIn, type Meaning, meaningOf, withoutHash } from './table/columns.ts'
+import { findMoodleColumns } from './table/moodle-columns.ts'
 import { type TableFile, underHeader } from './table/table-file.ts'
 
 export interface Enrolled {
@@ -53,7 +53,7 @@ const shown = (header: readonly string[]): readonly string[] =>
  * @param named the name of that column, where it is not to be found by its name
  * @throws call error `roster-column` or `roster-twice`, which name the file and its columns
  */
-export const rosterOf = (tables: readonly TableFile[], named?: string): Roster => {
+export const parseRoster = (tables: readonly TableFile[], named?: string): Roster => {
   const isNamed = (cell: string): boolean => columnKey(cell) === columnKey(named ?? '') && comparable(cell) !== ''
   const score = named === undefined ? headerScore : (cells: readonly string[]) => Number(cells.some(isNamed))
   const found = tables.map((table) => underHeader(table, score)).find(({ header }) => score(header) > 0)
@@ -87,9 +87,9 @@ const cellIn = (cells: readonly string[], column: number | undefined): string =>
 /** The best column that has a value for many of the students. Moodle exports its ID numbers even where nobody has one. */
 const bestIdentity = (table: TableFile): number | undefined => {
   const { header, rows } = table
-  const [student] = columnsOf(header, 'student')
-  const isWorksheet = moodleColumnsOf(header) !== undefined
-  const known = columnsOf(header, ...identities.filter((meaning) => !(isWorksheet && meaning === 'identifier')))
+  const [student] = findColumns(header, 'student')
+  const isWorksheet = findMoodleColumns(header) !== undefined
+  const known = findColumns(header, ...identities.filter((meaning) => !(isWorksheet && meaning === 'identifier')))
   const ordered = student === undefined ? known : isIdentity(table, student) ? [student, ...known] : [...known, student]
   const filled = (column: number): number => rows.filter((cells) => cellIn(cells, column) !== '').length
   // Everybody has a name, and a number of the platform.
@@ -99,8 +99,8 @@ const bestIdentity = (table: TableFile): number | undefined => {
 
 /** Whether a column «Student» has numbers, not names. Most platforms put names there. */
 const isIdentity = ({ header, rows }: TableFile, student: number): boolean => {
-  if (columnsOf(header, 'fullName', 'name', 'firstName', 'lastName').length > 0) return true
-  if (columnsOf(header, 'number', 'idNumber', 'id').length > 0) return false
+  if (findColumns(header, 'fullName', 'name', 'firstName', 'lastName').length > 0) return true
+  if (findColumns(header, 'number', 'idNumber', 'id').length > 0) return false
   const names = rows.filter((cells) => /^[^\d@]*\p{L}[\s,][^\d@]*$/u.test(cellIn(cells, student)))
   return names.length * 2 <= rows.length
 }
@@ -108,7 +108,7 @@ const isIdentity = ({ header, rows }: TableFile, student: number): boolean => {
 /** The parts of a name. A column «Name» beside one for first names has last names, and the other way round. */
 const nameIn = (header: readonly string[], identity: number): ((cells: readonly string[]) => string) => {
   const [full, first, last, any, student] = (['fullName', 'firstName', 'lastName', 'name', 'student'] as const).map(
-    (meaning) => columnsOf(header, meaning)[0]
+    (meaning) => findColumns(header, meaning)[0]
   )
   if (full !== undefined) return (cells) => cellIn(cells, full)
   const [given, family] = [
@@ -152,10 +152,10 @@ const isTestStudent = (cells: readonly string[], name: string): boolean =>
 const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrolled | string)[] => {
   const nameOf = nameIn(header, column)
   const [email, username, seed, sshKey] = (['email', 'username', 'seed', 'sshKey'] as const).map(
-    (meaning) => columnsOf(header, meaning)[0]
+    (meaning) => findColumns(header, meaning)[0]
   )
-  const others = columnsOf(header, 'username', 'email')
-  const [roles, statuses] = [columnsOf(header, 'role', 'status'), columnsOf(header, 'status')]
+  const others = findColumns(header, 'username', 'email')
+  const [roles, statuses] = [findColumns(header, 'role', 'status'), findColumns(header, 'status')]
   return rows.flatMap((cells): readonly (Enrolled | string)[] => {
     // Guests have an address, but no number of the school.
     const id = [column, ...others].map((one) => cellIn(cells, one)).find((found) => found !== '')

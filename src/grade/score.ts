@@ -86,9 +86,9 @@ export interface GradeInput {
 }
 
 /** Calculates a grade, with the reasons for reductions. */
-export const gradeOf = (work: GradeInput): Grade => {
+export const computeGrade = (work: GradeInput): Grade => {
   const labs = [...work.labs.map((lab) => gradeLab(work, lab)), ...(work.drills?.length ? [gradeDrillsPart(work)] : [])]
-  return { ...sumOf(labs), labs }
+  return { ...addSums(labs), labs }
 }
 
 const gradeDrillsPart = (work: GradeInput): LabGrade => {
@@ -107,7 +107,7 @@ const gradeDrillsPart = (work: GradeInput): LabGrade => {
       drill: run.result
     }
   })
-  return { id: drillsPart, ...sumOf(items), solved: [], hints: {}, items }
+  return { id: drillsPart, ...addSums(items), solved: [], hints: {}, items }
 }
 
 const creditOf = (points: number, reductions: readonly Reduction[]): number =>
@@ -146,7 +146,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     .at(-1)
   return {
     id: lab.id,
-    ...sumOf(items),
+    ...addSums(items),
     solved: lab.tasks.map(({ id }) => id).filter((id) => solved.has(id)),
     hints: Object.fromEntries(hints),
     ...(openedAt === undefined ? {} : { openedAt }),
@@ -244,7 +244,7 @@ interface Sum {
   readonly credit: number
 }
 
-export const sumOf = (all: readonly Sum[]): Sum => {
+export const addSums = (all: readonly Sum[]): Sum => {
   const sum = (of: (one: Sum) => number): number => hundredths(all.reduce((total, one) => total + of(one), 0))
   return {
     points: sum(({ points }) => points),

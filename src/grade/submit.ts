@@ -13,7 +13,7 @@ import { topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
 import { countedRecordings, drillsPart } from './drills.ts'
 import { collectErrorEntries } from './error-output.ts'
-import { factsOf } from './evidence.ts'
+import { parseRecordedFacts } from './evidence.ts'
 import type { Examined } from './examine.ts'
 import type { Grade } from './score.ts'
 import type { Submission } from './submission.ts'
@@ -29,7 +29,7 @@ export interface SubmissionParts {
 }
 
 /** Collects the content of a submission. @throws environment error `lab-absent` */
-export const submissionOf = async ({
+export const collectSubmission = async ({
   home,
   student,
   course,
@@ -48,7 +48,7 @@ export const submissionOf = async ({
   const { evidence, report } = examined
   const files = (of: Submission['files'][keyof Submission['files']]) =>
     of.map(({ path, text }) => ({ path, text: redact(text, course.file.variables, values) }))
-  const facts = factsOf(evidence.looks, labs, topologyOf(record.prefix))
+  const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(record.prefix))
   const witnesses = collectErrorEntries(report, (text) => redact(text, course.file.variables, values))
   const drills = grade.labs.some(({ id }) => id === drillsPart)
     ? countedRecordings({

@@ -44,7 +44,7 @@ const secondsBefore1970 = 2_208_988_800
  * A time in NTP's format: 32 bits of seconds and 32 bits of fraction. The seconds start again every 136 years, next in 2036;
  * the format does not tell the era.
  */
-export const timestampOf = (milliseconds: number): Buffer => {
+export const encodeTimestamp = (milliseconds: number): Buffer => {
   const whole = Math.floor(milliseconds / 1000)
   const fraction = Math.floor(((milliseconds - whole * 1000) / 1000) * 2 ** 32)
   const bytes = Buffer.alloc(8)
@@ -92,9 +92,9 @@ export const answerTo = ({ version, poll, transmit }: TimeRequest, { receivedAt,
   packet.writeUInt32BE(rootDispersion, 8)
   localClock.referenceId.copy(packet, 12)
   // The clock is its own reference: this is the time of the last comparison.
-  timestampOf(receivedAt).copy(packet, 16)
+  encodeTimestamp(receivedAt).copy(packet, 16)
   transmit.copy(packet, 24)
-  timestampOf(receivedAt).copy(packet, 32)
-  timestampOf(sentAt).copy(packet, 40)
+  encodeTimestamp(receivedAt).copy(packet, 32)
+  encodeTimestamp(sentAt).copy(packet, 40)
   return packet
 }

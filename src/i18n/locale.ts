@@ -2,7 +2,7 @@ import { typeable } from './invocation.ts'
 import type { Locale, Messages } from './messages.ts'
 
 /** The language that was asked for, else that of the environment, in POSIX order: LC_ALL, LC_MESSAGES, LANG. */
-export const localeOf = (asked: string | undefined, environment: NodeJS.ProcessEnv): Locale => {
+export const chooseLocale = (asked: string | undefined, environment: NodeJS.ProcessEnv): Locale => {
   const wanted = asked || environment['LC_ALL'] || environment['LC_MESSAGES'] || environment['LANG'] || ''
   return /^zh(?:[-_.]|$)/i.test(wanted) ? 'zh-CN' : 'en'
 }

@@ -2,7 +2,7 @@ import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { cut, widthOf } from '../terminal/cells.ts'
 import { asciiOnly, type Paint, type Tone } from '../terminal/paint.ts'
 import { type CodeBlock, paintRow, type Span, type StyledRow, textOf, wrap } from '../terminal/wrap.ts'
-import { type CodeKind, codeInfoOf } from '../text/code-kind.ts'
+import { type CodeKind, parseCodeInfo } from '../text/code-kind.ts'
 import { inlineSpans, markedTokens, withoutControls } from './inline.ts'
 import type { Highlight, Piece } from './piece.ts'
 import { tableAsList, tableRows } from './table.ts'
@@ -88,7 +88,7 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
     case 'list':
       return list(token, page)
     case 'code':
-      return code({ kind: undefined, machines: [], ...codeInfoOf(token.lang ?? ''), text: token.text }, page)
+      return code({ kind: undefined, machines: [], ...parseCodeInfo(token.lang ?? ''), text: token.text }, page)
     case 'blockquote': {
       if (page.spoken !== undefined) return announced(page.spoken.quote, blocks(token.tokens, page), page.spoken)
       const bar: Span = { text: page.paint.unicode ? '│ ' : '| ', tones: ['quiet'] }

@@ -183,9 +183,9 @@ export const notUnderstood = { kind: 'unknown', reason: 'not-understood' } as co
 export const linesLike =
   (pattern: RegExp) =>
   (output: string): string =>
-    linesOf(output)
+    splitLines(output)
       .filter((line) => pattern.test(line))
       .join('\n')
 
 /** Splits output into lines, whichever line ends it has. */
-export const linesOf = (output: string): readonly string[] => output.split(/\r?\n/)
+export const splitLines = (output: string): readonly string[] => output.split(/\r?\n/)

@@ -84,7 +84,7 @@ export interface NamedSection {
 export const nameOfSection = ({ probe, name }: NamedSection): string => `${probe}.${name}`
 
 /** All sections of probes, in the order in which they are asked. */
-export const sectionsOf = (wanted: readonly ProbeId[]): readonly NamedSection[] =>
+export const listSections = (wanted: readonly ProbeId[]): readonly NamedSection[] =>
   wanted.flatMap((probe) =>
     Object.entries(probeOf(probe).sections).map(([name, section]) => ({ probe, name, section }))
   )
@@ -123,7 +123,7 @@ export const probesOf = (wanted: readonly string[]): readonly ProbeId[] => [
 /** The sections needed to judge by these facts: all of their probes, without those that only explain failures. */
 export const sectionsToJudge = (wanted: readonly string[]): readonly NamedSection[] => {
   const expected = wanted.flatMap((fact) => facts.get(fact) ?? [])
-  return sectionsOf(probesOf(wanted)).filter(
+  return listSections(probesOf(wanted)).filter(
     ({ probe, name, section }) =>
       !section.explains || expected.some((fact) => fact.probe === probe && fact.section === name)
   )

@@ -12,7 +12,7 @@ import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
 import type { Study } from '../lab/study/study.ts'
-import { nameOfSection, probeIds, sectionsOf } from '../probe/registry.ts'
+import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import type { NodeName } from '../topology.ts'
 import { forEachNode } from '../topology.ts'
@@ -60,7 +60,7 @@ export const passes = async (
 /** Asks for the sections of all probes that have no output yet: a later check or diagnosis may need them. */
 const runOtherSections = (ask: RunSections, outputs: Outputs): Promise<unknown> =>
   forEachNode(async (node) => {
-    const asked = sectionsOf(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
+    const asked = listSections(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
     await ask(node, asked)
     // On a busy lab host a controller misses the time limit now and then.
     const late = asked.filter((section) => 'reason' in (outputs.get(nameOfSection(section), node) ?? {}))

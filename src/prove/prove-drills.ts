@@ -1,9 +1,9 @@
 import type { Drill } from '../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../course/drills/schema.ts'
-import { causeOf, type Draw } from '../drill/judge/draw.ts'
+import { type Draw, drawCause } from '../drill/judge/draw.ts'
 import { firstNotice } from '../drill/judge/outage.ts'
 import type { DrillRecording } from '../drill/judge/recording.ts'
-import { type Score, scoreOf } from '../drill/judge/score.ts'
+import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { placeDrill } from '../drill/run/begin.ts'
 import { judgeDrill } from '../drill/run/end.ts'
 import { unpassedChecks } from '../drill/run/health.ts'
@@ -43,7 +43,7 @@ export const judgeRehearsal = (
   recording: DrillRecording,
   unhealthy: readonly string[]
 ): DrillProof => {
-  const score = scoreOf(recording, rehearsal.drill, rehearsal.cause)
+  const score = scoreRun(recording, rehearsal.drill, rehearsal.cause)
   const ok = score.isAccepted === rehearsal.isRight && unhealthy.length === 0
   return { rehearsal, ok, unhealthy, recording, score, noticedBy: firstNotice(recording.timeline)?.source }
 }
@@ -52,13 +52,13 @@ export const judgeRehearsal = (
 export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => `${drill.id}/${cause.id}/${repair.name}`
 
 /** The runs that prove a drill: for each cause, every wrong repair once and every right one in each round, with other controllers. */
-export const rehearsalsOf = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
+export const planRehearsals = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
   drill.causes.flatMap((_, attempt) => {
-    const cause = causeOf(drill, { seed, attempt })
+    const cause = drawCause(drill, { seed, attempt })
     // Another seed for each round, with the attempt that draws this cause.
     const drawOf = (round: number): Draw => {
       const draws = drill.causes.map((_cause, index) => ({ seed: `${seed}-${round}`, attempt: index }))
-      return draws.find((draw) => causeOf(drill, draw) === cause) ?? { seed, attempt }
+      return draws.find((draw) => drawCause(drill, draw) === cause) ?? { seed, attempt }
     }
     const right = cause.kind === 'none' ? [{ name: 'nothing', steps: [] }] : cause.right
     return [

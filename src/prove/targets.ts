@@ -1,6 +1,6 @@
 import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
 import { callError } from '../errors.ts'
-import { labOf } from '../lab/study/study.ts'
+import { requireCourseLab } from '../lab/study/study.ts'
 import { type Release, releases } from '../release.ts'
 import { labFolder, recordingsIn } from './recording/files.ts'
 import { type Extent, mainRelease, nameOfState, type State, statesNamed, statesToProve } from './states.ts'
@@ -21,7 +21,7 @@ export interface Target extends Selection {
 export const select = (course: Course, names: readonly string[]): readonly Selection[] => {
   const asked = names.map((text): Selection => {
     const [id = '', ...rest] = text.split('/')
-    const lab = labOf(course, id)
+    const lab = requireCourseLab(course, id)
     // A shell completes the name of a folder with a slash.
     return { lab, named: rest.join('') === '' ? [] : statesNamed(lab, rest.join('/')) }
   })

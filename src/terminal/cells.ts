@@ -58,7 +58,7 @@ export interface Cell {
 }
 
 /** Splits a text without control characters into its characters. */
-export const cellsOf = (text: string): readonly Cell[] =>
+export const splitCells = (text: string): readonly Cell[] =>
   charactersOf(text).map((character) => ({ text: character, width: widthOfCharacter(character) }))
 
 /** Cuts a text into pieces of at most this width, at any character. */
@@ -66,7 +66,7 @@ export const cut = (text: string, columns: number): string[] => {
   const pieces: string[] = []
   let piece = ''
   let used = 0
-  for (const cell of cellsOf(text)) {
+  for (const cell of splitCells(text)) {
     if (piece !== '' && used + cell.width > columns) {
       pieces.push(piece)
       piece = ''

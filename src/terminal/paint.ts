@@ -1,6 +1,6 @@
 import { styleText } from 'node:util'
 import type { Background } from './background.ts'
-import { cellsOf } from './cells.ts'
+import { splitCells } from './cells.ts'
 
 /** The role of a piece of text. Its look depends on the terminal. */
 export type Tone = 'good' | 'bad' | 'warning' | 'quiet' | 'strong' | 'emphasis' | 'accent' | 'literal' | 'keyword'
@@ -114,7 +114,7 @@ export const asciiOnly = (text: string): string =>
 
 /** Like `asciiOnly`, but each replacement is as wide as its character, so that columns stay aligned. */
 export const asciiInPlace = (text: string): string =>
-  cellsOf(text)
+  splitCells(text)
     .map(({ text: character, width }) => {
       if (character.length === 1 && character < '\u0080') return character
       return (sameWidth[character] ?? asciiFor(character)?.at(0) ?? '?').repeat(width)

@@ -1,6 +1,6 @@
 import type { CodeKind } from '../text/code-kind.ts'
 import type { NodeName } from '../topology.ts'
-import { type Cell, cellsOf, widthOf } from './cells.ts'
+import { type Cell, splitCells, widthOf } from './cells.ts'
 import { type Link, linked } from './link.ts'
 import type { Paint, Tone } from './paint.ts'
 
@@ -117,7 +117,7 @@ const spansOf = (glyphs: readonly Glyph[]): Span[] => {
 export const wrap = (spans: readonly Span[], columns: number): StyledRow[] => {
   const glyphs = spans.flatMap(({ text, tones, link }) =>
     // A terminal would show a tab wider than one cell.
-    cellsOf(text.replaceAll('\t', ' ')).map(
+    splitCells(text.replaceAll('\t', ' ')).map(
       (cell): Glyph => ({ ...cell, tones, ...(link === undefined ? {} : { link }) })
     )
   )

@@ -19,7 +19,7 @@ export interface CodeInfo {
 }
 
 /** Parses the text after the opening back-ticks; undefined if it is none of these. */
-export const codeInfoOf = (info: string): CodeInfo | undefined => {
+export const parseCodeInfo = (info: string): CodeInfo | undefined => {
   const [word = '', ...places] = info.trim().split(/ +/)
   const kind = codeKinds.find((known) => known === word)
   if (kind === undefined || (places.length > 0 && kind !== 'sh')) return undefined

@@ -14,7 +14,7 @@ import { DrillsGate } from './drills/DrillsGate.tsx'
 import { Frame } from './frame/Frame.tsx'
 import type { CommandHandlers } from './frame/keys.ts'
 import { isTooSmall, type Size } from './frame/layout.ts'
-import { noticeRows, textOf } from './frame/notice.ts'
+import { formatError, noticeRows } from './frame/notice.ts'
 import { TooSmall } from './frame/TooSmall.tsx'
 import { toExam } from './frame/to-exam.ts'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
@@ -76,7 +76,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const lab = study.course.labs.find(({ id }) => id === state.lab?.id)
 
   const say = useCallback((notice: string | undefined): void => dispatch({ type: 'say', notice }), [])
-  const sayProblem = useCallback((error: unknown): void => say(textOf(error, messages)), [say, messages])
+  const sayProblem = useCallback((error: unknown): void => say(formatError(error, messages)), [say, messages])
   const refreshProgress = useCallback((): void => {
     // Only progress changes: the course stays as it was opened. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(

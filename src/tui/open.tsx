@@ -11,9 +11,9 @@ import { windowSizeOf } from '../runtime/window-size.ts'
 import { mouseReports } from '../terminal/mouse.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { App } from './App.tsx'
-import { keyboardOf } from './frame/keyboard.ts'
+import { openKeyboard } from './frame/keyboard.ts'
 import { accessTo } from './frame/machines.ts'
-import { keeperOf } from './frame/place-keeper.ts'
+import { createKeeper } from './frame/place-keeper.ts'
 import { newTrigger } from './frame/trigger.ts'
 import type { DrillAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
@@ -54,8 +54,8 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
   const machines = accessTo(options.openMachines)
-  const keyboard = keyboardOf(stdin)
-  const places = keeperOf(home)
+  const keyboard = openKeyboard(stdin)
+  const places = createKeeper(home)
   const takeMouse = (): void => {
     if (options.mouse === true) stdout.write(mouseReports.on)
   }

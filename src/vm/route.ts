@@ -26,7 +26,7 @@ export type Place = 'here' | 'needs-vm' | 'prefers-vm'
  * @param command its name
  * @param args the call without the options of every command
  */
-export const placeOf = (command: string, args: readonly string[]): Place => {
+export const routeCommand = (command: string, args: readonly string[]): Place => {
   if (command === 'exec') return 'prefers-vm'
   const has = (option: string): boolean => args.some((arg) => arg.split('=')[0] === option)
   const isOfFile = command === 'drill' && ['replay', 'review'].includes(args[1] ?? '') && existsSync(args[2] ?? '')

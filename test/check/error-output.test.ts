@@ -7,7 +7,7 @@ import { check, given, solved } from './facts.ts'
 describe('what a system itself says', () => {
   it('comes from facts that exist, and explains others that exist', () => {
     for (const id of probeIds) {
-      for (const { fact, explains } of probeOf(id).ownWords ?? []) {
+      for (const { fact, explains } of probeOf(id).errorOutput ?? []) {
         for (const name of [fact, ...explains]) expect(knownFacts.has(`${id}.${name}`), `${id}.${name}`).toBe(true)
       }
     }

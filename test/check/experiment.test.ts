@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keep, lastLineOf, nodesOf, type StepResult, verdictOf } from '../../src/check/experiment.ts'
+import { judgeStepResults, keep, lastLineOf, type StepResult, selectNodes } from '../../src/check/experiment.ts'
 import { nodeNames } from '../../src/topology.ts'
 
 const result = (exitCode: number | undefined, stdout = ''): StepResult => ({
@@ -11,27 +11,28 @@ const result = (exitCode: number | undefined, stdout = ''): StepResult => ({
 
 describe('a step of an experiment', () => {
   it('is so where it is so everywhere', () => {
-    expect(verdictOf([result(0), result(0)])).toBe('held')
+    expect(judgeStepResults([result(0), result(0)])).toBe('held')
   })
 
   it('could not be looked at where its script says so, is no command, or did not end', () => {
-    for (const exitCode of [3, 126, 127, undefined]) expect(verdictOf([result(0), result(exitCode)])).toBe('not-looked')
+    for (const exitCode of [3, 126, 127, undefined])
+      expect(judgeStepResults([result(0), result(exitCode)])).toBe('not-looked')
   })
 
   it('is surely not so where one controller says so, whatever could not be seen on another', () => {
-    expect(verdictOf([result(undefined), result(1), result(0)])).toBe('failed')
+    expect(judgeStepResults([result(undefined), result(1), result(0)])).toBe('failed')
   })
 
   it('is for the controllers that it names, or for one that was found before', () => {
-    expect(nodesOf('each', {})).toEqual(nodeNames)
-    expect(nodesOf(['controller3', 'controller1'], {})).toEqual(['controller1', 'controller3'])
-    expect(nodesOf({ kept: 'holder' }, { holder: 'controller2' })).toEqual(['controller2'])
-    expect(nodesOf({ others: 'holder' }, { holder: 'controller2' })).toEqual(['controller1', 'controller3'])
+    expect(selectNodes('each', {})).toEqual(nodeNames)
+    expect(selectNodes(['controller3', 'controller1'], {})).toEqual(['controller1', 'controller3'])
+    expect(selectNodes({ kept: 'holder' }, { holder: 'controller2' })).toEqual(['controller2'])
+    expect(selectNodes({ others: 'holder' }, { holder: 'controller2' })).toEqual(['controller1', 'controller3'])
   })
 
   it('is for nobody where nothing was found, or something that is no controller', () => {
-    expect(nodesOf({ kept: 'holder' }, {})).toBeUndefined()
-    expect(nodesOf({ others: 'holder' }, { holder: '$(reboot)' })).toBeUndefined()
+    expect(selectNodes({ kept: 'holder' }, {})).toBeUndefined()
+    expect(selectNodes({ others: 'holder' }, { holder: '$(reboot)' })).toBeUndefined()
   })
 
   it('keeps the last line of the first controller that printed any', () => {

@@ -3,7 +3,7 @@ import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema.ts'
-import { type Values, valuesOf } from '../../src/course/variables.ts'
+import { drawValues, type Values } from '../../src/course/variables.ts'
 import type { NodeFacts } from '../../src/probe/registry.ts'
 import type { NodeName, Topology } from '../../src/topology.ts'
 import { topology } from '../probe/recorded.ts'
@@ -20,7 +20,7 @@ export const labOf = async (
   const course = await loadCourse('labs')
   const lab = course.labs.find((one) => one.id === id)
   if (lab === undefined) throw new Error(`the course has no lab ${id}`)
-  const values = { ...valuesOf(course.file.variables, 'seed', at), ...more }
+  const values = { ...drawValues(course.file.variables, 'seed', at), ...more }
   const causes: readonly DiagnosisDefinition[] = course.diagnoses.filter(({ code }) => isOwn(code))
   const judge = (facts: ClusterFacts) => {
     const judgements = evaluate(factChecksOf(lab), facts, values)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts } from '../../src/check/evaluate.ts'
 import { factFormatter } from '../../src/check/fact-formatter.ts'
-import { junitOf } from '../../src/check/junit.ts'
+import { toJunit } from '../../src/check/junit.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locales } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
@@ -149,7 +149,7 @@ describe('the words', () => {
 
 describe('a report as JUnit XML', () => {
   it('maps each outcome', () => {
-    const xml = junitOf(reportOn(given(solved, 'controller2', { 'memcached.active': false })))
+    const xml = toJunit(reportOn(given(solved, 'controller2', { 'memcached.active': false })))
     expect(xml).toMatch(
       /^<\?xml version="1.0" encoding="UTF-8"\?>\n<testsuites name="quorate" tests="2" failures="1" errors="0" skipped="1"/
     )
@@ -157,9 +157,9 @@ describe('a report as JUnit XML', () => {
       '<testcase name="second.active: It runs" classname="second.serve" time="0.012"><failure message="memcached is stopped on controller2." type="memcached.stopped">'
     )
     expect(xml).toContain('<skipped message="blocked: second.active"/>')
-    expect(junitOf(reportOn(absent(solved, 'controller1', 'memcached')))).toContain('<skipped message="not-yet"/>')
-    expect(junitOf(reportOn(unknown(solved, 'controller1', 'time-out')))).toContain('<error message=')
-    expect(junitOf(reportOn(solved))).toContain('failures="0" errors="0" skipped="0"')
+    expect(toJunit(reportOn(absent(solved, 'controller1', 'memcached')))).toContain('<skipped message="not-yet"/>')
+    expect(toJunit(reportOn(unknown(solved, 'controller1', 'time-out')))).toContain('<error message=')
+    expect(toJunit(reportOn(solved))).toContain('failures="0" errors="0" skipped="0"')
   })
 
   it('is well-formed, whatever a text says', () => {
@@ -178,7 +178,7 @@ describe('a report as JUnit XML', () => {
         }))
       }))
     }
-    const xml = junitOf(hostile)
+    const xml = toJunit(hostile)
     // biome-ignore lint/suspicious/noControlCharactersInRegex: what XML may hold
     expect(xml).not.toMatch(/[^\x09\x0a\x20-\ud7ff\ue000-\ufffd]/)
     expect(xml.replace(/&(?:amp|lt|gt|quot|#10|#9);/g, '')).not.toContain('&')

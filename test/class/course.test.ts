@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { changeOf, keepCourse, keptCourse } from '../../src/class/course.ts'
+import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { courseWith } from '../course/with-grading.ts'
@@ -28,7 +28,7 @@ describe('the course of a class', () => {
 
   it('is compared with the next one by what learners would notice', async () => {
     const course = await loadCourse('labs')
-    expect(changeOf(course, course)).toBeUndefined()
+    expect(compareCourses(course, course)).toBeUndefined()
     const next = {
       ...course,
       file: { ...course.file, grading: { hintCost: 0, exam: { labs: ['ntp'], minutes: 60 } } },
@@ -36,7 +36,7 @@ describe('the course of a class', () => {
         .filter(({ id }) => id !== 'galera')
         .map((lab) => (lab.id === 'ntp' ? { ...lab, points: 1 } : lab))
     }
-    expect(changeOf(course, next)).toEqual({
+    expect(compareCourses(course, next)).toEqual({
       added: [],
       removed: ['galera'],
       reweighted: ['ntp'],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterFacts } from '../../src/check/evaluate.ts'
 import { checkText } from '../../src/cli/check-text.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { cellsOf } from '../../src/terminal/cells.ts'
+import { splitCells } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { absent, given, solved, unknown } from '../check/facts.ts'
 import { chinese, course, english, reportOn } from '../check/report-on.ts'
@@ -92,7 +92,7 @@ describe('a report for a terminal', () => {
   it.each([40, 80, 120])('fits %d columns', (columns) => {
     for (const language of [english, chinese]) {
       const lines = plain(mixed, language, columns).split('\n')
-      const tooLong = lines.filter((line) => cellsOf(line).reduce((sum, { width }) => sum + width, 0) > columns)
+      const tooLong = lines.filter((line) => splitCells(line).reduce((sum, { width }) => sum + width, 0) > columns)
       // Output of a controller is shown as it is.
       expect(tooLong.filter((line) => !line.includes('STAT'))).toEqual([])
     }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { callErrorOf, programOf } from '../../src/cli/program.ts'
+import { buildProgram, translateCallError } from '../../src/cli/program.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 
 const messages = await loadMessages('en')
 
 const complaint = (call: string): Promise<string> => {
-  const program = programOf({
+  const program = buildProgram({
     messages,
     invocation: () => 'quorate',
     columns: () => 80,
@@ -14,7 +14,7 @@ const complaint = (call: string): Promise<string> => {
   })
   return program.parseAsync(call.split(' '), { from: 'user' }).then(
     () => 'accepted',
-    (error) => callErrorOf(error, program).render(messages).message
+    (error) => translateCallError(error, program).render(messages).message
   )
 }
 

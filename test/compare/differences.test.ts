@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concerns, type Description, readDescription } from '../../src/compare/description.ts'
 import { fromEarlier, fromOthers, together } from '../../src/compare/differences.ts'
-import { linesOf } from '../../src/compare/lines.ts'
+import { normalizeLines } from '../../src/compare/lines.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../src/topology.ts'
 
@@ -12,9 +12,9 @@ const everything = () => true
 
 /** A file of each controller, in order. */
 const cluster = (...texts: readonly [string, string, string]): Record<NodeName, Description> => ({
-  controller1: { [file]: linesOf(texts[0]) },
-  controller2: { [file]: linesOf(texts[1]) },
-  controller3: { [file]: linesOf(texts[2]) }
+  controller1: { [file]: normalizeLines(texts[0]) },
+  controller2: { [file]: normalizeLines(texts[1]) },
+  controller3: { [file]: normalizeLines(texts[2]) }
 })
 
 const oddOne = (node: NodeName, ...texts: readonly [string, string, string]) =>
@@ -22,19 +22,19 @@ const oddOne = (node: NodeName, ...texts: readonly [string, string, string]) =>
 
 describe('the lines of a configuration file', () => {
   it('stand under their section, block or heading, without comments', () => {
-    expect(linesOf('# why\n[mysqld]\nport = 3306\n\n; old\nbind=::\n')).toEqual([
+    expect(normalizeLines('# why\n[mysqld]\nport = 3306\n\n; old\nbind=::\n')).toEqual([
       '[mysqld]',
       '[mysqld] port = 3306',
       '[mysqld] bind=::'
     ])
-    expect(linesOf('global\n  daemon\nlisten galera\n  balance source\n')).toEqual([
+    expect(normalizeLines('global\n  daemon\nlisten galera\n  balance source\n')).toEqual([
       'global',
       'global: daemon',
       'listen galera',
       'listen galera: balance source'
     ])
     expect(
-      linesOf('totem {\n  version: 2\n  interface {\n    mcastport: 5405\n  }\n}\nquorum {\n  provider: x\n}')
+      normalizeLines('totem {\n  version: 2\n  interface {\n    mcastport: 5405\n  }\n}\nquorum {\n  provider: x\n}')
     ).toEqual([
       'totem {',
       'totem: version: 2',
@@ -49,7 +49,10 @@ describe('the lines of a configuration file', () => {
   })
 
   it('show characters that nobody sees', () => {
-    expect(linesOf('\ufeff[DEFAULT]\r\nhost\u00a0= a')).toEqual(['\\ufeff[DEFAULT]\\r', '[DEFAULT] host\\u00a0= a'])
+    expect(normalizeLines('\ufeff[DEFAULT]\r\nhost\u00a0= a')).toEqual([
+      '\\ufeff[DEFAULT]\\r',
+      '[DEFAULT] host\\u00a0= a'
+    ])
   })
 })
 

@@ -6,7 +6,7 @@ import { gradedLabs, startingLabs } from '../../src/course/exam.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { parseCourse } from '../../src/course/parse.ts'
 import { readSources } from '../../src/course/sources.ts'
-import { valuesOf } from '../../src/course/variables.ts'
+import { drawValues } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { topologyOf } from '../../src/topology.ts'
 import { courseWith, openExam } from './with-grading.ts'
@@ -42,7 +42,7 @@ describe('an exam', () => {
     const topology = topologyOf('10.77')
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), (seed) => {
-        const [homework, exam] = [undefined, 'midterm'].map((id) => valuesOf(variables, seed, topology, id))
+        const [homework, exam] = [undefined, 'midterm'].map((id) => drawValues(variables, seed, topology, id))
         expect(Object.keys(variables).filter((name) => homework?.[name] === exam?.[name])).toEqual([])
         expect(exam?.['bmcPassword']).toBe(homework?.['bmcPassword'])
       })

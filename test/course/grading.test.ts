@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { gradedLabs, isInExam } from '../../src/course/exam.ts'
 import { lintContent } from '../../src/course/lint.ts'
-import { courseOf, parseCourse } from '../../src/course/parse.ts'
+import { parseCourse, parseWholeCourse } from '../../src/course/parse.ts'
 import { forDisplay } from '../../src/course/problem.ts'
 import { readSources } from '../../src/course/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -23,7 +23,7 @@ const problemsOf = async (grading: string): Promise<readonly string[]> => {
 
 describe('the rules for grading of a course', () => {
   it('are read with what they leave out', async () => {
-    const course = courseOf(await withGrading('{ late: { due: 2026-03-01T23:59:00+01:00, perDay: 10 } }'))
+    const course = parseWholeCourse(await withGrading('{ late: { due: 2026-03-01T23:59:00+01:00, perDay: 10 } }'))
     expect(course?.file.grading).toEqual({
       hintCost: 0,
       late: { due: '2026-03-01T23:59:00+01:00', labs: {}, perDay: 10, most: 100 }
@@ -45,7 +45,7 @@ describe('the rules for grading of a course', () => {
   })
 
   it('of an exam let only its labs count, and give no help with them', async () => {
-    const course = courseOf(await withGrading('{ exam: { labs: [second], minutes: 60 } }'))
+    const course = parseWholeCourse(await withGrading('{ exam: { labs: [second], minutes: 60 } }'))
     if (course === undefined) throw new Error('the course is broken')
     expect(gradedLabs(course).map(({ id }) => id)).toEqual(['second'])
     expect([isInExam(course, 'first'), isInExam(course, 'second')]).toEqual([false, true])

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { jsonSchemaOf, jsonSchemas } from '../../src/course/json-schema.ts'
+import { jsonSchemas, toJsonSchema } from '../../src/course/json-schema.ts'
 
 describe('the JSON Schemas in docs/schemas', () => {
   it.each(Object.entries(jsonSchemas))('say of %s what Quorate reads', async (name, schema) => {
-    await expect(jsonSchemaOf(schema)).toMatchFileSnapshot(`../../docs/schemas/${name}.json`)
+    await expect(toJsonSchema(schema)).toMatchFileSnapshot(`../../docs/schemas/${name}.json`)
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { codeBlocksOf, parseLesson, readLesson } from '../../src/course/lesson.ts'
+import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson.ts'
 import { knownCommands } from '../../src/course/lint-code.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { locales } from '../../src/i18n/messages.ts'
@@ -44,7 +44,7 @@ describe('a lesson', () => {
   })
 
   it('has blocks of code with what their fences say, and their lines', () => {
-    expect(codeBlocksOf('a\n```sh\nb\n\nc\n```\n~~~~ output \n```\n~~~\n~~~~\n```\n```\n```file')).toEqual([
+    expect(findCodeBlocks('a\n```sh\nb\n\nc\n```\n~~~~ output \n```\n~~~\n~~~~\n```\n```\n```file')).toEqual([
       { info: 'sh', text: 'b\n\nc', line: 2 },
       { info: 'output', text: '```\n~~~', line: 7 },
       { info: '', text: '', line: 11 },
@@ -75,7 +75,7 @@ describe('a lesson', () => {
     for (const lab of (await loadCourse('labs')).labs) {
       for (const locale of locales) {
         const drawings = (await readLesson(lab, locale))
-          .flatMap(({ markdown }) => codeBlocksOf(markdown))
+          .flatMap(({ markdown }) => findCodeBlocks(markdown))
           .filter(({ info }) => info === 'diagram')
         const lines = drawings.flatMap(({ text }) => text.split('\n'))
         expect(lines.filter((line) => commands.includes(/^\s*(\S+) \S/.exec(line)?.[1] ?? ''))).toEqual([])

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { loadCourse } from '../../src/course/loader.ts'
-import { courseOf, parseCourse } from '../../src/course/parse.ts'
+import { parseCourse, parseWholeCourse } from '../../src/course/parse.ts'
 import { forDisplay } from '../../src/course/problem.ts'
 import { type CourseSources, readSources } from '../../src/course/sources.ts'
 import { QuorateError } from '../../src/errors.ts'
@@ -214,7 +214,7 @@ describe('a broken file', () => {
       labs: sources.labs.map((lab) => ({ ...lab, text: lab.text.replace('minutes', 'minuets') }))
     }
     const parsed = parseCourse(broken)
-    expect(courseOf(parsed)).toBeUndefined()
+    expect(parseWholeCourse(parsed)).toBeUndefined()
     expect(parsed.problems.filter((problem) => problem.code === 'unknown-key')).toHaveLength(2)
     expect(parsed.problems.filter((problem) => problem.code === 'missing-key')).toHaveLength(2)
   })
@@ -262,7 +262,7 @@ describe('any damage to a file', () => {
           return { ...lab, text }
         })
         const parsed = parseCourse({ ...sources, labs: damaged })
-        expect(courseOf(parsed) === undefined).toBe(parsed.problems.length > 0)
+        expect(parseWholeCourse(parsed) === undefined).toBe(parsed.problems.length > 0)
         for (const problem of parsed.problems) {
           expect(problem.place.file).toContain(small)
           expect(en.course.problem(problem)).not.toContain('undefined')

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { momentOf } from '../../src/course/moment.ts'
+import { parseMoment } from '../../src/course/moment.ts'
 
 describe('a date as people type it', () => {
   it.each([
@@ -15,7 +15,7 @@ describe('a date as people type it', () => {
   ])('%s is %s in Berlin', (text, moment) => {
     vi.stubEnv('TZ', 'Europe/Berlin')
     onTestFinished(() => void vi.unstubAllEnvs())
-    expect(momentOf(text)).toBe(moment)
+    expect(parseMoment(text)).toBe(moment)
   })
 
   it.each([
@@ -25,13 +25,13 @@ describe('a date as people type it', () => {
     ['2027-03-01', 'Asia/Kolkata', '2027-03-01T00:00:00+05:30'],
     ['2027-03-01', 'UTC', '2027-03-01T00:00:00+00:00']
   ])('%s begins in %s at %s', (text, timeZone, moment) => {
-    expect(momentOf(text, { timeZone, day: 'start' })).toBe(moment)
+    expect(parseMoment(text, { timeZone, day: 'start' })).toBe(moment)
   })
 
   it('in the form of ISO 8601 is that second', () => {
     fc.assert(
       fc.property(fc.nat(4_000_000_000), (seconds) => {
-        expect(Date.parse(momentOf(new Date(seconds * 1000).toISOString()) ?? '')).toBe(seconds * 1000)
+        expect(Date.parse(parseMoment(new Date(seconds * 1000).toISOString()) ?? '')).toBe(seconds * 1000)
       })
     )
   })

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { evaluateFormula, parseFormula } from '../../src/course/formula.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { judge } from '../../src/course/quiz.ts'
-import { fillText, type Values, valuesOf } from '../../src/course/variables.ts'
+import { drawValues, fillText, type Values } from '../../src/course/variables.ts'
 import { topologyOf } from '../../src/topology.ts'
 
 const { file, labs } = await loadCourse('labs')
 const learners = Array.from({ length: 60 }, (_, index) =>
-  valuesOf(file.variables, `learner-${index}`, topologyOf('10.77'))
+  drawValues(file.variables, `learner-${index}`, topologyOf('10.77'))
 )
 const questions = labs.flatMap((lab) => lab.quiz.map((question) => ({ name: `${lab.id}.${question.id}`, question })))
 

@@ -2,18 +2,18 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { VariableDefinition } from '../../src/course/schema.ts'
 import {
+  drawValues,
   fill,
   fillExpectation,
   fillMatcher,
-  placeholdersOf,
-  topologyVariables,
-  valuesOf
+  findPlaceholders,
+  topologyVariables
 } from '../../src/course/variables.ts'
 import { topologyOf } from '../../src/topology.ts'
 
 const topology = topologyOf('10.77')
 const draw = (definition: VariableDefinition, seed: string, name = 'value') =>
-  valuesOf({ [name]: definition }, seed, topology)[name]
+  drawValues({ [name]: definition }, seed, topology)[name]
 
 describe('a learner’s values', () => {
   const definitions: Record<string, VariableDefinition> = {
@@ -24,7 +24,7 @@ describe('a learner’s values', () => {
 
   it('are the same for the same seed, for ever', () => {
     // Written down: a change of these would give every learner another lab.
-    expect(valuesOf(definitions, 'seed-1', topology)).toMatchObject({
+    expect(drawValues(definitions, 'seed-1', topology)).toMatchObject({
       memory: 96,
       colour: 'green',
       secret: 'rZKTNZjcsDhMnW78TjDr'
@@ -32,7 +32,7 @@ describe('a learner’s values', () => {
   })
 
   it('have the beginning of the hash that MariaDB gives for a password', () => {
-    const values = valuesOf({ hash: { kind: 'mysql-hash', of: 'secret' }, ...definitions }, 'seed-1', topology)
+    const values = drawValues({ hash: { kind: 'mysql-hash', of: 'secret' }, ...definitions }, 'seed-1', topology)
     expect(values['hash']).toBe('*3D486F')
   })
 
@@ -52,12 +52,12 @@ describe('a learner’s values', () => {
   it('do not depend on what other variables there are', () => {
     const { memory, ...others } = definitions
     expect(memory).toBeDefined()
-    expect(valuesOf(others, 's', topology)['secret']).toBe(valuesOf(definitions, 's', topology)['secret'])
+    expect(drawValues(others, 's', topology)['secret']).toBe(drawValues(definitions, 's', topology)['secret'])
   })
 
   it('know the password of the virtual BMC, whatever course it is', () => {
-    expect(valuesOf({}, 's', topology)['bmcPassword']).toMatch(/^[A-Za-z][A-Za-z0-9]{15}$/)
-    expect(valuesOf({}, 's', topology)['bmcPassword']).not.toBe(valuesOf({}, 't', topology)['bmcPassword'])
+    expect(drawValues({}, 's', topology)['bmcPassword']).toMatch(/^[A-Za-z][A-Za-z0-9]{15}$/)
+    expect(drawValues({}, 's', topology)['bmcPassword']).not.toBe(drawValues({}, 't', topology)['bmcPassword'])
   })
 
   it('know the machines', () => {
@@ -122,7 +122,7 @@ describe('a text', () => {
 
   it('gets the values of its variables', () => {
     expect(fill('-m {{memory}} on {{ vip }}, {{memory}}', values)).toBe('-m 128 on 10.77.0.10, 128')
-    expect(placeholdersOf('-m {{memory}} on {{ vip }}, {{memory}}')).toEqual(['memory', 'vip'])
+    expect(findPlaceholders('-m {{memory}} on {{ vip }}, {{memory}}')).toEqual(['memory', 'vip'])
   })
 
   it('with an unknown variable is refused, and the nearest named', () => {
@@ -136,7 +136,7 @@ describe('a text', () => {
   it('is left alone where it has no variable', () => {
     fc.assert(
       fc.property(
-        fc.string().filter((text) => placeholdersOf(text).length === 0),
+        fc.string().filter((text) => findPlaceholders(text).length === 0),
         (text) => {
           expect(fill(text, values)).toBe(text)
         }

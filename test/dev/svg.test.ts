@@ -1,6 +1,6 @@
 import xterm from '@xterm/headless'
 import { describe, expect, it } from 'vitest'
-import { movingSvgOf, svgOf } from '../../src/dev/svg.ts'
+import { drawMovingSvg, drawSvg } from '../../src/dev/svg.ts'
 
 const size = { columns: 20, rows: 2 }
 
@@ -8,7 +8,7 @@ const size = { columns: 20, rows: 2 }
 const textsOf = async (written: string): Promise<readonly (readonly [number, number, string])[]> => {
   const terminal = new xterm.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true })
   await new Promise<void>((resolve) => terminal.write(written, resolve))
-  const svg = svgOf(terminal.buffer.active, size)
+  const svg = drawSvg(terminal.buffer.active, size)
   return [...svg.matchAll(/<text x="(?<x>[\d.]+)" textLength="(?<length>[\d.]+)"[^>]*>(?<text>[^<]*)</g)].map(
     ({ groups: { x = '', length = '', text = '' } = {} }) => [
       Math.round((Number(x) - 12) / 8.4),
@@ -42,7 +42,7 @@ describe('a picture of a terminal', () => {
 })
 
 it('a moving picture has each row once, and shows it during its frames', () => {
-  const svg = movingSvgOf(
+  const svg = drawMovingSvg(
     [
       ['<a/>', '<b/>'],
       ['<a/>', '<c/>']

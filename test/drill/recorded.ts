@@ -4,7 +4,7 @@ import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import type { LogEntry } from '../../src/drill/judge/log.ts'
 import { type DrillRecording, drillRecordingSchema } from '../../src/drill/judge/recording.ts'
-import { scoreOf } from '../../src/drill/judge/score.ts'
+import { scoreRun } from '../../src/drill/judge/score.ts'
 import { Tally } from '../../src/drill/judge/tally.ts'
 
 export const course = await loadCourse('labs')
@@ -20,7 +20,7 @@ export const drillNamed = (id: string) => named('drill', drills, id)
 
 export const judged = (recording: DrillRecording) => {
   const drill = drillNamed(recording.drill)
-  return scoreOf(recording, drill, named('cause', drill.causes, recording.cause))
+  return scoreRun(recording, drill, named('cause', drill.causes, recording.cause))
 }
 
 type Result = Extract<LogEntry, { entry: 'operation' }>['result']

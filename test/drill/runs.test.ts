@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { causeOf, nodesOfDraw } from '../../src/drill/judge/draw.ts'
-import { countedRun, nextAttempt, runsOf } from '../../src/drill/judge/runs.ts'
+import { drawCause, nodesOfDraw } from '../../src/drill/judge/draw.ts'
+import { countedRun, listRuns, nextAttempt } from '../../src/drill/judge/runs.ts'
 import { changedAnswer } from '../../src/drill/run/live.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
-import { rehearsalsOf } from '../../src/prove/prove-drills.ts'
+import { planRehearsals } from '../../src/prove/prove-drills.ts'
 import { journalOf } from '../grade/handed-in.ts'
 import { course, drillNamed, drills, tallyOf } from './recorded.ts'
 
@@ -18,7 +18,7 @@ describe('the draw', () => {
           { seed, attempt },
           { seed, attempt: attempt + 1 }
         ]
-        expect(causeOf(drill, one)).not.toBe(causeOf(drill, next))
+        expect(drawCause(drill, one)).not.toBe(drawCause(drill, next))
         expect(nodesOfDraw(drill.id, one)['first']).not.toBe(nodesOfDraw(drill.id, next)['first'])
         expect(new Set(Object.values(nodesOfDraw(drill.id, one))).size).toBe(3)
       }),
@@ -29,13 +29,15 @@ describe('the draw', () => {
   it('has no fault about one time in five', () => {
     const drawn = drills
       .filter(({ causes }) => causes.some(({ kind }) => kind === 'fault'))
-      .flatMap((one) => Array.from({ length: 300 }, (_, seed) => causeOf(one, { seed: String(seed), attempt: 1 }).kind))
+      .flatMap((one) =>
+        Array.from({ length: 300 }, (_, seed) => drawCause(one, { seed: String(seed), attempt: 1 }).kind)
+      )
     expect(drawn.filter((kind) => kind === 'none').length / drawn.length).toBeCloseTo(0.2, 1)
   })
 
   it('of each rehearsal is the cause that its repair is for', () => {
-    const rehearsals = drills.flatMap((one) => rehearsalsOf(one, 5, 'seed'))
-    expect(rehearsals.filter((one) => causeOf(one.drill, one.draw) !== one.cause)).toEqual([])
+    const rehearsals = drills.flatMap((one) => planRehearsals(one, 5, 'seed'))
+    expect(rehearsals.filter((one) => drawCause(one.drill, one.draw) !== one.cause)).toEqual([])
     expect(new Set(rehearsals.map(({ cause }) => cause)).size).toBe(drills.flatMap(({ causes }) => causes).length)
   })
 })
@@ -59,7 +61,7 @@ describe('the run that counts', () => {
     begun('c'),
     ended('c')
   ]
-  const runs = runsOf(parseJournal(journalOf(events)).lines)
+  const runs = listRuns(parseJournal(journalOf(events)).lines)
 
   it('is the second that was ended with the own seed, and no later one', () => {
     expect(countedRun(course, runs, drill.id)).toMatchObject({ run: 'b', attempt: 2 })

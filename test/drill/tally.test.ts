@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { entriesOf, type LogEntry } from '../../src/drill/judge/log.ts'
-import { firstNotice, isServed, outageOf, signAt } from '../../src/drill/judge/outage.ts'
+import { type LogEntry, parseLogLine } from '../../src/drill/judge/log.ts'
+import { firstNotice, isServed, measureOutage, signAt } from '../../src/drill/judge/outage.ts'
 import { drillRecordingSchema } from '../../src/drill/judge/recording.ts'
 import { recorded, requests, tallyOf } from './recorded.ts'
 
@@ -27,13 +27,13 @@ describe('the timeline', () => {
 
   it('counts a third of the time as outage where every third request fails', () => {
     const { tracks } = tallyOf(...requests(0, 30, (index) => (index % 3 === 0 ? 'failed' : 'answered'))).timeline
-    expect(outageOf(tracks, 0, 30_000)).toBe(10_000)
+    expect(measureOutage(tracks, 0, 30_000)).toBe(10_000)
     expect(isServed(tracks, 30_000, 30_000)).toBe(false)
   })
 
   it('counts the whole wait for a request that hangs', () => {
     const hung = { entry: 'operation', at: 1500, name: 'api', ms: 3000, period: 100, result: 'failed' } as const
-    expect(outageOf(tallyOf(hung).timeline.tracks, 0, 10_000)).toBe(3000)
+    expect(measureOutage(tallyOf(hung).timeline.tracks, 0, 10_000)).toBe(3000)
   })
 
   it('takes an hour in which the lab host slept neither for an outage nor for service', () => {
@@ -44,7 +44,7 @@ describe('the timeline', () => {
       ...requests(3610, 3640, good)
     ).timeline
     expect(pauses).toEqual([{ at: 10_000, ms: 3_600_000 }])
-    expect(outageOf(tracks, 0, 3_640_000)).toBe(0)
+    expect(measureOutage(tracks, 0, 3_640_000)).toBe(0)
     expect(isServed(tracks, 3_615_000, 30_000)).toBe(false)
     expect(isServed(tracks, 3_640_000, 30_000)).toBe(true)
   })
@@ -89,7 +89,7 @@ describe('the timeline', () => {
           ...all.map((one) => ({ entry: 'operation', name: 'api', period: 100, ...one }) as const)
         )
         drillRecordingSchema.parse({ ...recording, timeline })
-        expect(outageOf(timeline.tracks, 0, 10_000)).toBeLessThanOrEqual(10_000)
+        expect(measureOutage(timeline.tracks, 0, 10_000)).toBeLessThanOrEqual(10_000)
       }),
       { seed: 23, numRuns: 50 }
     )
@@ -98,9 +98,9 @@ describe('the timeline', () => {
 
 it('a line of the log that a killed process left incomplete is skipped', () => {
   const line = JSON.stringify(requests(0, 1, good)[0])
-  expect(entriesOf(line)).toHaveLength(1)
+  expect(parseLogLine(line)).toHaveLength(1)
   fc.assert(
-    fc.property(fc.nat(line.length - 1), (length) => entriesOf(line.slice(0, length)).length === 0),
+    fc.property(fc.nat(line.length - 1), (length) => parseLogLine(line.slice(0, length)).length === 0),
     { seed: 23 }
   )
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { valuesOf } from '../../src/course/variables.ts'
-import { reviewOf, reviewRows } from '../../src/drill/text/review.ts'
+import { drawValues } from '../../src/course/variables.ts'
+import { buildReview, reviewRows } from '../../src/drill/text/review.ts'
 import { latestRows, wholeRows } from '../../src/drill/text/timeline.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
@@ -10,7 +10,7 @@ import { topologyOf } from '../../src/topology.ts'
 import { course, drills, recorded, requests, tallyOf } from './recorded.ts'
 
 const paint = paintFor(false, true)
-const values = valuesOf(course.file.variables, 'seed', topologyOf('10.77'))
+const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
 const languages = [
   { locale: 'en', messages: en },
   { locale: 'zh-CN', messages: zhCN }
@@ -43,7 +43,7 @@ describe('the timeline', () => {
 describe('the review', () => {
   it.each(languages)('fits 60 columns, and names the right answer beside a wrong one ($locale)', async (language) => {
     const recording = recorded('no-primary.bootstrap-here', { answer: { isWrong: true, system: 'haproxy' } })
-    const review = await reviewOf(recording, drills, { course, values }, language.locale)
+    const review = await buildReview(recording, drills, { course, values }, language.locale)
     const rows = reviewRows(review!, language, { columns: 60, paint })
     expect(rows.filter((row) => widthOf(row) > 60)).toEqual([])
     expect(rows.join('\n')).toMatch(/(right: The database \(|正确答案：数据库（)Galera/)
@@ -58,7 +58,7 @@ describe('the review', () => {
       answer: { isWrong: true, evidence: evil },
       timeline: { ...timeline, commands: [{ at: timeline.marks.fault!, node: 'controller1', text: evil }] }
     })
-    const review = await reviewOf(recording, drills, { course, values }, 'en')
+    const review = await buildReview(recording, drills, { course, values }, 'en')
     const text = reviewRows(review!, languages[0], { columns: 100, paint }).join('\n')
     expect(text.match(/\[link\]\(http/g)).toHaveLength(3)
     for (const control of ['\u001b', '\u0007', '\u202e']) expect(text).not.toContain(control)

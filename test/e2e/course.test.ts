@@ -6,7 +6,7 @@ import { named } from '../../src/course/drills/drills.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { commandsSchema } from '../../src/course/schema.ts'
-import { causeOf } from '../../src/drill/judge/draw.ts'
+import { drawCause } from '../../src/drill/judge/draw.ts'
 import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
 
 const course = await loadCourse('labs')
@@ -81,7 +81,7 @@ describe('a drill', () => {
   it('is measured, refuses checks, accepts a repair by hand, and leaves nothing behind', async () => {
     const drill = named('drill', (await loadDrills(course)).all, 'database-errors')
     const seed = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].find(
-      (one) => causeOf(drill, { seed: one, attempt: 0 }).id === 'two-writers'
+      (one) => drawCause(drill, { seed: one, attempt: 0 }).id === 'two-writers'
     )
     const begun = await json(['drill', drill.id, '--seed', seed ?? '', '--yes'])
     expect(begun['outageMs']).toBeGreaterThan(0)

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openTerminal } from '../../src/dev/terminal.ts'
-import { runsOf } from '../../src/drill/judge/runs.ts'
+import { listRuns } from '../../src/drill/judge/runs.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
-import { holderOf } from '../../src/lab/store/lock.ts'
+import { findHolder } from '../../src/lab/store/lock.ts'
 import { begin, environment, json, on, program, quorate, upUntouched } from '../dev/program.ts'
 
 const course = join(tmpdir(), `quorate-drills-${randomUUID()}`)
@@ -48,13 +48,13 @@ const drills = { 'no-page': 'systemctl stop web', 'bad-step': 'echo no such luck
 
 const inCourse = (...args: readonly string[]): string[] => ['--course', course, '--yes', ...args]
 const drill = (args: readonly string[], exitCode = 0) => json(inCourse('drill', ...args), exitCode)
-const runs = async () => runsOf(await readJournal(home))
+const runs = async () => listRuns(await readJournal(home))
 
 /** The next command finds no drill, and the controllers as they were before it. */
 const expectRolledBack = async (): Promise<void> => {
   await on('all', 'test ! -e /etc/systemd/system/web.service -a ! -e /etc/profile.d/quorate-drill.sh')
   expect(JSON.stringify(await json(['snapshot', 'list']))).not.toContain('drill/')
-  await vi.waitUntil(async () => (await holderOf(home.drillLock)) === undefined, 30_000)
+  await vi.waitUntil(async () => (await findHolder(home.drillLock)) === undefined, 30_000)
 }
 
 beforeAll(async () => {
@@ -105,9 +105,9 @@ describe('beginning a drill', () => {
 describe('a drill that is not finished', () => {
   it('does not count if its client is killed, and the next command rolls back', async () => {
     await drill(['no-page'])
-    const client = await holderOf(home.drillLock)
+    const client = await findHolder(home.drillLock)
     process.kill(client?.pid ?? Number.NaN, 'SIGKILL')
-    await vi.waitUntil(async () => (await holderOf(home.drillLock)) === undefined, 30_000)
+    await vi.waitUntil(async () => (await findHolder(home.drillLock)) === undefined, 30_000)
     expect(await drill(['finish'], 3)).toMatchObject({ error: { code: 'drill-broken-off' } })
     await expectRolledBack()
     expect((await runs()).at(-1)?.ended).toBeUndefined()

@@ -2,11 +2,11 @@ import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { request } from 'node:https'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { valuesOf } from '../../src/course/variables.ts'
+import { drawValues } from '../../src/course/variables.ts'
 import { servicePaths } from '../../src/lab/host-services/paths.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
-import { holderOf } from '../../src/lab/store/lock.ts'
+import { findHolder } from '../../src/lab/store/lock.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
 import { begin, json, quorate, testHome, testPrefix, withControllers } from '../dev/program.ts'
 
@@ -31,13 +31,13 @@ const untilRunning = () =>
   expect
     .poll(async () => (await json(['status']))['services'], patiently)
     .toEqual({ time: 'running', bmc: 'running', pager: 'running' })
-const pidOf = async () => (await holderOf(servicePaths(home).lock))?.pid
+const pidOf = async () => (await findHolder(servicePaths(home).lock))?.pid
 
 describe('the lab host', () => {
   beforeAll(async () => {
     const up = await quorate(['up', '--prefix', testPrefix])
     expect(up, up.stderr).toMatchObject({ code: 0 })
-    password = String(valuesOf({}, (await readLearner(home)).seed, topology)['bmcPassword'])
+    password = String(drawValues({}, (await readLearner(home)).seed, topology)['bmcPassword'])
     const installed = await on1('apt-get update -q && apt-get install -y -q chrony fence-agents-redfish')
     expect(installed, installed.stderr).toMatchObject({ code: 0 })
   })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { causeOf } from '../../src/drill/judge/draw.ts'
-import { type DrillRecording, digestOf } from '../../src/drill/judge/recording.ts'
+import { drawCause } from '../../src/drill/judge/draw.ts'
+import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { countedRecordings } from '../../src/grade/drills.ts'
-import { documentOf } from '../../src/grade/report/document.ts'
-import { htmlOf } from '../../src/grade/report/html.ts'
+import { buildDocument } from '../../src/grade/report/document.ts'
+import { toHtml } from '../../src/grade/report/html.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
@@ -25,7 +25,7 @@ const recording = recorded('no-primary.newest-first', {
 const withDrill = (isItsCause = true): Promise<Submission> =>
   honest('s-1', (bare) => {
     const attempt = [1, 2, 3].find(
-      (one) => (causeOf(drill, { seed: bare.seed, attempt: one }).id === recording.cause) === isItsCause
+      (one) => (drawCause(drill, { seed: bare.seed, attempt: one }).id === recording.cause) === isItsCause
     )!
     const begun = (run: string): JournalEvent => ({ event: 'drill-begun', drill: drill.id, run, isPractice: false })
     const journal = journalOf([
@@ -34,7 +34,7 @@ const withDrill = (isItsCause = true): Promise<Submission> =>
       { event: 'drill-ended', drill: drill.id, run: 'practice', score: 100, digest: '' },
       ...Array.from({ length: attempt - 1 }, (_, index) => begun(`broken-${index}`)),
       begun(recording.run),
-      { event: 'drill-ended', drill: drill.id, run: recording.run, score: 100, digest: digestOf(recording) }
+      { event: 'drill-ended', drill: drill.id, run: recording.run, score: 100, digest: hashRecording(recording) }
     ])
     return submissionSchema.parse({ ...bare, journal, drills: [recording] })
   })
@@ -73,7 +73,7 @@ describe('a drill in a submission', () => {
 
   it("shows its verdict and the learner's notes, as text, on the page of the grade", async () => {
     const { grade, report, values, at } = await regraded(await withDrill())
-    const document = documentOf({
+    const document = buildDocument({
       grade,
       report,
       course,
@@ -82,7 +82,7 @@ describe('a drill in a submission', () => {
       drills: { all: drills, messages: en },
       at
     })
-    const page = htmlOf(document, en, 'en')
+    const page = toHtml(document, en, 'en')
     expect(page).toContain('Repaired: the service is back')
     expect(page).toContain('I compared the positions.')
     expect(page).not.toContain('<script>')

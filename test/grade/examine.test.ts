@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { examine, gradeExamined, labsToGrade, needsControllers, unexamined } from '../../src/grade/examine.ts'
-import { signingKeyOf } from '../../src/grade/key.ts'
+import { loadSigningKey } from '../../src/grade/key.ts'
 import { seal, unseal } from '../../src/grade/seal.ts'
-import { submissionOf } from '../../src/grade/submit.ts'
+import { collectSubmission } from '../../src/grade/submit.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
@@ -93,11 +93,19 @@ describe('grading on the lab', () => {
 
     const grade = await gradeExamined({ home }, study, asked.labs, examined)
     const { course, values } = study
-    const submission = await submissionOf({ home, student: 's', course, values, labs: asked.labs, examined, grade })
+    const submission = await collectSubmission({
+      home,
+      student: 's',
+      course,
+      values,
+      labs: asked.labs,
+      examined,
+      grade
+    })
     expect(submission.files.controller1).toEqual([
       { path: '/etc/nova/nova.conf', text: 'password = {{dbPassword}}\ntoken = ***\n' }
     ])
-    const opened = unseal(seal(submission, await signingKeyOf(home)))
+    const opened = unseal(seal(submission, await loadSigningKey(home)))
     if (typeof opened === 'string') throw new Error(opened)
     expect(opened.isSigned).toBe(true)
     const again = await regraded(opened.submission)
@@ -110,9 +118,9 @@ describe('grading on the lab', () => {
   })
 
   it('signs with one key, made once', async () => {
-    const [one, other] = await Promise.all([signingKeyOf(home), signingKeyOf(home)])
+    const [one, other] = await Promise.all([loadSigningKey(home), loadSigningKey(home)])
     expect(one.equals(other)).toBe(true)
-    expect(one.equals(await signingKeyOf(home))).toBe(true)
+    expect(one.equals(await loadSigningKey(home))).toBe(true)
   })
 
   it('of questions needs no controllers, and of an exam only its labs can be named', async () => {

@@ -2,15 +2,15 @@ import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type ComparedSubmission, compare } from '../../src/grade/compare.ts'
-import { csvOfGradebook, type Gradebook, gradebookOf as gradebookIn } from '../../src/grade/gradebook.ts'
+import { csvOfGradebook, type Gradebook, buildGradebook as gradebookIn } from '../../src/grade/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/intake.ts'
 import { gradedParts } from '../../src/grade/parts.ts'
 import { fillBrightspace, fillCanvas, fillMoodleWorksheet, moodleGradebook } from '../../src/grade/platforms.ts'
 import type { Regraded } from '../../src/grade/regrade.ts'
 import { classPage, medianOf } from '../../src/grade/report/class-page.ts'
-import { type Enrolled, findStudentIn, rosterOf } from '../../src/grade/roster.ts'
+import { type Enrolled, findStudentIn, parseRoster } from '../../src/grade/roster.ts'
 import type { Credit } from '../../src/grade/score.ts'
-import { type TableFile, tableOf, textOfTable } from '../../src/grade/table/table-file.ts'
+import { parseTable, type TableFile, textOfTable } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
 
@@ -35,11 +35,11 @@ const graded = (file: string, student: string, credit: number, change: Partial<R
 const codesOf = (judged: readonly ComparedSubmission[], file: string) =>
   judged.find((each) => each.file === file)?.findings.map(({ code }) => code)
 
-const table = (text: string) => tableOf('some.csv', Buffer.from(text))
-const studentsOf = (of: TableFile) => rosterOf([of]).students
-const gradebookOf = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook =>
+const table = (text: string) => parseTable('some.csv', Buffer.from(text))
+const studentsOf = (of: TableFile) => parseRoster([of]).students
+const buildGradebook = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook =>
   gradebookIn(all, roster, { parts: [{ id: 'memcached', points: 200 }], adjustments: [] })
-const bookOf = (...all: readonly SubmissionResult[]): Gradebook => gradebookOf(compare(all), undefined)
+const bookOf = (...all: readonly SubmissionResult[]): Gradebook => buildGradebook(compare(all), undefined)
 
 describe('submissions beside one another', () => {
   it('of one student with one key: the newest counts', () => {
@@ -52,7 +52,7 @@ describe('submissions beside one another', () => {
       [{ code: 'twice', counts: 'new', files: ['new', 'old'] }],
       [{ code: 'twice', counts: 'new', files: ['new', 'old'] }]
     ])
-    expect(gradebookOf(all, undefined).rows).toMatchObject([{ standing: 'graded', file: 'new' }])
+    expect(buildGradebook(all, undefined).rows).toMatchObject([{ standing: 'graded', file: 'new' }])
   })
 
   it('of one student with different keys: none counts', () => {
@@ -60,7 +60,7 @@ describe('submissions beside one another', () => {
       graded('a', 's', 10),
       graded('b', 's', 90, { fingerprints: { ...one.fingerprints, key: 'other', lab: 'x', machines: [], journal: '' } })
     ])
-    expect(gradebookOf(all, undefined).rows).toMatchObject([{ standing: 'withheld' }])
+    expect(buildGradebook(all, undefined).rows).toMatchObject([{ standing: 'withheld' }])
   })
 
   it.each(['key', 'lab', 'machine', 'journal'] as const)(
@@ -82,7 +82,7 @@ describe('submissions beside one another', () => {
       expect(codesOf(all, 'a')).toEqual(['shared'])
       expect(codesOf(all, 'b')).toEqual(['shared'])
       expect(codesOf(all, 'c')).toEqual([])
-      expect(gradebookOf(all, undefined).rows.map(({ standing }) => standing)).toEqual([
+      expect(buildGradebook(all, undefined).rows.map(({ standing }) => standing)).toEqual([
         'graded',
         'withheld',
         'withheld'
@@ -97,7 +97,7 @@ describe('a roster', () => {
   )
 
   it('gives the order, who is missing, and who does not belong', () => {
-    const book = gradebookOf(compare([graded('a', 's-1', 7), graded('b', 'stranger', 9)]), roster)
+    const book = buildGradebook(compare([graded('a', 's-1', 7), graded('b', 'stranger', 9)]), roster)
     expect(book.rows.map(({ enrolled, standing }) => [enrolled.student, standing])).toEqual([
       ['s-2', 'missing'],
       ['s-1', 'withheld'],
@@ -114,7 +114,7 @@ describe('a roster', () => {
       graded('b', 's-1', 9, { fingerprints: own })
     ])
     expect(all.map(({ findings }) => findings.map(({ code }) => code))).toEqual([['twice'], ['twice']])
-    const book = gradebookOf(all, studentsOf(table('student\ns-1\n')))
+    const book = buildGradebook(all, studentsOf(table('student\ns-1\n')))
     expect(book.rows).toMatchObject([{ standing: 'graded', file: 'a' }])
   })
 
@@ -126,7 +126,7 @@ describe('a roster', () => {
       graded('a', 'ann@x.example', 7, { fingerprints: own, createdAt: '2026-03-02T00:00:00Z' }),
       graded('b', 's-1', 9, { fingerprints: own })
     ]
-    expect(gradebookOf(compare(all, find), students).rows[0]).toMatchObject({ standing: 'graded', file: 'a' })
+    expect(buildGradebook(compare(all, find), students).rows[0]).toMatchObject({ standing: 'graded', file: 'a' })
   })
 
   it.each([
@@ -137,7 +137,7 @@ describe('a roster', () => {
     ['with line ends of several kinds', Buffer.from('student,name\r\ns-1,王伟\ns-2,Ann\r')],
     ['with rows that are empty but for their commas', Buffer.from(',\nstudent,name\n,\ns-1,王伟\n , \ns-2,Ann\n')]
   ])('%s is read', (_name, content) => {
-    expect(studentsOf(tableOf('r.csv', content))).toEqual([
+    expect(studentsOf(parseTable('r.csv', content))).toEqual([
       { student: 's-1', name: '王伟' },
       { student: 's-2', name: 'Ann' }
     ])
@@ -148,7 +148,7 @@ describe('a roster', () => {
     expect(() => studentsOf(twice)).toThrow(expect.objectContaining({ code: 'roster-twice' }))
     expect(() => studentsOf(table('who\na\n'))).toThrow(expect.objectContaining({ code: 'roster-column' }))
     const damaged = Buffer.concat([Buffer.from('student,name\na,Renée\nb,José\nc,Zo'), Buffer.from([0xeb])])
-    expect(() => tableOf('r.csv', damaged)).toThrow(expect.objectContaining({ code: 'table-encoding' }))
+    expect(() => parseTable('r.csv', damaged)).toThrow(expect.objectContaining({ code: 'table-encoding' }))
   })
 })
 
@@ -242,7 +242,7 @@ describe('a worksheet of Moodle', () => {
 
   it('gets grades by address, in its own decimals; what cannot be changed and when it was modified stay', () => {
     const roster = studentsOf(table('student,email\nx,s-1@example.org\ny,s-2@example.org\n'))
-    const book = gradebookOf(compare([graded('a', 'x', 25.5), graded('b', 'y', 100)]), roster)
+    const book = buildGradebook(compare([graded('a', 'x', 25.5), graded('b', 'y', 100)]), roster)
     const { table: filled, kept } = fillMoodleWorksheet(table(text), book)
     expect(kept).toEqual(['y'])
     expect(filled.rows.map((cells) => cells[4])).toEqual(['12,75', '7', ''])
@@ -321,7 +321,7 @@ describe('a table for the import of Moodle', () => {
 
   it('is in percent, and has only students with a grade', () => {
     const roster = studentsOf(table('student,username,email\ns-1,ann,a@example.org\ns-2,ben,b@example.org\n'))
-    const book = gradebookOf(compare([graded('a', 's-1', 150)]), roster)
+    const book = buildGradebook(compare([graded('a', 's-1', 150)]), roster)
     const rows: string[][] = parse(moodleGradebook(book, course.file.id, en.grade.of, true).text, { bom: true })
     expect(rows).toEqual([
       ['username', 'email', 'idnumber', 'openstack-ha (%)', 'openstack-ha feedback'],
@@ -425,7 +425,7 @@ describe('whatever students and files are called', () => {
 
   it('our table keeps its rows and columns, and the page its elements', () => {
     const written = (name: string) => {
-      const book = gradebookOf(
+      const book = buildGradebook(
         compare([
           graded(`${name}.quorate`, name, 5),
           { file: name, kind: 'refused', finding: { code: 'refused', why: 'too-big' } }

@@ -1,9 +1,9 @@
 import { createHash, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { loadCourse } from '../../src/course/loader.ts'
-import { valuesOf } from '../../src/course/variables.ts'
-import { factsOf, factsToGrade } from '../../src/grade/evidence.ts'
-import { gradingContextOf } from '../../src/grade/grading-context.ts'
+import { drawValues } from '../../src/course/variables.ts'
+import { factsToGrade, parseRecordedFacts } from '../../src/grade/evidence.ts'
+import { loadGradingContext } from '../../src/grade/grading-context.ts'
 import { type GradingContext, type Regraded, regrade } from '../../src/grade/regrade.ts'
 import type { Submission } from '../../src/grade/submission.ts'
 import { claimedFacts } from '../../src/grade/submit.ts'
@@ -39,7 +39,7 @@ const recorded = new Map(
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-const grading: Promise<GradingContext> = gradingContextOf(
+const grading: Promise<GradingContext> = loadGradingContext(
   homeOf({ QUORATE_HOME: '/nonexistent' }),
   'labs',
   en,
@@ -55,7 +55,7 @@ const { file, labs: allLabs } = await loadCourse('labs')
 /** Seeds of learners whose values are those that memcached was recorded with. */
 const seeds = (function* (): Generator<string, never> {
   for (let number = 0; ; number += 1) {
-    const values = valuesOf(file.variables, `seed-${number}`, topologyOf(prefix))
+    const values = drawValues(file.variables, `seed-${number}`, topologyOf(prefix))
     const { memcachedMemory, memcachedConnections, deadRetry } = values
     if (memcachedMemory === 160 && memcachedConnections === 2048 && deadRetry === 20) yield `seed-${number}`
   }
@@ -133,7 +133,7 @@ export const claimsOf = async (bare: Submission): Promise<Submission['claimed']>
   const { grade, report } = await regraded(bare)
   const { course } = await grading
   const labs = course.labs.filter(({ id }) => bare.labs.includes(id))
-  const facts = factsOf(bare.looks, labs, topologyOf(bare.lab.prefix))
+  const facts = parseRecordedFacts(bare.looks, labs, topologyOf(bare.lab.prefix))
   const { points, possible, credit } = grade
   return {
     points,

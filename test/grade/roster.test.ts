@@ -2,12 +2,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { findStudentIn, likelyStudentIn, rosterOf } from '../../src/grade/roster.ts'
-import { readTable, readTables, tableOf } from '../../src/grade/table/table-file.ts'
+import { findStudentIn, likelyStudentIn, parseRoster } from '../../src/grade/roster.ts'
+import { parseTable, readTable, readTables } from '../../src/grade/table/table-file.ts'
 import { workbookOf } from './workbook.ts'
 
 const read = (content: string | Uint8Array, named?: string) =>
-  rosterOf([tableOf('class.csv', Buffer.from(content as string))], named)
+  parseRoster([parseTable('class.csv', Buffer.from(content as string))], named)
 
 /** The ids and names of a list. */
 const listed = (content: string | Uint8Array) => read(content).students.map(({ student, name }) => [student, name])
@@ -82,9 +82,9 @@ describe('the list of a class', () => {
     ['Russian', 'windows-1251', [...Buffer.from('student,name\nk7,'), 0xc8, 0xe2, 0xe0, 0xed, 0xee, 0xe2], 'Иванов'],
     ['Polish', 'windows-1250', [...Buffer.from('student,name\nk7,'), 0xa3, 0x75, 0x6b, 0x61, 0x73, 0x7a], 'Łukasz']
   ])('in an old %s encoding is read as %s, and says so', (_, guessed, bytes, name) => {
-    const table = tableOf('class.csv', Uint8Array.from(bytes))
+    const table = parseTable('class.csv', Uint8Array.from(bytes))
     expect(table.guessed).toBe(guessed)
-    expect(rosterOf([table]).students).toEqual([{ student: 'k7', name }])
+    expect(parseRoster([table]).students).toEqual([{ student: 'k7', name }])
   })
 
   it('in a workbook is read from the sheet that has it, and no platform gets one', async () => {
@@ -93,7 +93,7 @@ describe('the list of a class', () => {
     const path = join(folder, 'class.xlsx')
     const rows = [['Class of 2026'], ['Student ID', 'Name'], [20230012345, 'Zoë Lang']]
     await writeFile(path, workbookOf([['Notes']], rows))
-    expect(rosterOf(await readTables(path)).students).toEqual([{ student: '20230012345', name: 'Zoë Lang' }])
+    expect(parseRoster(await readTables(path)).students).toEqual([{ student: '20230012345', name: 'Zoë Lang' }])
     await expect(readTable(path)).rejects.toThrow(expect.objectContaining({ code: 'table-kind' }))
   })
 

@@ -2,14 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outcomes } from '../../src/check/outcome.ts'
 import type { Grading } from '../../src/course/schema.ts'
-import { type Grade, type GradeInput, gradeOf } from '../../src/grade/score.ts'
+import { computeGrade, type Grade, type GradeInput } from '../../src/grade/score.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
 import { checkedLine, lab, line, reportWith, values } from './lab.ts'
 
 const at = '2026-03-10T00:00:00.000Z'
 
 const grade = (work: Partial<GradeInput> = {}): Grade =>
-  gradeOf({ labs: [lab], grading: undefined, values, journal: [], report: reportWith(), at, ...work })
+  computeGrade({ labs: [lab], grading: undefined, values, journal: [], report: reportWith(), at, ...work })
 
 const itemOf = ({ labs }: Grade, id: string) => labs[0]?.items.find((item) => item.id === `ring.${id}`)
 

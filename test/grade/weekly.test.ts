@@ -5,10 +5,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compare } from '../../src/grade/compare.ts'
 import type { Adjustment } from '../../src/grade/finding.ts'
-import { csvOfGradebook, gradebookOf, labGradeOf } from '../../src/grade/gradebook.ts'
+import { buildGradebook, csvOfGradebook, labGradeOf } from '../../src/grade/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/intake.ts'
 import { fillCanvas } from '../../src/grade/platforms.ts'
-import { tableOf } from '../../src/grade/table/table-file.ts'
+import { parseTable } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
 
@@ -33,13 +33,13 @@ const handIn = (week: number, credits: Readonly<Record<string, number>>): Submis
 })
 
 const bookOf = (files: readonly SubmissionResult[], adjustments: readonly Adjustment[] = [], asked = parts) =>
-  gradebookOf(compare(files), [{ student: 's-1' }], { parts: asked, adjustments })
+  buildGradebook(compare(files), [{ student: 's-1' }], { parts: asked, adjustments })
 
 const creditsIn = ({ rows: [row] }: ReturnType<typeof bookOf>) => ids.map((id) => row && labGradeOf(row, id)?.credit)
 
 const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
   const text = `Student,ID,SIS User ID,concepts (1),memcached (2),openstack-ha (3)\nPoints Possible,,,10,10,60\nAnn,9,s-1,7,8,33\n`
-  return fillCanvas(tableOf('canvas.csv', Buffer.from(text)), book, course, undefined, only).table.rows[1]?.slice(3)
+  return fillCanvas(parseTable('canvas.csv', Buffer.from(text)), book, course, undefined, only).table.rows[1]?.slice(3)
 }
 
 describe('the files of one student', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { answerTo, parseRequest, timestampOf } from '../../src/host-services/ntp.ts'
+import { answerTo, encodeTimestamp, parseRequest } from '../../src/host-services/ntp.ts'
 
 /** A client's packet as chrony 4.3 sends it: version 4, mode 3, poll 6, a transmit timestamp and nothing else. */
 const request = (changes: Readonly<Record<number, number>> = {}, length = 48): Buffer => {
@@ -101,20 +101,20 @@ describe('another packet', () => {
 
 describe('a timestamp', () => {
   it('has the common format', () => {
-    expect(timestampOf(0).toString('hex')).toBe('83aa7e8000000000')
-    expect(timestampOf(500).toString('hex')).toBe('83aa7e8080000000')
+    expect(encodeTimestamp(0).toString('hex')).toBe('83aa7e8000000000')
+    expect(encodeTimestamp(500).toString('hex')).toBe('83aa7e8080000000')
   })
 
   it('starts again with the second era, in February 2036', () => {
     const end = Date.UTC(2036, 1, 7, 6, 28, 16)
-    expect(timestampOf(end - 1000).toString('hex')).toBe('ffffffff00000000')
-    expect(timestampOf(end).toString('hex')).toBe('0000000000000000')
+    expect(encodeTimestamp(end - 1000).toString('hex')).toBe('ffffffff00000000')
+    expect(encodeTimestamp(end).toString('hex')).toBe('0000000000000000')
   })
 
   it('stands for the time that it was made from, in any era', () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: Date.UTC(2300, 0, 1), noNaN: true }), (time) => {
-        expect(Math.abs(timeAt(timestampOf(time), 0, time) - time)).toBeLessThan(0.005)
+        expect(Math.abs(timeAt(encodeTimestamp(time), 0, time) - time)).toBeLessThan(0.005)
       })
     )
   })

@@ -1,7 +1,7 @@
 // README on a stock Debian 13, as an ordinary user. Each test goes on where the one before has ended.
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { valuesOf } from '../../src/course/variables.ts'
+import { drawValues } from '../../src/course/variables.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
 import { newHost, type TestHost, timeout } from './host.ts'
@@ -75,7 +75,7 @@ describe('a student on a stock Debian 13', () => {
     const { seed } = JSON.parse((await host.run('cat .local/share/quorate/learner.json')).stdout)
     const topology = topologyOf('10.77')
     const url = `https://${topology.labHost}:${hostPorts.bmc}/redfish/v1/Systems/controller3/Actions/ComputerSystem.Reset`
-    const curl = `curl -sSfk -u admin:${valuesOf({}, seed, topology)['bmcPassword']}`
+    const curl = `curl -sSfk -u admin:${drawValues({}, seed, topology)['bmcPassword']}`
     await must(`exec controller1 -- ${curl} --json '{"ResetType": "ForceOff"}' ${url}`)
     expect(JSON.parse(await must('status --json'))).toMatchObject({
       nodes: [{ state: 'running' }, { state: 'running' }, { state: 'stopped' }],

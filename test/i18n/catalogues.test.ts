@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { en } from '../../src/i18n/en/index.ts'
-import { localeOf } from '../../src/i18n/locale.ts'
+import { chooseLocale } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { probeIds, probeOf } from '../../src/probe/registry.ts'
@@ -98,10 +98,10 @@ describe('the states of the cluster', () => {
 
 describe('the language', () => {
   it('is the one that was asked for, else that of the environment, in POSIX order', () => {
-    expect(localeOf('zh-CN', { LANG: 'en_US.UTF-8' })).toBe('zh-CN')
-    expect(localeOf(undefined, { LANG: 'zh_CN.UTF-8' })).toBe('zh-CN')
-    expect(localeOf(undefined, { LC_ALL: 'C', LANG: 'zh_CN.UTF-8' })).toBe('en')
-    expect(localeOf(undefined, { LC_MESSAGES: 'zh_CN.UTF-8', LANG: 'de_DE.UTF-8' })).toBe('zh-CN')
-    expect(localeOf(undefined, {})).toBe('en')
+    expect(chooseLocale('zh-CN', { LANG: 'en_US.UTF-8' })).toBe('zh-CN')
+    expect(chooseLocale(undefined, { LANG: 'zh_CN.UTF-8' })).toBe('zh-CN')
+    expect(chooseLocale(undefined, { LC_ALL: 'C', LANG: 'zh_CN.UTF-8' })).toBe('en')
+    expect(chooseLocale(undefined, { LC_MESSAGES: 'zh_CN.UTF-8', LANG: 'de_DE.UTF-8' })).toBe('zh-CN')
+    expect(chooseLocale(undefined, {})).toBe('en')
   })
 })

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { gradeSubmission } from '../../src/grade/intake.ts'
-import { publicKeyOf, signingKeyOf } from '../../src/grade/key.ts'
+import { loadSigningKey, publicKeyOf } from '../../src/grade/key.ts'
 import { type OpenedSubmission, unseal } from '../../src/grade/seal.ts'
 import { releaseOfLab } from '../../src/lab/machines/release.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
@@ -64,7 +64,7 @@ describe('a submission of format 1', () => {
   it('opens, with its signature, and was signed by the key that the home still has', async () => {
     const opened = unseal(await readFile(file))
     expect(opened).toMatchObject({ isSigned: true, submission: { student: 's1234' } })
-    expect((opened as OpenedSubmission).key).toBe(publicKeyOf(await signingKeyOf(home)))
+    expect((opened as OpenedSubmission).key).toBe(publicKeyOf(await loadSigningKey(home)))
   })
 
   it('is graded by what its evidence shows', async () => {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { readOutput } from '../../src/probe/read.ts'
 import {
+  listSections,
   type NamedSection,
   type NodeFacts,
   nameOfSection,
   type ProbeId,
-  probeIds,
-  sectionsOf
+  probeIds
 } from '../../src/probe/registry.ts'
 import { buildScript, type ProbeScript } from '../../src/probe/script.ts'
 import { type NodeName, nodeNames, type Topology, topologyOf } from '../../src/topology.ts'
@@ -19,7 +19,7 @@ export const nonce = 'a'.repeat(32)
 
 /** The script whose output was recorded. */
 export const scriptFor = (node: NodeName, probes: readonly ProbeId[] = probeIds): ProbeScript =>
-  buildScript(sectionsOf(probes), { node, topology }, nonce, 5)
+  buildScript(listSections(probes), { node, topology }, nonce, 5)
 
 /** The script whose output a recording is. Sections that only explain failures may have come later, and are left out. */
 export const scriptOfRecording = (
@@ -30,7 +30,7 @@ export const scriptOfRecording = (
 ): ProbeScript => {
   const isWhole = output.includes(`\n${nonce} exit 0\n`)
   const isRecorded = (section: NamedSection): boolean => output.includes(`${nonce} begin ${nameOfSection(section)}\n`)
-  const sections = sectionsOf(probes).filter((one) => !(isWhole && one.section.explains) || isRecorded(one))
+  const sections = listSections(probes).filter((one) => !(isWhole && one.section.explains) || isRecorded(one))
   return buildScript(sections, { node, topology: place }, nonce, 5)
 }
 

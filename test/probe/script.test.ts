@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../src/probe/output.ts'
 import { readOutput } from '../../src/probe/read.ts'
-import { nameOfSection, probeIds, probes, sectionsOf } from '../../src/probe/registry.ts'
+import { listSections, nameOfSection, probeIds, probes } from '../../src/probe/registry.ts'
 import { buildScript, buildSection } from '../../src/probe/script.ts'
 import { scriptFor, topology } from './recorded.ts'
 import { canRunProbes, withFiles } from './run-section.ts'
@@ -16,7 +16,7 @@ const names = probeIds.flatMap((id) => Object.keys(probes[id].sections).map((nam
 describe('the script for a controller', { timeout: 30_000 }, () => {
   it('gives each command and request more time on a slow machine', () => {
     const limitsAt = (slowness: number) => {
-      const { text } = buildScript(sectionsOf(probeIds), { node: 'controller1', topology }, 'nonce', 1, slowness)
+      const { text } = buildScript(listSections(probeIds), { node: 'controller1', topology }, 'nonce', 1, slowness)
       const limits = /(?:timeout[ =](?:-k 1 )?|--max-time |socat -t |nc -w )([\d.]+)/g
       return [...text.slice(text.indexOf(' sh -c ')).matchAll(limits)].map(([, seconds]) => Number(seconds))
     }
@@ -39,7 +39,7 @@ describe('the script for a controller', { timeout: 30_000 }, () => {
 
   it('has sections that are valid for a POSIX shell', () => {
     const context = { node: 'controller3', topology } as const
-    const errors = sectionsOf(probeIds).flatMap((one) => {
+    const errors = listSections(probeIds).flatMap((one) => {
       const input = buildSection(one.section, context)
       const { status, stderr } = spawnSync('sh', ['-n'], { input, encoding: 'utf8' })
       return status === 0 ? [] : [`${nameOfSection(one)}: ${stderr}`]
@@ -86,7 +86,7 @@ describe('the script for a controller', { timeout: 30_000 }, () => {
   )
 
   it.runIf(canRunProbes)('ends after its time-out and reports it', async () => {
-    const script = buildScript(sectionsOf(probeIds), { node: 'controller1', topology }, 'c'.repeat(32), 0.1)
+    const script = buildScript(listSections(probeIds), { node: 'controller1', topology }, 'c'.repeat(32), 0.1)
     const hanging = { ...script, text: script.text.replace('is_absent()', 'exec tail -f /dev/null; is_absent()') }
     const { stdout } = await run('sh', ['-c', hanging.text])
     expect(readOutput(script, stdout).memcached?.facts).toEqual({ kind: 'unknown', reason: 'time-out' })

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { labOf } from '../../src/lab/study/study.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { replayLab } from '../../src/prove/recording/replay-lab.ts'
 import { type State, statesToProve } from '../../src/prove/states.ts'
 import type { Paint } from '../../src/terminal/paint.ts'
@@ -16,7 +16,7 @@ export const original = await loadCourse('labs')
 /** The course with one lab and its recordings in a folder of the test's own. */
 export const copyOf = (id: string) => {
   const folder = folderWith({})
-  const own = labOf(original, id)
+  const own = requireCourseLab(original, id)
   const lab = { ...own, folder: join(folder, basename(own.folder)) }
   const recordings = join('recordings', 'debian-13', id)
   cpSync(own.folder, lab.folder, { recursive: true })

@@ -5,7 +5,7 @@ import { proofText } from '../../src/cli/proof-text.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { nameOfRehearsal, rehearsalsOf } from '../../src/prove/prove-drills.ts'
+import { nameOfRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
 import { replayLab } from '../../src/prove/recording/replay-lab.ts'
 import { recordedTargets, select } from '../../src/prove/targets.ts'
@@ -13,7 +13,7 @@ import { plainPage } from './copy.ts'
 
 const course = await loadCourse('labs')
 const targets = await recordedTargets(course, select(course, []))
-const rehearsals = (await loadDrills(course)).all.flatMap((drill) => rehearsalsOf(drill, 1, 'seed'))
+const rehearsals = (await loadDrills(course)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
 describe('the recordings of the course', () => {
   it('cover on Debian 12 all labs that README promises there', () => {

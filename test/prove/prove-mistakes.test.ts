@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { valuesOf } from '../../src/course/variables.ts'
-import { labOf } from '../../src/lab/study/study.ts'
+import { drawValues } from '../../src/course/variables.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { type Observed, observe, type ProofContext, passes } from '../../src/prove/observe.ts'
 import { type Checked, judgeLab } from '../../src/prove/proofs.ts'
 import { proveMistakes } from '../../src/prove/prove-mistakes.ts'
@@ -10,8 +10,8 @@ import { original, replay } from './copy.ts'
 
 vi.mock('../../src/prove/observe.ts')
 
-const values = valuesOf(original.file.variables, 'seed', topologyOf(defaultPrefix))
-const lab = labOf(original, 'lab-tour')
+const values = drawValues(original.file.variables, 'seed', topologyOf(defaultPrefix))
+const lab = requireCourseLab(original, 'lab-tour')
 /** Two that the same check catches: they are made one after the other. */
 const mistakes = lab.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-loopback'].includes(name))
 const { replayed } = await replay(original, lab)

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cellsOf, cut, fit, fitExactly, widthOf } from '../../src/terminal/cells.ts'
+import { cut, fit, fitExactly, splitCells, widthOf } from '../../src/terminal/cells.ts'
 import { mixedText } from './text.ts'
 
 describe('the cells of a text', () => {
   it('are those of the characters that a reader counts', () => {
-    expect(cellsOf('仲é👩‍💻e\u0301').map(({ text, width }) => [text, width])).toEqual([
+    expect(splitCells('仲é👩‍💻e\u0301').map(({ text, width }) => [text, width])).toEqual([
       ['仲', 2],
       ['é', 1],
       ['👩‍💻', 2],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { DoctorFinding, DoctorFindingId } from '../../src/engine/engine.ts'
 import { environmentError, Interrupted } from '../../src/errors.ts'
 import type { Job } from '../../src/job.ts'
-import { planOf, type Survey } from '../../src/lab/machines/setup-plan.ts'
+import { planSetup, type Survey } from '../../src/lab/machines/setup-plan.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const finding = (id: DoctorFindingId, level: DoctorFinding['level'], fixable = false, detail = ''): DoctorFinding => ({
@@ -12,10 +12,10 @@ const finding = (id: DoctorFindingId, level: DoctorFinding['level'], fixable = f
   detail
 })
 
-const surveyOf = (findings: readonly DoctorFinding[], lab: Parameters<typeof planOf>[2]): Survey => ({
+const surveyOf = (findings: readonly DoctorFinding[], lab: Parameters<typeof planSetup>[2]): Survey => ({
   engine: 'lxd',
   findings,
-  plan: planOf('lxd', findings, lab)
+  plan: planSetup('lxd', findings, lab)
 })
 
 const bare = surveyOf(

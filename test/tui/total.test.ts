@@ -4,7 +4,7 @@ import { loadCourse } from '../../src/course/loader.ts'
 import { gradedParts } from '../../src/grade/parts.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
-import { totalOf } from '../../src/tui/course/total.ts'
+import { sumPoints } from '../../src/tui/course/total.ts'
 
 const course = await loadCourse('labs')
 const exam = { hintCost: 0, exam: { labs: ['galera'], drills: ['database-errors'], minutes: 60 } }
@@ -13,7 +13,7 @@ it.each<Course>([course, { ...course, file: { ...course.file, grading: exam } }]
   'a learner reads the same maximum as the gradebook has',
   (one) => {
     const parts = gradedParts(one, { locale: 'en', messages: en })
-    expect(totalOf(one, new Map(), []).possible).toBe(parts.reduce((sum, { points }) => sum + points, 0))
+    expect(sumPoints(one, new Map(), []).possible).toBe(parts.reduce((sum, { points }) => sum + points, 0))
   }
 )
 
@@ -23,5 +23,5 @@ it('the total has the run of a drill that counts, not the one for practice', () 
     { event: 'drill-ended', run, score }
   ]
   const journal = [...runOf('a', 100), ...runOf('b', 65)] as JournalLine[]
-  expect(totalOf(course, new Map(), journal).points).toBe(6.5)
+  expect(sumPoints(course, new Map(), journal).points).toBe(6.5)
 })

@@ -1,5 +1,5 @@
 import type { Locale } from '../../src/i18n/messages.ts'
-import { planOf, type Survey } from '../../src/lab/machines/setup-plan.ts'
+import { planSetup, type Survey } from '../../src/lab/machines/setup-plan.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
@@ -26,7 +26,7 @@ const findings: Survey['findings'] = [
 ]
 
 /** A machine that lacks something. */
-const bare: Survey = { engine: 'lxd', findings, plan: planOf('lxd', findings, 'absent') }
+const bare: Survey = { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') }
 
 /** A window with something of everything in it. */
 export const openWindow = async (options: WindowOptions): Promise<Window> => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { valuesOf } from '../../src/course/variables.ts'
+import { drawValues } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
@@ -83,7 +83,7 @@ describe('the course on virtual machines', () => {
 
   it('has one machine fenced by another, as a cluster does it, and the cluster takes it in again', async () => {
     const topology = topologyOf(prefix)
-    const { bmcPassword } = valuesOf({}, (await readLearner(homeOf(environment))).seed, topology)
+    const { bmcPassword } = drawValues({}, (await readLearner(homeOf(environment))).seed, topology)
     const fence = async (action: 'off' | 'on'): Promise<void> => {
       const machine = ['--systems-uri=/redfish/v1/Systems/controller3', `--action=${action}`]
       const bmc = [`--ip=${topology.labHost}`, `--ipport=${hostPorts.bmc}`, '--ssl-insecure']

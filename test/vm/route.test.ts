@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { managerFor, placeOf, redirectOutputs } from '../../src/vm/route.ts'
+import { managerFor, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
 
 describe('the virtual machine', () => {
   it('is one of Lima on macOS and of WSL on Windows, and there is none on Linux', () => {
@@ -18,7 +18,7 @@ describe('the virtual machine', () => {
     ['doctor --fix', 'needs-vm']
   ])('is for "%s": %s', (call, place) => {
     const words = call.split(' ')
-    expect(placeOf(words[0] ?? '', words)).toBe(place)
+    expect(routeCommand(words[0] ?? '', words)).toBe(place)
   })
 
   it('leaves the options of a command for a controller alone', () => {

@@ -9,7 +9,7 @@ import { deskPrefix } from '../../desk.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { endOf, findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
+import { endSnapshotName, findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
@@ -72,7 +72,7 @@ export const putSavedAttempt = async (home: Home, learner: Learner, exam: string
   const kept = keptHome(home, learner, exam)
   const [saved, now] = await Promise.all([readRecord(kept), readRecord(visited)])
   if (saved === undefined || now?.id !== saved.id) throw environmentError('class-exam-lost', { exam })
-  const snapshot = findSnapshot(saved, endOf({ id: exam }))
+  const snapshot = findSnapshot(saved, endSnapshotName({ id: exam }))
   await copyFile(kept.journal, visited.journal)
   await writeRecord(visited, {
     ...now,

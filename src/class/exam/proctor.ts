@@ -8,7 +8,7 @@ import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Briefing } from '../../lab/store/classroom.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import type { Room } from '../room/room.ts'
-import { briefDesk, briefingOf } from '../seats/briefing.ts'
+import { briefDesk, buildBriefing } from '../seats/briefing.ts'
 import { fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import { fetchedHome, type Learner } from '../store.ts'
@@ -73,7 +73,7 @@ export class Proctor {
         this.#seen.set(learner.id, seen)
         const isRunning = rows[index]?.desk === 'running' && learner.seat.isReady
         const begun = await this.#noteStart(exam, learner, seen, isRunning)
-        const briefing = await briefingOf(open, learner, adjustmentsOf(learner))
+        const briefing = await buildBriefing(open, learner, adjustmentsOf(learner))
         const endsAt = begun && endOfExam(exam, Date.parse(begun.begunAt), briefing.extraMinutes)
         if (begun?.isNew && endsAt !== undefined) this.#report(learner, { kind: 'begun', endsAt })
         const journal = this.#room.journalOf(learner)

@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
-import { endpointOf, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
+import { parseEndpoint, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
 import { newBudget } from './budget.ts'
 import { maxOperations, OwnOperations } from './operations.ts'
 import { type Call, decide } from './rules.ts'
@@ -83,7 +83,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   const send = ({ method, path, body }: Call, headers: http.OutgoingHttpHeaders = {}): http.ClientRequest =>
     https
       .request({
-        ...endpointOf(settings.remote.address),
+        ...parseEndpoint(settings.remote.address),
         agent: agents[method === 'GET' ? 0 : 1],
         method,
         path: inProject(path, settings),

@@ -16,7 +16,7 @@ import { readClassAttempt } from '../exam/attempt.ts'
 import { deskHome, inside } from '../names.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
-import { type Standing, standingOf } from './standing.ts'
+import { type Standing, summarizeLearner } from './standing.ts'
 
 /** `silent`: the desk runs, and does not answer. `damaged`: files of Quorate are missing in it. `unreachable`: its machine does not. */
 export type DeskState = 'running' | 'stopped' | 'absent' | 'damaged' | 'silent' | 'unreachable'
@@ -110,7 +110,7 @@ export class Room {
         })
         const { journal, hand, drill } = this.#heard.get(learner.id) ?? (await this.#fetched(learner))
         const now = desk === 'running' && { hand, drill }
-        const standing = standingOf(this.#course, currentView(journal))
+        const standing = summarizeLearner(this.#course, currentView(journal))
         const exam = await this.#examOf(learner, journal)
         return { student: learner.student, name: learner.name, desk, ...standing, ...now, exam }
       })

@@ -2,7 +2,7 @@
 
 import type { Course } from '../../course/course.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
-import { progressOf } from '../../lab/study/progress.ts'
+import { computeProgress } from '../../lab/study/progress.ts'
 
 export interface Standing {
   /** The lab that was opened last. */
@@ -19,10 +19,10 @@ export interface Standing {
 }
 
 /** Only names of the course get into it, whatever a journal says. */
-export const standingOf = ({ labs }: Pick<Course, 'labs'>, journal: readonly JournalLine[]): Standing => {
+export const summarizeLearner = ({ labs }: Pick<Course, 'labs'>, journal: readonly JournalLine[]): Standing => {
   const opened = journal.findLast((line) => line.event === 'opened' && labs.some(({ id }) => id === line.lab))
   const lab = labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab)
-  const progress = lab && progressOf(labs, journal).get(lab.id)
+  const progress = lab && computeProgress(labs, journal).get(lab.id)
   if (lab === undefined || progress === undefined) return { isPassed: false, hints: 0 }
   /** The last outcome of each check and the time since when it has had it, in the order of these times. */
   const states = new Map<string, { readonly outcome: string; readonly at: string }>()

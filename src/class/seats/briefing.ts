@@ -49,7 +49,7 @@ export const sendMessage = async (
   return true
 }
 
-export const briefingOf = async (
+export const buildBriefing = async (
   { home, record }: OpenClass,
   learner: Learner,
   own: readonly Adjustment[]
@@ -74,6 +74,6 @@ export const briefDesk = async (
 ): Promise<void> => {
   // The cache may still have the hints and right answers of an exam.
   await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
-  await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await briefingOf(open, learner, own)))]])
+  await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await buildBriefing(open, learner, own)))]])
   await putMessages(desk, fetchedHome(open.home, learner))
 }

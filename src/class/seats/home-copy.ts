@@ -4,7 +4,7 @@ import { mkdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { namesIn } from '../../course/sources.ts'
-import { runsOf } from '../../drill/judge/runs.ts'
+import { listRuns } from '../../drill/judge/runs.ts'
 import { environmentError } from '../../errors.ts'
 import { removeFile, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -56,7 +56,7 @@ const isJournal = (text: string): boolean => {
  * drill in the journal. Then come runs with another seed, and last what the journal does not name, such as measurements.
  */
 const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
-  const ended = runsOf(parseJournal(journalText).lines).filter((run) => run.ended !== undefined)
+  const ended = listRuns(parseJournal(journalText).lines).filter((run) => run.ended !== undefined)
   const own = Map.groupBy(
     ended.filter(({ attempt }) => attempt !== undefined),
     ({ drill }) => drill

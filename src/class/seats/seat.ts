@@ -17,11 +17,11 @@ import {
   ensure,
   ensureContainer,
   ensureProject,
-  instancesOf,
+  fetchInstances,
+  fetchStatus,
   type RunOptions,
   rootDisk,
   runIn,
-  statusOf,
   switchTo,
   volumeDevice,
   volumesPath
@@ -78,13 +78,13 @@ export class SeatOnSite {
   }
 
   async deskState(): Promise<'running' | 'stopped' | 'absent'> {
-    const status = await statusOf(this.#class, this.#names.desk)
+    const status = await fetchStatus(this.#class, this.#names.desk)
     return status === undefined ? 'absent' : status === 'Running' ? 'running' : 'stopped'
   }
 
   /** The controllers that exist, of whichever lab. */
   async controllers(): Promise<readonly { readonly name: string; readonly lab: string; readonly isOn: boolean }[]> {
-    return (await instancesOf(this.#own))
+    return (await fetchInstances(this.#own))
       .filter(({ name }) => !isTemplateName(name))
       .map(({ name, config, status }) => ({ name, lab: config[keys.lab] ?? '', isOn: status !== 'Stopped' }))
   }
@@ -158,7 +158,7 @@ export class SeatOnSite {
       },
       signal
     )
-    const known = (await instancesOf(this.#own)).find(({ name }) => isTemplateName(name))
+    const known = (await fetchInstances(this.#own)).find(({ name }) => isTemplateName(name))
     if (known !== undefined) return known.name.slice(templateNames('').instance.length)
     await copyTemplate(this.#own, templateProject(member), hash, signal)
     return hash
@@ -264,7 +264,7 @@ export class SeatOnSite {
     }
     await drop(this.#server, this.#certificatePath, signal)
     if ((await this.#server.find(`/1.0/projects/${project}`)) !== undefined) {
-      await Promise.all((await instancesOf(this.#own)).map(({ name }) => removeInstance(this.#own, name, signal)))
+      await Promise.all((await fetchInstances(this.#own)).map(({ name }) => removeInstance(this.#own, name, signal)))
       const volumes = z.array(z.object({ name: z.string() })).parse(await this.#own.get(`${volumesPath}?recursion=1`))
       for (const { name } of volumes) await drop(this.#own, `${volumesPath}/${name}`, signal)
       await drop(this.#server, `/1.0/projects/${project}`, signal)

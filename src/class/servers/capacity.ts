@@ -16,7 +16,7 @@ export const isCreated = (found: unknown): boolean =>
   z.object({ status: z.literal('Created') }).safeParse(found).success
 
 /** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
-export const capacityOf = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<Capacity> =>
+export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<Capacity> =>
   onServer(site.name, async () => {
     const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
     const { memory } = resourcesSchema.parse(await machine.get('/1.0/resources'))

@@ -95,15 +95,15 @@ export const ensureContainer = async (
 }
 
 /** The status as the engine words it; undefined if there is no such instance. */
-export const statusOf = async (client: LxdClient, name: string): Promise<string | undefined> =>
+export const fetchStatus = async (client: LxdClient, name: string): Promise<string | undefined> =>
   instanceSchema.optional().parse(await client.find(`/1.0/instances/${name}`))?.status
 
-export const instancesOf = async (client: LxdClient) =>
+export const fetchInstances = async (client: LxdClient) =>
   z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
 
 /** Stopping is a power cut. */
 export const switchTo = async (client: LxdClient, name: string, wanted: 'Running' | 'Stopped'): Promise<void> => {
-  const status = await statusOf(client, name)
+  const status = await fetchStatus(client, name)
   if (status === wanted || (status === undefined && wanted === 'Stopped')) return
   const change = wanted === 'Running' ? { action: 'start' } : { action: 'stop', force: true }
   await client.change('PUT', `/1.0/instances/${name}/state`, { ...change, timeout: -1 })

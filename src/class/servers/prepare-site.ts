@@ -20,7 +20,7 @@ import { releases } from '../../release.ts'
 import { courseForDesks } from '../exam/withheld.ts'
 import { classFilter, classProject, templateProject } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
-import { capacityOf, isCreated } from './capacity.ts'
+import { fetchCapacity, isCreated } from './capacity.ts'
 import { ensure, ensureProject } from './containers.ts'
 import { checkKernel } from './kernel.ts'
 import { spare } from './placement.ts'
@@ -32,7 +32,11 @@ import type { ServerPool } from './server-pool.ts'
 const mark = { 'user.quorate': 'true' }
 
 /** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
-export const shipmentOf = async (home: Home, { release, exam }: ClassRecord, source: string): Promise<Shipment> => {
+export const prepareShipment = async (
+  home: Home,
+  { release, exam }: ClassRecord,
+  source: string
+): Promise<Shipment> => {
   const architecture = architectureOf(process.arch)
   if (architecture === undefined || process.platform !== 'linux')
     throw environmentError('platform-unsupported', { platform: `${process.platform} ${process.arch}` })
@@ -76,7 +80,7 @@ const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Pr
     { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
     async (member) => {
       if (!site.hasBtrfs) return {}
-      const { memory } = await capacityOf(serverPool, { ...site, member }, record)
+      const { memory } = await fetchCapacity(serverPool, { ...site, member }, record)
       const seats = Math.max(1, Math.floor((memory - spare.memory) / record.memory))
       return { size: String(Math.ceil(spare.disk + seats * record.disk) * gibibyte) }
     }

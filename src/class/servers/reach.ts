@@ -6,7 +6,7 @@ import tls from 'node:tls'
 import { z } from 'zod'
 import { LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal, EngineUnreachable, systemCode } from '../../engine/lxd/errors.ts'
-import { endpointOf, fingerprintOf, otherCertificate, type Remote } from '../../engine/lxd/remote.ts'
+import { fingerprintOf, otherCertificate, parseEndpoint, type Remote } from '../../engine/lxd/remote.ts'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { ClassRecord, Server } from '../store.ts'
 import type { Token } from './token.ts'
@@ -16,7 +16,7 @@ const greetingLimit = 10_000
 
 /** The certificate at an address. Nothing is sent: it is not trusted yet. */
 const certificateAt = async (address: string, signal: AbortSignal): Promise<string> => {
-  const socket = tls.connect({ ...endpointOf(address), rejectUnauthorized: false })
+  const socket = tls.connect({ ...parseEndpoint(address), rejectUnauthorized: false })
   try {
     await once(socket, 'secureConnect', { signal })
     return socket.getPeerX509Certificate()?.toString() ?? ''
@@ -109,7 +109,7 @@ const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise
 }
 
 /** The machines of a server. @throws environment error `class-server-…` */
-export const sitesOf = async ({ certificate, key }: Credentials, server: Server): Promise<readonly Site[]> => {
+export const fetchSites = async ({ certificate, key }: Credentials, server: Server): Promise<readonly Site[]> => {
   const { address } = await findAddress(server)
   const remote = { address, pinned: server.pinned, certificate, key }
   return withClient(remote, async (client) => {
@@ -123,14 +123,14 @@ export const sitesOf = async ({ certificate, key }: Credentials, server: Server)
     }
     if (!environment.server_clustered) {
       const ownAddress = environment.addresses.includes(address) ? address : (environment.addresses[0] ?? address)
-      const { host } = endpointOf(address)
+      const { host } = parseEndpoint(address)
       return [{ ...common, name: address, member: undefined, members: [], ownAddress, host, isOnline: true }]
     }
     const found = membersSchema.parse(await client.get('/1.0/cluster/members?recursion=1'))
     const members = found.map(({ server_name }) => server_name)
     return found.map(({ server_name: name, url, status }): Site => {
       const ownAddress = url.replace('https://', '')
-      const { host } = endpointOf(ownAddress)
+      const { host } = parseEndpoint(ownAddress)
       return { ...common, name, member: name, members, ownAddress, host, isOnline: status === 'Online' }
     })
   })
@@ -156,7 +156,9 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
   const { certificate, key } = credentials
   await withClient({ address, pinned, certificate, key }, (client) => redeemToken(client, address, token.text))
   const server = { fingerprint: token.fingerprint, pinned, addresses: [address] }
-  const members = (await sitesOf(credentials, server)).flatMap(({ member, ownAddress }) => (member ? ownAddress : []))
+  const members = (await fetchSites(credentials, server)).flatMap(({ member, ownAddress }) =>
+    member ? ownAddress : []
+  )
   return { ...server, addresses: [...new Set([address, ...members])] }
 }
 
@@ -165,7 +167,7 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
  * @throws environment error `class-server-silent`
  */
 export const numericAddress = async (address: string): Promise<string> => {
-  const { host, port } = endpointOf(address)
+  const { host, port } = parseEndpoint(address)
   const found = await lookup(host, { order: 'ipv4first' }).catch((error: unknown) => {
     throw environmentError('class-server-silent', { server: address, detail: systemCode(error) }, error)
   })

@@ -1,7 +1,7 @@
 import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
 import { defect, environmentError } from '../../errors.ts'
 import type { ClassRecord, Seat, Server } from '../store.ts'
-import { onServer, type Site, sitesOf } from './reach.ts'
+import { fetchSites, onServer, type Site } from './reach.ts'
 
 /** A project on one machine. */
 export const targetOf = ({ remote, member }: Site, project: string): RemoteTarget => ({ remote, project, member })
@@ -17,7 +17,7 @@ export class ServerPool {
   }
 
   sitesOf(server: Server): Promise<readonly Site[]> {
-    const sites = this.#sites.get(server.fingerprint) ?? sitesOf(this.#record, server)
+    const sites = this.#sites.get(server.fingerprint) ?? fetchSites(this.#record, server)
     this.#sites.set(server.fingerprint, sites)
     return sites
   }

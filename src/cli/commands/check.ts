@@ -1,4 +1,4 @@
-import { junitOf } from '../../check/junit.ts'
+import { toJunit } from '../../check/junit.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import type { ExperimentOptions } from '../../check/run.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
@@ -40,7 +40,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   if (!context.json && standings.length > 0) context.print(standings.join('\n\n') + (labs.length > 0 ? '\n' : ''))
   const conclude = async (checked?: CheckReport): Promise<number> => {
     const report = withQuestions(chosenLabs, study, checked)
-    if (options.junit !== undefined) await writeOut(options.junit, junitOf(report))
+    if (options.junit !== undefined) await writeOut(options.junit, toJunit(report))
     if (context.json) context.printJson(report)
     return report.outcome === 'pass' ? 0 : 1
   }

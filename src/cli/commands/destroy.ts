@@ -1,5 +1,5 @@
 import { chooseEngine, openEngine } from '../../engine/open.ts'
-import { belongingsOf, destroy } from '../../lab/machines/destroy.ts'
+import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
@@ -15,7 +15,7 @@ export const run: CommandHandler<[{ all?: boolean }]> = async (context, { all })
   const engine = all
     ? await openEngine(record?.engine ?? (await chooseEngine(context.engine)), context.home)
     : undefined
-  const belongings = engine === undefined ? await belongingsOf(context.lab) : await engine.belongings()
+  const belongings = engine === undefined ? await fetchBelongings(context.lab) : await engine.belongings()
   context.remark(messages.cli.destroy.intro)
   for (const line of table(belongings.map(({ kind, name }) => [`  ${messages.engine.belongings[kind]}`, name]))) {
     context.remark(line)

@@ -3,7 +3,7 @@ import { Localization } from '../../course/localization.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { goTo, labsToSolve, type OnSolve } from '../../lab/study/catch-up.ts'
-import { labToWorkOn, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { sayForfeit } from '../forfeit.ts'
@@ -27,7 +27,7 @@ export const bringTo = async (context: CliContext, study: Study, lab: CourseLab)
   if (!(await confirm(context, texts.question(lab.id)))) return 1
   const localization = new Localization({ ...context, values: study.values })
   const onSolve: OnSolve = (solved, task) =>
-    context.remark(texts.solving(solved.id, localization.text(taskOf(solved, task).title)))
+    context.remark(texts.solving(solved.id, localization.text(requireTask(solved, task).title)))
   await refuseDuringDrill(context.home)
   await withLab(context.lab, 'to-replace', context.job, (open) => goTo(open, study, lab, context.job, onSolve))
   if (context.json) context.printJson({ lab: lab.id })

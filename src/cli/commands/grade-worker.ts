@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { parentPort } from 'node:worker_threads'
 import { reportLabs } from '../../check/report.ts'
-import { gradingContextOf } from '../../grade/grading-context.ts'
+import { loadGradingContext } from '../../grade/grading-context.ts'
 import { gradeSubmission, type SubmissionResult } from '../../grade/intake.ts'
 import type { GradingContext } from '../../grade/regrade.ts'
 import { packedDocument } from '../../grade/report/packed.ts'
@@ -27,7 +27,7 @@ const packed = (taken: SubmissionResult, grading: GradingContext): SubmissionRes
 export const run: CommandHandler<[{ brief?: true }]> = async (context, { brief: isBrief = false }) => {
   const port = parentPort
   if (port === null) return 2
-  const own = await gradingContextOf(context.home, context.courseFolder, context.messages, context.locale)
+  const own = await loadGradingContext(context.home, context.courseFolder, context.messages, context.locale)
   // A brief result has no room for causes: without diagnoses, none are searched for.
   const grading = isBrief ? { ...own, course: { ...own.course, diagnoses: [] } } : own
   const grade = async (file: string): Promise<void> => {

@@ -1,5 +1,5 @@
 import { drillsToGrade, gradeExamined, labsToGrade, studyToGrade } from '../../grade/examine.ts'
-import { documentOf, type GradeDocument } from '../../grade/report/document.ts'
+import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -25,7 +25,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const chosen = out === undefined ? format : formatFor(out, format)
   const examined = await examineLabs(context, study, labs)
   const grade = await gradeExamined(context, study, labs, examined, drills)
-  const document = documentOf({
+  const document = buildDocument({
     grade,
     report: examined.report,
     course: study.course,

@@ -3,8 +3,8 @@ import { readClass } from '../../class/store.ts'
 import { gradedLabs } from '../../course/exam.ts'
 import { readAdjustments } from '../../grade/adjustments.ts'
 import { labsToGrade } from '../../grade/examine.ts'
-import { csvOfGradebook, type Gradebook, type GradebookRow, gradebookOf } from '../../grade/gradebook.ts'
-import { gradingContextOf } from '../../grade/grading-context.ts'
+import { buildGradebook, csvOfGradebook, type Gradebook, type GradebookRow } from '../../grade/gradebook.ts'
+import { loadGradingContext } from '../../grade/grading-context.ts'
 import { gradedParts } from '../../grade/parts.ts'
 import {
   type Filled,
@@ -14,7 +14,7 @@ import {
   moodleGradebook
 } from '../../grade/platforms.ts'
 import { classPage } from '../../grade/report/class-page.ts'
-import { findStudentIn, type Roster, rosterOf } from '../../grade/roster.ts'
+import { findStudentIn, parseRoster, type Roster } from '../../grade/roster.ts'
 import { readTable, readTables, type TableFile, textOfTable } from '../../grade/table/table-file.ts'
 import { fit } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
@@ -22,7 +22,7 @@ import { withAllowances } from '../adjusted.ts'
 import { withClassCourse } from '../class-course.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { writeOut } from '../out.ts'
-import { countsOf, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
+import { countSubmissions, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
 import { table } from '../table.ts'
 
 interface Options {
@@ -49,7 +49,7 @@ const maxNameWidth = 40
 export const run: CommandHandler<[string[], Options]> = async (called, paths, options) => {
   const context = withClassCourse(called)
   const { home, courseFolder, messages, locale } = context
-  const grading = await gradingContextOf(home, courseFolder, messages, locale)
+  const grading = await loadGradingContext(home, courseFolder, messages, locale)
   const { course } = grading
   const all = gradedParts(course, context)
   const only = options.lab
@@ -65,7 +65,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     options.brightspace === undefined ? undefined : readTable(options.brightspace),
     options.moodleWorksheet === undefined ? undefined : readTable(options.moodleWorksheet)
   ])
-  const roster = lists && rosterOf(lists, options.studentColumn)
+  const roster = lists && parseRoster(lists, options.studentColumn)
   const empty: Gradebook = { rows: [], refused: [], judged: [] }
   const fill = (book: Gradebook): readonly Filled[] => [
     ...(canvas === undefined ? [] : [fillCanvas(canvas, book, course, options.assignment, only)]),
@@ -91,7 +91,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     adjustments: adjustments.map((one) => ({ ...one, student: inClass(one.student)?.student ?? one.student })),
     isKnown: inClass
   }
-  const gradebook = gradebookOf(await withAllowances(judged, exceptions, grading, find), roster?.students, {
+  const gradebook = buildGradebook(await withAllowances(judged, exceptions, grading, find), roster?.students, {
     parts,
     adjustments: exceptions.adjustments
   })
@@ -182,7 +182,7 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
   if (roster !== undefined && isOfStrangers(gradebook, roster)) {
     context.remark(texts.noneInRoster({ file: roster.path, column: stripControl(roster.column) }))
   }
-  context.remark(texts.sum(countsOf(gradebook.judged)))
+  context.remark(texts.sum(countSubmissions(gradebook.judged)))
 }
 
 /** A name on one line that leaves room for the columns beside it. */

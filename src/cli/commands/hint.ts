@@ -5,7 +5,7 @@ import { Localization } from '../../course/localization.ts'
 import { callError } from '../../errors.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
-import { labToWorkOn, openStudy, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate hint LAB [TASK]`: gives the next hint; without a task, for the first one that is not done. */
@@ -15,7 +15,7 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const lab = labToWorkOn(study, labId)
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   const at = study.progress.get(lab.id)
-  const task = taskOf(lab, taskId ?? firstOpen(lab, at))
+  const task = requireTask(lab, taskId ?? firstOpen(lab, at))
   const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
   await appendJournal(context.home, { event: 'hint', lab: lab.id, task: task.id, rung: hint.rung })

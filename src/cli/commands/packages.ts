@@ -1,13 +1,13 @@
 import { environmentError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { providePackages } from '../../lab/study/packages.ts'
-import { labOf, openStudy } from '../../lab/study/study.ts'
+import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate packages LAB`: fetches the packages that only this lab needs, as opening it does. */
 export const run: CommandHandler<[string]> = async (context, labId) => {
   const { course } = await openStudy(context.home, context.courseFolder)
-  const lab = labOf(course, labId)
+  const lab = requireCourseLab(course, labId)
   await withLab(context.lab, 'exclusively', context.job, async (open) => {
     const off = (await open.controllers.inspect()).flatMap(({ name, state }) => (state === 'running' ? [] : name))
     if (off.length > 0) throw environmentError('controllers-not-running', { nodes: off.join(', ') })

@@ -4,7 +4,7 @@ import { choiceLetter, inOwnOrder, questionsOf, readAnswer, type Verdict } from 
 import type { Question } from '../../course/schema.ts'
 import { callError } from '../../errors.ts'
 import { type Given, giveAnswer, isAnswered } from '../../lab/study/answers.ts'
-import { labToWorkOn, noteOpened, openStudy, type Study, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
 import { askLine } from '../confirm.ts'
@@ -32,7 +32,7 @@ export const run: CommandHandler<[string, string | undefined, { answer?: string[
 
 /** The questions of a lab, or those of one of its tasks. @throws call error `questions-none` where a task has none */
 const askedOf = (lab: CourseLab, taskId: string | undefined): readonly Question[] => {
-  const id = taskId && taskOf(lab, taskId).id
+  const id = taskId && requireTask(lab, taskId).id
   const found = questionsOf(lab.quiz, id)
   if (id !== undefined && found.length === 0) throw callError('questions-none', { lab: lab.id, task: id })
   return found

@@ -8,7 +8,7 @@ import { stripControl } from '../../text/control.ts'
 import { withClassCourse } from '../class-course.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { gradeText } from '../grade-text.ts'
-import { countsOf, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
+import { countSubmissions, findingLines, gradeFiles, isTroubled } from '../submissions.ts'
 
 /**
  * `quorate regrade FILE…`: grades submissions again, from their evidence and with the instructor's own course, and reports
@@ -20,7 +20,7 @@ export const run: CommandHandler<[string[]]> = async (context, paths) => {
   if (context.json) await context.printParts(jsonParts(judged, messages))
   else {
     for (const one of judged) context.print(`${textOf(context, one)}\n`)
-    context.print(messages.grade.sum(countsOf(judged)))
+    context.print(messages.grade.sum(countSubmissions(judged)))
     context.print(
       `\n${wrapText(messages.grade.proof, columns)
         .map((row) => paint('quiet', row))

@@ -5,7 +5,7 @@ import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { solveForLearner } from '../../lab/study/solve.ts'
-import { labToWorkOn, noteOpened, openStudy, taskOf } from '../../lab/study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, requireTask } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
 import { sayForfeit } from '../forfeit.ts'
@@ -17,7 +17,7 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const lab = labToWorkOn(study, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
-  const only = task && taskOf(lab, task).id
+  const only = task && requireTask(lab, task).id
   // Without controllers nothing is solved, so nothing is lost.
   const isCostly = (await readRecord(context.home)) !== undefined && sayForfeit(context, study, [lab], only)
   if (isCostly && context.interactive && !(await confirm(context, texts.question))) return 1
@@ -26,7 +26,7 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
     await noteOpened(context.home, study, lab)
     return solveForLearner(open, lab, study.values, context.job, {
       task,
-      onTask: (id) => context.remark(texts.doing(localization.text(taskOf(lab, id).title)))
+      onTask: (id) => context.remark(texts.doing(localization.text(requireTask(lab, id).title)))
     })
   })
   if (context.json) context.printJson({ lab: lab.id, solved: tasks })

@@ -1,9 +1,9 @@
 import { callError } from '../../errors.ts'
 import { drillsToGrade, gradeExamined, labsToGrade, needsControllers, studyToGrade } from '../../grade/examine.ts'
-import { signingKeyOf } from '../../grade/key.ts'
+import { loadSigningKey } from '../../grade/key.ts'
 import { seal } from '../../grade/seal.ts'
 import { maxJournalLength, studentId } from '../../grade/submission.ts'
-import { submissionOf } from '../../grade/submit.ts'
+import { collectSubmission } from '../../grade/submit.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { requireRecord } from '../../lab/machines/session.ts'
 import { openStudy } from '../../lab/study/study.ts'
@@ -39,8 +39,8 @@ export const writeSubmission = async (
   if (!needsControllers(labs)) await requireRecord(context.lab)
   const examined = await examineLabs(context, study, labs)
   const grade = await gradeExamined(context, study, labs, examined, drills)
-  const submission = await submissionOf({ home, student, course, values, labs, examined, grade })
-  await writeOut(file, seal(submission, await signingKeyOf(home)))
+  const submission = await collectSubmission({ home, student, course, values, labs, examined, grade })
+  await writeOut(file, seal(submission, await loadSigningKey(home)))
   return { grade, submission, study, labs, drills, examined }
 }
 

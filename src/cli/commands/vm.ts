@@ -4,14 +4,14 @@ import { managerFor } from '../../vm/route.ts'
 import type { VmState } from '../../vm/vm.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { launcherOf, quorateInside } from '../in-vm.ts'
+import { createLauncher, quorateInside } from '../in-vm.ts'
 import { writeOut } from '../out.ts'
 
 /** @throws call error `vm-on-linux`, or environment error `vm-absent` */
 const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {
   const manager = managerFor(process.platform, process.env)
   if (manager === undefined) throw callError('vm-on-linux', {})
-  const launcher = launcherOf(context, manager)
+  const launcher = createLauncher(context, manager)
   const state = await launcher.state()
   if (state === 'absent') throw environmentError('vm-absent', {})
   return { launcher, state }

@@ -6,9 +6,9 @@ import { defaultPrefix, topologyOf } from '../../topology.ts'
 import type { Course } from '../course.ts'
 import { parseLesson } from '../lesson.ts'
 import type { Problem, Referent } from '../problem.ts'
-import { unknownOf } from '../report-problem.ts'
-import { builtInVariables, placeholdersOf } from '../variables.ts'
-import { type Path, placesOf, type SourceFile } from '../yaml.ts'
+import { describeUnknown } from '../report-problem.ts'
+import { builtInVariables, findPlaceholders } from '../variables.ts'
+import { locateValues, type Path, type SourceFile } from '../yaml.ts'
 import { type Drill, drillFiles } from './drills.ts'
 import { type DrillCause, type DrillCommon, type DrillStep, drawnNodes, otherCause } from './schema.ts'
 
@@ -19,10 +19,10 @@ const ids = (all: readonly { readonly id: string }[]): readonly string[] => all.
 /** Collects the problems of one YAML file of the drills. */
 const linterFor = (course: DrillCourse, source: SourceFile) => {
   const problems: Problem[] = []
-  const places = placesOf(source)
+  const places = locateValues(source)
   const variables = [...Object.keys(course.file.variables), ...builtInVariables(topologyOf(defaultPrefix))]
   const refer = (of: Referent, id: string, known: readonly string[], path: Path): void => {
-    if (!known.includes(id)) problems.push({ ...unknownOf(of, id, known), place: places.of(path) })
+    if (!known.includes(id)) problems.push({ ...describeUnknown(of, id, known), place: places.of(path) })
   }
   const unique = (of: Referent, all: readonly { readonly id: string }[], path: Path): void => {
     for (const [index, id] of ids(all).entries()) {
@@ -31,8 +31,8 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
   }
   const withVariables = ({ file, text }: SourceFile): string => {
     for (const [index, line] of text.split('\n').entries()) {
-      for (const name of placeholdersOf(line).filter((one) => !variables.includes(one))) {
-        problems.push({ ...unknownOf('variable', name, variables), place: { file, line: index + 1, column: 1 } })
+      for (const name of findPlaceholders(line).filter((one) => !variables.includes(one))) {
+        problems.push({ ...describeUnknown('variable', name, variables), place: { file, line: index + 1, column: 1 } })
       }
     }
     return text

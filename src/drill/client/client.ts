@@ -23,7 +23,7 @@ export interface ClientOptions {
 }
 
 /** The operations against a lab. */
-export const operationsOf = (
+export const createOperations = (
   settings: ClientSettings,
   topology: Topology,
   log: Log

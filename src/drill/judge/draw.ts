@@ -17,7 +17,7 @@ const shuffled = <T>(items: readonly T[], by: string, nameOf: (item: T) => strin
     .sort((one, other) => (one.rank < other.rank ? -1 : 1))
     .map(({ item }) => item)
 
-export const causeOf = ({ id, causes }: DrillFile, { seed, attempt }: Draw): DrillCause => {
+export const drawCause = ({ id, causes }: DrillFile, { seed, attempt }: Draw): DrillCause => {
   const cause = shuffled(causes, `${seed}\n${id}`, (one) => one.id)[attempt % causes.length]
   if (cause === undefined) throw defect('a drill without causes')
   return cause

@@ -69,7 +69,7 @@ const entrySchema = z.discriminatedUnion('entry', [
 export type LogEntry = z.infer<typeof entrySchema>
 
 /** The entry of a line; none for the incomplete line of a killed process. */
-export const entriesOf = (text: string): readonly LogEntry[] => {
+export const parseLogLine = (text: string): readonly LogEntry[] => {
   try {
     return [entrySchema.parse(JSON.parse(text))]
   } catch {

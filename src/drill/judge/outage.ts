@@ -22,7 +22,7 @@ const secondsOf = (from: number, to: number): readonly number[] => {
 }
 
 /** The time without good answers within a span, ms. Each second counts with the operation that suffered most. */
-export const outageOf = (tracks: readonly Track[], from: number, to: number): number =>
+export const measureOutage = (tracks: readonly Track[], from: number, to: number): number =>
   secondsOf(from, to).reduce((sum, second) => sum + Math.max(0, ...tracks.map((track) => outageAt(track, second))), 0)
 
 /** The time up to which the result of every operation is known. */
@@ -30,7 +30,7 @@ export const knownUntil = ({ tracks }: Timeline): number =>
   tracks.length === 0 ? 0 : Math.min(...tracks.map(({ until }) => until))
 
 /** The end of the last operation. */
-export const endOf = ({ tracks }: Timeline): number => Math.max(0, ...tracks.map(({ until }) => until))
+export const findLastEnd = ({ tracks }: Timeline): number => Math.max(0, ...tracks.map(({ until }) => until))
 
 /** The share of a time that may be outage while it counts as served: on a shared machine, single answers come late. */
 const tolerance = 0.05
@@ -43,13 +43,13 @@ export const isServed = (tracks: readonly Track[], to: number, length: number): 
   const seconds = secondsOf(to - length, to)
   const isMeasured = (track: Track): boolean =>
     seconds.filter((second) => signAt(track, second) !== ' ').length >= (leastMeasured * length) / 1000
-  return tracks.length > 0 && tracks.every(isMeasured) && outageOf(tracks, to - length, to) <= tolerance * length
+  return tracks.length > 0 && tracks.every(isMeasured) && measureOutage(tracks, to - length, to) <= tolerance * length
 }
 
 /** The span of a drill whose outage counts: from the fault until the repair was judged, or until now. */
 export const countedSpan = (timeline: Timeline): readonly [from: number, to: number] => [
   timeline.marks.fault ?? 0,
-  timeline.marks.judged ?? endOf(timeline)
+  timeline.marks.judged ?? findLastEnd(timeline)
 ]
 
 /** The first report of a system after the fault. */

@@ -87,5 +87,5 @@ export type Recording = z.infer<typeof recordingSchema>
 export type Measurement = Exclude<Recording, DrillRecording>
 
 /** Ties a recording to its line in the journal. Parsing puts the keys into one order. */
-export const digestOf = ({ notes: _, ...recording }: DrillRecording): string =>
+export const hashRecording = ({ notes: _, ...recording }: DrillRecording): string =>
   hash('sha256', JSON.stringify(drillRecordingSchema.parse(recording)))

@@ -13,7 +13,7 @@ export interface Run {
 }
 
 /** All runs, oldest first. */
-export const runsOf = (journal: readonly JournalLine[]): readonly Run[] => {
+export const listRuns = (journal: readonly JournalLine[]): readonly Run[] => {
   const ends = new Map(journal.flatMap((line) => (line.event === 'drill-ended' ? [[line.run, line] as const] : [])))
   const attempts = new Map<string, number>()
   return journal.flatMap((line): Run[] => {

@@ -1,6 +1,6 @@
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause, FaultCause } from '../../course/drills/schema.ts'
-import { countedSpan, isServed, outageOf } from './outage.ts'
+import { countedSpan, isServed, measureOutage } from './outage.ts'
 import type { DrillRecording } from './recording.ts'
 
 /** The service is back when the client has been served for so long, ms. */
@@ -78,11 +78,11 @@ const hasEvidence = ({ answer: { evidence }, timeline }: DrillRecording, pattern
   new RegExp(pattern).test(evidence)
 
 /** Judges a recording. The learner's machine and the instructor's both use this. */
-export const scoreOf = (recording: DrillRecording, drill: Drill, cause: DrillCause): Score => {
+export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCause): Score => {
   const { timeline, answer, slowness, rows, messages, isRolledBack } = recording
   const { tracks, marks } = timeline
   const [from, to] = countedSpan(timeline)
-  const measured = { outageMs: outageOf(tracks, from, to), budgetMs: Math.round(drill.budget * slowness) }
+  const measured = { outageMs: measureOutage(tracks, from, to), budgetMs: Math.round(drill.budget * slowness) }
   const isFinished = recording.end === 'finished'
   const isGreen = isFinished && recording.unpassed.length === 0
 
@@ -127,7 +127,9 @@ export const scoreOf = (recording: DrillRecording, drill: Drill, cause: DrillCau
   }
 
   const againMs =
-    marks.again === undefined || marks.watched === undefined ? undefined : outageOf(tracks, marks.again, marks.watched)
+    marks.again === undefined || marks.watched === undefined
+      ? undefined
+      : measureOutage(tracks, marks.again, marks.watched)
   const survives = cause.again === undefined || (againMs !== undefined && againMs <= cause.again.budget * slowness)
   const isGone = isBack && isGreen && survives && !isRolledBack
   const isNoticed = answer.isWrong === true

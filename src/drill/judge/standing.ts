@@ -23,7 +23,7 @@ interface Learner {
 }
 
 /** @param running the id of the drill that runs now */
-export const standingOf = (
+export const summarizeDrill = (
   { id, needs }: Drill,
   { course, progress }: Learner,
   runs: readonly Run[],

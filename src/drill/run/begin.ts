@@ -11,9 +11,9 @@ import { writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
-import { causeOf, type Draw, nodesOfDraw } from '../judge/draw.ts'
-import { endOf, isServed, knownUntil, outageOf } from '../judge/outage.ts'
-import { nextAttempt, runsOf } from '../judge/runs.ts'
+import { type Draw, drawCause, nodesOfDraw } from '../judge/draw.ts'
+import { findLastEnd, isServed, knownUntil, measureOutage } from '../judge/outage.ts'
+import { listRuns, nextAttempt } from '../judge/runs.ts'
 import { noteCommands } from './commands.ts'
 import { unpassedChecks } from './health.ts'
 import { mark } from './log-file.ts'
@@ -50,7 +50,7 @@ const inject = async (watched: Watched, cause: DrillCause): Promise<Watched['cur
   const from = Date.now() - current.startedAt
   const isSeen = await waitFor(watched, symptom.limit, (seen) => {
     const tracks = seen.tracks.filter(({ name }) => cause.shows.includes(name))
-    return outageOf(tracks, from, endOf(seen)) >= symptom.outage
+    return measureOutage(tracks, from, findLastEnd(seen)) >= symptom.outage
   })
   if (!isSeen) throw environmentError('drill-no-symptom', { drill: current.name })
   return kept
@@ -63,7 +63,7 @@ export const placeDrill = (
   { drill, draw, run }: { readonly drill: Drill; readonly draw: Draw; readonly run: string }
 ): Promise<Watched> =>
   onSavedStage(healthy, async (stage) => {
-    const cause = causeOf(drill, draw)
+    const cause = drawCause(drill, draw)
     // A cluster may have to form again after all its members were frozen for the snapshot.
     await unpassedChecks(stage, drill, 'en')
     stage.job.report({ step: 'prepare-drill' })
@@ -106,7 +106,7 @@ export const beginDrill = async (
     if (unpassed !== undefined) return unpassed
     const draw =
       seed === undefined
-        ? { seed: study.seed, attempt: nextAttempt(runsOf(await readJournal(home)), drill.id) }
+        ? { seed: study.seed, attempt: nextAttempt(listRuns(await readJournal(home)), drill.id) }
         : { seed, attempt: 0 }
     const run = newRun()
     // Before the fault is placed: if it does not fit this cluster, the next attempt draws another one.

@@ -7,10 +7,10 @@ import { writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../topology.ts'
-import { causeOf } from '../judge/draw.ts'
-import { endOf, isServed, knownUntil } from '../judge/outage.ts'
-import { type DrillRecording, digestOf } from '../judge/recording.ts'
-import { scoreOf, servedFor } from '../judge/score.ts'
+import { drawCause } from '../judge/draw.ts'
+import { findLastEnd, isServed, knownUntil } from '../judge/outage.ts'
+import { type DrillRecording, hashRecording } from '../judge/recording.ts'
+import { scoreRun, servedFor } from '../judge/score.ts'
 import { checksAtEnd, unpassedChecks } from './health.ts'
 import { requireLiveDrill } from './live.ts'
 import { mark } from './log-file.ts'
@@ -52,7 +52,7 @@ const awaitService = async (watched: Watched, cause: DrillCause, end: DrillRecor
         )
       })))
   const { timeline } = await watched.read()
-  await mark(lab.home, 'judged', current.startedAt + (isBack ? knownUntil(timeline) : endOf(timeline)))
+  await mark(lab.home, 'judged', current.startedAt + (isBack ? knownUntil(timeline) : findLastEnd(timeline)))
   return isBack
 }
 
@@ -76,7 +76,7 @@ export const judgeDrill = async (
   end: DrillRecording['end']
 ): Promise<DrillRecording> => {
   const { current, lab } = watched
-  const cause = causeOf(drill, current.draw)
+  const cause = drawCause(drill, current.draw)
   const isBack = await awaitService(watched, cause, end)
   await writeCurrentDrill(lab.home, { ...current, phase: 'ending' })
   const journal = await readJournal(lab.home)
@@ -117,20 +117,20 @@ export const endDrill = (context: LabContext, { study, drills, end }: EndOptions
   withLab(context, 'beside-drill', job, async (lab) => {
     const { home } = lab
     const { drill, current, read } = await requireLiveDrill(home, drills)
-    const cause = causeOf(drill, current.draw)
+    const cause = drawCause(drill, current.draw)
     if (end === 'finished' && cause.kind !== 'work' && (await read()).answer.isWrong === undefined) {
       throw callError('drill-unanswered', {})
     }
     const watched = { lab, study, job, current, read }
     const recording = await judgeDrill(watched, drill, end)
     await writeRecording(home, recording)
-    const { total: score } = scoreOf(recording, drill, cause)
+    const { total: score } = scoreRun(recording, drill, cause)
     await appendJournal(home, {
       event: 'drill-ended',
       drill: drill.id,
       run: current.run,
       score,
-      digest: digestOf(recording)
+      digest: hashRecording(recording)
     })
     await leaveStage(watched)
     return recording

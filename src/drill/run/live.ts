@@ -5,7 +5,7 @@ import { type CurrentDrill, readLiveDrill } from '../../lab/store/drill.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import type { DrillAnswer } from '../judge/log.ts'
-import { runsOf } from '../judge/runs.ts'
+import { listRuns } from '../judge/runs.ts'
 import type { Tally } from '../judge/tally.ts'
 import { appendLog, followLog, type ReadLog } from './log-file.ts'
 
@@ -25,7 +25,7 @@ export const findLiveDrill = async (home: Home, { all }: Drills): Promise<LiveDr
 export const requireLiveDrill = async (home: Home, drills: Drills): Promise<LiveDrill> => {
   const live = await findLiveDrill(home, drills)
   if (live !== undefined) return live
-  const last = runsOf(await readJournal(home)).at(-1)
+  const last = listRuns(await readJournal(home)).at(-1)
   throw last !== undefined && last.ended === undefined
     ? environmentError('drill-broken-off', { drill: last.drill })
     : environmentError('drill-absent', {})

@@ -3,7 +3,7 @@ import { operationNames } from '../../course/drills/schema.ts'
 import type { CurrentDrill } from '../../lab/store/drill.ts'
 import { isMissing, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { entriesOf, type LogEntry, type MarkName } from '../judge/log.ts'
+import { type LogEntry, type MarkName, parseLogLine } from '../judge/log.ts'
 import { Tally } from '../judge/tally.ts'
 
 /** Appends whole lines in one write, so that several processes can. */
@@ -35,7 +35,7 @@ export const followLog = (home: Home, { startedAt, operations }: CurrentDrill): 
       await file.read(news, 0, news.length, position)
       const whole = news.lastIndexOf('\n') + 1
       position += whole
-      for (const entry of news.toString('utf8', 0, whole).split('\n').flatMap(entriesOf)) tally.add(entry)
+      for (const entry of news.toString('utf8', 0, whole).split('\n').flatMap(parseLogLine)) tally.add(entry)
       return tally
     } finally {
       await file.close()

@@ -4,7 +4,7 @@ import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { nodesOfDraw } from '../judge/draw.ts'
-import { endOf, isServed, knownUntil } from '../judge/outage.ts'
+import { findLastEnd, isServed, knownUntil } from '../judge/outage.ts'
 import type { Measurement, Timeline } from '../judge/recording.ts'
 import { servedFor } from '../judge/score.ts'
 import { baseline } from './begin.ts'
@@ -71,7 +71,7 @@ export const measureFault = (
         return until >= from + servedFor && isServed(measured(seen).tracks, until, servedFor)
       })
       const after = measured((await watched.read()).timeline)
-      await mark(lab.home, 'judged', watched.current.startedAt + (isBack ? knownUntil(after) : endOf(after)))
+      await mark(lab.home, 'judged', watched.current.startedAt + (isBack ? knownUntil(after) : findLastEnd(after)))
       const writes = await countWrites(watched, common, isBack)
       const head = headOf(watched, await watched.read())
       return { stage, measurement: { ...head, timeline: measured(head.timeline), ...writes, fault: fault.id } }

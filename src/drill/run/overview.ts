@@ -3,8 +3,8 @@ import { loadDrills } from '../../course/drills/read.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { runsOf } from '../judge/runs.ts'
-import { type DrillStanding, standingOf } from '../judge/standing.ts'
+import { listRuns } from '../judge/runs.ts'
+import { type DrillStanding, summarizeDrill } from '../judge/standing.ts'
 import { findLiveDrill, type LiveDrill } from './live.ts'
 
 /** The drills of a course, and how far the learner is with them. It needs no machines. */
@@ -18,6 +18,6 @@ export interface DrillOverview {
 export const readOverview = async (home: Home, study: Study): Promise<DrillOverview> => {
   const [drills, journal] = await Promise.all([loadDrills(study.course), readJournal(home)])
   const live = await findLiveDrill(home, drills)
-  const runs = runsOf(journal)
-  return { drills, live, standings: drills.all.map((drill) => standingOf(drill, study, runs, live?.drill.id)) }
+  const runs = listRuns(journal)
+  return { drills, live, standings: drills.all.map((drill) => summarizeDrill(drill, study, runs, live?.drill.id)) }
 }

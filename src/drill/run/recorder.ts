@@ -9,7 +9,7 @@ import { waitForLock } from '../../lab/store/lock.ts'
 import { identityOf } from '../../lab/store/record.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { nodeNames } from '../../topology.ts'
-import { operationsOf, runClient } from '../client/client.ts'
+import { createOperations, runClient } from '../client/client.ts'
 import type { LogEntry } from '../judge/log.ts'
 import { maxRunSeconds } from '../judge/recording.ts'
 import { logCommands } from './commands.ts'
@@ -53,7 +53,7 @@ export const runRecorder = async (context: LabContext, interrupted: AbortSignal)
         await sleep(writeEvery)
       }
     }
-    const all = operationsOf(clientSettings(common, study.values), controllers.identity.topology, log)
+    const all = createOperations(clientSettings(common, study.values), controllers.identity.topology, log)
     const wanted = operationNames.filter((name) => current.operations.includes(name))
     try {
       await Promise.race([

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { type Kept, lastLineOf, lastLinesOf, nodesOf } from '../../check/experiment.ts'
+import { type Kept, lastLineOf, lastLinesOf, selectNodes } from '../../check/experiment.ts'
 import { drillFiles } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import { fill } from '../../course/variables.ts'
@@ -30,7 +30,7 @@ export const scriptOfStep = async (
 
 const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
   const { home, controllers } = lab
-  const nodes = nodesOf(step.on, kept)
+  const nodes = selectNodes(step.on, kept)
   if (nodes === undefined) throw environmentError('drill-no-target', {})
   if ('bmc' in step) {
     const others = (await readDeadBmcs(home)).filter((node) => !nodes.includes(node))

@@ -8,7 +8,7 @@ import { drillPoint, rollBack } from '../../lab/snapshots/rollback.ts'
 import { saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { type CurrentDrill, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { removeFile } from '../../lab/store/files.ts'
-import { holderOf } from '../../lab/store/lock.ts'
+import { findHolder } from '../../lab/store/lock.ts'
 import { slownessOf } from '../../lab/store/open-lab.ts'
 import { startInBackground } from '../../process/background.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -81,7 +81,7 @@ export const startRecorder = async (
     log
   })
   const read = followLog(home, current)
-  for (let waited = 0; (await holderOf(home.drillLock)) === undefined; waited += pollInterval) {
+  for (let waited = 0; (await findHolder(home.drillLock)) === undefined; waited += pollInterval) {
     if (waited > startLimit * slownessOf(stage.lab)) throw environmentError('drill-client-ended', { log })
     await pause(pollInterval, stage.job.signal)
   }
@@ -104,7 +104,7 @@ export const waitFor = async (
   for (let waited = 0; ; waited += pollInterval) {
     if (holds((await read()).timeline)) return true
     if (waited >= limit * Math.max(slownessOf(lab), lab.record.slowness)) return false
-    if ((await holderOf(lab.home.drillLock)) === undefined)
+    if ((await findHolder(lab.home.drillLock)) === undefined)
       throw environmentError('drill-client-ended', { log: clientLog(watched) })
     await pause(pollInterval, job.signal)
   }

@@ -12,7 +12,7 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { DrillAnswer } from '../judge/log.ts'
 import type { DrillRecording, Recording } from '../judge/recording.ts'
-import { type Score, scoreOf } from '../judge/score.ts'
+import { type Score, scoreRun } from '../judge/score.ts'
 import { answerText, eventLines, finalSentence, questionsOf } from './sentences.ts'
 import { wholeRows } from './timeline.ts'
 
@@ -26,7 +26,7 @@ export interface Review {
 }
 
 /** @returns undefined for a recording whose drill or cause the course does not have */
-export const reviewOf = async (
+export const buildReview = async (
   recording: DrillRecording,
   drills: readonly Drill[],
   { course, values }: { readonly course: Course; readonly values: Values },
@@ -37,7 +37,7 @@ export const reviewOf = async (
   if (drill === undefined || cause === undefined) return undefined
   const sections = parseLesson(await readFile(drillFiles(course).review(drill.id, locale), 'utf8'))
   const markdown = fill(sections.find(({ task }) => task === cause.id)?.markdown ?? '', values)
-  return { recording, drill, cause, score: scoreOf(recording, drill, cause), markdown }
+  return { recording, drill, cause, score: scoreRun(recording, drill, cause), markdown }
 }
 
 /** A text as rows. It may come from a student or a controller. */

@@ -4,14 +4,14 @@ import type { Language, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import { nodeNames } from '../../topology.ts'
 import type { DrillAnswer } from '../judge/log.ts'
-import { countedSpan, firstNotice, outageOf } from '../judge/outage.ts'
+import { countedSpan, firstNotice, measureOutage } from '../judge/outage.ts'
 import type { Recording, Timeline, Track } from '../judge/recording.ts'
 
 /** An operation counts as failing while it has had an outage within this time, ms. */
 const recently = 3000
 
 export const failingNow = ({ tracks }: Timeline): readonly Track[] =>
-  tracks.filter((track) => outageOf([track], track.until - recently, track.until) > 0)
+  tracks.filter((track) => measureOutage([track], track.until - recently, track.until) > 0)
 
 const pausesOf = ({ pauses }: Timeline, { drill }: Messages): readonly string[] =>
   pauses.length === 0 ? [] : [drill.paused(pauses.reduce((sum, { ms }) => sum + ms, 0))]
@@ -21,7 +21,7 @@ export const liveSentence = (timeline: Timeline, messages: Messages): string => 
   const { drill: words } = messages
   const failing = failingNow(timeline).map(({ name }) => words.operations[name])
   return messages.cli.sentences([
-    words.soFar(outageOf(timeline.tracks, ...countedSpan(timeline))),
+    words.soFar(measureOutage(timeline.tracks, ...countedSpan(timeline))),
     failing.length === 0 ? words.served : words.failing(failing.join('; '))
   ])
 }
@@ -30,7 +30,7 @@ export const liveSentence = (timeline: Timeline, messages: Messages): string => 
 export const finalSentence = ({ timeline, rows, messages: sent }: Recording, messages: Messages): string => {
   const { drill: words } = messages
   const [from, to] = countedSpan(timeline)
-  const outage = outageOf(timeline.tracks, from, to)
+  const outage = measureOutage(timeline.tracks, from, to)
   const notice = firstNotice(timeline)
   const noticed =
     notice === undefined

@@ -2,7 +2,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { noticeSources } from '../judge/log.ts'
-import { endOf, type Sign, signAt } from '../judge/outage.ts'
+import { findLastEnd, type Sign, signAt } from '../judge/outage.ts'
 import type { Timeline } from '../judge/recording.ts'
 
 /** The room and language of a text about a drill. */
@@ -123,7 +123,7 @@ export const latestRows = (
 export const wholeRows = (timeline: Timeline, sheet: Sheet): readonly string[] => {
   const lanes = lanesOf(timeline, sheet.messages)
   const width = Math.max(10, sheet.columns - labelWidth(sheet.messages))
-  const end = Math.ceil(endOf(timeline) / 1000)
+  const end = Math.ceil(findLastEnd(timeline) / 1000)
   const rows: string[] = []
   let before = ''
   let skipped = 0

@@ -12,7 +12,7 @@ import {
   type Operation,
   operationSchema
 } from './exec-session.ts'
-import { endpointOf, type Remote, tlsOptionsOf } from './remote.ts'
+import { parseEndpoint, type Remote, tlsOptionsOf } from './remote.ts'
 import { collectResults } from './results.ts'
 
 /** The daemon and the project that a client works with. */
@@ -128,7 +128,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return new Promise((resolve, reject) => {
       const sent = ('remote' in target ? https : http).request(
         {
-          ...('remote' in target ? endpointOf(target.remote.address) : { socketPath: target.socketPath }),
+          ...('remote' in target ? parseEndpoint(target.remote.address) : { socketPath: target.socketPath }),
           path: inProject(path, target),
           method,
           agent,

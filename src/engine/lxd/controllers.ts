@@ -22,7 +22,7 @@ import { inheritedFrom } from './copy.ts'
 import { createController, createNetworks } from './create.ts'
 import { EngineRefusal } from './errors.ts'
 import { retryWhileFull, translateErrors, waitForFreedSpace } from './failure.ts'
-import { addressesOf, halfFrozen, type Instance, instanceSchema, stateOf } from './instance.ts'
+import { addressesOf, halfFrozen, type Instance, instanceSchema, parseInstanceState } from './instance.ts'
 import { instanceName, keys, poolName } from './names.ts'
 import { type ControllerRecipe, removeInstance } from './template.ts'
 
@@ -86,7 +86,7 @@ export class LxdControllers implements Controllers {
 
   async #state(node: NodeName): Promise<MachineState> {
     const status = await this.#status(node)
-    return status === undefined ? 'absent' : stateOf(status)
+    return status === undefined ? 'absent' : parseInstanceState(status)
   }
 
   stateOf(node: NodeName): Promise<MachineState> {
@@ -106,7 +106,7 @@ export class LxdControllers implements Controllers {
           const found = await this.#client.find(this.#path(name))
           const instance = found === undefined ? undefined : instanceSchema.parse(found)
           if (instance?.config[keys.lab] !== this.identity.id) return { name, state: 'absent', addresses: [] }
-          const state = stateOf(instance.status)
+          const state = parseInstanceState(instance.status)
           // The engine would hang, too, if it were asked for the addresses of a container whose monitor hangs.
           const isOn = state === 'running' || state === 'frozen'
           return { name, state, addresses: isOn ? await this.#addresses(name) : [] }
@@ -206,7 +206,7 @@ export class LxdControllers implements Controllers {
       Promise.all(
         nodes.map(async (node) => {
           const status = await this.#status(node)
-          if (status === undefined || stateOf(status) !== 'frozen') return
+          if (status === undefined || parseInstanceState(status) !== 'frozen') return
           // The engine refuses to thaw an instance before its freezing is complete.
           if (status === halfFrozen) {
             await this.#client.change('PUT', `${this.#path(node)}/state`, { action: 'freeze', timeout: -1 })

@@ -34,7 +34,7 @@ const states: Readonly<Record<string, MachineState>> = {
  * The state that a status stands for. `Error` means that the container's monitor did not answer in time: the container may
  * well run. So may one with a status that only later versions have.
  */
-export const stateOf = (status: string): MachineState => states[status] ?? 'unknown'
+export const parseInstanceState = (status: string): MachineState => states[status] ?? 'unknown'
 
 /** The IPv4 addresses of an instance that runs. */
 export const addressesOf = (instance: Instance): string[] =>

@@ -22,7 +22,7 @@ export const fingerprintOf = (certificate: string | Buffer): string =>
 /** The code of the error for an engine with another certificate than the pinned one. */
 export const otherCertificate = 'CERT_NOT_PINNED'
 
-export const endpointOf = (address: string): { readonly host: string; readonly port: number } => {
+export const parseEndpoint = (address: string): { readonly host: string; readonly port: number } => {
   const at = address.lastIndexOf(':')
   return { host: address.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(address.slice(at + 1)) }
 }

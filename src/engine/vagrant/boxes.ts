@@ -12,7 +12,7 @@ import { architectureOf, recipeFolder, recipeHash } from '../image/recipe.ts'
 import { installPackages, missingPackages } from '../install.ts'
 import { boxHash, boxName, boxPrograms, builtBox, givenBoxName, isBoxName } from './box.ts'
 import { libvirtUri, removeBoxCopies } from './libvirt.ts'
-import { type Box, boxesIn, valuesOf } from './machine-readable.ts'
+import { type Box, boxesIn, selectValues } from './machine-readable.ts'
 import { fetchedPart } from './progress.ts'
 import type { BoxProvider } from './public-box.ts'
 import { providers, publicBox } from './public-box.ts'
@@ -100,7 +100,7 @@ export class Boxes {
   }
 
   async #defaultProvider(): Promise<string> {
-    const [provider] = valuesOf(await (await this.#vagrant()).call(['status']), 'provider-name').values()
+    const [provider] = selectValues(await (await this.#vagrant()).call(['status']), 'provider-name').values()
     if (provider === undefined) throw environmentError('vagrant-no-provider', { detail: '' })
     return provider
   }

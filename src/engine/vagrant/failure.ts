@@ -44,7 +44,7 @@ export const shownDetail = (text: string): string => {
 }
 
 /** The error for the user. */
-export const failureOf = (error: VagrantError): QuorateError => {
+export const explainFailure = (error: VagrantError): QuorateError => {
   const sign = signs.find(([, of, pattern]) => pattern.test(error[of]))
   const detail = shownDetail(error.text === '' ? error.type : error.text)
   return environmentError(sign?.[0] ?? 'vagrant-failed', { detail }, new Error(detail))
@@ -65,8 +65,8 @@ const lastWords = (messages: readonly VagrantMessage[]): string =>
 export const failureIn = (messages: readonly VagrantMessage[]): QuorateError | undefined => {
   const error = errorIn(messages)
   if (error === undefined) return undefined
-  if (!isScriptFailure.test(error.text)) return failureOf(error)
+  if (!isScriptFailure.test(error.text)) return explainFailure(error)
   const words = lastWords(messages)
-  const known = failureOf({ type: '', text: words })
+  const known = explainFailure({ type: '', text: words })
   return known.code === 'vagrant-failed' ? environmentError('vagrant-setup', { detail: shownDetail(words) }) : known
 }

@@ -2,7 +2,7 @@ import type { NodeName } from '../../topology.ts'
 import { nodeNames } from '../../topology.ts'
 import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { valuesOf } from './machine-readable.ts'
+import { selectValues } from './machine-readable.ts'
 import type { Vagrant } from './vagrant.ts'
 import { machinePrefix } from './vagrantfile.ts'
 
@@ -35,7 +35,7 @@ const isSnapshot = /^[a-z0-9-]+(?:\/[a-z0-9-]+)*$/
 const keyOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** With an unknown word, the machine may well run. */
-export const stateOf = (word: string): MachineState => states[word] ?? 'unknown'
+export const parseMachineState = (word: string): MachineState => states[word] ?? 'unknown'
 
 /**
  * Controls the machines of a lab with Vagrant's commands, which work with every provider. They are slow: some seconds pass
@@ -46,7 +46,7 @@ export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hyperv
     await vagrant.call(args)
   }
   const state = async (node: NodeName): Promise<MachineState> =>
-    stateOf(valuesOf(await vagrant.call(['status', node]), 'state').get(node) ?? 'not_created')
+    parseMachineState(selectValues(await vagrant.call(['status', node]), 'state').get(node) ?? 'not_created')
   const paths = async (node: NodeName): Promise<readonly string[]> =>
     // Without snapshots, Vagrant prints advice in lines of the same type.
     (await vagrant.call(['snapshot', 'list', node])).flatMap(({ type, data: [kind, text = ''] }) =>

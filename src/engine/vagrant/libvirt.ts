@@ -2,7 +2,7 @@ import { environmentError } from '../../errors.ts'
 import type { RunProgram } from '../../process/run.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
-import { failureOf } from './failure.ts'
+import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { machinePrefix, macOf, networkNames, nics } from './vagrantfile.ts'
 
@@ -27,7 +27,7 @@ const states: Readonly<Record<string, MachineState>> = {
 }
 
 /** The state that `virsh domstate` names. With `no state` or an unknown word, the machine may well run. */
-export const stateOf = (word: string): MachineState => states[word.trim()] ?? 'unknown'
+export const parseDomainState = (word: string): MachineState => states[word.trim()] ?? 'unknown'
 
 const lines = (text: string): string[] =>
   text
@@ -58,7 +58,7 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
       throw environmentError('vagrant-failed', { detail: `virsh ${args[0]}: ${result.kind}` })
     if (result.exitCode === 0 || isDoneAlready.test(result.stderr)) return result.stdout
     if (isAbsence.test(result.stderr)) return undefined
-    throw failureOf({ type: '', text: result.stderr })
+    throw explainFailure({ type: '', text: result.stderr })
   }
   const act = async (...args: readonly string[]): Promise<void> => {
     if ((await ask(...args)) === undefined)
@@ -87,7 +87,7 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
   return {
     state: async (node) => {
       const word = await ask('domstate', nameOf(node))
-      return word === undefined ? 'absent' : stateOf(word)
+      return word === undefined ? 'absent' : parseDomainState(word)
     },
     start: async (node) => {
       await startNetworks()

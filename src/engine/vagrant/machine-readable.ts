@@ -37,7 +37,7 @@ export const errorIn = (messages: readonly VagrantMessage[]): VagrantError | und
 }
 
 /** The values of one type by machine, such as `state` or `provider-name` from `vagrant status`. */
-export const valuesOf = (messages: readonly VagrantMessage[], type: string): ReadonlyMap<string, string> =>
+export const selectValues = (messages: readonly VagrantMessage[], type: string): ReadonlyMap<string, string> =>
   new Map(messages.flatMap((message) => (message.type === type ? [[message.target, message.data[0] ?? '']] : [])))
 
 /** An installed box for one provider. */

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { ProgramResult, RunProgram } from '../../process/run.ts'
-import { failureIn, failureOf } from './failure.ts'
+import { explainFailure, failureIn } from './failure.ts'
 import { parseMessage, parseMessages, type VagrantMessage } from './machine-readable.ts'
 
 export interface CallOptions {
@@ -59,7 +59,7 @@ export class Vagrant {
     const messages = parseMessages(result.stdout)
     if (result.exitCode === 0) return messages
     // A broken plug-in ends Vagrant before its first message, with a Ruby backtrace on standard error.
-    throw failureIn(messages) ?? failureOf({ type: '', text: firstWords(result.stderr) })
+    throw failureIn(messages) ?? explainFailure({ type: '', text: firstWords(result.stderr) })
   }
 
   /** The output of `vagrant ssh-config`, which is plain text even with `--machine-readable`. */
@@ -78,7 +78,7 @@ export class Vagrant {
         VAGRANT_DOTFILE_PATH: join(this.folder, '.vagrant'),
         VAGRANT_CHECKPOINT_DISABLE: '1',
         VAGRANT_BOX_UPDATE_CHECK_DISABLE: '1',
-        // `failureOf` reads the messages of providers.
+        // `explainFailure` reads the messages of providers.
         LC_ALL: 'C.UTF-8'
       }
     })

@@ -5,7 +5,7 @@ import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { hostSlowness } from '../host-slowness.ts'
-import { failureOf } from './failure.ts'
+import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { machinePrefix } from './vagrantfile.ts'
 
@@ -69,7 +69,7 @@ export const virtualboxMachines = (
         throw environmentError('vagrant-no-provider', { detail: `VBoxManage: ${result.kind}` })
       if (result.exitCode === 0 || isFork.test(result.stderr)) return result.stdout
       if (isAbsence.test(result.stderr)) return undefined
-      if (!isLocked.test(result.stderr) || Date.now() > until) throw failureOf({ type: '', text: result.stderr })
+      if (!isLocked.test(result.stderr) || Date.now() > until) throw explainFailure({ type: '', text: result.stderr })
       await pause(200)
     }
   }

@@ -31,7 +31,7 @@ const causeOf = (item: GradedItem, messages: Messages): object | null => {
 }
 
 /** A grade in the JSON format of check50. */
-export const check50Of = (document: GradeDocument, messages: Messages): object => ({
+export const toCheck50 = (document: GradeDocument, messages: Messages): object => ({
   slug: `quorate/${document.course.id}`,
   version: document.quorate,
   results: document.labs.flatMap(({ items }) =>

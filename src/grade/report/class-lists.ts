@@ -30,7 +30,7 @@ export const namesOf = (rows: readonly GradebookRow[], { grade: { class: words }
 }
 
 /** A line with a number of students as a bar, and their names behind it. */
-export const lineOf = (
+export const formatLine = (
   what: Markup,
   rows: readonly GradebookRow[],
   { of, text, tone }: { readonly of: number; readonly text: string; readonly tone: 'good' | 'bad' },
@@ -39,7 +39,7 @@ export const lineOf = (
 `
 
 /** A text of the course, with `…` for values that differ per learner, and with its code as code. */
-export const textOf = (text: string): Markup =>
+export const formatCourseText = (text: string): Markup =>
   html`${text
     .replace(/\{\{[^{}]*\}\}/g, '…')
     .split('`')
@@ -86,8 +86,8 @@ export const stuckList = (
   if (stuck.length === 0) return html``
   return html`<h2>${title}</h2>
 <ul class="items">${stuck.map(({ lab, id, title, rows, of }) =>
-    lineOf(
-      html`${textOf(title)} <span class="quiet">${lab.title[locale]} · ${id}</span>`,
+    formatLine(
+      html`${formatCourseText(title)} <span class="quiet">${lab.title[locale]} · ${id}</span>`,
       rows,
       { of, text: words.stuckShare({ count: rows.length, of }), tone: 'bad' },
       messages

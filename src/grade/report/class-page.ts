@@ -3,9 +3,9 @@ import type { Locale, Messages } from '../../i18n/messages.ts'
 import { weightOf } from '../finding.ts'
 import { type Gradebook, type GradebookRow, labGradeOf } from '../gradebook.ts'
 import type { GradedPart } from '../parts.ts'
-import { lineOf, nameOf, namesOf, stuckList, textOf } from './class-lists.ts'
+import { formatCourseText, formatLine, nameOf, namesOf, stuckList } from './class-lists.ts'
 import { html, type Markup, page } from './markup.ts'
-import { signs, signsOf } from './signs.ts'
+import { formatSigns, signs } from './signs.ts'
 
 export interface ClassPage {
   readonly gradebook: Gradebook
@@ -92,7 +92,7 @@ const stuckAt = ({ labs, locale }: ClassPage, { grade }: GradebookRow): Markup |
   const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
   const [lab, name] = failed?.split('.') ?? []
   const check = labs.find(({ id }) => id === lab)?.checks.find(({ id }) => id === name)
-  return failed === undefined ? undefined : html`${lab}: ${textOf(check?.title[locale] ?? failed)}`
+  return failed === undefined ? undefined : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed)}`
 }
 
 /** Whether a student was graded without having done anything. */
@@ -128,7 +128,7 @@ const distributionOf = (made: ClassPage, present: readonly GradebookRow[]): Mark
 <ul class="items tight">${Array.from({ length: 10 }, (_, step) => {
     const rows = steps.get(step) ?? []
     const share = words.share({ from: step * 10, to: step * 10 + 10 })
-    return lineOf(html`${share}`, rows, { of: most, text: String(rows.length), tone: 'good' }, messages)
+    return formatLine(html`${share}`, rows, { of: most, text: String(rows.length), tone: 'good' }, messages)
   })}</ul>`
 }
 
@@ -190,7 +190,7 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
   )}</thead><tbody>${present.map(
     (
       row
-    ) => html`<tr><td>${nameOf(row)}${labs.map((lab) => html`<td>${marked(signsOf(gradeIn(row, lab)?.items ?? []))}`)}
+    ) => html`<tr><td>${nameOf(row)}${labs.map((lab) => html`<td>${marked(formatSigns(gradeIn(row, lab)?.items ?? []))}`)}
 `
   )}</tbody></table></div></details>`
 }

@@ -1,5 +1,5 @@
 import type { Messages } from '../../i18n/messages.ts'
-import { csvOf } from '../csv.ts'
+import { toCsv } from '../csv.ts'
 import type { GradeDocument } from './document.ts'
 import { whyLess } from './words.ts'
 
@@ -8,7 +8,7 @@ const columns = ['student', 'lab', 'task', 'kind', 'id', 'title', 'outcome', 'po
 
 /** A grade as CSV, with a row for each check and question. */
 export const csvOfGrade = ({ student = '', labs }: GradeDocument, messages: Messages): string =>
-  csvOf(
+  toCsv(
     columns,
     labs.flatMap(({ id: lab, items }) =>
       items.map((item) => [

@@ -57,7 +57,7 @@ export interface DocumentInput {
   readonly at: string
 }
 
-export const documentOf = ({
+export const buildDocument = ({
   grade,
   report,
   course,

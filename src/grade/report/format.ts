@@ -1,11 +1,11 @@
 import { extname } from 'node:path'
 import { callError } from '../../errors.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
-import { check50Of } from './check50.ts'
+import { toCheck50 } from './check50.ts'
 import { csvOfGrade } from './csv.ts'
 import type { GradeDocument } from './document.ts'
-import { gradescopeOf } from './gradescope.ts'
-import { htmlOf } from './html.ts'
+import { toGradescope } from './gradescope.ts'
+import { toHtml } from './html.ts'
 import { junitOfGrade } from './junit.ts'
 
 type Writer = (document: GradeDocument, messages: Messages, locale: Locale) => string
@@ -14,11 +14,11 @@ const jsonText = (value: object): string => `${JSON.stringify(value, undefined, 
 
 const writers = {
   json: (document) => jsonText(document),
-  html: htmlOf,
+  html: toHtml,
   junit: junitOfGrade,
   csv: csvOfGrade,
-  check50: (document, messages) => jsonText(check50Of(document, messages)),
-  gradescope: (document, messages) => jsonText(gradescopeOf(document, messages))
+  check50: (document, messages) => jsonText(toCheck50(document, messages)),
+  gradescope: (document, messages) => jsonText(toGradescope(document, messages))
 } as const satisfies Record<string, Writer>
 
 export type Format = keyof typeof writers

@@ -14,7 +14,7 @@ const outputOf = (item: GradedItem, messages: Messages): string => {
 }
 
 /** A grade as the `results.json` of a Gradescope autograder. */
-export const gradescopeOf = (document: GradeDocument, messages: Messages): object => ({
+export const toGradescope = (document: GradeDocument, messages: Messages): object => ({
   score: document.credit,
   execution_time: Math.round(document.durationMs / 1000),
   output: messages.grade.of(document),

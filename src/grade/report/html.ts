@@ -7,7 +7,7 @@ import { html, type Markup, page } from './markup.ts'
 import { outcomeTones, whyLess } from './words.ts'
 
 /** A grade as a self-contained HTML page. */
-export const htmlOf = (document: GradeDocument, messages: Messages, locale: Locale): string => {
+export const toHtml = (document: GradeDocument, messages: Messages, locale: Locale): string => {
   const words = messages.grade
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short' })
   const head: readonly (readonly [string, string])[] = [

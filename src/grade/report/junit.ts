@@ -1,4 +1,4 @@
-import { junitOf } from '../../check/junit.ts'
+import { toJunit } from '../../check/junit.ts'
 import type { CheckResult, LabResult, Outcome } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -39,7 +39,7 @@ const labResultOf = ({ id, credit, possible, items }: GradedLab, messages: Messa
 
 /** A grade as JUnit XML: as `check --junit` writes it, with the questions among the tests. */
 export const junitOfGrade = (document: GradeDocument, messages: Messages): string =>
-  junitOf(
+  toJunit(
     reportLabs(
       document.labs.map((lab) => labResultOf(lab, messages)),
       document.durationMs

@@ -1,6 +1,6 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { GradingContext, Regraded } from '../regrade.ts'
-import { documentOf, type GradeDocument } from './document.ts'
+import { buildDocument, type GradeDocument } from './document.ts'
 
 /** The grade of a submission as JSON, packed to a tenth of its size. */
 export const packedDocument = (
@@ -11,7 +11,7 @@ export const packedDocument = (
   new Uint8Array(
     deflateRawSync(
       JSON.stringify(
-        documentOf({ grade, report, course, values, locale, drills: { all: drills, messages }, student, at })
+        buildDocument({ grade, report, course, values, locale, drills: { all: drills, messages }, student, at })
       ),
       { level: 1 }
     )

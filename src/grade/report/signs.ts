@@ -19,4 +19,5 @@ const signOf: Readonly<Record<Credit['outcome'], keyof typeof signs>> = {
 }
 
 /** The results of one lab as a text. */
-export const signsOf = (items: readonly Credit[]): string => items.map(({ outcome }) => signs[signOf[outcome]]).join('')
+export const formatSigns = (items: readonly Credit[]): string =>
+  items.map(({ outcome }) => signs[signOf[outcome]]).join('')

@@ -31,7 +31,7 @@ export const meaningOf = (name: string): Meaning | undefined =>
   byKey.get(columnKey(name)) ?? byKey.get(columnKey(name.split(/[/／]/)[0] ?? ''))
 
 /** The numbers of the columns that say this, in the order of the meanings. */
-export const columnsOf = (header: readonly string[], ...wanted: readonly Meaning[]): readonly number[] => {
+export const findColumns = (header: readonly string[], ...wanted: readonly Meaning[]): readonly number[] => {
   const meanings = header.map(meaningOf)
   return wanted.flatMap((meaning) => meanings.flatMap((found, column) => (found === meaning ? [column] : [])))
 }

@@ -17,7 +17,7 @@ export interface MoodleColumns {
 }
 
 /** The columns of Moodle's grading worksheet, in any language; undefined where the table is none. */
-export const moodleColumnsOf = (header: readonly string[]): MoodleColumns | undefined => {
+export const findMoodleColumns = (header: readonly string[]): MoodleColumns | undefined => {
   const at = (part: Part): number => header.findIndex((name) => keys[part].has(columnKey(name)))
   const found = {
     identifier: at('identifier'),

@@ -4,7 +4,7 @@ import { stringify } from 'csv-stringify/sync'
 import { callError, messageOf } from '../../errors.ts'
 import { meaningOf } from './columns.ts'
 import { decodeText } from './encoding.ts'
-import { kindOf, readWorkbook } from './workbook.ts'
+import { detectKind, readWorkbook } from './workbook.ts'
 
 /** A table of another program, with the details needed to write it back in the same form. */
 export interface TableFile {
@@ -35,7 +35,7 @@ const bytesOf = async (path: string): Promise<Buffer> => {
 }
 
 /** Reads a table of text, such as CSV. @throws call errors that name the file */
-export const readTable = async (path: string): Promise<TableFile> => tableOf(path, await bytesOf(path))
+export const readTable = async (path: string): Promise<TableFile> => parseTable(path, await bytesOf(path))
 
 /**
  * Reads a table that is not written back, so it may be a workbook of Excel: then each of its sheets is one.
@@ -43,15 +43,15 @@ export const readTable = async (path: string): Promise<TableFile> => tableOf(pat
  */
 export const readTables = async (path: string): Promise<readonly TableFile[]> => {
   const content = await bytesOf(path)
-  if (kindOf(content) !== 'xlsx') return [tableOf(path, content)]
+  if (detectKind(content) !== 'xlsx') return [parseTable(path, content)]
   const sheets = await readWorkbook(path, content)
   return sheets.map(([header = [], ...rows]) => ({ path, header, rows, hasBom: false, delimiter: ',', lineEnd: '\n' }))
 }
 
 /** The table in the content of a file. @throws call errors that name the file */
-export const tableOf = (path: string, content: Uint8Array): TableFile => {
+export const parseTable = (path: string, content: Uint8Array): TableFile => {
   if (content.length > maxBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
-  const kind = kindOf(content)
+  const kind = detectKind(content)
   if (kind !== undefined) throw callError('table-kind', { path, kind })
   const decoded = decodeText(content)
   if (decoded === undefined) throw callError('table-encoding', { path })

@@ -5,7 +5,7 @@ import { callError, messageOf } from '../../errors.ts'
 export type FileKind = 'xlsx' | 'xls' | 'ods' | 'zip' | 'pdf' | 'html'
 
 /** The kind of a file that is no text table, by its first bytes. */
-export const kindOf = (content: Uint8Array): FileKind | undefined => {
+export const detectKind = (content: Uint8Array): FileKind | undefined => {
   const start = Buffer.from(content.subarray(0, 4096)).toString('latin1')
   if (start.startsWith('PK\x03\x04')) {
     if (start.includes('opendocument')) return 'ods'

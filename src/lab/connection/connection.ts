@@ -11,7 +11,7 @@ import { servicePaths } from '../host-services/paths.ts'
 import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
 import { type LabContext, openLab, withLab } from '../machines/session.ts'
-import { startOf } from '../snapshots/snapshot-names.ts'
+import { startSnapshotName } from '../snapshots/snapshot-names.ts'
 import { refuseDuringDrill } from '../store/drill.ts'
 import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
@@ -111,7 +111,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
         await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
       }
-      if (record.snapshots.some(({ name }) => name === startOf(lab))) return
+      if (record.snapshots.some(({ name }) => name === startSnapshotName(lab))) return
       onSaving(true)
       await maySave(withLab(context, 'exclusively', silent, (locked) => openCourseLab(locked, study, lab, silent)))
       onSaving(false)

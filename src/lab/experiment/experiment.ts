@@ -1,6 +1,13 @@
 import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
-import { type ExperimentEnd, type Kept, keep, nodesOf, type StepResult, verdictOf } from '../../check/experiment.ts'
+import {
+  type ExperimentEnd,
+  judgeStepResults,
+  type Kept,
+  keep,
+  type StepResult,
+  selectNodes
+} from '../../check/experiment.ts'
 import type { BehaviourCheck, ExperimentStep } from '../../course/schema.ts'
 import { fill, fillText, type Values } from '../../course/variables.ts'
 import type { Controllers } from '../../engine/engine.ts'
@@ -115,7 +122,7 @@ export const runUntilHeld = async (
     const left = within === 0 ? limit : Math.min(limit, Math.max(1000, until - performance.now()))
     const results = await Promise.all(nodes.map((node) => runOn(controllers, node, sent, kept, left, signal)))
     if (signal.aborted) throw new Interrupted()
-    const verdict = verdictOf(results)
+    const verdict = judgeStepResults(results)
     if (verdict === 'failed') seen = results
     // The last attempt may be cut off by the time limit. Then an earlier certain failure counts.
     const attemptPause = Math.min(maxPause, Math.max(shortestPause, (performance.now() - began) / 10))
@@ -166,7 +173,7 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
       const says = fillText(step.says, values)
       context.onStep(says)
       const script = fill(step.run, values)
-      const nodes = nodesOf(step.on, kept)
+      const nodes = selectNodes(step.on, kept)
       if (nodes === undefined) return failure('not-looked', step, script, [])
       if (step.undo !== undefined) {
         undoing.push({ nodes: [...nodes], script: fill(step.undo, values), kept })
@@ -174,7 +181,7 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
       }
       const results = await runUntilHeld(context, nodes, script, kept, step.within ?? 0)
       context.onResults?.(results)
-      const verdict = verdictOf(results)
+      const verdict = judgeStepResults(results)
       if (verdict !== 'held') return failure(verdict, step, script, results.filter(isWrong))
       kept = keep(kept, step, results)
     }

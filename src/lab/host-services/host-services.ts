@@ -8,7 +8,7 @@ import { startInBackground } from '../../process/background.ts'
 import { version } from '../../version.ts'
 import { readJson, removeFile, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
-import { acquire, type Holder, holderOf, type Lock } from '../store/lock.ts'
+import { acquire, findHolder, type Holder, type Lock } from '../store/lock.ts'
 import { presentBoot } from './interruptions.ts'
 import { servicePaths } from './paths.ts'
 
@@ -49,7 +49,7 @@ export interface HostServices {
 /** Reads the state of the services. Changes nothing. */
 export const readHostServices = async (home: Home): Promise<HostServices> => {
   const paths = servicePaths(home)
-  const holder = await holderOf(paths.lock)
+  const holder = await findHolder(paths.lock)
   if (holder === undefined) {
     const state = (await wasJustStarted(home)) ? 'starting' : 'stopped'
     return { time: state, bmc: state, pager: state }
@@ -74,7 +74,7 @@ const serviceCommand = async (lab: string, program: string): Promise<string> => 
 export const ensureHostServices = async (home: Home, lab: string, program: string): Promise<void> => {
   if ((await wantedLab(home)) !== lab) return
   const paths = servicePaths(home)
-  if ((await holderOf(paths.lock))?.command === (await serviceCommand(lab, program))) return
+  if ((await findHolder(paths.lock))?.command === (await serviceCommand(lab, program))) return
   const now = new Date()
   // From now on they count as `starting`. The file is missing if they were stopped meanwhile.
   await utimes(paths.wanted, now, now).catch(() => undefined)
@@ -108,7 +108,7 @@ const sendSignal = (pid: number, signal: NodeJS.Signals): boolean => {
  */
 const endProcess = async (path: string, { pid, born, command, since }: Holder): Promise<void> => {
   const isThere = async (): Promise<boolean> => {
-    const holder = await holderOf(path)
+    const holder = await findHolder(path)
     return holder?.pid === pid && holder.born === born
   }
   for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
@@ -127,7 +127,7 @@ export const stopHostServices = async (home: Home): Promise<void> => {
   const { wanted, lock } = servicePaths(home)
   // This comes first, because a process that is just starting checks it after it has taken the lock.
   await removeFile(wanted)
-  const holder = await holderOf(lock)
+  const holder = await findHolder(lock)
   if (holder !== undefined) await endProcess(lock, holder)
 }
 
@@ -145,14 +145,14 @@ export const acquireServiceLock = async (home: Home, lab: string, program: strin
   const path = servicePaths(home).lock
   const call = await serviceCommand(lab, program)
   for (;;) {
-    const holder = await holderOf(path)
+    const holder = await findHolder(path)
     if (holder?.command === call) return undefined
     if (holder !== undefined) await endProcess(path, holder)
     try {
       return await acquire(path, call)
     } catch (error) {
       // Another process was faster: check that one, too.
-      if ((await holderOf(path)) === undefined) throw error
+      if ((await findHolder(path)) === undefined) throw error
     }
   }
 }

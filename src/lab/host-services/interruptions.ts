@@ -6,12 +6,12 @@ import { isInDesk } from '../../desk.ts'
 import type { Sleep } from '../../runtime/sleep.ts'
 import { readJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
-import { startTimeOf } from '../store/liveness.ts'
+import { readStartTime } from '../store/liveness.ts'
 import { servicePaths } from './paths.ts'
 
 /** Differs after each boot of Linux, and is empty elsewhere. WSL restarts a distribution without a new boot of the kernel. */
 export const presentBoot = async (): Promise<string> =>
-  `${await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')}${await startTimeOf(1)}`
+  `${await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')}${await readStartTime(1)}`
 
 const bootSchema = z.object({ boot: z.string().optional() })
 

@@ -1,6 +1,6 @@
 import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { valuesOf } from '../../course/variables.ts'
+import { drawValues } from '../../course/variables.ts'
 import { listenForRedfish } from '../../host-services/bmc-server.ts'
 import { keptCertificate } from '../../host-services/certificate.ts'
 import { listenForPages, type PagerStore } from '../../host-services/pager-server.ts'
@@ -113,7 +113,7 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
   const bmc = {
     certificate,
     user: bmcUser,
-    password: String(valuesOf({}, seed, topology)['bmcPassword']),
+    password: String(drawValues({}, seed, topology)['bmcPassword']),
     power,
     nameOf: namesIn(topology),
     dead: () => readDeadBmcs(home),

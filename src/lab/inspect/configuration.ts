@@ -13,7 +13,7 @@ import type { NodeName } from '../../topology.ts'
 const limit = 10_000
 
 /** The configuration files that these probes read on a controller; none where it does not answer. */
-export const configurationOf = async (
+export const fetchConfiguration = async (
   controllers: Controllers,
   node: NodeName,
   probes: readonly ProbeId[]

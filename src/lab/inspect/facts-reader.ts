@@ -5,11 +5,11 @@ import { QuorateError } from '../../errors.ts'
 import type { UnknownReason } from '../../probe/probe.ts'
 import { maskOutput, type Reply, readReplies, unknownFacts } from '../../probe/read.ts'
 import {
+  listSections,
   type NamedSection,
   nameOfSection,
   type ProbeId,
   probesOf,
-  sectionsOf,
   sectionsToJudge
 } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
@@ -59,7 +59,7 @@ export const runProbes = async (
   const at = new Date().toISOString()
   const probes = probesOf(facts)
   const atFirst = sectionsToJudge(facts)
-  const later = sectionsOf(toExplain).filter(
+  const later = listSections(toExplain).filter(
     ({ probe, name }) => !atFirst.some((first) => first.probe === probe && first.name === name)
   )
   const replyOf = (

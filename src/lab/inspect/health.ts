@@ -1,4 +1,4 @@
-import { stateOf } from '../../check/evaluate.ts'
+import { lookUpFact } from '../../check/evaluate.ts'
 import type { FactScalar, FactValue } from '../../probe/probe.ts'
 import { type NodeFacts, probeIds, probeOf } from '../../probe/registry.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
@@ -29,7 +29,7 @@ type Value = FactScalar | readonly FactScalar[]
 export type Health = Readonly<Record<string, Readonly<Record<string, Value>>>>
 
 const seenOf = (facts: NodeFacts, fact: string): FactValue => {
-  const state = stateOf(fact, facts)
+  const state = lookUpFact(fact, facts)
   return state.kind === 'value' ? state.value : undefined
 }
 

@@ -9,7 +9,7 @@ import { identityOf, readRecord, removeRecord } from '../store/record.ts'
 import { type LabContext, requireRecord } from './session.ts'
 
 /** The machines and networks that `destroy` would remove. */
-export const belongingsOf = async (context: LabContext): Promise<readonly Belonging[]> => {
+export const fetchBelongings = async (context: LabContext): Promise<readonly Belonging[]> => {
   const record = await requireRecord(context)
   const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
   try {

@@ -29,7 +29,7 @@ export const needsFix = ({ level, fixable }: DoctorFinding): boolean => level !=
  * The steps of the setup. An engine that does not answer yet cannot say whether it has an image: then it has none.
  * @param wasRestarted this machine was restarted while the controllers ran
  */
-export const planOf = (
+export const planSetup = (
   engine: EngineKind,
   findings: readonly DoctorFinding[],
   lab: StatusDocument['lab'],

@@ -6,7 +6,7 @@ import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import type { LabNotice } from './notices.ts'
 import { releaseOfLab } from './release.ts'
 import type { LabContext } from './session.ts'
-import { needsFix, planOf, type Survey } from './setup-plan.ts'
+import { needsFix, planSetup, type Survey } from './setup-plan.ts'
 import { labState, type StatusDocument } from './status.ts'
 import { up } from './up.ts'
 
@@ -32,7 +32,7 @@ export const survey = async (context: LabContext): Promise<Survey> => {
   const kind = record?.engine ?? (await chooseEngine(asked))
   const engine = await connect(kind)
   const [findings, lab] = await Promise.all([engine.examine(await releaseOfLab(context)), stateOf(engine, record)])
-  return { engine: kind, findings, plan: planOf(kind, findings, lab, await wasRestarted(home)) }
+  return { engine: kind, findings, plan: planSetup(kind, findings, lab, await wasRestarted(home)) }
 }
 
 /** As `doctor --fix` and `up` do it. The step `root` of the plan is done before, because it needs the terminal. */

@@ -6,13 +6,13 @@ import type { LabRecord, SnapshotRecord } from '../store/record.ts'
 export const untouched = 'untouched'
 
 /** The name of the snapshot that Quorate saves at the start of a lab of the course. */
-export const startOf = (lab: { readonly id: string }): string => `${lab.id}/start`
+export const startSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/start`
 
 /** The name of the snapshot that Quorate saves when a lab of the course is passed for the first time. */
-export const doneOf = (lab: { readonly id: string }): string => `${lab.id}/done`
+export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/done`
 
 /** The name of the snapshot that an exam is graded on. */
-export const endOf = (exam: { readonly id: string }): string => `${exam.id}/end`
+export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
 
 /** Letters and digits of any script, then also dots, underscores and hyphens. A name with a slash is Quorate's own. */
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u

@@ -1,6 +1,6 @@
 import type { JournalLine } from '../store/journal.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import { doneOf, startOf, untouched } from './snapshot-names.ts'
+import { doneSnapshotName, startSnapshotName, untouched } from './snapshot-names.ts'
 
 /** `learner` is for snapshots that the learner saved. Quorate saves the others. */
 export type SnapshotRole = 'untouched' | 'start' | 'done' | 'learner'
@@ -85,11 +85,11 @@ const afterLine = (history: ControllerHistory, line: JournalLine): ControllerHis
 const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
   if (name === untouched) return 'untouched'
   if (lab === undefined) return 'learner'
-  return name === startOf({ id: lab }) ? 'start' : name === doneOf({ id: lab }) ? 'done' : 'learner'
+  return name === startSnapshotName({ id: lab }) ? 'start' : name === doneSnapshotName({ id: lab }) ? 'done' : 'learner'
 }
 
 /** Combines a lab's snapshots with its journal. */
-export const timelineOf = (record: LabRecord, journal: readonly JournalLine[]): Timeline => {
+export const buildTimeline = (record: LabRecord, journal: readonly JournalLine[]): Timeline => {
   const { points, last, passing } = journal.reduce(afterLine, beginning)
   const passed: Point[] = []
   // A deleted snapshot is still part of the history, but cannot be shown or restored.

@@ -3,7 +3,7 @@ import { environmentError } from '../../errors.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
-import { holderOf } from './lock.ts'
+import { findHolder } from './lock.ts'
 
 const currentSchema = z.object({
   run: z.string(),
@@ -28,7 +28,7 @@ export const writeCurrentDrill = (home: Home, drill: CurrentDrill): Promise<void
 /** The drill that the learner works on, while its client measures. */
 export const readLiveDrill = async (home: Home): Promise<CurrentDrill | undefined> => {
   const drill = await readCurrentDrill(home)
-  return drill?.phase === 'running' && (await holderOf(home.drillLock)) !== undefined ? drill : undefined
+  return drill?.phase === 'running' && (await findHolder(home.drillLock)) !== undefined ? drill : undefined
 }
 
 /** @throws environment error `drill-running`: checks would name the cause, and a snapshot would keep the fault */

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { isSystemError } from '../../errors.ts'
 
 /** The start time of a process in clock ticks: field 22 of /proc/PID/stat, see proc(5). Empty where there is no /proc. */
-export const startTimeOf = async (pid: number): Promise<string> => {
+export const readStartTime = async (pid: number): Promise<string> => {
   try {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
     // The second field is the program's name in parentheses, which may itself contain spaces and parentheses.
@@ -35,7 +35,7 @@ let mark: Promise<string> | undefined
 
 /** What others know this process by: its start time on Linux, elsewhere a socket at which only it listens. */
 export const ownMark = (): Promise<string> => {
-  mark ??= startTimeOf(process.pid).then((time) => time || listenUntilExit())
+  mark ??= readStartTime(process.pid).then((time) => time || listenUntilExit())
   return mark
 }
 
@@ -55,5 +55,5 @@ const isListening = async (path: string): Promise<boolean> => {
 /** @param born the `ownMark` of that process. Earlier releases have none where there is no /proc. */
 export const isAlive = async ({ pid, born }: { readonly pid: number; readonly born: string }): Promise<boolean> => {
   if (born === '') return false
-  return /^\d+$/.test(born) ? born === (await startTimeOf(pid)) : isListening(born)
+  return /^\d+$/.test(born) ? born === (await readStartTime(pid)) : isListening(born)
 }

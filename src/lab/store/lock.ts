@@ -38,7 +38,7 @@ const read = async (path: string): Promise<{ text: string; holder: Holder | unde
 }
 
 /** The process that holds a lock, if it still runs. */
-export const holderOf = async (path: string): Promise<Holder | undefined> => {
+export const findHolder = async (path: string): Promise<Holder | undefined> => {
   const found = await read(path)
   return found?.holder !== undefined && (await isAlive(found.holder)) ? found.holder : undefined
 }

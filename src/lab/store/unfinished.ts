@@ -1,9 +1,9 @@
 import type { Home } from './home.ts'
-import { holderOf } from './lock.ts'
+import { findHolder } from './lock.ts'
 import { type Pending, readPending } from './pending.ts'
 
 /** The interrupted operation, if there is one. An operation that still runs does not count. */
 export const readUnfinished = async (home: Home): Promise<Pending['action'] | undefined> => {
-  const [pending, holder] = await Promise.all([readPending(home), holderOf(home.lock)])
+  const [pending, holder] = await Promise.all([readPending(home), findHolder(home.lock)])
   return holder === undefined ? pending?.action : undefined
 }

@@ -5,7 +5,7 @@ import { callError } from '../../errors.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readJournal } from '../store/journal.ts'
-import { progressOf } from './progress.ts'
+import { computeProgress } from './progress.ts'
 import { stateOfExam } from './schedule.ts'
 import type { Study } from './study.ts'
 
@@ -22,7 +22,7 @@ export interface GivenAnswer {
  */
 export const noteAnswer = async (home: Home, lab: CourseLab, given: GivenAnswer): Promise<boolean> => {
   const isPassed = async (): Promise<boolean> =>
-    isOfQuestions(lab) && progressOf([lab], await readJournal(home)).get(lab.id)?.state === 'passed'
+    isOfQuestions(lab) && computeProgress([lab], await readJournal(home)).get(lab.id)?.state === 'passed'
   const wasPassed = await isPassed()
   await appendJournal(home, { event: 'answered', lab: lab.id, ...given })
   if (wasPassed || !(await isPassed())) return false

@@ -2,7 +2,7 @@ import type { Course, CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { callError, environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { doneOf, startOf, untouched } from '../snapshots/snapshot-names.ts'
+import { doneSnapshotName, startSnapshotName, untouched } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
@@ -17,8 +17,8 @@ const has = ({ record }: OpenLab, name: string): boolean => record.snapshots.som
 /** Opens a lab of the course. The first time, it saves a snapshot of the start. */
 export const openCourseLab = async (open: OpenLab, study: Study, lab: CourseLab, job: Job): Promise<OpenLab> => {
   await noteOpened(open.home, study, lab)
-  if (has(open, startOf(lab))) return open
-  return { ...open, record: await saveSnapshot(open, startOf(lab), job, { lab: lab.id }) }
+  if (has(open, startSnapshotName(lab))) return open
+  return { ...open, record: await saveSnapshot(open, startSnapshotName(lab), job, { lab: lab.id }) }
 }
 
 const restoreByName = async (open: OpenLab, name: string, job: Job): Promise<OpenLab> => {
@@ -48,8 +48,8 @@ export const goTo = async (
   job: Job,
   onSolve: OnSolve
 ): Promise<OpenLab> => {
-  const there = has(open, startOf(lab))
-    ? await restoreByName(open, startOf(lab), job)
+  const there = has(open, startSnapshotName(lab))
+    ? await restoreByName(open, startSnapshotName(lab), job)
     : await solveUpTo(open, study, lab, job, onSolve)
   await appendJournal(open.home, { event: 'went-to', lab: lab.id }, { event: 'opened', lab: lab.id })
   return there
@@ -88,8 +88,8 @@ export const nearestBefore = (
   const isClean = (name: string): boolean =>
     snapshots.some((one) => one.name === name && (tooLate === undefined || one.createdAt < tooLate))
   const points = earlier.flatMap((one, index): StartingPoint[] => [
-    { snapshot: startOf(one), between: earlier.slice(index) },
-    { snapshot: doneOf(one), between: earlier.slice(index + 1) }
+    { snapshot: startSnapshotName(one), between: earlier.slice(index) },
+    { snapshot: doneSnapshotName(one), between: earlier.slice(index + 1) }
   ])
   return points.findLast(({ snapshot }) => isClean(snapshot)) ?? { snapshot: untouched, between: earlier }
 }
@@ -97,7 +97,7 @@ export const nearestBefore = (
 /** The labs that `goTo` would solve on its way. */
 export const labsToSolve = async (home: Home, course: Course, lab: CourseLab): Promise<readonly CourseLab[]> => {
   const record = await readRecord(home)
-  if (record === undefined || record.snapshots.some(({ name }) => name === startOf(lab))) return []
+  if (record === undefined || record.snapshots.some(({ name }) => name === startSnapshotName(lab))) return []
   return nearestBefore(lab, course, record, await readJournal(home)).between
 }
 
@@ -114,5 +114,5 @@ const solveUpTo = async (open: OpenLab, study: Study, lab: CourseLab, job: Job, 
     })
   }
   await providePackages(back, lab, job)
-  return { ...back, record: await saveSnapshot(back, startOf(lab), job, { lab: lab.id }) }
+  return { ...back, record: await saveSnapshot(back, startSnapshotName(lab), job, { lab: lab.id }) }
 }

@@ -4,12 +4,12 @@ import { rename } from 'node:fs/promises'
 import type { Course } from '../../course/course.ts'
 import { startingLabs } from '../../course/exam.ts'
 import type { ScheduledExam } from '../../course/schema.ts'
-import { valuesOf } from '../../course/variables.ts'
+import { drawValues } from '../../course/variables.ts'
 import type { Job } from '../../job.ts'
 import { nodeNames, topologyOf } from '../../topology.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { examPoint, rollBack } from '../snapshots/rollback.ts'
-import { endOf, findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
+import { endSnapshotName, findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import { runningAttempt } from '../store/attempts.ts'
 import { removeFile } from '../store/files.ts'
@@ -60,7 +60,7 @@ export const beginExam = async (
 ): Promise<void> => {
   const { home } = before
   if (before.record.homework === undefined) {
-    const values = valuesOf(
+    const values = drawValues(
       course.file.variables,
       (await readLearner(home)).seed,
       topologyOf(before.record.prefix),
@@ -87,9 +87,9 @@ export const beginExam = async (
 
 /** Saves the controllers for the grade, unless that is done. @param key the engine's name for the snapshot */
 export const saveExam = async (open: OpenLab, exam: ScheduledExam, job: Job, key?: string): Promise<OpenLab> => {
-  if (open.record.snapshots.some(({ name }) => name === endOf(exam))) return open
+  if (open.record.snapshots.some(({ name }) => name === endSnapshotName(exam))) return open
   await startAll(open, job)
-  return { ...open, record: await saveSnapshot(open, endOf(exam), job, { key }) }
+  return { ...open, record: await saveSnapshot(open, endSnapshotName(exam), job, { key }) }
 }
 
 /** Deletes the snapshots of the exam except that of its end, and brings the homework back. */
@@ -97,7 +97,7 @@ export const endExam = async (before: OpenLab, exam: ScheduledExam, job: Job): P
   const { home } = before
   let open = before
   if (open.record.homework !== undefined) {
-    for (const snapshot of open.record.snapshots.filter(({ name }) => name !== endOf(exam)))
+    for (const snapshot of open.record.snapshots.filter(({ name }) => name !== endSnapshotName(exam)))
       open = { ...open, record: await deleteSnapshot(open, snapshot, job) }
     const { homework = [], ...record } = open.record
     open = await withRecord(open, { ...record, snapshots: [...homework, ...record.snapshots] })

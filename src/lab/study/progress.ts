@@ -33,7 +33,7 @@ export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefine
   lab.needsExperiments ? lab.checks.filter(isBehaviour).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
 /** The progress in each lab of a course, from the journal. */
-export const progressOf = (
+export const computeProgress = (
   labs: readonly CourseLab[],
   journal: readonly JournalLine[]
 ): ReadonlyMap<string, LabProgress> => {

@@ -1,7 +1,7 @@
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { doneOf } from '../snapshots/snapshot-names.ts'
+import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalEvent } from '../store/journal.ts'
@@ -9,7 +9,7 @@ import { acquire } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readRecord } from '../store/record.ts'
 import { experimentsOwed } from './progress.ts'
-import { labOf, type Study } from './study.ts'
+import { requireCourseLab, type Study } from './study.ts'
 
 const eventOf = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
   event: 'checked',
@@ -26,7 +26,7 @@ export const noteChecked = (home: Home, report: CheckReport): Promise<void> =>
 
 /** Whether a lab still needs experiments after this result. */
 export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>
-  experimentsOwed(labOf(course, id), progress.get(id)).some(
+  experimentsOwed(requireCourseLab(course, id), progress.get(id)).some(
     (name) => !checks.some((check) => check.id === `${id}.${name}` && check.outcome === 'pass')
   )
 
@@ -68,7 +68,7 @@ export const noteResults = async (
 
 /** @returns whether the snapshot exists */
 const keepDone = async (open: OpenLab, id: string, command: string, job: Job): Promise<boolean> => {
-  const name = doneOf({ id })
+  const name = doneSnapshotName({ id })
   try {
     const lock = await acquire(open.home.lock, command)
     try {

@@ -11,7 +11,7 @@ import { withLongerLimits } from '../inspect/slow-machine.ts'
 import { appendJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { providePackages } from './packages.ts'
-import { taskOf } from './study.ts'
+import { requireTask } from './study.ts'
 
 /** Called before each task, which waits for it. */
 export type OnTask = (task: string) => unknown
@@ -63,7 +63,7 @@ export const runText = async (
 const scriptsFor = async (lab: CourseLab, task: string | undefined, route?: string): Promise<readonly TaskScript[]> => {
   const scripts = await solutionScripts(lab, route)
   if (task === undefined) return scripts
-  const { id } = taskOf(lab, task)
+  const { id } = requireTask(lab, task)
   return scripts.filter((script) => script.task === id)
 }
 

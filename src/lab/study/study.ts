@@ -3,7 +3,7 @@ import { courseInExam, examAsLab, examsOf, findExam } from '../../course/exam.ts
 import { loadCourse } from '../../course/loader.ts'
 import { judge, readAnswer } from '../../course/quiz.ts'
 import type { ScheduledExam, TaskDefinition } from '../../course/schema.ts'
-import { type Values, valuesOf } from '../../course/variables.ts'
+import { drawValues, type Values } from '../../course/variables.ts'
 import { isInDesk } from '../../desk.ts'
 import { callError, type QuorateError } from '../../errors.ts'
 import { nearest } from '../../text/nearest.ts'
@@ -15,7 +15,7 @@ import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
-import { type LabProgress, progressOf } from './progress.ts'
+import { computeProgress, type LabProgress } from './progress.ts'
 import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 
 /** A course with the values and progress of one learner. */
@@ -50,12 +50,12 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
     throw callError('exam-not-in-course', { exam: attempt.exam.slice(0, 80) })
   const course = exam === undefined ? whole : courseInExam(whole, exam)
   const valuesIn = (of: ScheduledExam | undefined): Values =>
-    valuesOf(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), of?.id)
+    drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), of?.id)
   const opened = journal.findLast((line) => line.event === 'opened' && course.labs.some(({ id }) => id === line.lab))
   const current = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0]
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
   const closed = exam === undefined ? closedLabs(course, Date.now()) : new Map<string, Closure>()
-  const progress = new Map(progressOf(course.labs, journal))
+  const progress = new Map(computeProgress(course.labs, journal))
   for (const [id, at] of progress) {
     if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })
     // Right answers are not told, so each answered question is done.
@@ -64,7 +64,7 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   for (const one of exam === undefined ? examsOf(course) : []) {
     const lab = examAsLab(course, one)
     const isSecret = one.withheld || Date.now() < Date.parse(one.closes)
-    for (const entry of progressOf([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one))))
+    for (const entry of computeProgress([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one))))
       progress.set(...entry)
   }
   return {
@@ -105,7 +105,7 @@ export const labToWorkOn = (study: Study, id: string): CourseLab => {
   if (exam !== undefined && !exam.labs.includes(id)) throw examRunning(exam)
   const error = closureError(study, id)
   if (error !== undefined) throw error
-  return labOf(study.course, id)
+  return requireCourseLab(study.course, id)
 }
 
 export const examRunning = ({ id, labs }: ScheduledExam): QuorateError =>
@@ -118,7 +118,7 @@ export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Prom
 }
 
 /** A task of a lab by its id. @throws call error `task-unknown`, which names the nearest */
-export const taskOf = (lab: CourseLab, id: string): TaskDefinition => {
+export const requireTask = (lab: CourseLab, id: string): TaskDefinition => {
   const found = lab.tasks.find((task) => task.id === id)
   if (found !== undefined) return found
   const known = lab.tasks.map((task) => task.id)
@@ -131,7 +131,7 @@ export const taskOf = (lab: CourseLab, id: string): TaskDefinition => {
 }
 
 /** A lab of the course by its id. @throws call error `lab-unknown`, which names the nearest */
-export const labOf = (course: Course, id: string): CourseLab => {
+export const requireCourseLab = (course: Course, id: string): CourseLab => {
   const found = course.labs.find((lab) => lab.id === id)
   if (found !== undefined) return found
   const known = course.labs.map((lab) => lab.id)

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import type { ProbeContext } from '../context.ts'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { script } from '../shell.ts'
-import { boundOf, boundWords, readSockets, socketsSection } from './sockets.ts'
+import { boundWords, classifyBinding, readSockets, socketsSection } from './sockets.ts'
 
 /** The result of an HTTP request. */
 const answerWords = ['ok', 'unavailable', 'other-status', 'not-http', 'silent', 'refused', 'unreachable'] as const
@@ -108,7 +108,7 @@ const readEndpoint =
     if (sockets.length === 0 && unit.name === undefined && !printed.sockets.output.includes(installed)) return 'absent'
     return {
       listening: sockets.length > 0,
-      bound: boundOf(
+      bound: classifyBinding(
         sockets.map(({ address }) => address),
         context
       ),
@@ -125,7 +125,7 @@ export const endpointAt = (endpoint: Endpoint) =>
 
 const readOwnUnit = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0) return undefined
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const property = (name: string) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1)
   // Earlier releases printed `unit NAME`.
   const name = /^(?:Id=|unit )(\S{1,100})$/m.exec(output)?.[1]

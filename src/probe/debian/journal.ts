@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 
 /** The end of a unit's journal, which also has errors from before a daemon opened its own log. */
 export const journalSection = (unit: string): ProbeSection => ({
@@ -8,7 +8,7 @@ export const journalSection = (unit: string): ProbeSection => ({
 
 /** The lines that a daemon has printed since its last start, if it has failed since. */
 export const readStartErrors = ({ output }: SectionOutput): string[] => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const since = lines.slice(lines.findLastIndex((line) => /^\S+ systemd\[1\]: Start(?:ed|ing) /.test(line)) + 1)
   if (!since.some((line) => line.includes('Failed with result'))) return []
   return since.flatMap((line) => /^\S+ (?!systemd\[)\S+: (.+)$/.exec(line)?.[1] ?? [])

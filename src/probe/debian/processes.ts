@@ -1,4 +1,4 @@
-import { linesLike, linesOf, type ProbeSection, type SectionOutput, sharedCommands } from '../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 import { quote, type Shell, script } from '../shell.ts'
 
 /** `USER_HZ`, the unit of times in `/proc`; the same on every Linux. */
@@ -40,7 +40,7 @@ export const readProcesses = ({ output, exitCode }: SectionOutput): readonly Pro
   if (exitCode !== 0) return undefined
   const blocks = output.split(/^process /m).slice(1)
   return blocks.flatMap((block) => {
-    const [line = '', ...words] = linesOf(block)
+    const [line = '', ...words] = splitLines(block)
     const stat = readStat(line)
     // A process that has ended in the meantime has no command line.
     return stat === undefined || stat.state === 'Z' ? [] : [{ ...stat, words: words.slice(1) }]
@@ -67,7 +67,7 @@ export const readStates = (
   wanted: RegExp
 ): readonly ProcessState[] | undefined => {
   if (exitCode !== 0) return undefined
-  return linesOf(output).flatMap((line) => {
+  return splitLines(output).flatMap((line) => {
     const [, name, state] = /^(\S{1,15}) +([A-Za-z])\S*$/.exec(line) ?? []
     return name === undefined || !wanted.test(name) || state === undefined || state === 'Z' ? [] : [{ name, state }]
   })

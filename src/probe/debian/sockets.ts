@@ -1,5 +1,5 @@
 import type { ProbeContext } from '../context.ts'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput, sharedCommands } from '../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 
 /** Where a daemon listens. Loopback in addition to the management address counts as `management`. */
 export const boundWords = ['management', 'loopback', 'everywhere', 'cluster', 'elsewhere', 'nothing'] as const
@@ -29,7 +29,7 @@ const maxSockets = 2000
 
 /** Undefined if one line cannot be parsed: it could be the important one. */
 export const readSockets = ({ output, exitCode }: SectionOutput): readonly Socket[] | undefined => {
-  const lines = linesOf(output).filter((line) => line.trim() !== '')
+  const lines = splitLines(output).filter((line) => line.trim() !== '')
   if (exitCode !== 0 || lines.length > maxSockets) return undefined
   const sockets = lines.map((line): Socket | undefined => {
     const { protocol, address, port, program } = socketLine.exec(line)?.groups ?? {}
@@ -50,7 +50,7 @@ export const isWildcard = (address: string): boolean => ['*', '0.0.0.0', '::', '
 const isLoopback = (address: string): boolean => /^(?:::ffff:)?127\./.test(address) || address === '::1'
 
 /** Sums up the addresses on which a daemon listens by the worst of them. */
-export const boundOf = (addresses: readonly string[], { node, topology }: ProbeContext): Bound => {
+export const classifyBinding = (addresses: readonly string[], { node, topology }: ProbeContext): Bound => {
   const { management, cluster } = topology.nodes[node]
   if (addresses.length === 0) return 'nothing'
   if (addresses.some(isWildcard)) return 'everywhere'

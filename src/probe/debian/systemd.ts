@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { readStat } from './processes.ts'
 
 /** The properties that every probe of a service reads. */
@@ -39,7 +39,7 @@ export interface Unit {
 
 /** Undefined if systemctl failed. */
 export const readUnit = ({ output, exitCode }: SectionOutput): Unit | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const now = readStat(lines.find((line) => line.startsWith('now '))?.slice(4) ?? '')
   const properties = new Map(
     lines.flatMap((line) => {

@@ -2,7 +2,7 @@ import type { NodeAddresses } from '../../topology.ts'
 import type { ProbeContext } from '../context.ts'
 import { readAddresses } from '../debian/addresses.ts'
 import { isStopped, readStat } from '../debian/processes.ts'
-import { linesOf, type SectionOutput } from '../probe.ts'
+import { type SectionOutput, splitLines } from '../probe.ts'
 import { inlineScript, quote } from '../shell.ts'
 import { forSystems, liveSystem, type SystemId, systemIds } from './systems.ts'
 
@@ -71,7 +71,7 @@ export const readMachine = (
   { node, topology }: ProbeContext,
   before?: Machine
 ): Machine | undefined => {
-  const lines = linesOf(section.output)
+  const lines = splitLines(section.output)
   const after = (word: string): string[] =>
     lines.flatMap((line) => (line.startsWith(`${word} `) ? [line.slice(word.length + 1)] : []))
   const [states] = after('states')

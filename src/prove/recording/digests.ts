@@ -13,7 +13,7 @@ import { noteCommands } from '../../drill/run/commands.ts'
 import { clientSettings } from '../../drill/run/recorder.ts'
 import { scriptOfStep } from '../../drill/run/steps.ts'
 import { recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
-import { type NamedSection, nameOfSection, probeOf, sectionsOf } from '../../probe/registry.ts'
+import { listSections, type NamedSection, nameOfSection, probeOf } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
 import type { Release } from '../../release.ts'
 import { nodeNames, type Topology } from '../../topology.ts'
@@ -107,7 +107,7 @@ export const digestOfSection = (section: NamedSection, topology: Topology): stri
   const known = sectionDigests.get(key)
   if (known !== undefined) return known
   const deciding = probeOf(section.probe).absentWithout ?? []
-  const sections = sectionsOf([section.probe]).filter(({ name }) => name === section.name || deciding.includes(name))
+  const sections = listSections([section.probe]).filter(({ name }) => name === section.name || deciding.includes(name))
   const made = digest(nodeNames.map((node) => buildScript(sections, { node, topology }, 'nonce', 1).text))
   sectionDigests.set(key, made)
   return made

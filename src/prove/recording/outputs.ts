@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
-import { nameOfSection, probeIds, sectionsOf } from '../../probe/registry.ts'
+import { listSections, nameOfSection, probeIds } from '../../probe/registry.ts'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
 import { digestOfSection } from './digests.ts'
 import type { AnyRecording, Output } from './format.ts'
@@ -30,7 +30,7 @@ export class Outputs {
   }
 
   forRecording(topology: Topology): Sections {
-    const entries = sectionsOf(probeIds).flatMap((section) => {
+    const entries = listSections(probeIds).flatMap((section) => {
       const name = nameOfSection(section)
       const nodes = nodeNames.flatMap((node) => (this.get(name, node) ? [[node, this.get(name, node)]] : []))
       if (nodes.length === 0) return []

@@ -5,7 +5,7 @@ import { type LabContext, requireRecord, withLab } from '../../lab/machines/sess
 import type { Study } from '../../lab/study/study.ts'
 import { nodeNames, topologyOf } from '../../topology.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
-import { type DrillProof, nameOfRehearsal, type Rehearsal, rehearsalsOf, rehearse } from '../prove-drills.ts'
+import { type DrillProof, nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../prove-drills.ts'
 import { digestsOfRehearsal } from './digests.ts'
 import { drillFolder, recordingsIn, removeRecording, writeRecording } from './files.ts'
 import type { RehearsalRecording } from './format.ts'
@@ -87,6 +87,6 @@ export const recordRehearsals = async (
 /** Removes the recordings of causes and repairs that the drill does not have. */
 export const removeDrillLeftovers = async (course: Course, drill: Drill): Promise<void> => {
   const folder = drillFolder(course, drill.id)
-  const known = rehearsalsOf(drill, 1, '').map(fileOfRehearsal)
+  const known = planRehearsals(drill, 1, '').map(fileOfRehearsal)
   for (const name of await recordingsIn(folder)) if (!known.includes(name)) await removeRecording(folder, name)
 }

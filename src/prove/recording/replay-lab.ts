@@ -3,7 +3,7 @@ import type { LabResult } from '../../check/outcome.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import type { ExperimentOptions } from '../../check/run.ts'
 import { type Course, type CourseLab, factChecksOf } from '../../course/course.ts'
-import { fill, type Values, valuesOf } from '../../course/variables.ts'
+import { drawValues, fill, type Values } from '../../course/variables.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import type { Release } from '../../release.ts'
@@ -20,7 +20,7 @@ import { answerFrom } from './outputs.ts'
 /** The values and addresses of the lab on which a recording was made. */
 export const settingOf = (course: Course, { seed, prefix }: AnyRecording, locale: Locale): Setting => {
   const topology = topologyOf(prefix)
-  return { course, topology, locale, values: valuesOf(course.file.variables, seed, topology) }
+  return { course, topology, locale, values: drawValues(course.file.variables, seed, topology) }
 }
 
 export interface Replayed extends Checked {

@@ -9,7 +9,7 @@ import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import { keysIn } from '../frame/keys.ts'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 
 export interface RoomAccess {
   look(): Promise<readonly RoomRow[]>
@@ -55,7 +55,7 @@ const useLab = ({ access, messages }: RoomProps, student: string | undefined, co
     const show = (shown: string): void => void (stop.signal.aborted || setText(shown))
     access
       .watch(student, stop.signal, show)
-      .catch((error) => show(wrapText(textOf(error, messages), columns).join('\n')))
+      .catch((error) => show(wrapText(formatError(error, messages), columns).join('\n')))
     return () => stop.abort()
   }, [access, messages, student, columns])
   return text
@@ -106,7 +106,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     if (keys.includes('return') && text.trim() !== '')
       access.say(text, to).then(
         () => setProblem(words.sent),
-        (error) => setProblem(textOf(error, messages))
+        (error) => setProblem(formatError(error, messages))
       )
   }
   useInput((input, key) => {
@@ -120,7 +120,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     else if (input === 'a') setDraft({ to: undefined, text: '' })
     else if (input === 'r' && row !== undefined) setDraft({ to: watched ?? row.student, text: '' })
     else if (keys.includes('h') && row !== undefined)
-      access.lowerHand(watched ?? row.student).catch((error) => setProblem(textOf(error, messages)))
+      access.lowerHand(watched ?? row.student).catch((error) => setProblem(formatError(error, messages)))
     else if (watched !== undefined) setScrolled(Math.max(0, Math.min(scrolled + step, lab.length - room - 1)))
     else if (keys.includes('return')) {
       setScrolled(0)

@@ -3,7 +3,7 @@ import { type LabRecord, readRecord } from '../../lab/store/record.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { horizontal } from '../frame/theme.ts'
 import { type Ui, useUi } from '../frame/ui.ts'
@@ -51,7 +51,7 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
   const shown = useMemo((): readonly string[] => {
     const words = language.messages.tui.home
     const quietly = (text: string): readonly string[] => wrapText(text, columns).map((row) => paint('quiet', row))
-    if (problem !== undefined) return quietly(textOf(problem, language.messages))
+    if (problem !== undefined) return quietly(formatError(problem, language.messages))
     if (record === undefined) return []
     if (record === 'none') return quietly(words.noMachines)
     const snapshots = paint('quiet', fit(snapshotRow(record, ui, columns), columns))

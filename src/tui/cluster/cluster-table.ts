@@ -146,7 +146,7 @@ const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): 
 }
 
 /** The rows of the table. Services that are not installed anywhere have none. */
-export const tableOf = (snapshot: LiveSnapshot, now: number, language: Language): readonly TableRow[] => {
+export const buildTable = (snapshot: LiveSnapshot, now: number, language: Language): readonly TableRow[] => {
   const { nodes } = snapshot
   const words = language.messages.live
   const known = nodeNames.flatMap((name) => {
@@ -190,7 +190,7 @@ export const tableOf = (snapshot: LiveSnapshot, now: number, language: Language)
 }
 
 /** The ids of the rows that an event is about. */
-export const rowsOf = ({ change }: LiveEvent): readonly string[] => {
+export const findEventRows = ({ change }: LiveEvent): readonly string[] => {
   switch (change.kind) {
     case 'answers':
     case 'power':

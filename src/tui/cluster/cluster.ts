@@ -8,7 +8,7 @@ import { stripControl } from '../../text/control.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Size } from '../frame/layout.ts'
 import { horizontal } from '../frame/theme.ts'
-import { rowsOf, type TableRow, tableOf } from './cluster-table.ts'
+import { buildTable, findEventRows, type TableRow } from './cluster-table.ts'
 
 /** How long a change stays marked, in milliseconds. */
 const freshFor = 5000
@@ -32,7 +32,7 @@ type Fresh = (row: string, name: NodeName) => boolean
 const freshIn = (events: readonly LiveEvent[], now: number): Fresh => {
   const places = events
     .filter(({ at }) => now - at < freshFor)
-    .flatMap((event) => rowsOf(event).map((row) => ({ row, nodes: event.nodes })))
+    .flatMap((event) => findEventRows(event).map((row) => ({ row, nodes: event.nodes })))
   return (row, name) => places.some((place) => place.row === row && place.nodes.includes(name))
 }
 
@@ -77,7 +77,7 @@ export const clusterRows = (
   const isFresh = freshIn(events, now)
   const spell: Spell = (name) => (columns >= namesFrom ? name : name.replace('controller', 'c'))
 
-  const table = tableOf(snapshot, now, language)
+  const table = buildTable(snapshot, now, language)
   const body = Math.max(0, rows - 1)
   const hasRule = rows >= 12
   const strip = Math.min(Math.max(1, events.length), Math.max(2, Math.floor(rows / 4)))

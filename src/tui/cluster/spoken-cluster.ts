@@ -5,7 +5,7 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import { nodeNames } from '../../topology.ts'
 import type { Size } from '../frame/layout.ts'
-import { type TableRow, tableOf } from './cluster-table.ts'
+import { buildTable, type TableRow } from './cluster-table.ts'
 
 /** A row of the table as a sentence, which mentions a common state of all controllers only once. */
 const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): string => {
@@ -27,7 +27,7 @@ export const spokenCluster = (
   language: Language
 ): readonly string[] => {
   const { live, tui } = language.messages
-  const table = tableOf(snapshot, snapshot.at, language)
+  const table = buildTable(snapshot, snapshot.at, language)
     .filter(({ cells }) => nodeNames.some((name) => cells[name].text !== ''))
     .map((row) => rowText(row, tui))
   const events = snapshot.events

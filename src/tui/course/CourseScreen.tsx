@@ -11,7 +11,7 @@ import { useScreen } from '../frame/useScreen.tsx'
 import { type LabState, type LabToOpen, labToOpen } from '../lab/lab-state.ts'
 import { labRows, spokenLabs } from './course-rows.ts'
 import { goOnRow } from './go-on.ts'
-import { totalOf } from './total.ts'
+import { sumPoints } from './total.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
@@ -77,7 +77,7 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least
   const upperSize = { columns, rows: hasState ? upper.length : rows }
-  const total = totalOf(study.course, study.progress, study.journal, study.briefing?.excused)
+  const total = sumPoints(study.course, study.progress, study.journal, study.briefing?.excused)
   return (
     <Frame
       scope="course"

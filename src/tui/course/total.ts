@@ -1,6 +1,6 @@
 import type { Course } from '../../course/course.ts'
 import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/exam.ts'
-import { countedRun, runsOf } from '../../drill/judge/runs.ts'
+import { countedRun, listRuns } from '../../drill/judge/runs.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 
@@ -10,13 +10,13 @@ interface Total {
 }
 
 /** The learner's points in the labs and drills that count for the grade, before the costs of hints and lateness. */
-export const totalOf = (
+export const sumPoints = (
   course: Course,
   progress: ReadonlyMap<string, LabProgress>,
   journal: readonly JournalLine[],
   excused: readonly string[] = []
 ): Total => {
-  const [runs, ofDrill] = [runsOf(journal), pointsOfDrill(course)]
+  const [runs, ofDrill] = [listRuns(journal), pointsOfDrill(course)]
   const all: readonly Total[] = [
     ...gradedLabs(course)
       .filter(({ id }) => !excused.includes(id))

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { type ReactElement, useMemo, useState, useSyncExternalStore } from 'react'
 import { fill } from '../../course/variables.ts'
 import type { DrillAnswer } from '../../drill/judge/log.ts'
-import { endOf } from '../../drill/judge/outage.ts'
+import { findLastEnd } from '../../drill/judge/outage.ts'
 import type { DrillRecording } from '../../drill/judge/recording.ts'
 import { type LiveDrill, noteAnswer } from '../../drill/run/live.ts'
 import { answerRows, paragraph } from '../../drill/text/review.ts'
@@ -157,7 +157,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const line =
     progress === undefined || lineRows === 0
       ? []
-      : latestRows(progress.timeline, endOf(progress.timeline), { columns, paint, messages }, lineRows)
+      : latestRows(progress.timeline, findLastEnd(progress.timeline), { columns, paint, messages }, lineRows)
   const area = { x: 0, y: headRows + lineRows + top.length + textRows, columns, rows: below - textRows }
   return (
     <Frame

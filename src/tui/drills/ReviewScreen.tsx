@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
 import { type DrillRecording, maxNotesLength } from '../../drill/judge/recording.ts'
 import { saveNotes } from '../../drill/run/recordings.ts'
-import { paragraph, type Review, reviewOf, reviewRows } from '../../drill/text/review.ts'
+import { buildReview, paragraph, type Review, reviewRows } from '../../drill/text/review.ts'
 import { cut, widthOf } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -60,7 +60,7 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
   const [scroll, setScroll] = useState(0)
   const [isWriting, setWriting] = useState(false)
   useEffect(() => {
-    reviewOf(recording, drills, study, locale).then(setReview, sayProblem)
+    buildReview(recording, drills, study, locale).then(setReview, sayProblem)
   }, [recording, drills, study, locale, sayProblem])
   const rows = useMemo(() => {
     const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint, highlight }

@@ -159,7 +159,7 @@ export const bindingsShown = (
   )
 
 /** The command of a key in a scope. */
-export const commandOf = (scope: KeyScope, key: string): { command: UiCommand; argument: number } | undefined => {
+export const findCommand = (scope: KeyScope, key: string): { command: UiCommand; argument: number } | undefined => {
   const found = bindings.find(({ keys, scopes }) => scopes.includes(scope) && Object.hasOwn(keys, key))
   const argument = found?.keys[key]
   return found === undefined || argument === undefined ? undefined : { command: found.command, argument }
@@ -249,7 +249,7 @@ const sequences: Readonly<Record<string, string>> = {
 }
 
 /** The bytes that a terminal sends for keys: the reverse of `keysIn`. */
-export const bytesOf = (keys: readonly string[]): Buffer =>
+export const encodeKeys = (keys: readonly string[]): Buffer =>
   Buffer.from(
     keys
       .map((key) => {

@@ -12,7 +12,7 @@ export interface Notice {
 }
 
 /** An error in one paragraph: what happened, why, and what to do, by a key where there is one for it. */
-export const textOf = (error: unknown, messages: Messages): string => {
+export const formatError = (error: unknown, messages: Messages): string => {
   if (!(error instanceof QuorateError)) return oneLine(messageOf(error), 300)
   const { message, fix: command } = error.render(messages)
   const keys: Readonly<Partial<Record<ErrorCode, string>>> = messages.tui.fixes

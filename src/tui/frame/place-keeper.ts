@@ -11,7 +11,7 @@ export interface PlaceKeeper {
   close(): Promise<void>
 }
 
-export const keeperOf = (home: Home): PlaceKeeper => {
+export const createKeeper = (home: Home): PlaceKeeper => {
   let waiting: Places | undefined
   let timer: NodeJS.Timeout | undefined
   const write = async (): Promise<void> => {

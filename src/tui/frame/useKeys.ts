@@ -1,6 +1,6 @@
 import { useInput, usePaste } from 'ink'
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
-import { bytesOf, type CommandHandlers, commandOf, type KeyScope, keysIn } from './keys.ts'
+import { type CommandHandlers, encodeKeys, findCommand, type KeyScope, keysIn } from './keys.ts'
 import { type KeyTarget, type UiServices, useUi } from './ui.ts'
 
 const ignore = (): void => undefined
@@ -26,7 +26,7 @@ export const useKeys = (
   useLayoutEffect(() => onApplied.current?.(), [count])
   const handleAll = async (): Promise<void> => {
     for (let key = waiting.current[0]; key !== undefined; key = waiting.current[0]) {
-      if (keyboard.pass(bytesOf(waiting.current))) {
+      if (keyboard.pass(encodeKeys(waiting.current))) {
         waiting.current = []
         return
       }
@@ -75,7 +75,7 @@ export const useCommands = (
   useEveryKey(
     commands &&
       ((key) => {
-        const found = takeFirst(key) ? undefined : commandOf(scope, key)
+        const found = takeFirst(key) ? undefined : findCommand(scope, key)
         if (found === undefined) return
         const handler = commands[found.command] ?? target.current.shared[found.command]
         handler?.(found.argument)

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { commandOf, type UiCommand } from './keys.ts'
+import { findCommand, type UiCommand } from './keys.ts'
 import { useUi } from './ui.ts'
 import { useEveryKey } from './useKeys.ts'
 
@@ -11,7 +11,7 @@ export const useOverlayScroll = (length: number, room: number): { readonly first
   const first = Math.min(scrolled, last)
   const steps: Readonly<Partial<Record<UiCommand, number>>> = { move: 1, page: room - 1, edge: last }
   useEveryKey((key) => {
-    const found = commandOf('lab', key)
+    const found = findCommand('lab', key)
     const step = found && steps[found.command]
     if (last === 0 || found === undefined || step === undefined) setOverlay(undefined)
     else setScrolled(Math.max(0, Math.min(first + found.argument * step, last)))

@@ -44,7 +44,7 @@ export interface Known {
 }
 
 /** All checks of a lab by task, in the order of the lesson. */
-export const groupsOf = (
+export const groupChecks = (
   lab: CourseLab,
   results: readonly CheckResult[],
   locale: Locale,
@@ -114,7 +114,7 @@ export const outcomeOf = ({ entries, questions }: Group): Outcome | undefined =>
 }
 
 /** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
-export const countOf = (groups: readonly Group[]): string => {
+export const formatCount = (groups: readonly Group[]): string => {
   const counts = groups.map(({ entries, questions }) => {
     const right = entries.filter(({ outcome }) => outcome === 'pass').length
     return questions ?? { right, of: entries.length }
@@ -137,7 +137,7 @@ export interface ListPlace extends Size {
 const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
   const outcome = outcomeOf(group)
   const { sign, tone } = group.isInHand && outcome !== 'pass' ? inHandIcon : iconOf(outcome)
-  const count = countOf([group])
+  const count = formatCount([group])
   const title = paint('strong', fitExactly(group.title, columns - widthOf(count) - 3))
   return `${paint(tone, sign)} ${group.isInHand ? paint('accent', title) : title} ${paint('quiet', count)}`
 }
@@ -206,7 +206,12 @@ export const spokenChecks = (
   const chosenEntry = entriesOf(groups)[chosen]
   const items = groups.flatMap((group) => [
     {
-      text: list([task(group.title), ...(group.isInHand ? [inHand] : []), countOf([group]), wordOf(outcomeOf(group))]),
+      text: list([
+        task(group.title),
+        ...(group.isInHand ? [inHand] : []),
+        formatCount([group]),
+        wordOf(outcomeOf(group))
+      ]),
       isChosen: false
     },
     ...group.entries.map((entry) => ({

@@ -3,7 +3,7 @@ import { fill } from '../../course/variables.ts'
 import { stepText } from '../../engine/amounts.ts'
 import type { ProgressStep } from '../../job.ts'
 import { experimentsOwed } from '../../lab/study/progress.ts'
-import { type Notice, textOf } from '../frame/notice.ts'
+import { formatError, type Notice } from '../frame/notice.ts'
 import type { Ui } from '../frame/ui.ts'
 import { isComplete } from './end-page.ts'
 import type { RunningExperiment } from './experiment.ts'
@@ -20,9 +20,9 @@ export const labNotice = (data: LabData, step: ProgressStep | undefined, ui: Tex
   const { messages } = ui.language
   const words = messages.tui.lab
   if (experiments.running !== undefined) return experimentNotice(experiments.running, ui)
-  if (lesson.kind === 'problem') return { text: textOf(lesson.error, messages), tone: 'bad' }
+  if (lesson.kind === 'problem') return { text: formatError(lesson.error, messages), tone: 'bad' }
   if (step !== undefined) return { text: `${messages.engine.steps[step]}…`, tone: 'quiet' }
-  if (checks.problem !== undefined) return { text: textOf(checks.problem, messages), tone: 'warning' }
+  if (checks.problem !== undefined) return { text: formatError(checks.problem, messages), tone: 'warning' }
   if (lesson.kind === 'loading') return { text: messages.tui.loading, tone: 'quiet' }
   if (isOfQuestions(lab)) return questionsNotice(data, ui)
   if (checks.packages !== undefined && !checks.isKeeping) {

@@ -132,7 +132,7 @@ const stacked = (
 }
 
 /** The area of every pane that shows. */
-export const areasOf = (layout: LabLayout): readonly PaneArea[] =>
+export const layOutPanes = (layout: LabLayout): readonly PaneArea[] =>
   layout.kind === 'tabs' ? [layout.area] : layout.columns.flat()
 
 /** The pane that a cell of the window belongs to, its head included. */

@@ -5,7 +5,7 @@ import { windowStart } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { ShellPane } from '../shell/ShellPane.tsx'
-import { countOf, listRows, spokenChecks } from './checklist.ts'
+import { formatCount, listRows, spokenChecks } from './checklist.ts'
 import type { Pane, PaneArea } from './pane-layout.ts'
 import type { LabModel } from './useLabModel.ts'
 
@@ -47,7 +47,7 @@ const TasksPane = ({ area, model: { groups, state } }: PaneProps): ReactElement 
 /** The panes of a lab's screen. Their columns are in `pane-layout.ts`, and their titles in the catalogues (`tui.panes`). */
 export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
   lesson: { Component: LessonPane, aside: lessonPosition },
-  tasks: { Component: TasksPane, aside: ({ groups }) => countOf(groups) },
+  tasks: { Component: TasksPane, aside: ({ groups }) => formatCount(groups) },
   cluster: { Component: ({ area, model }) => <ClusterPane snapshot={model.live} size={area} /> },
   shell: {
     Component: ({ area, model: { opened, node, state } }) => (

@@ -6,12 +6,12 @@ import type { PlacedCode } from '../../markdown/render.ts'
 import type { NodeName } from '../../topology.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
-import { type Entry, entriesOf, type Group, groupsOf } from './checklist.ts'
+import { type Entry, entriesOf, type Group, groupChecks } from './checklist.ts'
 import { checkRows, hintRows, markdownPage } from './details.ts'
 import { endRows } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
 import { renderWithCode, withChosenCode } from './lesson-code.ts'
-import { areasOf, type LabLayout, labLayout, type PaneArea } from './pane-layout.ts'
+import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
 import type { CheckState } from './useChecks.ts'
 import type { Experiments } from './useExperiments.ts'
 import type { LoadedLesson } from './useLesson.ts'
@@ -67,7 +67,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const layoutWith = (hasShell: boolean, panes = state.panes): LabLayout =>
     labLayout(size, noticeRows, panes, { isLinear: paint.spoken, hasShell })
   const layout = layoutWith(Object.keys(opened).length > 0)
-  const lessonArea = (of: LabLayout) => areasOf(of).find(({ pane }) => pane === 'lesson')
+  const lessonArea = (of: LabLayout) => layOutPanes(of).find(({ pane }) => pane === 'lesson')
   const { columns, rows: height } = lessonArea(layout) ?? size
 
   const page = useMemo(() => markdownPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
@@ -77,7 +77,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const task = lab.tasks.find(({ id }) => id === section?.task)
   const groups = useMemo(
     () =>
-      groupsOf(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
+      groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
         ...(progress === undefined ? {} : { understood: progress.understood, passedAt: progress.passedAt }),
         task: task?.id
       }),
@@ -125,7 +125,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   return {
     ...data,
     layout,
-    areas: areasOf(layout),
+    areas: layOutPanes(layout),
     groups,
     entries: entriesOf(groups),
     next,

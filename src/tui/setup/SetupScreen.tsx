@@ -8,7 +8,7 @@ import { fit } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { Size } from '../frame/layout.ts'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { type SetupMode, useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
@@ -111,7 +111,7 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
     return page([paint('quiet', fit(words.looking(seconds), room.columns))], words.keys.looking)
   }
   if (state.kind === 'failed') {
-    const why = wrapText(textOf(state.error, messages), room.columns).map((row) => paint('bad', row))
+    const why = wrapText(formatError(state.error, messages), room.columns).map((row) => paint('bad', row))
     return page(why, words.keys.failed)
   }
   const position = limit > 0 ? messages.tui.lab.position(top + 1, top + room.rows, rows.length) : ''

@@ -6,7 +6,7 @@ import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Size } from '../frame/layout.ts'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { heavyHorizontal } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
@@ -133,7 +133,7 @@ const sentenceOf = (state: ShellState, node: NodeName, messages: Messages): stri
     case 'ended':
       return words.ended(state.exitCode)
     case 'failed':
-      return words.failed(textOf(state.error, messages))
+      return words.failed(formatError(state.error, messages))
   }
 }
 

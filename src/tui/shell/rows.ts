@@ -1,5 +1,5 @@
 import type { IBuffer, IBufferCell, IBufferLine } from '@xterm/headless'
-import { cellsOf } from '../../terminal/cells.ts'
+import { splitCells } from '../../terminal/cells.ts'
 import { asciiInPlace } from '../../terminal/paint.ts'
 import type { Capabilities, ColorDepth } from '../frame/capabilities.ts'
 import { type Color, colorCode } from './colors.ts'
@@ -26,7 +26,7 @@ const shownIn = (characters: string, width: number): string => {
   if (characters === '') return blanks
   if (characters.length === 1 && printableAscii.test(characters)) return width === 1 ? characters : blanks
   const text = characters.replace(unsure, '').replace(flagLetters, letterOf)
-  const [cell, ...others] = cellsOf(text)
+  const [cell, ...others] = splitCells(text)
   return cell?.width === width && others.length === 0 ? text : blanks
 }
 
@@ -75,7 +75,7 @@ const keepApart = (glyphs: readonly Glyph[]): void => {
   let before = ''
   for (const glyph of glyphs) {
     const pair = before + glyph.text
-    if (!printableAscii.test(pair) && glyph.text.trim() !== '' && before !== '' && cellsOf(pair).length < 2) {
+    if (!printableAscii.test(pair) && glyph.text.trim() !== '' && before !== '' && splitCells(pair).length < 2) {
       glyph.text = ' '.repeat(glyph.width)
     }
     before = glyph.text.trim() === '' ? '' : glyph.text

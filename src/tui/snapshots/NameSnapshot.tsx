@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
@@ -44,7 +44,7 @@ export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
     y: nameRow + (paint.spoken ? 1 : 2)
   })
   const { columns } = size
-  const why = problem === undefined ? [] : wrapText(textOf(problem, messages), columns)
+  const why = problem === undefined ? [] : wrapText(formatError(problem, messages), columns)
   const rows = [
     paint('strong', fit(words.saving, columns)),
     '',

@@ -3,7 +3,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { windowStart } from '../frame/layout.ts'
-import { type Notice, noticeRows, textOf } from '../frame/notice.ts'
+import { formatError, type Notice, noticeRows } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
@@ -53,7 +53,7 @@ export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListP
 /** The notice of the UI; else what is wrong with the snapshots, or that they are being read. */
 const noticeOf = (said: string | undefined, loaded: LoadedTimeline, messages: Messages): Notice => {
   if (said !== undefined) return { text: said, tone: 'accent' }
-  if (loaded.kind === 'problem') return { text: textOf(loaded.error, messages), tone: 'bad' }
+  if (loaded.kind === 'problem') return { text: formatError(loaded.error, messages), tone: 'bad' }
   if (loaded.kind === 'loading') return { text: messages.tui.loading, tone: 'quiet' }
   const { unfinished } = loaded
   return { text: unfinished === undefined ? '' : messages.cli.status.pending(unfinished), tone: 'warning' }

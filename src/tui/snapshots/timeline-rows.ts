@@ -36,7 +36,7 @@ const units = [
 ] as const satisfies readonly (readonly [Intl.RelativeTimeFormatUnit, number])[]
 
 /** The time since then in words, in its largest whole unit. */
-export const agoOf = (at: string, now: number, locale: string): string => {
+export const formatAge = (at: string, now: number, locale: string): string => {
   const seconds = Math.max(0, Math.floor((now - Date.parse(at)) / 1000))
   const [unit, length] = units.find(([, size]) => seconds >= size) ?? (['second', 1] as const)
   return new Intl.RelativeTimeFormat(locale).format(-Math.floor(seconds / length), unit)
@@ -68,7 +68,9 @@ const timeOf = (at: string, locale: string): string =>
 const presentOf = ({ now }: Timeline, setting: TimelineSetting): string => {
   const { locale, messages } = setting.language
   const words = messages.tui.snapshots.now
-  return now === undefined ? words.unknown : words[now.how]({ name: now.from, ago: agoOf(now.at, setting.now, locale) })
+  return now === undefined
+    ? words.unknown
+    : words[now.how]({ name: now.from, ago: formatAge(now.at, setting.now, locale) })
 }
 
 /** The timeline for screen readers. */
@@ -115,7 +117,7 @@ export const milestoneRows = (milestone: Milestone, setting: TimelineSetting): r
   const about = [
     roleOf(milestone, setting),
     timeOf(createdAt, language.locale),
-    agoOf(createdAt, setting.now, language.locale)
+    formatAge(createdAt, setting.now, language.locale)
   ].join(' · ')
   return [
     ...wrapText(name, columns).map((row) => paint('strong', row)),

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
 import { environmentError } from '../../errors.ts'
-import { type Timeline, timelineOf } from '../../lab/snapshots/timeline.ts'
+import { buildTimeline, type Timeline } from '../../lab/snapshots/timeline.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import type { Pending } from '../../lab/store/pending.ts'
@@ -23,7 +23,7 @@ export type LoadedTimeline =
 const readTimeline = async (home: Home): Promise<LoadedTimeline> => {
   const [record, journal, unfinished] = await Promise.all([readRecord(home), readJournal(home), readUnfinished(home)])
   if (record === undefined) throw environmentError('lab-absent', {})
-  return { kind: 'timeline', timeline: timelineOf(record, journal), record, unfinished }
+  return { kind: 'timeline', timeline: buildTimeline(record, journal), record, unfinished }
 }
 
 /** Reads the snapshots of the lab. The returned function reads them again. */

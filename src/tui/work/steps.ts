@@ -1,6 +1,6 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { ProgressEvent, ProgressStep } from '../../job.ts'
-import { barOf } from '../../terminal/bar.ts'
+import { drawBar } from '../../terminal/bar.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -68,7 +68,7 @@ export const stepRows = (
     }
     const icon = !isLast ? outcomeIcons.pass : outcome === 'running' ? running : outcomeIcons.fail
     const seconds = secondsOf(seen, now)
-    const bar = isLast && seen.done !== undefined ? ` ${barOf(seen.done, paint)}` : ''
+    const bar = isLast && seen.done !== undefined ? ` ${drawBar(seen.done, paint)}` : ''
     const words = fit(messages.engine.steps[seen.step], columns - 2 - widthOf(seconds))
     const text = isLast ? words : paint('quiet', words)
     const row = `${paint(icon.tone, icon.sign)} ${text}${bar}${paint('quiet', seconds)}`

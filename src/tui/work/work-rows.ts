@@ -4,7 +4,7 @@ import { fit } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
-import { textOf } from '../frame/notice.ts'
+import { formatError } from '../frame/notice.ts'
 import { stepRows } from './steps.ts'
 import type { StartedWork } from './useWork.ts'
 
@@ -20,7 +20,7 @@ const remarkRows = (
   const quietly = (text: string): readonly string[] => wrapText(text, columns).map((row) => paint('quiet', row))
   if (work.kind === 'failed') {
     const isInterrupted = work.error instanceof Interrupted
-    const text = isInterrupted ? messages.cli.interrupted : textOf(work.error, messages)
+    const text = isInterrupted ? messages.cli.interrupted : formatError(work.error, messages)
     return ['', ...wrapText(text, columns).map((row) => paint(isInterrupted ? 'warning' : 'bad', row))]
   }
   const last = work.steps.at(-1)

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { labToResume } from '../../../src/class/acts.ts'
 import { hear, nothingHeard, type RoomRow } from '../../../src/class/room/room.ts'
 import { byUrgency, roomLines } from '../../../src/class/room/rows.ts'
-import { standingOf } from '../../../src/class/room/standing.ts'
+import { summarizeLearner } from '../../../src/class/room/standing.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
@@ -30,7 +30,7 @@ describe('the standing of a learner', () => {
       line(5, { event: 'hint', lab: 'rabbitmq', task: 'cookie', rung: 2 }),
       checked(6, { running: 'pass', 'same-cookie': 'fail', 'node-name': 'fail' })
     ]
-    expect(standingOf(course, journal)).toEqual({
+    expect(summarizeLearner(course, journal)).toEqual({
       lab: 'rabbitmq',
       isPassed: false,
       task: 'cookie',
@@ -42,7 +42,7 @@ describe('the standing of a learner', () => {
 
   it('has no name that the course does not have', () => {
     const journal = [opened, checked(1, { '\u001b[2J': 'fail' }), line(2, { event: 'opened', lab: '\u001b[2J' })]
-    expect(JSON.stringify(standingOf(course, journal))).not.toContain('2J')
+    expect(JSON.stringify(summarizeLearner(course, journal))).not.toContain('2J')
   })
 })
 
@@ -69,7 +69,7 @@ describe('the answer of a desk', () => {
     fc.assert(
       fc.property(
         answers,
-        (answer) => void expect(standingOf(course, hear(nothingHeard, answer).journal).hints).toBe(0)
+        (answer) => void expect(summarizeLearner(course, hear(nothingHeard, answer).journal).hints).toBe(0)
       ),
       { seed: 24 }
     )

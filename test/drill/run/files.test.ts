@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { digestOf } from '../../../src/drill/judge/recording.ts'
+import { hashRecording } from '../../../src/drill/judge/recording.ts'
 import { noteAnswer } from '../../../src/drill/run/live.ts'
 import { followLog } from '../../../src/drill/run/log-file.ts'
 import {
@@ -49,6 +49,6 @@ describe('the recordings of a learner', () => {
     await saveNotes(home, recording, ` ${'x'.repeat(5000)}`)
     const noted = await findRecording(home, recording.drill, isOfDrill)
     expect(noted.notes).toBe('x'.repeat(2000))
-    expect(digestOf(noted)).toBe(digestOf(recording))
+    expect(hashRecording(noted)).toBe(hashRecording(recording))
   })
 })

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import { stateOf } from '../../../src/engine/lxd/instance.ts'
+import { parseInstanceState } from '../../../src/engine/lxd/instance.ts'
 
 describe('a controller', () => {
   it('is off only if the engine says that it is stopped', () => {
-    expect(stateOf('Stopped')).toBe('stopped')
+    expect(parseInstanceState('Stopped')).toBe('stopped')
   })
 
   it.each(['Running', 'Ready', 'Starting', 'Stopping', 'Aborting', 'Thawed'])(
     'runs if the engine says «%s»',
     (word) => {
-      expect(stateOf(word)).toBe('running')
+      expect(parseInstanceState(word)).toBe('running')
     }
   )
 
   it.each(['Frozen', 'Freezing'])('is frozen if the engine says «%s»', (word) => {
-    expect(stateOf(word)).toBe('frozen')
+    expect(parseInstanceState(word)).toBe('frozen')
   })
 
   it.each(['Error', 'Pending', 'a word of a later version', ''])('may run if the engine says «%s»', (word) => {
-    expect(stateOf(word)).toBe('unknown')
+    expect(parseInstanceState(word)).toBe('unknown')
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { genericMachines, stateOf } from '../../../src/engine/vagrant/generic-provider.ts'
+import { genericMachines, parseMachineState } from '../../../src/engine/vagrant/generic-provider.ts'
 import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
@@ -21,7 +21,7 @@ describe('machines on any provider', () => {
     expect(await of.state('controller1')).toBe('stopped')
     expect(await of.state('controller2')).toBe('running')
     expect(await of.state('controller3')).toBe('absent')
-    expect(['running', 'saved', 'poweroff', 'aborted', 'not_created'].map(stateOf)).toEqual([
+    expect(['running', 'saved', 'poweroff', 'aborted', 'not_created'].map(parseMachineState)).toEqual([
       'running',
       'frozen',
       'stopped',
@@ -33,7 +33,7 @@ describe('machines on any provider', () => {
   it.each(['saving', 'restoring', 'stopping', 'gurumeditation', 'inaccessible', 'a word of a later version'])(
     'are not taken to be off while VirtualBox says «%s»',
     (word) => {
-      expect(['stopped', 'absent']).not.toContain(stateOf(word))
+      expect(['stopped', 'absent']).not.toContain(parseMachineState(word))
     }
   )
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { libvirtMachines, removeBoxCopies, stateOf } from '../../../src/engine/vagrant/libvirt.ts'
+import { libvirtMachines, parseDomainState, removeBoxCopies } from '../../../src/engine/vagrant/libvirt.ts'
 import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
@@ -58,14 +58,18 @@ describe('the state of a machine on libvirt', () => {
   })
 
   it('is the one that virsh names, and off after a crash', () => {
-    expect(['running\n', 'paused', 'in shutdown', 'shut off', 'crashed'].map(stateOf)).toEqual([
+    expect(['running\n', 'paused', 'in shutdown', 'shut off', 'crashed'].map(parseDomainState)).toEqual([
       'running',
       'frozen',
       'running',
       'stopped',
       'stopped'
     ])
-    expect(['idle', 'no state', 'a word of a later version'].map(stateOf)).toEqual(['running', 'unknown', 'unknown'])
+    expect(['idle', 'no state', 'a word of a later version'].map(parseDomainState)).toEqual([
+      'running',
+      'unknown',
+      'unknown'
+    ])
   })
 
   it('is an error if libvirt does not answer', async () => {

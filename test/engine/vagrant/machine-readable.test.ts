@@ -5,7 +5,7 @@ import {
   errorIn,
   parseMessage,
   parseMessages,
-  valuesOf
+  selectValues
 } from '../../../src/engine/vagrant/machine-readable.ts'
 import { recorded } from './recorded.ts'
 
@@ -41,12 +41,12 @@ describe('parseMessage', () => {
 describe('the output of Vagrant', () => {
   it('names the state of each machine', () => {
     const { stdout } = recorded('status')
-    expect([...valuesOf(parseMessages(stdout), 'state')]).toEqual([
+    expect([...selectValues(parseMessages(stdout), 'state')]).toEqual([
       ['controller1', 'shutoff'],
       ['controller2', 'running'],
       ['controller3', 'not_created']
     ])
-    expect(valuesOf(parseMessages(stdout), 'provider-name').get('controller1')).toBe('libvirt')
+    expect(selectValues(parseMessages(stdout), 'provider-name').get('controller1')).toBe('libvirt')
   })
 
   it('names boxes with their providers and versions', () => {

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { failureIn, failureOf } from '../../../src/engine/vagrant/failure.ts'
+import { explainFailure, failureIn } from '../../../src/engine/vagrant/failure.ts'
 import type { VagrantMessage } from '../../../src/engine/vagrant/machine-readable.ts'
 import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
 import { type ErrorCode, QuorateError } from '../../../src/errors.ts'
@@ -135,6 +135,6 @@ describe('a documented message of a provider', () => {
   ]
   for (const [code, type, text] of documented) {
     it(`is ${code}: ${text.slice(0, 60).replaceAll('\n', ' ')}`, () =>
-      expect(failureOf({ type, text }).code).toBe(code))
+      expect(explainFailure({ type, text }).code).toBe(code))
   }
 })

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compare } from '../../../src/grade/compare.ts'
-import { gradebookOf } from '../../../src/grade/gradebook.ts'
+import { buildGradebook } from '../../../src/grade/gradebook.ts'
 import { gradedParts } from '../../../src/grade/parts.ts'
 import { classPage } from '../../../src/grade/report/class-page.ts'
-import { documentOf } from '../../../src/grade/report/document.ts'
-import { htmlOf } from '../../../src/grade/report/html.ts'
+import { buildDocument } from '../../../src/grade/report/document.ts'
+import { toHtml } from '../../../src/grade/report/html.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { honest, ownGradingContext, regraded } from '../handed-in.ts'
 import { browserProgram, lookAt } from './browser.ts'
@@ -26,11 +26,11 @@ beforeAll(async () => {
   const at = '2026-03-02T10:00:00Z'
   const graded = { file: `${evil}.quorate`, kind: 'graded', regraded: { ...one, student: evil } } as const
   const parts = gradedParts(course, { locale: 'en', messages: en })
-  const gradebook = gradebookOf(compare([graded]), [{ student: evil, name: evil }], { parts, adjustments: [] })
+  const gradebook = buildGradebook(compare([graded]), [{ student: evil, name: evil }], { parts, adjustments: [] })
   const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
   const { grade, report, values } = one
-  const document = documentOf({ grade, report, course, values, locale: 'en', student: evil, at })
+  const document = buildDocument({ grade, report, course, values, locale: 'en', student: evil, at })
   const labs = document.labs.map((lab) => ({
     ...lab,
     items: lab.items.map((item) => ({
@@ -41,7 +41,7 @@ beforeAll(async () => {
       evidence: [{ node: 'controller1', command: evil, excerpt: `${evil}\n${'x'.repeat(400)}` } as const]
     }))
   }))
-  await writeFile(join(folder, 'grade.html'), htmlOf({ ...document, labs }, en, 'en'))
+  await writeFile(join(folder, 'grade.html'), toHtml({ ...document, labs }, en, 'en'))
 })
 afterAll(() => rm(folder, { recursive: true }))
 

@@ -2,9 +2,9 @@ import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { describe, expect, it } from 'vitest'
-import { documentOf, type GradeDocument, type GradedItem } from '../../../src/grade/report/document.ts'
+import { buildDocument, type GradeDocument, type GradedItem } from '../../../src/grade/report/document.ts'
 import { type Format, formatFor, formats, writeGrade } from '../../../src/grade/report/format.ts'
-import { gradeOf } from '../../../src/grade/score.ts'
+import { computeGrade } from '../../../src/grade/score.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { checkedLine, lab, line, reportWith, values } from '../lab.ts'
@@ -19,9 +19,9 @@ const documentFor = (locale: 'en' | 'zh-CN' = 'en'): GradeDocument => {
     line(2, { event: 'answered', lab: 'ring', question: 'votes', answer: '5', right: true })
   ]
   const file = { id: 'course', title: { en: 'A course', 'zh-CN': '一门课' }, labs: ['ring'], variables: {} }
-  const grade = gradeOf({ labs: [lab], grading: { hintCost: 10 }, values, journal, report, at })
+  const grade = computeGrade({ labs: [lab], grading: { hintCost: 10 }, values, journal, report, at })
   const course = { folder: '/nowhere', file, labs: [lab], diagnoses: [] }
-  return documentOf({ grade, report, course, values, locale, student: 's-1', at })
+  return buildDocument({ grade, report, course, values, locale, student: 's-1', at })
 }
 
 /** The document with one text wherever somebody else's text may come in. */

@@ -16,7 +16,7 @@ import {
 } from '../../../src/lab/host-services/host-services.ts'
 import { servicePaths } from '../../../src/lab/host-services/paths.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import { holderOf } from '../../../src/lab/store/lock.ts'
+import { findHolder } from '../../../src/lab/store/lock.ts'
 import { newRecord, removeRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { rootFolder } from '../../../src/root.ts'
 import { hostPorts } from '../../../src/topology.ts'
@@ -57,7 +57,7 @@ const begin = async (): Promise<void> => {
 }
 
 const patiently = { timeout: 30_000, interval: 50 }
-const holder = () => holderOf(servicePaths(home).lock)
+const holder = () => findHolder(servicePaths(home).lock)
 const pidOf = async (): Promise<number | undefined> => (await holder())?.pid
 const untilRunning = () =>
   expect.poll(() => readHostServices(home), patiently).toEqual({ time: 'running', bmc: 'running', pager: 'running' })

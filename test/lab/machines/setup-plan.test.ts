@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
 import { engines } from '../../../src/engine/engines.ts'
-import { nextStep, planOf, type Survey } from '../../../src/lab/machines/setup-plan.ts'
+import { nextStep, planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
 
 const finding = (
   id: DoctorFindingId,
@@ -30,24 +30,24 @@ const allThere = [
   finding('lxd.image', 'ok')
 ]
 
-const survey = (findings: readonly DoctorFinding[], lab: Parameters<typeof planOf>[2]): Survey => ({
+const survey = (findings: readonly DoctorFinding[], lab: Parameters<typeof planSetup>[2]): Survey => ({
   engine: 'lxd',
   findings,
-  plan: planOf('lxd', findings, lab)
+  plan: planSetup('lxd', findings, lab)
 })
-const kinds = (findings: readonly DoctorFinding[], lab: Parameters<typeof planOf>[2]): string[] =>
-  planOf('lxd', findings, lab).map(({ kind }) => kind)
+const kinds = (findings: readonly DoctorFinding[], lab: Parameters<typeof planSetup>[2]): string[] =>
+  planSetup('lxd', findings, lab).map(({ kind }) => kind)
 
 describe('the plan of a setup', () => {
   it('has all steps on an empty machine, and names the packages', () => {
     expect(kinds(nothingThere, 'absent')).toEqual(['packages', 'engine', 'image', 'controllers'])
-    expect(planOf('lxd', nothingThere, 'absent')[0]).toMatchObject({ names: 'lxd lxcfs mmdebstrap' })
+    expect(planSetup('lxd', nothingThere, 'absent')[0]).toMatchObject({ names: 'lxd lxcfs mmdebstrap' })
     expect(nextStep(survey(nothingThere, 'absent'))).toBe('install')
   })
 
   it('names the mirror for the image, if that is known', () => {
     const imageOf = (findings: readonly DoctorFinding[]) =>
-      planOf('lxd', findings, 'absent').find(({ kind }) => kind === 'image')
+      planSetup('lxd', findings, 'absent').find(({ kind }) => kind === 'image')
     expect(imageOf([...nothingThere, finding('lxd.mirror', 'warn', false, 'deb.debian.org')])).toMatchObject({
       from: 'deb.debian.org'
     })
@@ -87,9 +87,11 @@ describe('the plan of a setup', () => {
       finding('vagrant.box-tools', 'warn', false, 'syslinux'),
       finding('vagrant.box', 'warn', false, 'debian/bookworm64')
     ]
-    const plan = planOf('vagrant', findings, 'absent')
+    const plan = planSetup('vagrant', findings, 'absent')
     expect(plan.map(({ kind }) => kind)).toEqual(['packages', 'engine', 'image', 'controllers'])
     expect(plan[0]).toMatchObject({ names: 'vagrant', cost: engines.vagrant.costs.packages })
-    expect(planOf('vagrant', [finding('vagrant.box', 'ok')], 'absent').map(({ kind }) => kind)).toEqual(['controllers'])
+    expect(planSetup('vagrant', [finding('vagrant.box', 'ok')], 'absent').map(({ kind }) => kind)).toEqual([
+      'controllers'
+    ])
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { freshName } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { type Timeline, timelineOf } from '../../../src/lab/snapshots/timeline.ts'
+import { buildTimeline, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
 import { type LabRecord, newRecord, type SnapshotRecord } from '../../../src/lab/store/record.ts'
 
@@ -45,7 +45,7 @@ describe('the timeline of snapshots', () => {
       snapshot('ntp/done', 'ntp')
     )
     const journal = journalOf(saved('untouched'), opened('ntp'), saved('ntp/start'), saved('mine'), saved('ntp/done'))
-    const { milestones } = timelineOf(record, journal)
+    const { milestones } = buildTimeline(record, journal)
     expect(milestones.map(({ name, role, lab }) => [name, role, lab])).toEqual([
       ['untouched', 'untouched', undefined],
       ['ntp/start', 'start', 'ntp'],
@@ -57,8 +57,8 @@ describe('the timeline of snapshots', () => {
   it('has the present after the last saved or restored snapshot', () => {
     const record = recordWith(snapshot('untouched'), snapshot('a'))
     const events = [saved('untouched'), saved('a')]
-    expect(timelineOf(record, journalOf(...events)).now).toEqual({ from: 'a', how: 'saved', at: timeOf(1) })
-    expect(timelineOf(record, journalOf(...events, restored('untouched'))).now).toEqual({
+    expect(buildTimeline(record, journalOf(...events)).now).toEqual({ from: 'a', how: 'saved', at: timeOf(1) })
+    expect(buildTimeline(record, journalOf(...events, restored('untouched'))).now).toEqual({
       from: 'untouched',
       how: 'restored',
       at: timeOf(2)
@@ -68,7 +68,7 @@ describe('the timeline of snapshots', () => {
   it('marks only those snapshots as passed on which the present state is based', () => {
     const record = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'), snapshot('c'))
     const journal = journalOf(saved('untouched'), saved('a'), saved('b'), restored('a'), saved('c'))
-    const { milestones } = timelineOf(record, journal)
+    const { milestones } = buildTimeline(record, journal)
     expect(milestones.map(({ name, isPassed }) => [name, isPassed])).toEqual([
       ['untouched', true],
       ['a', true],
@@ -80,10 +80,10 @@ describe('the timeline of snapshots', () => {
   it('continues from the previous snapshot if the last one was deleted, also if its name is used again', () => {
     const record = recordWith(snapshot('untouched'))
     const events = [saved('untouched'), saved('a'), deleted('a')]
-    expect(timelineOf(record, journalOf(...events)).now).toEqual({ from: 'untouched', how: 'saved', at: timeOf(0) })
+    expect(buildTimeline(record, journalOf(...events)).now).toEqual({ from: 'untouched', how: 'saved', at: timeOf(0) })
     const again = recordWith(snapshot('untouched'), snapshot('a'))
     const journal = journalOf(...events, restored('untouched'), saved('a'), restored('untouched'))
-    expect(of(timelineOf(again, journal), 'a')?.isPassed).toBe(false)
+    expect(of(buildTimeline(again, journal), 'a')?.isPassed).toBe(false)
   })
 
   it('names the checks that a restore would lose: they pass now and did not when the snapshot was saved', () => {
@@ -97,7 +97,7 @@ describe('the timeline of snapshots', () => {
       saved('b'),
       checked('galera')
     )
-    const timeline = timelineOf(record, journal)
+    const timeline = buildTimeline(record, journal)
     expect(of(timeline, 'untouched')?.lost).toEqual(['ntp.one', 'ntp.two'])
     expect(of(timeline, 'a')?.lost).toEqual(['ntp.two'])
     // A check that has failed again since then does not count as lost.
@@ -107,7 +107,7 @@ describe('the timeline of snapshots', () => {
   it('does not name checks that an earlier restore has lost already', () => {
     const record = recordWith(snapshot('untouched'), snapshot('a'))
     const journal = journalOf(saved('untouched'), saved('a'), checked('ntp', 'one'), restored('a'))
-    expect(of(timelineOf(record, journal), 'untouched')?.lost).toEqual([])
+    expect(of(buildTimeline(record, journal), 'untouched')?.lost).toEqual([])
   })
 
   it('starts again with a new lab', () => {
@@ -117,13 +117,13 @@ describe('the timeline of snapshots', () => {
       { event: 'lab-created', id: 'x', engine: 'lxd', prefix: '10.77' },
       saved('untouched')
     )
-    const timeline = timelineOf(recordWith(snapshot('untouched')), journal)
+    const timeline = buildTimeline(recordWith(snapshot('untouched')), journal)
     expect(of(timeline, 'untouched')?.lost).toEqual([])
     expect(timeline.now).toMatchObject({ from: 'untouched', at: timeOf(3) })
   })
 
   it('leaves out what the journal does not tell', () => {
-    const { milestones, now } = timelineOf(recordWith(snapshot('a')), [])
+    const { milestones, now } = buildTimeline(recordWith(snapshot('a')), [])
     expect(now).toBeUndefined()
     expect(milestones).toMatchObject([{ name: 'a', lost: undefined, isPassed: false, lab: undefined }])
   })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { QuorateError } from '../../../src/errors.ts'
-import { acquire, holderOf, waitForLock } from '../../../src/lab/store/lock.ts'
+import { acquire, findHolder, waitForLock } from '../../../src/lab/store/lock.ts'
 
 let folder: string
 let path: string
@@ -43,9 +43,9 @@ describe('a lock', () => {
     const refused = await acquire(path, 'quorate down').catch((error: unknown) => error)
     expect(refused).toBeInstanceOf(QuorateError)
     expect(refused).toMatchObject({ code: 'lab-busy', kind: 'environment' })
-    expect(await holderOf(path)).toMatchObject({ pid: process.pid, command: 'quorate up' })
+    expect(await findHolder(path)).toMatchObject({ pid: process.pid, command: 'quorate up' })
     await lock.release()
-    expect(await holderOf(path)).toBeUndefined()
+    expect(await findHolder(path)).toBeUndefined()
   })
 
   it('is taken over at once from a killed process', async () => {
@@ -54,7 +54,7 @@ describe('a lock', () => {
     await expect(acquire(path, 'second')).rejects.toMatchObject({ code: 'lab-busy' })
     await kill(child)
     const lock = await acquire(path, 'third')
-    expect(await holderOf(path)).toMatchObject({ command: 'third' })
+    expect(await findHolder(path)).toMatchObject({ command: 'third' })
     await lock.release()
   })
 

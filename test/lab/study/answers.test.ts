@@ -7,7 +7,7 @@ import { choiceLetter, inOwnOrder } from '../../../src/course/quiz.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { giveAnswer, noteAnswer } from '../../../src/lab/study/answers.ts'
-import { progressOf } from '../../../src/lab/study/progress.ts'
+import { computeProgress } from '../../../src/lab/study/progress.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 
 const { labs } = await loadCourse('test/fixtures/courses/questions')
@@ -21,7 +21,7 @@ const newHome = async (): Promise<Home> => {
 }
 
 const progressIn = async (home: Home, id: string) => {
-  const progress = progressOf(labs, await readJournal(home)).get(id)
+  const progress = computeProgress(labs, await readJournal(home)).get(id)
   if (progress === undefined) throw new Error(`no progress in ${id}`)
   return progress
 }
@@ -79,7 +79,7 @@ describe('a lab of questions', () => {
     const [question] = ideas.quiz
     if (question === undefined) throw new Error('fixture')
     const longer = { ...ideas, quiz: [...ideas.quiz, { ...question, id: 'new' }] }
-    expect(progressOf([longer], await readJournal(home)).get('ideas')).toMatchObject({ state: 'passed' })
+    expect(computeProgress([longer], await readJournal(home)).get('ideas')).toMatchObject({ state: 'passed' })
   })
 
   it('is passed although Quorate was killed between the answer and saying so', async () => {
@@ -98,7 +98,7 @@ describe('a lab with checks', () => {
     for (const { id } of asked.quiz) {
       expect(await noteAnswer(home, asked, { question: id, answer: 'x', right: true })).toBe(false)
     }
-    expect(progressOf([ideas, asked], await readJournal(home)).get('work')).toMatchObject({
+    expect(computeProgress([ideas, asked], await readJournal(home)).get('work')).toMatchObject({
       state: 'locked',
       points: 4
     })

@@ -3,7 +3,7 @@ import { loadCourse } from '../../../src/course/loader.ts'
 import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
 import type { SnapshotRecord } from '../../../src/lab/store/record.ts'
 import { nearestBefore } from '../../../src/lab/study/catch-up.ts'
-import { labOf } from '../../../src/lab/study/study.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
 
 const course = await loadCourse('labs')
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
@@ -20,10 +20,12 @@ const line = (minute: number, event: JournalEvent): JournalLine => ({ at: at(min
 const created = line(0, { event: 'lab-created', id: '1', engine: 'lxd', prefix: '10.77' })
 
 const basisOf = (snapshots: readonly SnapshotRecord[], ...journal: readonly JournalLine[]) => {
-  const { snapshot: name, between } = nearestBefore(labOf(course, 'memcached'), course, { snapshots: [...snapshots] }, [
-    created,
-    ...journal
-  ])
+  const { snapshot: name, between } = nearestBefore(
+    requireCourseLab(course, 'memcached'),
+    course,
+    { snapshots: [...snapshots] },
+    [created, ...journal]
+  )
   return [name, ...between.map(({ id }) => id)]
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Outcome } from '../../../src/check/outcome.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
-import { progressOf } from '../../../src/lab/study/progress.ts'
+import { computeProgress } from '../../../src/lab/study/progress.ts'
 
 const { labs } = await loadCourse('test/fixtures/courses/experiments')
 const [heals] = labs
@@ -19,14 +19,14 @@ const checked = (checks: Readonly<Record<string, Outcome>>): JournalLine => {
   return { at, previous: '', event: 'checked', lab: heals.id, outcome: 'fail', points, possible: 5, checks }
 }
 
-const progressAfter = (...lines: readonly JournalLine[]) => progressOf(labs, lines).get(heals.id)
+const progressAfter = (...lines: readonly JournalLine[]) => computeProgress(labs, lines).get(heals.id)
 
 describe('the progress in a lab', () => {
   it('adds up experiments that passed one at a time', () => {
     const twice = { ...returns, id: 'twice' }
     const lab = { ...heals, checks: [...heals.checks, twice] }
     const lines = [checked({ running: 'pass', returns: 'pass' }), checked({ running: 'pass', twice: 'pass' })]
-    expect(progressOf([lab], lines).get(lab.id)?.points).toBe(running.points + returns.points + twice.points)
+    expect(computeProgress([lab], lines).get(lab.id)?.points).toBe(running.points + returns.points + twice.points)
   })
 
   it('keeps the pass of an experiment with its time, whatever the controllers do later', () => {
@@ -46,6 +46,6 @@ describe('the progress in a lab', () => {
     const other = { ...running, id: 'other' }
     const lab = { ...heals, checks: [running, other, returns] }
     const lines = [checked({ running: 'pass', other: 'fail' }), checked({ running: 'fail', other: 'pass' })]
-    expect(progressOf([lab], lines).get(lab.id)?.points).toBe(running.points)
+    expect(computeProgress([lab], lines).get(lab.id)?.points).toBe(running.points)
   })
 })

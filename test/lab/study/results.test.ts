@@ -6,7 +6,7 @@ import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { identityOf, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { noteResults, owesExperiments, type PassedLab } from '../../../src/lab/study/results.ts'
-import { labOf, openStudy } from '../../../src/lab/study/study.ts'
+import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { Machines } from '../refusing.ts'
 
 const course = 'test/fixtures/courses/small'
@@ -70,7 +70,7 @@ describe('results', () => {
 
 it('a lab that needs its experiments is not passed by its other checks alone', async () => {
   const study = await openStudy(home, 'labs')
-  const ids = labOf(study.course, 'monitoring').checks.map(({ id }) => `monitoring.${id}`)
+  const ids = requireCourseLab(study.course, 'monitoring').checks.map(({ id }) => `monitoring.${id}`)
   const owes = (lab: string, passing: readonly string[]) =>
     reportOf({ [lab]: 'pass' }).labs.some((result) =>
       owesExperiments(study, {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { loadCourse } from '../../../src/course/loader.ts'
-import { valuesOf } from '../../../src/course/variables.ts'
+import { drawValues } from '../../../src/course/variables.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { readJournal } from '../../../src/lab/store/journal.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
 import { solveForLearner } from '../../../src/lab/study/solve.ts'
-import { labOf } from '../../../src/lab/study/study.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { silentJob } from '../../dev/debian.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
@@ -22,8 +22,8 @@ describe('a solution that runs out of time in its second task', () => {
       stderr: ''
     })
     const open = { home, record, controllers: { ...new Machines().bound(identity), exec } }
-    const lab = labOf(course, 'memcached')
-    const values = valuesOf(course.file.variables, 'seed', identity.topology)
+    const lab = requireCourseLab(course, 'memcached')
+    const values = drawValues(course.file.variables, 'seed', identity.topology)
     await expect(solveForLearner(open, lab, values, silentJob, { onTask: () => undefined })).rejects.toThrow(
       'script-too-slow'
     )

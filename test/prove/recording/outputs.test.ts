@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../../src/probe/output.ts'
 import { readOutput } from '../../../src/probe/read.ts'
-import { nameOfSection, sectionsOf } from '../../../src/probe/registry.ts'
+import { listSections, nameOfSection } from '../../../src/probe/registry.ts'
 import { answerFrom, Outputs } from '../../../src/prove/recording/outputs.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
-const sections = sectionsOf(['oslo'])
+const sections = listSections(['oslo'])
 const names = sections.map(nameOfSection)
 
 const throughRecording = (reply: Parameters<Outputs['note']>[2]) => {

@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Drill } from '../../../src/course/drills/drills.ts'
 import { loadDrills } from '../../../src/course/drills/read.ts'
-import { nameOfRehearsal, type Rehearsal, rehearsalsOf } from '../../../src/prove/prove-drills.ts'
+import { nameOfRehearsal, planRehearsals, type Rehearsal } from '../../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../../src/prove/recording/replay-drill.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { original } from '../copy.ts'
 
-const rehearsals = (await loadDrills(original)).all.flatMap((drill) => rehearsalsOf(drill, 1, 'seed'))
+const rehearsals = (await loadDrills(original)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
 const named = (name: string, change: Partial<Drill> = {}): Rehearsal => {
   const found = rehearsals.find((one) => nameOfRehearsal(one) === name)

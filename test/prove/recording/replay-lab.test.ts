@@ -4,7 +4,7 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type CourseLab, isBehaviour } from '../../../src/course/course.ts'
 import type { CheckDefinition } from '../../../src/course/schema.ts'
-import { labOf } from '../../../src/lab/study/study.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { notUnderstood } from '../../../src/probe/probe.ts'
 import { probes } from '../../../src/probe/registry.ts'
 import { digestOfImage } from '../../../src/prove/recording/digests.ts'
@@ -14,8 +14,8 @@ import { removeLeftovers, statesToRecord, storeRecording } from '../../../src/pr
 import { type LabReplay, readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
 import { copyOf, editFile, original, replay } from '../copy.ts'
 
-const tour = labOf(original, 'lab-tour')
-const memcached = labOf(original, 'memcached')
+const tour = requireCourseLab(original, 'lab-tour')
+const memcached = requireCourseLab(original, 'memcached')
 
 const withCheck = (lab: CourseLab, id: string, change: (check: CheckDefinition) => object): CourseLab => ({
   ...lab,
@@ -100,7 +100,9 @@ describe('a recording is stale', () => {
     append(lab, 'solution')
     expect(stale(await replay(course, lab, ['start', 'solved']))).toEqual({ solved: ['solution galera'] })
     const changed = { ...original, labs: original.labs.map((one) => (one.id === lab.id ? lab : one)) }
-    expect(stale(await replay(changed, labOf(original, 'haproxy'), ['start']))).toEqual({ start: ['solution galera'] })
+    expect(stale(await replay(changed, requireCourseLab(original, 'haproxy'), ['start']))).toEqual({
+      start: ['solution galera']
+    })
   })
 
   it('where a variable of its scripts is drawn otherwise', async () => {

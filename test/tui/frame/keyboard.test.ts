@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
 import { describe, expect, it, vi } from 'vitest'
-import { keyboardOf } from '../../../src/tui/frame/keyboard.ts'
+import { openKeyboard } from '../../../src/tui/frame/keyboard.ts'
 
 const terminalOf = () => {
   const setRawMode = vi.fn()
@@ -20,14 +20,14 @@ const received = (stream: NodeJS.ReadableStream): (() => string) => {
 describe('the keyboard', () => {
   it('hands keys on to Ink, and to nobody else', async () => {
     const { stream, terminal } = terminalOf()
-    const text = received(keyboardOf(terminal).stream)
+    const text = received(openKeyboard(terminal).stream)
     stream.write('a')
     await vi.waitFor(() => expect(text()).toBe('a'))
   })
 
   it('knows whether somebody is typing', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     expect(keyboard.isInUse()).toBe(false)
     stream.write('a')
     await vi.waitFor(() => expect(keyboard.isInUse()).toBe(true))
@@ -35,7 +35,7 @@ describe('the keyboard', () => {
 
   it('knows how long nobody has touched it', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     await vi.waitFor(() => expect(keyboard.idleTime()).toBeGreaterThan(50))
     stream.write('a')
     await vi.waitFor(() => expect(keyboard.idleTime()).toBeLessThan(50))
@@ -43,7 +43,7 @@ describe('the keyboard', () => {
 
   it('leaves keys to a shell while it is released', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     const ink = received(keyboard.stream)
     keyboard.release()
     const shell = received(stream)
@@ -58,7 +58,7 @@ describe('the keyboard', () => {
 
   it('gives keys as the bytes that they are, whatever encoding Ink asks for', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     keyboard.stream.setEncoding('utf8')
     keyboard.release()
     const chunk = new Promise((resolve) => stream.once('data', resolve))
@@ -69,7 +69,7 @@ describe('the keyboard', () => {
 
   it('gives bytes to who captures them, and what is left of them to Ink again', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     const ink = received(keyboard.stream)
     let captured = ''
     const end = keyboard.capture((chunk) => {
@@ -85,7 +85,7 @@ describe('the keyboard', () => {
 
   it('leaves keys to the handler that captured them last', async () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     const endFirst = keyboard.capture(() => undefined)
     let second = ''
     keyboard.capture((chunk) => {
@@ -98,14 +98,14 @@ describe('the keyboard', () => {
 
   it('puts the terminal itself into raw mode', () => {
     const { setRawMode, terminal } = terminalOf()
-    const { stream } = keyboardOf(terminal)
+    const { stream } = openKeyboard(terminal)
     ;(stream as ReadStream).setRawMode(true)
     expect(setRawMode).toHaveBeenCalledWith(true)
   })
 
   it('does not read on after it was closed, also when a shell ends later', () => {
     const { stream, terminal } = terminalOf()
-    const keyboard = keyboardOf(terminal)
+    const keyboard = openKeyboard(terminal)
     keyboard.close()
     keyboard.regain()
     expect(stream.listenerCount('data')).toBe(0)
@@ -114,7 +114,7 @@ describe('the keyboard', () => {
 
   it('survives a terminal that has gone', () => {
     const { stream, terminal } = terminalOf()
-    keyboardOf(terminal)
+    openKeyboard(terminal)
     expect(() => stream.emit('error', new Error('EIO'))).not.toThrow()
   })
 })

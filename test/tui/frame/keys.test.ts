@@ -5,7 +5,7 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { keyRow } from '../../../src/tui/frame/Frame.tsx'
-import { bindings, bindingsShown, bytesOf, commandOf, keysIn } from '../../../src/tui/frame/keys.ts'
+import { bindings, bindingsShown, encodeKeys, findCommand, keysIn } from '../../../src/tui/frame/keys.ts'
 import { leastSize } from '../../../src/tui/frame/layout.ts'
 
 const none: Key = {
@@ -42,16 +42,16 @@ describe('the table of keys', () => {
   })
 
   it('tells a command its direction or controller', () => {
-    expect(commandOf('lab', 'k')).toEqual({ command: 'move', argument: -1 })
-    expect(commandOf('lab', '3')).toEqual({ command: 'shell', argument: 2 })
+    expect(findCommand('lab', 'k')).toEqual({ command: 'move', argument: -1 })
+    expect(findCommand('lab', '3')).toEqual({ command: 'shell', argument: 2 })
   })
 
   it('has other keys in the course than in a lab', () => {
-    expect(commandOf('course', 'q')).toEqual({ command: 'leave', argument: 0 })
-    expect(commandOf('lab', 'q')).toEqual({ command: 'back', argument: 0 })
-    expect(commandOf('course', 'escape')).toBeUndefined()
-    expect(commandOf('course', 'h')).toBeUndefined()
-    expect(commandOf('lab', 'constructor')).toBeUndefined()
+    expect(findCommand('course', 'q')).toEqual({ command: 'leave', argument: 0 })
+    expect(findCommand('lab', 'q')).toEqual({ command: 'back', argument: 0 })
+    expect(findCommand('course', 'escape')).toBeUndefined()
+    expect(findCommand('course', 'h')).toBeUndefined()
+    expect(findCommand('lab', 'constructor')).toBeUndefined()
   })
 })
 
@@ -85,7 +85,7 @@ describe('input from the terminal', () => {
 
 describe('keys that are handed on', () => {
   it('are the bytes that a terminal sent', () => {
-    expect(bytesOf(['l', 's', ' ', '控', 'return', 'up', 'ctrl+c', 'ctrl+]', 'tab', 'backspace']).toString()).toBe(
+    expect(encodeKeys(['l', 's', ' ', '控', 'return', 'up', 'ctrl+c', 'ctrl+]', 'tab', 'backspace']).toString()).toBe(
       'ls 控\r\u001b[A\u0003\u001d\t\u007f'
     )
   })

@@ -5,7 +5,7 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { bindings } from '../../../src/tui/frame/keys.ts'
-import { noticeRows, textOf } from '../../../src/tui/frame/notice.ts'
+import { formatError, noticeRows } from '../../../src/tui/frame/notice.ts'
 
 const paint = paintFor(false, true)
 
@@ -22,17 +22,17 @@ describe('a notice', () => {
   })
 
   it('says what an error says, and what to do', () => {
-    expect(textOf(environmentError('prefix-invalid', { prefix: 'x' }), en)).toBe(
+    expect(formatError(environmentError('prefix-invalid', { prefix: 'x' }), en)).toBe(
       "x is not a prefix for the lab's networks. Give the first two numbers of a private network, from 10.0 to 10.255, such as 10.78."
     )
-    expect(textOf(environmentError('engine-permission', {}), zhCN)).toMatch(/。[^ ]/)
+    expect(formatError(environmentError('engine-permission', {}), zhCN)).toMatch(/。[^ ]/)
   })
 
   it('names a key where there is one for it, and not the command that does the same', () => {
-    expect(textOf(environmentError('lab-absent', {}), en)).toBe(
+    expect(formatError(environmentError('lab-absent', {}), en)).toBe(
       'There is no lab yet. Press u, in a lab or in the list of labs, to set up three controllers.'
     )
-    expect(textOf(environmentError('lab-absent', {}), zhCN)).toBe(
+    expect(formatError(environmentError('lab-absent', {}), zhCN)).toBe(
       '实验环境还没有创建。在实验或实验列表里按 u，创建三个控制节点。'
     )
   })
@@ -49,6 +49,6 @@ describe('a notice', () => {
   })
 
   it('says what another error says, in one line without control sequences', () => {
-    expect(textOf(new Error('a\n\u001b[31mb'), en)).toBe('a b')
+    expect(formatError(new Error('a\n\u001b[31mb'), en)).toBe('a b')
   })
 })

@@ -4,7 +4,7 @@ import type { CourseLab } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { entriesOf, groupsOf, listRows } from '../../../src/tui/lab/checklist.ts'
+import { entriesOf, groupChecks, listRows } from '../../../src/tui/lab/checklist.ts'
 import { checkRows } from '../../../src/tui/lab/details.ts'
 
 const paint = paintFor(false, true)
@@ -48,7 +48,7 @@ describe('the tasks of a lab of questions', () => {
     const quiz = [question, { ...question, id: 'when' }].map((one) => ({ ...one, task: 'look' }))
     const asked = { ...first, checks: [], quiz }
     const rowsWith = (understood: readonly string[]) =>
-      listRows(groupsOf(asked, [], 'en', {}, { understood }), 0, place).rows
+      listRows(groupChecks(asked, [], 'en', {}, { understood }), 0, place).rows
     expect(rowsWith([])).toEqual([expect.stringMatching(/^○ Look around +0\/2$/)])
     expect(rowsWith(['where'])[0]).toMatch(/^○ Look around +1\/2$/)
     expect(rowsWith(['where', 'when'])[0]).toMatch(/^✔ Look around +2\/2$/)
@@ -56,7 +56,7 @@ describe('the tasks of a lab of questions', () => {
 })
 
 describe('an experiment in the list of checks', () => {
-  const groups = groupsOf(lab, result.checks, 'en', {})
+  const groups = groupChecks(lab, result.checks, 'en', {})
 
   it('counts for its task: a tick means all of it', () => {
     const { rows } = listRows(groups, 0, place)
@@ -66,7 +66,9 @@ describe('an experiment in the list of checks', () => {
 
   it('stays passed when it was passed earlier, and nothing is known of it now', () => {
     const known = { passedAt: { heals: '2026-12-24T18:04:00Z' } }
-    expect(listRows(groupsOf(lab, result.checks, 'en', {}, known), 0, place).rows[0]).toMatch(/^✔ Look around +2\/2$/)
+    expect(listRows(groupChecks(lab, result.checks, 'en', {}, known), 0, place).rows[0]).toMatch(
+      /^✔ Look around +2\/2$/
+    )
   })
 
   it('says how it is run', () => {
@@ -85,9 +87,9 @@ describe('the list of checks', () => {
   const failed = [{ ...debian, outcome: 'fail', observed: 'Ubuntu (controller2)' } as const]
   const rowsWith = (
     checks: LabResult['checks'],
-    known: Parameters<typeof groupsOf>[4],
+    known: Parameters<typeof groupChecks>[4],
     at = place
-  ): readonly string[] => listRows(groupsOf(first, checks, 'en', {}, known), 0, at).rows
+  ): readonly string[] => listRows(groupChecks(first, checks, 'en', {}, known), 0, at).rows
 
   it('is red in the task in hand, and says there what was found', () => {
     const rows = rowsWith(failed, { task: 'look' })

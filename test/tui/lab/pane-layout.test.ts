@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  areasOf,
   gutter,
   type LabLayout,
   labLayout,
+  layOutPanes,
   type Pane,
   type PaneChoice,
   paneAt,
@@ -16,7 +16,7 @@ const view = (focus: Pane, hidden: readonly Pane[] = [], isZoomed = false): Pane
 /** Every cell of the panes and of their heads, as often as it is used. */
 const cellsOf = (layout: LabLayout): Map<string, number> => {
   const cells = new Map<string, number>()
-  for (const { x, y, columns, rows } of areasOf(layout)) {
+  for (const { x, y, columns, rows } of layOutPanes(layout)) {
     for (let row = y - 1; row < y + rows; row += 1) {
       for (let column = x; column < x + columns; column += 1) {
         const cell = `${column},${row}`
@@ -45,12 +45,12 @@ describe('the layout of a lab', () => {
         const between = layout.kind === 'panes' && layout.columns.length === 2 ? gutter * inner : 0
         expect([...cells.values()].every((times) => times === 1)).toBe(true)
         expect(cells.size + between).toBe(size.columns * inner)
-        expect(areasOf(layout).map(({ pane }) => pane)).toContain(shown.focus)
+        expect(layOutPanes(layout).map(({ pane }) => pane)).toContain(shown.focus)
         const found = Array.from({ length: size.rows * size.columns }, (_, cell) =>
-          paneAt(areasOf(layout), { x: cell % size.columns, y: Math.floor(cell / size.columns) })
+          paneAt(layOutPanes(layout), { x: cell % size.columns, y: Math.floor(cell / size.columns) })
         )
         expect(found.filter((pane) => pane !== undefined)).toHaveLength(cells.size)
-        for (const { rows } of areasOf(layout)) expect(rows).toBeGreaterThanOrEqual(7)
+        for (const { rows } of layOutPanes(layout)) expect(rows).toBeGreaterThanOrEqual(7)
       }),
       { numRuns: 60 }
     )
@@ -58,14 +58,16 @@ describe('the layout of a lab', () => {
 
   it('leaves a lesson the 76 columns of its diagrams where other panes stand beside it', () => {
     for (let columns = 116; columns <= 220; columns += 1) {
-      const lesson = areasOf(labLayout({ columns, rows: 40 }, 1, view('lesson'))).find(({ pane }) => pane === 'lesson')
+      const lesson = layOutPanes(labLayout({ columns, rows: 40 }, 1, view('lesson'))).find(
+        ({ pane }) => pane === 'lesson'
+      )
       expect(lesson?.columns).toBeGreaterThanOrEqual(76)
     }
   })
 
   it('leaves the lesson the room of the shell until there is one', () => {
     const rowsOf = (hasShell: boolean) =>
-      areasOf(labLayout({ columns: 120, rows: 36 }, 1, view('lesson'), { hasShell })).map(({ pane, rows }) => [
+      layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('lesson'), { hasShell })).map(({ pane, rows }) => [
         pane,
         rows
       ])
@@ -80,14 +82,14 @@ describe('the layout of a lab', () => {
   })
 
   it('gives the shell more room than the lesson while somebody types in it', () => {
-    const [lesson, shell] = areasOf(labLayout({ columns: 120, rows: 36 }, 1, view('shell')))
+    const [lesson, shell] = layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('shell')))
     expect(shell).toMatchObject({ pane: 'shell', rows: 20 })
     expect(lesson).toMatchObject({ pane: 'lesson', rows: 11 })
   })
 
   it('moves the line between lesson and shell as far as both stay readable', () => {
     const rowsWith = (split: number) =>
-      areasOf(labLayout({ columns: 120, rows: 36 }, 1, { ...view('lesson'), split }))
+      layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, { ...view('lesson'), split }))
         .slice(0, 2)
         .map(({ rows }) => rows)
     expect([-4, -1, 0, 1, 4].map(rowsWith)).toEqual([
@@ -101,7 +103,7 @@ describe('the layout of a lab', () => {
 
   it('does so, too, where nothing stands beside them', () => {
     const alone = labLayout({ columns: 120, rows: 36 }, 1, view('lesson', ['tasks', 'cluster']), { hasShell: false })
-    expect(areasOf(alone).map(({ rows }) => rows)).toEqual([29, 2])
+    expect(layOutPanes(alone).map(({ rows }) => rows)).toEqual([29, 2])
   })
 
   it('has one pane and tabs in a small window, and all panes in a large one', () => {
@@ -112,11 +114,11 @@ describe('the layout of a lab', () => {
       area: { pane: 'tasks', rows: 20 }
     })
     const large = labLayout({ columns: 120, rows: 36 }, 1, view('lesson'))
-    expect(areasOf(large).map(({ pane }) => pane)).toEqual(['lesson', 'shell', 'tasks', 'cluster'])
+    expect(layOutPanes(large).map(({ pane }) => pane)).toEqual(['lesson', 'shell', 'tasks', 'cluster'])
   })
 
   it('gives a zoomed pane all the room', () => {
-    expect(areasOf(labLayout({ columns: 120, rows: 36 }, 1, view('shell', [], true)))).toEqual([
+    expect(layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('shell', [], true)))).toEqual([
       { pane: 'shell', x: 0, y: 2, columns: 120, rows: 32 }
     ])
   })

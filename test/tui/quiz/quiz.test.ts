@@ -15,7 +15,7 @@ import { openStudy, type Study } from '../../../src/lab/study/study.ts'
 import { rootFolder } from '../../../src/root.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { commandOf } from '../../../src/tui/frame/keys.ts'
+import { findCommand } from '../../../src/tui/frame/keys.ts'
 import { answerOf, isOfNumber, nextQuestion, openedQuiz, openingAt, reduceQuiz } from '../../../src/tui/quiz/quiz.ts'
 import { quizPage } from '../../../src/tui/quiz/quiz-page.ts'
 import { mixedText, solid } from '../../terminal/text.ts'
@@ -173,7 +173,7 @@ describe('the page of a question', () => {
         expect(page.rows.filter((row) => widthOf(row) > 60)).toEqual([])
         // Each choice has a letter among the keys.
         if (question.kind === 'choice')
-          expect(commandOf('quiz', choiceLetter(question.choices.length - 1))).toBeDefined()
+          expect(findCommand('quiz', choiceLetter(question.choices.length - 1))).toBeDefined()
       }
     }
   )

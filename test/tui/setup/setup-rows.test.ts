@@ -4,7 +4,7 @@ import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.
 import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { planOf, type Survey } from '../../../src/lab/machines/setup-plan.ts'
+import { planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { sizeText, surveyRows } from '../../../src/tui/setup/setup-rows.ts'
@@ -33,13 +33,23 @@ describe('what is said before anything is set up', () => {
 
   it('tells a screen reader in words what is wrong', () => {
     const spoken = paintFor(false, true, { spoken: true })
-    const rows = surveyRows({ engine: 'lxd', findings, plan: planOf('lxd', findings, 'absent') }, 100, english, spoken)
+    const rows = surveyRows(
+      { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') },
+      100,
+      english,
+      spoken
+    )
     expect(rows.filter((row) => /^(?:To be fixed|Attention|All right): /.test(row))).toHaveLength(3)
     expect(rows.join('')).not.toMatch(/[✔✖]/)
   })
 
   it('names the engine, what will be done and how large it is, and what this machine has', () => {
-    const rows = surveyRows({ engine: 'lxd', findings, plan: planOf('lxd', findings, 'absent') }, 100, english, paint)
+    const rows = surveyRows(
+      { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') },
+      100,
+      english,
+      paint
+    )
     const text = rows.join('\n')
     expect(text).toContain('LXD runs the controllers, as containers.')
     expect(text).toContain('1 Install packages: lxd lxcfs. Up to 30 MB to fetch, 105 MB on disk.')
@@ -56,7 +66,7 @@ describe('what is said before anything is set up', () => {
       { id: 'vagrant.libvirt', level: 'error', detail: '', fixable: true },
       { id: 'vagrant.box', level: 'warn', detail: 'debian/bookworm64', fixable: false }
     ]
-    const survey: Survey = { engine: 'vagrant', findings: some, plan: planOf('vagrant', some, 'absent') }
+    const survey: Survey = { engine: 'vagrant', findings: some, plan: planSetup('vagrant', some, 'absent') }
     const text = surveyRows(survey, 100, english, paint).join('\n')
     expect(text).toContain('Vagrant runs the controllers, as virtual machines.')
     expect(text).toContain('1 Start libvirt')
@@ -73,7 +83,7 @@ describe('what is said before anything is set up', () => {
       fixable: false
     }
     const blocked = surveyRows(
-      { engine: 'lxd', findings: [...findings, permission], plan: planOf('lxd', findings, 'absent') },
+      { engine: 'lxd', findings: [...findings, permission], plan: planSetup('lxd', findings, 'absent') },
       100,
       english,
       paint
@@ -91,7 +101,7 @@ describe('what is said before anything is set up', () => {
         fc.constantFrom(60, 80, 120, 200),
         fc.constantFrom(english, chinese),
         (some, lab, columns, language) => {
-          const survey: Survey = { engine: 'incus', findings: some, plan: planOf('incus', some, lab) }
+          const survey: Survey = { engine: 'incus', findings: some, plan: planSetup('incus', some, lab) }
           const rows = surveyRows(survey, columns, language, paint)
           for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
           const whole = letters(rows.join(''))

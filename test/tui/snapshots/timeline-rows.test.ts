@@ -10,7 +10,7 @@ import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import {
-  agoOf,
+  formatAge,
   milestoneRows,
   restoreRows,
   spokenTimeline,
@@ -162,7 +162,7 @@ describe('the question before a restore', () => {
 
 describe('how long ago', () => {
   it('is in the largest unit that it has one of', () => {
-    const ago = (seconds: number): string => agoOf(new Date(start - seconds * 1000).toISOString(), start, 'en')
+    const ago = (seconds: number): string => formatAge(new Date(start - seconds * 1000).toISOString(), start, 'en')
     expect([0, 59, 60, 3599, 7200, 90_000].map(ago)).toEqual([
       '0 seconds ago',
       '59 seconds ago',

@@ -6,7 +6,7 @@ import { publicKeyIn } from '../../../class/ssh-key.ts'
 import { type ClassRecord, OpenClass, readClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { callError } from '../../../errors.ts'
 import { comparable } from '../../../grade/names.ts'
-import { type Enrolled, rosterOf } from '../../../grade/roster.ts'
+import { type Enrolled, parseRoster } from '../../../grade/roster.ts'
 import { studentId } from '../../../grade/submission.ts'
 import { readTables } from '../../../grade/table/table-file.ts'
 import { releaseOfNewLab } from '../../../lab/machines/release.ts'
@@ -37,7 +37,7 @@ const studentsOf = async (
   options: AddOptions
 ): Promise<readonly Enrolled[]> => {
   const roster =
-    options.roster === undefined ? undefined : rosterOf(await readTables(options.roster), options.studentColumn)
+    options.roster === undefined ? undefined : parseRoster(await readTables(options.roster), options.studentColumn)
   if (roster?.repeated !== undefined)
     context.remark(
       stripControl(context.messages.class.repeated({ names: roster.repeated.join(', '), column: roster.column }))

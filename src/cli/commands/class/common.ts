@@ -3,7 +3,7 @@
 import type { Building } from '../../../class/acts.ts'
 import { type AdjustmentsOf, readClassAdjustments } from '../../../class/adjustments.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { prepareSite, shipmentOf } from '../../../class/servers/prepare-site.ts'
+import { prepareShipment, prepareSite } from '../../../class/servers/prepare-site.ts'
 import type { LowLevel } from '../../../class/servers/restore-trial.ts'
 import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
@@ -37,7 +37,7 @@ export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => 
   withClassLock(context.home, context.lab.command, () => lookingAtClass(context, use))
 
 /** The course of the desks, and the instructor's exceptions. */
-export const rulesOf = async (
+export const loadRules = async (
   context: CliContext,
   { open }: ClassWork
 ): Promise<{ readonly course: Course; readonly adjustmentsOf: AdjustmentsOf }> => {
@@ -106,8 +106,8 @@ export const sitePreparer = async (
   work: ClassWork
 ): Promise<(seat: SeatOnSite, learner: Learner) => Promise<Building>> => {
   const { open, serverPool, job } = work
-  const { adjustmentsOf } = await rulesOf(context, work)
-  const shipment = await shipmentOf(context.home, open.record, withDesksCourse(context).courseFolder)
+  const { adjustmentsOf } = await loadRules(context, work)
+  const shipment = await prepareShipment(context.home, open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<LowLevel>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   let last: Promise<unknown> = Promise.resolve()

@@ -13,7 +13,7 @@ import { savingTime } from '../../../grade/score.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { conclude, eachLearner, errorText, lookingAtClass, rulesOf, sitePreparer } from './common.ts'
+import { conclude, eachLearner, errorText, loadRules, lookingAtClass, sitePreparer } from './common.ts'
 
 /** Pause between two rounds of questions to the desks, in milliseconds. */
 const period = 3000
@@ -38,7 +38,7 @@ const switchTo = (context: CliContext, work: ClassWork, exam: string | undefined
 
 const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam): Promise<void> => {
   const texts = context.messages.class.exam
-  let rules = await rulesOf(context, work)
+  let rules = await loadRules(context, work)
   const shown = (date: string | number): string => shownDate(date, rules.course.file.grading, context.locale)
   const said = new Map<string, string>()
   /** A failure is tried again in each round, and said once. */
@@ -60,7 +60,7 @@ const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam)
       await pause(period, context.job.signal)
       try {
         await work.open.reload()
-        rules = await rulesOf(context, work)
+        rules = await loadRules(context, work)
       } catch (error) {
         // A mistake in a file that the instructor edits meanwhile must not stop the clock.
         if (!(error instanceof QuorateError)) throw error
@@ -77,7 +77,7 @@ const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam)
 /** `quorate class exam EXAM`: holds an exam. It runs until the exam is over for everybody, and can be repeated. */
 export const run: CommandHandler<[string]> = (context, id) =>
   lookingAtClass(context, async (work) => {
-    const { course } = await rulesOf(context, work)
+    const { course } = await loadRules(context, work)
     const [exam, held] = [findExam(course, id), work.open.record.exam]
     const known = examsOf(course)
       .map((one) => one.id)

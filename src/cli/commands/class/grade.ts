@@ -14,14 +14,14 @@ import { gradeExamined, labsToGrade } from '../../../grade/examine.ts'
 import { fileFor } from '../../../grade/file-for.ts'
 import type { Adjustment } from '../../../grade/finding.ts'
 import { gradedParts } from '../../../grade/parts.ts'
-import { documentOf } from '../../../grade/report/document.ts'
+import { buildDocument } from '../../../grade/report/document.ts'
 import { findStudentIn } from '../../../grade/roster.ts'
 import { paintFor } from '../../../terminal/paint.ts'
 import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { gradeText } from '../../grade-text.ts'
 import { writeSubmission } from '../submit.ts'
-import { changingClass, conclude, eachLearner, rulesOf } from './common.ts'
+import { changingClass, conclude, eachLearner, loadRules } from './common.ts'
 
 interface Options {
   readonly out: string
@@ -37,7 +37,7 @@ const resultOf = async (
 ): Promise<{ readonly line: string; readonly feedback: string }> => {
   const { messages, locale } = context
   const grade = await gradeExamined(context, study, labs, examined, drills, allowanceOf(own))
-  const document = documentOf({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
+  const document = buildDocument({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
   const exceptions = own
     .filter((one) => 'lab' in one && grade.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
@@ -63,7 +63,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     // Feedback would tell the right answers, and the controllers of learners are those of the exam.
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
-    const { adjustmentsOf } = await rulesOf(context, work)
+    const { adjustmentsOf } = await loadRules(context, work)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => graded.includes(id) || id === drillsPart)
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)

@@ -1,4 +1,4 @@
-import { csvOf } from '../../../grade/csv.ts'
+import { toCsv } from '../../../grade/csv.ts'
 import type { CommandHandler } from '../../context.ts'
 import { writeOut } from '../../out.ts'
 import { table } from '../../table.ts'
@@ -30,7 +30,7 @@ export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out 
       const header = ['student', 'name', 'ssh', 'password', 'host key', 'seed', 'email']
       await writeOut(
         out,
-        csvOf(
+        toCsv(
           header,
           rows.map(({ line }) => line)
         ),

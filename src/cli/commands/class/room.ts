@@ -20,7 +20,7 @@ import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { standingText } from '../../questions.ts'
 import { canShowUi } from '../learn.ts'
-import { learnerNamed, lookingAtClass, rulesOf } from './common.ts'
+import { learnerNamed, loadRules, lookingAtClass } from './common.ts'
 import { tell } from './talk.ts'
 
 /** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
@@ -88,7 +88,7 @@ export const run: CommandHandler<[]> = (context) =>
     )
     const rowsNow = async (): Promise<readonly RoomRow[]> => {
       // `class exam` and `class open` name a mistake in that file.
-      room.adjustmentsOf = (await rulesOf(context, work).catch(() => room)).adjustmentsOf
+      room.adjustmentsOf = (await loadRules(context, work).catch(() => room)).adjustmentsOf
       return room.look()
     }
     const visits: Promise<unknown>[] = []

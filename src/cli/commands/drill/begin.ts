@@ -1,6 +1,6 @@
 import { named } from '../../../course/drills/drills.ts'
 import { fill } from '../../../course/variables.ts'
-import { countedSpan, endOf, outageOf } from '../../../drill/judge/outage.ts'
+import { countedSpan, findLastEnd, measureOutage } from '../../../drill/judge/outage.ts'
 import { beginDrill } from '../../../drill/run/begin.ts'
 import { type LiveDrill, requireLiveDrill } from '../../../drill/run/live.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
@@ -9,7 +9,7 @@ import { failingNow, liveSentence } from '../../../drill/text/sentences.ts'
 import { latestRows } from '../../../drill/text/timeline.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../../lab/store/drill.ts'
-import { labOf, noteOpened, openStudy, type Study } from '../../../lab/study/study.ts'
+import { noteOpened, openStudy, requireCourseLab, type Study } from '../../../lab/study/study.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -23,7 +23,7 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
   const budgetMs = Math.round(drill.budget * (await requireRecord(context.lab)).slowness)
   const symptom = fill(drill.symptom[locale], study.values)
   if (context.json) {
-    const outageMs = outageOf(timeline.tracks, ...countedSpan(timeline))
+    const outageMs = measureOutage(timeline.tracks, ...countedSpan(timeline))
     const failing = failingNow(timeline).map(({ name }) => name)
     context.printJson({
       drill: drill.id,
@@ -46,7 +46,7 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
       '',
       ...renderMarkdown(symptom, context),
       '',
-      ...latestRows(timeline, endOf(timeline), context),
+      ...latestRows(timeline, findLastEnd(timeline), context),
       ...paragraph(words.legend, context, 'quiet'),
       ...paragraph(messages.cli.sentences([liveSentence(timeline, messages), words.begin.budget(budgetMs)]), context),
       '',
@@ -83,7 +83,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   if (!(await confirm(context, words.question))) return 1
   const unpassed = await beginDrill(context.lab, { study, drill, seed, locale }, context.job)
   if (unpassed === undefined) return showLive(context, study, await requireLiveDrill(home, drills))
-  const lab = labOf(study.course, unpassed.id.slice(0, unpassed.id.indexOf('.')))
+  const lab = requireCourseLab(study.course, unpassed.id.slice(0, unpassed.id.indexOf('.')))
   await noteOpened(home, study, lab)
   if (context.json) context.printJson({ drill: drill.id, state: 'not-ready', lab: lab.id, check: unpassed })
   else

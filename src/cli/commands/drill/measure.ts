@@ -1,7 +1,7 @@
 import { named } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { operationNames } from '../../../course/drills/schema.ts'
-import { countedSpan, firstNotice, isServed, outageOf } from '../../../drill/judge/outage.ts'
+import { countedSpan, firstNotice, isServed, measureOutage } from '../../../drill/judge/outage.ts'
 import type { Measurement } from '../../../drill/judge/recording.ts'
 import { servedFor } from '../../../drill/judge/score.ts'
 import { measureFault } from '../../../drill/run/measure.ts'
@@ -20,8 +20,8 @@ const figuresOf = ({ run, startedAt, timeline, rows, messages }: Measurement) =>
     run,
     startedAt,
     isBack: isServed(timeline.tracks, to, servedFor),
-    outageMs: outageOf(timeline.tracks, from, to),
-    operations: Object.fromEntries(timeline.tracks.map((track) => [track.name, outageOf([track], from, to)])),
+    outageMs: measureOutage(timeline.tracks, from, to),
+    operations: Object.fromEntries(timeline.tracks.map((track) => [track.name, measureOutage([track], from, to)])),
     rows,
     messages,
     noticedBy: firstNotice(timeline)?.source

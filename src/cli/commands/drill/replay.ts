@@ -1,6 +1,6 @@
 import { loadDrills } from '../../../course/drills/read.ts'
 import { fill } from '../../../course/variables.ts'
-import { endOf } from '../../../drill/judge/outage.ts'
+import { findLastEnd } from '../../../drill/judge/outage.ts'
 import type { Recording, Timeline } from '../../../drill/judge/recording.ts'
 import { findRecording, isOfDrill } from '../../../drill/run/recordings.ts'
 import { paragraph, recordingRows } from '../../../drill/text/review.ts'
@@ -24,9 +24,9 @@ const play = async (context: CliContext, timeline: Timeline, speed: number): Pro
   // Rows that have scrolled out of the window cannot be drawn again.
   const most = windowSizeOf(process.stdout).rows - 1
   let drawn = 0
-  for (let until = timeline.marks.fault ?? 0; until < endOf(timeline) + 1000; until += 1000) {
+  for (let until = timeline.marks.fault ?? 0; until < findLastEnd(timeline) + 1000; until += 1000) {
     const rows = [
-      ...latestRows(timeline, Math.min(until, endOf(timeline)), context),
+      ...latestRows(timeline, Math.min(until, findLastEnd(timeline)), context),
       paint('quiet', fit(messages.drill.legend, columns)),
       ...events
         .filter(({ at }) => at <= until)

@@ -3,7 +3,7 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import type { DrillRecording } from '../../../drill/judge/recording.ts'
 import type { Score } from '../../../drill/judge/score.ts'
 import { findRecording, isOfDrill, saveNotes } from '../../../drill/run/recordings.ts'
-import { reviewOf, reviewRows } from '../../../drill/text/review.ts'
+import { buildReview, reviewRows } from '../../../drill/text/review.ts'
 import { callError } from '../../../errors.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -17,7 +17,7 @@ export const showReview = async (
   recording: DrillRecording
 ): Promise<Score> => {
   const { locale, messages, paint } = context
-  const review = await reviewOf(recording, drills.all, study, locale)
+  const review = await buildReview(recording, drills.all, study, locale)
   if (review === undefined) throw callError('recording-wrong', { file: recording.run })
   if (context.json)
     context.printJson({ drill: recording.drill, score: review.score, review: review.markdown, recording })

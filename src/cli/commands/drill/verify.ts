@@ -6,7 +6,7 @@ import { finalSentence } from '../../../drill/text/sentences.ts'
 import { callError } from '../../../errors.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
-import { nameOfRehearsal, type Rehearsal, rehearsalsOf, rehearse } from '../../../prove/prove-drills.ts'
+import { nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../../../prove/prove-drills.ts'
 import { withOwnLab } from '../../../prove/recording/own-lab.ts'
 import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../../prove/recording/record-drill.ts'
 import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
@@ -40,7 +40,7 @@ const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, se
   const [drillId = '', causeId, repairName] = name.split('/')
   const drill = named('drill', all, drillId)
   const cause = causeId === undefined ? undefined : named('cause', drill.causes, causeId)
-  const ofCause = rehearsalsOf(drill, rounds, seed).filter((one) => cause === undefined || one.cause === cause)
+  const ofCause = planRehearsals(drill, rounds, seed).filter((one) => cause === undefined || one.cause === cause)
   if (repairName !== undefined)
     named(
       'repair',

@@ -22,7 +22,7 @@ const contains = (rule: Pick<Rule, 'from' | 'bits'>, address: number): boolean =
  * The `deny` that shuts out an address for which there is an `allow`. As chronyd does it: the narrower subnet counts
  * whatever the order, of two equal ones the later, and `all` also removes the rules for everything inside.
  */
-export const denialOf = (directives: readonly (readonly string[])[], address: string): string | undefined => {
+export const findDenial = (directives: readonly (readonly string[])[], address: string): string | undefined => {
   const asked = subnetOf(address)?.from
   if (asked === undefined) return undefined
   let rules: readonly Rule[] = []

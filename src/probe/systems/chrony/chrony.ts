@@ -3,7 +3,7 @@ import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, notUnderstood } from '../../probe.ts'
-import { denialOf } from './access.ts'
+import { findDenial } from './access.ts'
 import { en } from './chrony.en.ts'
 import { zhCN } from './chrony.zh-CN.ts'
 import { daemonOptionsIn, leavesClockAlone, readChronyConfiguration } from './configuration.ts'
@@ -13,7 +13,7 @@ import { type Fragment, readFragments } from './fragments.ts'
 import { chronyLive } from './live.ts'
 import { type NtpAnswerWord, readNtpAnswers, timeSource } from './ntp.ts'
 import {
-  clockOf,
+  classifyClock,
   firstErrorIn,
   isOptionElsewhere,
   lastErrorIn,
@@ -99,7 +99,7 @@ export const chrony = defineProbe({
           configurationError !== undefined && firstError?.includes(configurationError) ? undefined : firstError,
 
         container,
-        clock: clockOf(options, container, main !== undefined),
+        clock: classifyClock(options, container, main !== undefined),
         options: options.filter((word) => word !== '').join(' '),
         optionIgnored: !leavesClockAlone(options) && isOptionElsewhere(file, unit.properties.get('Environment') ?? ''),
 
@@ -109,7 +109,7 @@ export const chrony = defineProbe({
           .map(({ host, port }) => `${host}:${port}`),
         fileAllows: [...(files?.allows ?? [])],
         fileDenials: [
-          ...new Set(addressesOf(topology).flatMap((address) => denialOf(files?.directives ?? [], address) ?? []))
+          ...new Set(addressesOf(topology).flatMap((address) => findDenial(files?.directives ?? [], address) ?? []))
         ],
         misnamedSources: withLost('name', isLostSource),
         misnamedSettings: withLost('name', isLostSetting),

@@ -1,4 +1,4 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 
 /** A source in the configuration: `server`, `pool` or `peer`. */
 export interface ConfiguredSource {
@@ -38,12 +38,12 @@ export const readChronyConfiguration = ({
   output,
   exitCode
 }: SectionOutput): ChronyConfiguration | BrokenConfiguration | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const code = lines.find((line) => /^exit \d{1,3}$/.test(line))
   const error = /Fatal error : (?<text>.*)/.exec(output)?.groups?.['text']
   if (error !== undefined) return { error }
   if (exitCode !== 0 || code !== 'exit 0') return undefined
-  const directives = lines.map(wordsOf)
+  const directives = lines.map(splitWords)
   const local = directives.findLast(([name]) => name === 'local')
   return {
     directives,
@@ -56,7 +56,7 @@ export const readChronyConfiguration = ({
 }
 
 /** In lower case: neither directives nor host names are case-sensitive. */
-export const wordsOf = (line: string): readonly string[] =>
+export const splitWords = (line: string): readonly string[] =>
   /^\s*[!;#%]/.test(line) ? [] : line.trim().toLowerCase().split(/\s+/)
 
 const sourceOf = (words: readonly string[]): readonly ConfiguredSource[] => {

@@ -3,7 +3,7 @@
 import { nearest } from '../../../text/nearest.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { linesOf, type SectionOutput, timedOut } from '../../probe.ts'
+import { type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import type { sourceWords } from './facts.ts'
 import { shownFromHere } from './sections.ts'
 import { controllerOf, readTracking } from './tracking.ts'
@@ -49,7 +49,7 @@ export const readDaemon = ({ output, exitCode }: SectionOutput, { node, topology
   if (exitCode !== 0 || end < 0 || tracking === undefined) return undefined
   if (!activity || access.length !== nodeNames.length + 1) return undefined
 
-  const sources = linesOf(output.slice(0, end)).flatMap((line): Source[] => {
+  const sources = splitLines(output.slice(0, end)).flatMap((line): Source[] => {
     const { state, name, reach } = sourceLine.exec(line)?.groups ?? {}
     return state === undefined || name === undefined || reach === undefined
       ? []

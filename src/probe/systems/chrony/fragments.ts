@@ -1,5 +1,5 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
-import { wordsOf } from './configuration.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
+import { splitWords } from './configuration.ts'
 
 /** Why chronyd leaves out a file of `sources.d` or `conf.d`, or its last line. */
 const faults = ['name', 'locked', 'unfinished'] as const
@@ -18,7 +18,7 @@ const heading = new RegExp(`^(?<fault>${faults.join('|')}) (?<path>/etc/chrony/\
 export const readFragments = ({ output }: SectionOutput) => {
   const fragments: { path: string; fault: Fragment['fault']; lines: string[] }[] = []
   const errors: string[] = []
-  for (const line of linesOf(output)) {
+  for (const line of splitLines(output)) {
     const { fault, path } = heading.exec(line)?.groups ?? {}
     const known = faults.find((one) => one === fault)
     const error = /Fatal error : (?<text>.*)/.exec(line)?.groups?.['text']
@@ -29,7 +29,7 @@ export const readFragments = ({ output }: SectionOutput) => {
   return {
     errors,
     fragments: fragments.map(({ path, fault, lines }): Fragment => {
-      const directives = lines.map(wordsOf).filter(([name = '']) => name !== '')
+      const directives = lines.map(splitWords).filter(([name = '']) => name !== '')
       return { path, fault, lost: fault === 'unfinished' ? directives.slice(-1) : directives }
     })
   }

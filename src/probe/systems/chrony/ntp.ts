@@ -1,5 +1,5 @@
 import { hostPorts, type Topology } from '../../../topology.ts'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
 /** The result of an NTP request. */
@@ -42,7 +42,7 @@ export const readNtpAnswers = (
 ): ((server: TimeServer) => NtpAnswer) | undefined => {
   if (exitCode !== 0) return undefined
   const answers = new Map<string, NtpAnswer>()
-  for (const line of linesOf(output).filter((text) => text.trim() !== '' && !text.startsWith('# '))) {
+  for (const line of splitLines(output).filter((text) => text.trim() !== '' && !text.startsWith('# '))) {
     const { address, port, code, came, packet = '' } = answerLine.exec(line)?.groups ?? {}
     const key = `${address}:${port}`
     if (code === undefined || answers.has(key)) return undefined

@@ -1,7 +1,7 @@
 // Parses options, changes and the journal.
 
 import { readStat } from '../../debian/processes.ts'
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import { type ChronyConfiguration, leavesClockAlone } from './configuration.ts'
 import type { clockWords, localWords } from './facts.ts'
 
@@ -10,7 +10,7 @@ export const localWord = ({ local }: ChronyConfiguration): (typeof localWords)[n
   return local.orphan ? 'orphan' : 'alone'
 }
 
-export const clockOf = (
+export const classifyClock = (
   options: readonly string[],
   container: boolean,
   running: boolean
@@ -40,7 +40,7 @@ export const startOptions = (
 
 /** Whether `-x` is in another line of the file, or in an environment that the file overrides. */
 export const isOptionElsewhere = (file: string, environment: string): boolean =>
-  [...linesOf(file).filter((line) => !/^\s*#/.test(line)), environment].some((text) =>
+  [...splitLines(file).filter((line) => !/^\s*#/.test(line)), environment].some((text) =>
     /(?:^|[\s"'=])-\w*x\b/.test(text)
   )
 
@@ -61,7 +61,7 @@ const isNoise = (line: string): boolean => /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME
 
 /** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */
 const errorsIn = (journal: string): readonly string[] =>
-  linesOf(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
+  splitLines(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
     .filter((line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isNoise(line))
     .map((line) => line.replace(/^Fatal error : /, '').slice(0, 200))
 

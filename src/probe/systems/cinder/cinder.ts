@@ -4,8 +4,8 @@ import { controllers } from '../openstack/api.ts'
 import {
   querySection,
   readService,
-  rowsOf,
   type Service,
+  selectRows,
   serviceFacts,
   serviceFiles,
   serviceSections
@@ -62,7 +62,7 @@ export const cinder = defineProbe({
         ),
         brokers: [...readTransport(sections.configuration.output, topology).controllers],
         managed: sections.resource.output.includes('<primitive'),
-        reporting: rowsOf(sections.reports, 'up')
+        reporting: selectRows(sections.reports, 'up')
       }
     }
   }

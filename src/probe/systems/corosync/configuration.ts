@@ -1,4 +1,4 @@
-import { linesOf } from '../../probe.ts'
+import { splitLines } from '../../probe.ts'
 
 /** A section of corosync.conf, in the order of the file. */
 export interface ConfigurationSection {
@@ -35,7 +35,7 @@ interface OpenSection {
 export const readCorosyncConfiguration = (text: string): CorosyncConfiguration => {
   const root: OpenSection = { name: '', settings: new Map(), sections: [] }
   const open = [root]
-  for (const [index, written] of linesOf(text).entries()) {
+  for (const [index, written] of splitLines(text).entries()) {
     const line = written.trim()
     const current = open.at(-1)
     const broken: CorosyncConfiguration = { ok: false, brokenLine: `${index + 1}: ${line.slice(0, 200)}` }
@@ -58,7 +58,7 @@ export const readCorosyncConfiguration = (text: string): CorosyncConfiguration =
 }
 
 /** The settings of all top-level sections with this name, merged. */
-export const settingsOf = (root: ConfigurationSection, name: string): ReadonlyMap<string, string> =>
+export const mergeSettings = (root: ConfigurationSection, name: string): ReadonlyMap<string, string> =>
   new Map(sectionsOf(root, name).flatMap(({ settings }) => [...settings]))
 
 const sectionsOf = (within: ConfigurationSection, name: string): readonly ConfigurationSection[] =>

@@ -7,13 +7,21 @@ import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, readIfRun, type SectionOutput, timedOut } from '../../probe.ts'
+import {
+  defineProbe,
+  linesLike,
+  notUnderstood,
+  readIfRun,
+  type SectionOutput,
+  splitLines,
+  timedOut
+} from '../../probe.ts'
 import {
   type ConfiguredNode,
   type CorosyncConfiguration,
+  mergeSettings,
   nodesOf,
   readCorosyncConfiguration,
-  settingsOf,
   sharedSettingsOf
 } from './configuration.ts'
 import { en } from './corosync.en.ts'
@@ -67,7 +75,7 @@ export const corosync = defineProbe({
       before: `[ -f ${configurationFile} ] && { [ ! -e ${processFile} ] || [ ${configurationFile} -nt ${processFile} ]; } || exit 0`,
       command: `sed -E 's/^(\\s*to_(logfile|syslog)\\s*:).*/\\1 no/' ${configurationFile} | timeout 2 corosync -t -c /dev/stdin 2>&1 | head -c 4000`,
       excerpt: (output) =>
-        linesOf(output)
+        splitLines(output)
           .filter((line) => errorsIn(line).some((text) => !isAboutKey(text)))
           .join('\n')
     },
@@ -90,7 +98,7 @@ export const corosync = defineProbe({
       before: `${logClock}; [ -f ${logFile} ] || exit 0`,
       command: `tail -n 60 ${logFile} | head -c 20000`,
       excerpt: (output) =>
-        linesOf(linesLike(/ (?:error|warning|alert|emerg) /)(output))
+        splitLines(linesLike(/ (?:error|warning|alert|emerg) /)(output))
           .slice(-6)
           .join('\n')
     }
@@ -232,7 +240,7 @@ export const corosync = defineProbe({
 
     const file = readFile(sections.file)
     const root = file?.ok ? file.root : undefined
-    const totem = root && settingsOf(root, 'totem')
+    const totem = root && mergeSettings(root, 'totem')
     const entries = root ? nodesOf(root) : []
     const sharedSettings = root ? sharedSettingsOf(root) : []
     const known = cmap && nodesIn(cmap)
@@ -273,7 +281,7 @@ export const corosync = defineProbe({
         cipher,
         hash,
         encrypted: (cipher ?? 'none') !== 'none' && (hash ?? 'none') !== 'none',
-        provider: root && (settingsOf(root, 'quorum').get('provider') ?? ''),
+        provider: root && (mergeSettings(root, 'quorum').get('provider') ?? ''),
         nodeList: entries.map(({ id, name, addresses }) => [id, name, ...addresses.values()].join(' ').trim()),
         onManagement: nodeNames.filter((name) =>
           hasEntry(entries, name, [context.topology.nodes[name].management, name])
@@ -438,7 +446,7 @@ const firstError = (log: readonly LogLine[]): string | undefined => {
 
 /** The errors in the output or log of corosync, without time and process. */
 const errorsIn = (output: string): readonly string[] =>
-  linesOf(output).flatMap((line) => {
+  splitLines(output).flatMap((line) => {
     // The parser of the file says where an error is, and not how serious it is.
     const parsed = /parser error: (.{1,300})$/.exec(line)?.[1]?.replace('/dev/stdin', configurationFile)
     const text = parsed ?? / (?:error|emerg|alert|crit) +\[[A-Z]+ *\] +(.{1,300})$/.exec(line)?.[1]

@@ -1,4 +1,4 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 
 /** A line in the log of corosync or Pacemaker, and its age. */
 export interface LogLine {
@@ -23,7 +23,7 @@ const secondsOf = (text: string): number | undefined => {
  * future is from last year, and left out.
  */
 export const readLog = ({ output }: SectionOutput): readonly LogLine[] | undefined => {
-  const [first = '', ...lines] = linesOf(output)
+  const [first = '', ...lines] = splitLines(output)
   const now = first.startsWith('now ') ? secondsOf(first.slice(4)) : undefined
   if (now === undefined) return undefined
   return lines.flatMap((text) => {

@@ -1,4 +1,4 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import type { ConfiguredNode } from './configuration.ts'
 
 /** The configuration map (cmap) of the running corosync: keys and values as text. */
@@ -8,7 +8,7 @@ export type Cmap = ReadonlyMap<string, string>
 export const readCmap = ({ output, exitCode }: SectionOutput): Cmap | undefined => {
   if (exitCode !== 0) return undefined
   const values = new Map(
-    linesOf(output).flatMap((line) => {
+    splitLines(output).flatMap((line) => {
       const [, key, value] = /^([a-z][\w.-]{1,200}) \([a-z]{1,3}\d{0,2}\) = (.{0,200})$/.exec(line) ?? []
       return key === undefined || value === undefined ? [] : [[key, value.trim()] as const]
     })

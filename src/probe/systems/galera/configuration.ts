@@ -1,7 +1,7 @@
 import { maskServerOptions } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
-import { linesOf, type ProbeSection, type SectionOutput, timedOut } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 
 /** The options that facts are made of. The values of others are masked: they may be passwords. */
@@ -47,7 +47,7 @@ export const configurationSection: ProbeSection = {
   ),
   mask: maskServerOptions(options),
   excerpt: (output) =>
-    linesOf(output)
+    splitLines(output)
       .filter((line) => /^(?:error|warning):/i.test(line) || isAboutCluster(line))
       .join('\n')
 }
@@ -115,7 +115,7 @@ export const readGaleraConfiguration = (
   { output, exitCode }: SectionOutput,
   version?: string
 ): GaleraConfiguration | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const code = /^exit (\d{1,3})$/m.exec(output)?.[1]
   if (exitCode !== 0 || code === undefined || lines.length > maxLines) return undefined
   // On a busy machine the program may not have ended in time: then nothing is known, which is not the same as no settings.
@@ -160,7 +160,7 @@ const namesIn = (value: string | undefined): readonly string[] =>
   (value ?? '').split(';').flatMap((part) => /^["'\s]*([a-z_]+\.[a-z_.]+)\s*=/.exec(part)?.[1] ?? [])
 
 /** The requirements of a method of state transfer that are missing on a controller. */
-export const lacksOf = (method: string, { tools, authentication }: GaleraConfiguration): readonly Lack[] => {
+export const listMissing = (method: string, { tools, authentication }: GaleraConfiguration): readonly Lack[] => {
   const wanted = toolsOf[method] ?? []
   const missing = lackWords.filter((word) => wanted.includes(word) && !tools.includes(word))
   return method === 'mariabackup' && authentication === undefined ? [...missing, 'credentials'] : missing
@@ -220,7 +220,7 @@ export const readSaved = ({ output, exitCode }: SectionOutput): SavedState | und
   const position = value('seqno')
   const safe = value('safe_to_bootstrap')
   return {
-    uuid: uuidOf(value('uuid')),
+    uuid: parseUuid(value('uuid')),
     position: position !== undefined && /^-?\d{1,18}$/.test(position) ? Number(position) : undefined,
     safeToBootstrap: safe === '0' ? false : safe === '1' ? true : undefined,
     view: view !== undefined && /^view_id: /m.test(view)
@@ -228,7 +228,7 @@ export const readSaved = ({ output, exitCode }: SectionOutput): SavedState | und
 }
 
 /** A valid uuid. Galera writes only zeros if it has none. */
-export const uuidOf = (text: string | undefined): string | undefined =>
+export const parseUuid = (text: string | undefined): string | undefined =>
   text !== undefined && /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text) && /[1-9a-f]/.test(text)
     ? text
     : undefined

@@ -1,17 +1,24 @@
 import { isStopped, readProcesses } from '../../debian/processes.ts'
-import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
+import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
-import { lacksOf, nothingSaved, readGaleraConfiguration, readMembers, readSaved, uuidOf } from './configuration.ts'
+import {
+  listMissing,
+  nothingSaved,
+  parseUuid,
+  readGaleraConfiguration,
+  readMembers,
+  readSaved
+} from './configuration.ts'
 import { galeraFacts } from './facts.ts'
 import { en } from './galera.en.ts'
 import { zhCN } from './galera.zh-CN.ts'
 import { galeraLive } from './live.ts'
 import { nothingLogged, readLog } from './log.ts'
-import { isServer, readPackages, readSocketEnabled, transferOf, versionOf } from './output.ts'
+import { isServer, parseVersion, readPackages, readSocketEnabled, readTransferRole } from './output.ts'
 import { readPeers } from './peers.ts'
 import { galeraSections, groupPort, servicePort } from './sections.ts'
-import { boundsOf, differs, hostOf, negated, othersConfigured, unquoted } from './settings.ts'
+import { classifyBindings, differs, hostOf, negated, othersConfigured, unquoted } from './settings.ts'
 import { clusterWords, isOn, providerOption, readGaleraStatus, readState, readValues } from './status.ts'
 import { readTransfer } from './transfer.ts'
 import { readValidation } from './validation.ts'
@@ -61,7 +68,7 @@ export const galera = defineProbe({
     const unit = readUnit(sections.unit)
     const socketEnabled = readSocketEnabled(sections.socket)
     const sockets = readSockets(sections.listeners)
-    const configuration = readGaleraConfiguration(sections.configuration, versionOf(server?.version))
+    const configuration = readGaleraConfiguration(sections.configuration, parseVersion(server?.version))
     const saved = readIfRun(sections.saved, readSaved, nothingSaved)
     const peers = readPeers(sections.peers, context)
     const log = readIfRun(sections.log, readLog, nothingLogged)
@@ -74,7 +81,7 @@ export const galera = defineProbe({
     const own = sockets.filter(({ program, protocol }) => protocol === 'tcp' && isServer(program))
     const at = (port: number) => own.filter((socket) => socket.port === port)
     const boundAt = (port: number) =>
-      boundOf(
+      classifyBinding(
         at(port).map(({ address }) => address),
         context
       )
@@ -84,7 +91,7 @@ export const galera = defineProbe({
     const configured = (name: string): string | undefined => unquoted(configuration.values.get(name))
     const members = readMembers(configured('wsrep_cluster_address'), context.topology)
     const method = configured('wsrep_sst_method') ?? 'rsync'
-    const bounds = boundsOf(configuration, context)
+    const bounds = classifyBindings(configuration, context)
     const changes = [unit.now - (main?.startedAt ?? unit.changedAt), log.changedSecondsAgo ?? Number.POSITIVE_INFINITY]
 
     return {
@@ -101,7 +108,7 @@ export const galera = defineProbe({
         running: processes.length > 0,
         startedByHand: processes.some(({ id }) => id !== unit.mainProcess),
         suspended: processes.some(isStopped),
-        transfer: transferOf(sections.processes, unit),
+        transfer: readTransferRole(sections.processes, unit),
 
         answer,
         serverVersion: running.text('version'),
@@ -112,7 +119,7 @@ export const galera = defineProbe({
         connected: running.flag('wsrep_connected'),
         clusterStatus: clusterWords.find((word) => word === values.get('wsrep_cluster_status')),
         clusterSize: running.number('wsrep_cluster_size'),
-        stateUuid: uuidOf(values.get('wsrep_cluster_state_uuid')),
+        stateUuid: parseUuid(values.get('wsrep_cluster_state_uuid')),
         confId: running.number('wsrep_cluster_conf_id'),
         localState: readState(values.get('wsrep_local_state_comment')),
         incomingAddresses: running.text('wsrep_incoming_addresses'),
@@ -126,7 +133,7 @@ export const galera = defineProbe({
         clusterAddress: running.text('wsrep_cluster_address'),
         nodeName: running.text('wsrep_node_name'),
         nodeAddress,
-        nodeNetwork: nodeAddress === undefined ? undefined : boundOf([hostOf(nodeAddress)], context),
+        nodeNetwork: nodeAddress === undefined ? undefined : classifyBinding([hostOf(nodeAddress)], context),
         transferMethod: running.text('wsrep_sst_method'),
         desynced: running.flag('wsrep_desync'),
         readOnly: running.flag('read_only'),
@@ -164,7 +171,7 @@ export const galera = defineProbe({
         )?.program,
 
         connectedTo: peers.namesOf('connected'),
-        groupNetwork: boundOf(peers.ownAddresses, context),
+        groupNetwork: classifyBinding(peers.ownAddresses, context),
         openAt: peers.namesOf('open'),
         refusedBy: peers.namesOf('refused'),
         silentAt: peers.namesOf('silent'),
@@ -180,7 +187,7 @@ export const galera = defineProbe({
         configuredNodeAddress: configured('wsrep_node_address'),
         configuredAs: othersConfigured(configuration, context),
         configuredMethod: method,
-        transferLacks: [...lacksOf(method, configuration)],
+        transferLacks: [...listMissing(method, configuration)],
         transferCredentials: configuration.authentication ?? 'none',
         configuredBound: bounds.at(-1) ?? 'everywhere',
         bindAddresses: [...configuration.bindAddresses],

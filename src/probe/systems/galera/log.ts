@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
 /** Errors in the server's log whose messages are the same in all versions. */
 export const problemWords = [
@@ -71,7 +71,7 @@ export const logSection: ProbeSection = {
   before: 'date +%s',
   command: `timeout 2 journalctl -u mariadb -n 400 -o short-unix --no-hostname -q --no-pager | grep -E '${relevant}' | cut -c 1-400`,
   excerpt: (output) =>
-    linesOf(output)
+    splitLines(output)
       .filter((line) => /\[(?:ERROR|Warning)\]|failed|New COMPONENT|Synchronized|Shifting/.test(line))
       .slice(-20)
       .join('\n')
@@ -125,7 +125,7 @@ const withoutTime = (line: string): string =>
   line.replace(/^\d+\.\d+ [^:]{1,60}: /, '').replace(/^\d{4}-\d\d-\d\d +\d{1,2}:\d\d:\d\d \d+ /, '')
 
 export const readLog = ({ output, exitCode }: SectionOutput): Log | undefined => {
-  const [first = '', ...lines] = linesOf(output)
+  const [first = '', ...lines] = splitLines(output)
   if (exitCode !== 0 || !/^\d{9,12}$/.test(first)) return undefined
   const now = Number(first)
   const entries = lines.map((line) => {

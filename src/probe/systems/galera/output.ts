@@ -1,17 +1,17 @@
 import type { Unit } from '../../debian/systemd.ts'
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import type { Variant } from './facts.ts'
 import { type transferWords, variantWords } from './facts.ts'
 
 /** Undefined if systemd did not answer. */
 export const readSocketEnabled = ({ output, exitCode }: SectionOutput): boolean | undefined =>
-  exitCode === 0 ? linesOf(output).includes('UnitFileState=enabled') : undefined
+  exitCode === 0 ? splitLines(output).includes('UnitFileState=enabled') : undefined
 
 /**
  * The direction of a state transfer, from the role of its script. Since MariaDB 11 the script's process is called `bash`,
  * and the server tells systemd.
  */
-export const transferOf = (
+export const readTransferRole = (
   { output }: SectionOutput,
   { activeState, properties }: Unit
 ): (typeof transferWords)[number] => {
@@ -31,7 +31,7 @@ const variantOf = (name: string): Variant => variantWords.find((word) => name.st
 /** dpkg-query exits with 1 if no package matches one of the patterns. Undefined if it failed otherwise. */
 export const readPackages = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0 && exitCode !== 1) return undefined
-  const found = linesOf(output).flatMap((line) => {
+  const found = splitLines(output).flatMap((line) => {
     const { state, name, version } =
       /^(?<state>[a-z-]+) (?<name>[a-z0-9.+-]{2,100}) (?<version>\S{1,100})$/.exec(line)?.groups ?? {}
     const isThere = state !== 'not-installed' && state !== 'config-files'
@@ -42,5 +42,5 @@ export const readPackages = ({ output, exitCode }: SectionOutput) => {
 }
 
 /** `10.11` of the package's version `1:10.11.19-0+deb12u1`. */
-export const versionOf = (version: string | undefined): string | undefined =>
+export const parseVersion = (version: string | undefined): string | undefined =>
   /^(?:\d+:)?(\d+\.\d+)\./.exec(version ?? '')?.[1]

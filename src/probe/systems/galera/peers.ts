@@ -1,6 +1,6 @@
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
 /** The state of the connection to another controller on port 4567. */
@@ -31,7 +31,7 @@ export interface Peers {
 
 /** Reads the output of `peersSection`; undefined if its end is missing. */
 export const readPeers = ({ output, exitCode }: SectionOutput, context: ProbeContext): Peers | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   if (exitCode !== 0 || lines.findLast((line) => line !== '') !== 'done') return undefined
   const plain = (address: string): string => address.replace(/^\[(?:::ffff:)?(.*)\]$/, '$1')
   const connections = lines.flatMap((line) => {

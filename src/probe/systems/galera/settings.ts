@@ -2,7 +2,7 @@
 
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { type Bound, boundOf } from '../../debian/sockets.ts'
+import { type Bound, classifyBinding } from '../../debian/sockets.ts'
 import { controllerAt, type GaleraConfiguration } from './configuration.ts'
 import { isOn, providerOption } from './status.ts'
 
@@ -33,14 +33,17 @@ export const othersConfigured = (
 }
 
 /** The network of each `bind-address`. Without any, the server listens on all addresses. */
-export const boundsOf = ({ values, bindAddresses }: GaleraConfiguration, context: ProbeContext): readonly Bound[] => {
+export const classifyBindings = (
+  { values, bindAddresses }: GaleraConfiguration,
+  context: ProbeContext
+): readonly Bound[] => {
   if (isOn(values.get('skip_networking')) === true) return ['nothing']
   const addressOf = (host: string): string => {
     const name = nodeNames.find((known) => known === host)
     return host === 'localhost' ? '127.0.0.1' : name === undefined ? host : context.topology.nodes[name].management
   }
   return bindAddresses.map((list) =>
-    boundOf(
+    classifyBinding(
       (unquoted(list) ?? '*').split(',').map((host) => addressOf(host.trim())),
       context
     )

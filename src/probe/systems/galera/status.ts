@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { contentOf, script, words } from '../../shell.ts'
 
 /** The result of a login as root. */
@@ -32,7 +32,7 @@ export const statusSection: ProbeSection = {
   find: script('systems/galera/find-client.sh'),
   command: words(`timeout 2 $found ${asTable} -e`, contentOf('systems/galera/status.sql')),
   excerpt: (output) =>
-    linesOf(output)
+    splitLines(output)
       .filter((line) => !/^(?:database|account|wsrep_provider_options)\t/.test(line))
       .join('\n')
 }
@@ -65,7 +65,7 @@ const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 's
 export const readGaleraStatus = ({ output, exitCode }: SectionOutput): GaleraStatus => {
   const none = { values: new Map(), databases: undefined, accounts: undefined }
   if (exitCode === 124 || exitCode === 137) return { word: 'silent', ...none }
-  const rows = linesOf(output).flatMap((line) => {
+  const rows = splitLines(output).flatMap((line) => {
     const at = line.indexOf('\t')
     return at < 1 ? [] : [[line.slice(0, at).toLowerCase(), line.slice(at + 1)] as const]
   })

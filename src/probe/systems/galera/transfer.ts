@@ -1,6 +1,6 @@
 import { readStat } from '../../debian/processes.ts'
 import { printNow } from '../../debian/systemd.ts'
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
 /** The port on which a joiner waits for a full copy. */
 const port = 4444
@@ -20,7 +20,7 @@ export const transferSection: ProbeSection = {
 
 /** `isStuck`: a process has been waiting for some time, and nobody is connected. */
 export const readTransfer = ({ output }: SectionOutput): { readonly isStuck: boolean } => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const after = (word: string) =>
     lines.flatMap((line) => (line.startsWith(`${word} `) ? (readStat(line.slice(word.length + 1)) ?? []) : []))
   const now = after('now')[0]?.startedAt ?? 0

@@ -1,6 +1,6 @@
 import { maskUnknownOptions } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import { likeTheServer, options } from './configuration.ts'
 
@@ -27,7 +27,7 @@ export interface Validation {
 const plain = (name: string): string => name.replace(/^-+/, '').replaceAll('-', '_').toLowerCase()
 
 export const readValidation = ({ output }: SectionOutput): Validation => {
-  const lines = linesOf(output).filter((line) => line.trim() !== '')
+  const lines = splitLines(output).filter((line) => line.trim() !== '')
   const places = lines.flatMap((line) => {
     const { place, name } = /^at (?<place>\S+:\d+) (?<name>\S+)$/.exec(line)?.groups ?? {}
     return place === undefined || name === undefined ? [] : [{ place, name }]

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { endpointAt } from '../../debian/endpoint.ts'
-import { defineProbe, linesOf, notUnderstood, type ProbeSection } from '../../probe.ts'
+import { defineProbe, notUnderstood, type ProbeSection, splitLines } from '../../probe.ts'
 import { en } from './clustercheck.en.ts'
 import { zhCN } from './clustercheck.zh-CN.ts'
 
@@ -22,7 +22,7 @@ const wordsSection: ProbeSection = {
   [ ! -f $file ] || { echo "first $(head -n 1 $file | head -c 200 | cat -v)"; break; }
 done`,
   command: `timeout 2 journalctl -u 'clustercheck*' -u 'mysqlchk*' --since -1min -n 20 -o short-unix --no-hostname -q --no-pager | grep -v -E '^[0-9.]+ systemd\\[' | cut -c 1-300 | tail -n 5`,
-  excerpt: (output) => linesOf(output).map(messageOf).join('\n')
+  excerpt: (output) => splitLines(output).map(messageOf).join('\n')
 }
 
 /** A line of the journal without times and the name of the program. */
@@ -55,7 +55,7 @@ export const clustercheck = defineProbe({
     if (read === undefined) return notUnderstood
     if (read === 'absent') return { kind: 'absent' }
     const stateless = read.status === 503 && /\(state= status=\)/.test(read.text ?? '')
-    const lines = linesOf(sections.words.output).filter((line) => line !== '')
+    const lines = splitLines(sections.words.output).filter((line) => line !== '')
     const first = lines.find((line) => line.startsWith('first '))
     const errors = lines.filter((line) => line !== first).map(messageOf)
     return {

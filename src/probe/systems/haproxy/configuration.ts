@@ -1,4 +1,4 @@
-import { linesOf } from '../../probe.ts'
+import { splitLines } from '../../probe.ts'
 
 export const file = '/etc/haproxy/haproxy.cfg'
 
@@ -125,7 +125,7 @@ const sectionNames = new Set([
 export const readHaproxyConfiguration = (text: string): HaproxyConfiguration => {
   const sections: Section[] = []
   let defaults: Section | undefined
-  for (const line of linesOf(text)) {
+  for (const line of splitLines(text)) {
     const [keyword, ...words] = splitHaproxyLine(line)
     if (keyword === undefined) continue
     if (!sectionNames.has(keyword)) {

@@ -1,6 +1,6 @@
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readProcesses } from '../../debian/processes.ts'
-import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
+import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { readUnit } from '../../debian/systemd.ts'
 import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
 import { readClients } from './clients.ts'
@@ -10,7 +10,7 @@ import { haproxyFacts } from './facts.ts'
 import { en } from './haproxy.en.ts'
 import { zhCN } from './haproxy.zh-CN.ts'
 import { haproxyLive } from './live.ts'
-import { firstAlert, readFile, readKernel, readRemarks, readValidity, starterOf } from './output.ts'
+import { classifyStarter, firstAlert, readFile, readKernel, readRemarks, readValidity } from './output.ts'
 import { choiceFacts, limitFacts, runningApiFacts, runningFacts, runningServers, strayClients } from './running.ts'
 import { apiPort, databasePort, haproxySections } from './sections.ts'
 import { readState } from './socket.ts'
@@ -83,7 +83,7 @@ export const haproxy = defineProbe({
         running: processes.length > 0,
         suspended: processes.some(isStopped),
         clusterControlled,
-        startedBy: starterOf(unit.enabledState === 'enabled', clusterControlled),
+        startedBy: classifyStarter(unit.enabledState === 'enabled', clusterControlled),
 
         ...validity,
         fileChanged:
@@ -119,7 +119,7 @@ export const haproxy = defineProbe({
         ...kernel,
         bindsWithoutVip: transparent || (kernel.nonlocalBind && kernel.nonlocalBindAtBoot),
 
-        statisticsBound: boundOf(
+        statisticsBound: classifyBinding(
           own.filter(({ port }) => port === statisticsPort).map(({ address }) => address),
           context
         ),

@@ -5,7 +5,7 @@ import { words } from '../../shell.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
 import { findSocket } from './socket.ts'
-import { isUp, readHaproxyState, servingOf } from './stats.ts'
+import { isUp, readHaproxyState, selectServing } from './stats.ts'
 
 /** Asks the running HAProxy for its state. The socket of Debian's configuration is found without starting a program. */
 const queryState = words(
@@ -17,7 +17,7 @@ const queryState = words(
 const read = ({ output, exitCode }: SectionOutput) => {
   const servers = exitCode === 0 ? readHaproxyState(output)?.servers : undefined
   if (servers === undefined) return undefined
-  const serving = new Set([...Map.groupBy(servers, ({ proxy }) => proxy).values()].flatMap(servingOf))
+  const serving = new Set([...Map.groupBy(servers, ({ proxy }) => proxy).values()].flatMap(selectServing))
   return servers.slice(0, maxNames).map((server) => ({
     name: safeName(`${server.proxy}/${server.name}`),
     up: isUp(server),

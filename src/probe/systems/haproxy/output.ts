@@ -1,9 +1,9 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import { maxFileBytes } from './configuration.ts'
 import type { configurationWords, starterWords } from './facts.ts'
 import { loaded, valid } from './sections.ts'
 
-export const starterOf = (enabled: boolean, clusterControlled: boolean): (typeof starterWords)[number] => {
+export const classifyStarter = (enabled: boolean, clusterControlled: boolean): (typeof starterWords)[number] => {
   if (clusterControlled) return enabled ? 'both' : 'pacemaker'
   return enabled ? 'systemd' : 'nobody'
 }
@@ -25,13 +25,13 @@ const spellAlert = (line: string): string =>
 const maxRemarks = 5
 
 export const readRemarks = ({ output }: SectionOutput): string[] =>
-  linesOf(output)
+  splitLines(output)
     .filter((line) => /^\[(?:ALERT|WARNING)\]/.test(line) && !/Fatal errors found|Error\(s\) found in/.test(line))
     .slice(0, maxRemarks)
     .map(spellAlert)
 
 export const firstAlert = ({ output }: SectionOutput): string | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const alert = lines
     .slice(lines.findLastIndex((line) => /^(?:Starting|Reloading) /.test(line)) + 1)
     .find((line) => line.startsWith('[ALERT]'))
@@ -45,10 +45,10 @@ export const readValidity = ({
   readonly configuration: (typeof configurationWords)[number]
   readonly complaint: string | undefined
 } => {
-  const alert = linesOf(output).find((line) => line.startsWith('[ALERT]'))
+  const alert = splitLines(output).find((line) => line.startsWith('[ALERT]'))
   const complaint = alert === undefined ? undefined : spellAlert(alert)
   const configuration =
-    exitCode === 0 && complaint === undefined && [valid, loaded].some((verdict) => linesOf(output).includes(verdict))
+    exitCode === 0 && complaint === undefined && [valid, loaded].some((verdict) => splitLines(output).includes(verdict))
       ? 'valid'
       : exitCode === 3
         ? 'absent'
@@ -61,7 +61,7 @@ export const readValidity = ({
 }
 
 export const readKernel = ({ output, exitCode }: SectionOutput) => {
-  const [first = '', ...lines] = linesOf(output)
+  const [first = '', ...lines] = splitLines(output)
   const now = /^(?:net\.ipv4\.ip_nonlocal_bind =|now) ([01])$/.exec(first)?.[1]
   if (exitCode !== 0 || now === undefined) return undefined
   const settings = lines.flatMap((line) => {

@@ -5,8 +5,8 @@ import type { ProbeContext } from '../../context.ts'
 import type { Service } from './configured.ts'
 import { controllerAt, serversOf } from './configured.ts'
 import { databasePort } from './sections.ts'
-import { type HaproxyState, isUp, type ServerState, servingOf } from './stats.ts'
-import { type Candidate, type Choice, preferredOf, writersAmong } from './writers.ts'
+import { type HaproxyState, isUp, type ServerState, selectServing } from './stats.ts'
+import { type Candidate, type Choice, selectPreferred, writersAmong } from './writers.ts'
 
 /** The state of a service's servers. The backend is found by its name in the file, or by the port of its servers. */
 export const runningServers = (
@@ -58,7 +58,7 @@ export const runningFacts = (
     downServers: controllersOf(down, database, context),
     serverStates: servers.map(spellState),
     failedChecks: [...new Set(down.map(({ check }) => check))],
-    serving: controllersOf(servingOf(servers), database, context),
+    serving: controllersOf(selectServing(servers), database, context),
     misled: servers.flatMap(({ name, address }) => {
       const written = database?.backend.servers.find((server) => server.name === name)?.host ?? ''
       const isAstray = address !== '' && controllerAt(hostOf(address), context) === undefined
@@ -91,7 +91,7 @@ export const choiceFacts = (
     const writers = writersAmong(servers, choice)
     return {
       writers,
-      preferred: controllers(preferredOf(servers, choice)).toSorted(),
+      preferred: controllers(selectPreferred(servers, choice)).toSorted(),
       reserves: servers.length - writers
     }
   }
@@ -111,7 +111,7 @@ export const limitFacts = (
   written: number | undefined
 ) => {
   const loads = [state?.load, state?.frontends.get(database?.name ?? '')].filter((load) => load !== undefined)
-  const serving = servingOf(running)
+  const serving = selectServing(running)
   const atServers = serving.reduce((sum, server) => sum + (server.maxConnections ?? Number.POSITIVE_INFINITY), 0)
   const limit = Math.min(
     ...(state === undefined
@@ -139,7 +139,7 @@ export const strayClients = (
   if (written.healthCheckPorts.includes(databasePort)) return []
   // The table remembers where clients are sent, which may be any server; but it is one.
   if (database.backend.sticksTogether) return connected.length > 1 ? [...connected] : []
-  const serving = controllersOf(servingOf(running), database, context)
+  const serving = controllersOf(selectServing(running), database, context)
   return serving.length === 0 ? [] : connected.filter((name) => !serving.includes(name))
 }
 

@@ -1,6 +1,6 @@
 // Asks HAProxy's statistics socket.
 
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import type { socketWords } from './facts.ts'
 import { type HaproxyState, readHaproxyState } from './stats.ts'
@@ -27,7 +27,7 @@ const shownColumns = [0, 1, 17, 20, 36, 37]
 
 /** The excerpt of `showState`: the heading and the rows of the servers, or the error. */
 export const showServers = (output: string): string =>
-  linesOf(output)
+  splitLines(output)
     .filter((line) => /^# pxname|socat\[|^[^,]*,(?!FRONTEND,|BACKEND,)[^,]*,\d/.test(line))
     .map((line) =>
       line.includes('socat[')

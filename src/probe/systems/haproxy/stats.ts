@@ -1,4 +1,4 @@
-import { linesOf } from '../../probe.ts'
+import { splitLines } from '../../probe.ts'
 
 /** The state of a server in a running HAProxy. */
 export interface ServerState {
@@ -66,7 +66,7 @@ type CellsOf = (column: string) => string
  * half could be the one with the failed servers.
  */
 export const readHaproxyState = (output: string): HaproxyState | undefined => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const head = lines.findIndex((line) => line.startsWith('# pxname,svname,'))
   if (head < 0 || lines.length > maxRows || !output.endsWith('\n\n')) return undefined
   const info = new Map(
@@ -145,7 +145,7 @@ const serverOf = (cell: CellsOf): ServerState | undefined => {
 export const isUp = ({ status }: ServerState): boolean => /^(?:UP|NOLB|no check)\b/.test(status)
 
 /** The servers that get new connections: the active ones that are up, or else the first backup server that is up. */
-export const servingOf = (servers: readonly ServerState[]): readonly ServerState[] => {
+export const selectServing = (servers: readonly ServerState[]): readonly ServerState[] => {
   const up = servers.filter((server) => isUp(server) && !server.status.startsWith('NOLB'))
   const active = up.filter(({ backup }) => !backup)
   return active.length > 0 ? active : up.slice(0, 1)

@@ -16,7 +16,7 @@ export interface Candidate {
 }
 
 /** The servers from which a service chooses for a new connection while all are up. */
-export const preferredOf = <T extends Candidate>(servers: readonly T[], choice: Choice): readonly T[] => {
+export const selectPreferred = <T extends Candidate>(servers: readonly T[], choice: Choice): readonly T[] => {
   const usable = servers.filter(({ weight }) => weight > 0)
   const active = usable.filter(({ backup }) => !backup)
   if (active.length === 0) return choice.allBackups ? usable : usable.slice(0, 1)
@@ -26,6 +26,6 @@ export const preferredOf = <T extends Candidate>(servers: readonly T[], choice: 
 
 /** The number of servers that have clients at the same time while all are up. */
 export const writersAmong = (servers: readonly Candidate[], choice: Choice): number => {
-  const preferred = preferredOf(servers, choice).length
+  const preferred = selectPreferred(servers, choice).length
   return choice.sticksTogether ? Math.min(1, preferred) : preferred
 }

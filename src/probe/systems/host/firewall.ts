@@ -1,4 +1,4 @@
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 
 /** Maximum number of rules in `firewallDrops`. */
 const maxDrops = 10
@@ -22,7 +22,7 @@ export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string
   const cuts: string[] = []
   // Chains that have let in packets of the lab's machines: what they refuse further down is meant for others.
   const admitting = new Set<string>()
-  for (const line of linesOf(output).map((text) => text.trim())) {
+  for (const line of splitLines(output).map((text) => text.trim())) {
     if (line === '' || line.startsWith('#')) continue
     if (line === '}') {
       if (open.pop() === undefined) return unknown

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
-import { defineProbe, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
+import { defineProbe, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
 import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
 import { zhCN } from './host.zh-CN.ts'
@@ -150,7 +150,7 @@ const resolutionOf = (names: ReadonlyMap<NodeName, readonly string[]>, { nodes }
 }
 
 const readIdentity = ({ output, exitCode }: SectionOutput) => {
-  const [name, machineId, ...rest] = linesOf(output)
+  const [name, machineId, ...rest] = splitLines(output)
   const release = new Map(
     rest.flatMap((line) => {
       const { key, value } = /^(?<key>[A-Z_]+)="?(?<value>[^"]*)"?$/.exec(line)?.groups ?? {}
@@ -176,7 +176,7 @@ const readLinks = ({ output, exitCode }: SectionOutput): ReadonlySet<string> | u
 const readNames = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, readonly string[]> | undefined => {
   const names = new Map<NodeName, string[]>()
   let current: string[] | undefined
-  for (const line of linesOf(output)) {
+  for (const line of splitLines(output)) {
     const name = nodeNames.find((known) => line === `name ${known}`)
     if (name !== undefined) {
       if (names.has(name)) return undefined
@@ -191,14 +191,14 @@ const readNames = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, r
 
 /** Reads the control groups of all processes, on version 1 and 2 of these groups. */
 const readServices = ({ output, exitCode }: SectionOutput) => {
-  const names = linesOf(output).flatMap(
+  const names = splitLines(output).flatMap(
     (line) => /\/system\.slice\/(?:[^/]+\.slice\/)*([^/]+)\.service(?:\/|$)/.exec(line)?.[1] ?? []
   )
   return exitCode === 0 && names.length > 0 ? { runningServices: [...new Set(names)].sort() } : undefined
 }
 
 const readUnits = ({ output, exitCode }: SectionOutput) => {
-  const [first = '', ...lines] = linesOf(output)
+  const [first = '', ...lines] = splitLines(output)
   const systemState = /^SystemState=([a-z]+)$/.exec(first)?.[1]
   if (exitCode !== 0 || systemState === undefined) return undefined
   // Only in submissions of Quorate 0.1.0, which had no section `services`.

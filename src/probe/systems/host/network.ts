@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type NodeAddresses, type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesLike, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
 import { ntpAnswerWords, readNtpAnswers, timeSection, timeSource } from '../chrony/ntp.ts'
 import { en } from './network.en.ts'
 import { zhCN } from './network.zh-CN.ts'
@@ -82,7 +82,7 @@ const readRounds = (
   wanted: readonly string[]
 ): ReadonlyMap<string, number> | undefined => {
   if (exitCode !== 0) return undefined
-  const blocks = output.split(/^to /m).slice(1).map(linesOf)
+  const blocks = output.split(/^to /m).slice(1).map(splitLines)
   const addresses = blocks.map(([address = '']) => address)
   if (addresses.length !== wanted.length || !wanted.every((address) => addresses.includes(address))) return undefined
   const isPing = blocks.every((lines) => lines.some((line) => /\d+ packets transmitted|unreachable/i.test(line)))

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { defineProbe, linesOf, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { defineProbe, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
 import { en } from './site.en.ts'
 import { zhCN } from './site.zh-CN.ts'
 
@@ -150,7 +150,7 @@ const measurementLine = /^(?:PING \S{1,253} \((?<begun>[\d.]{7,15})\)|--- (?<end
 const answeredIn = (text: string): ReadonlySet<string> => {
   const answered = new Set<string>()
   let asked: string | undefined
-  for (const line of linesOf(text)) {
+  for (const line of splitLines(text)) {
     const { begun, ended } = measurementLine.exec(line)?.groups ?? {}
     asked = begun ?? ended ?? asked
     if (asked !== undefined && /^rtt min\/avg\/max\/mdev = \d+\.\d+\//.test(line)) {

@@ -1,4 +1,4 @@
-import { linesOf } from '../../probe.ts'
+import { splitLines } from '../../probe.ts'
 
 /** A VRRP instance of a `keepalived.conf`. */
 export interface VrrpInstance {
@@ -36,7 +36,7 @@ const statementsOf = (text: string): readonly Statement[] => {
     if (words.length > 0 || block.length > 0) open.at(-1)?.push({ words, block })
     words = []
   }
-  for (const line of linesOf(text)) {
+  for (const line of splitLines(text)) {
     for (const word of wordsOf(line)) {
       if (word === '{') {
         const block: Statement[] = []

@@ -3,7 +3,14 @@ import { maskKeepalived } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import {
+  defineProbe,
+  linesLike,
+  notUnderstood,
+  type ProbeSection,
+  type SectionOutput,
+  splitLines
+} from '../../probe.ts'
 import { readVrrpInstances, type VrrpInstance } from './configuration.ts'
 import { en } from './keepalived.en.ts'
 import { zhCN } from './keepalived.zh-CN.ts'
@@ -30,7 +37,7 @@ export const keepalivedJournal = `timeout 2 journalctl -u keepalived -b -n 2000 
 
 /** The lines since the last start of keepalived. */
 const sinceStart = (output: string): readonly string[] => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   return lines.slice(
     Math.max(
       0,

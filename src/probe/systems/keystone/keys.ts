@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
 /** Prints owners and modes, and the beginning of each key's hash. The keys never leave the controller. */
@@ -27,7 +27,7 @@ export const readKeys = ({ output }: SectionOutput) => {
 export const rotationSection: ProbeSection = { explains: true, command: script('systems/keystone/rotation-timers.sh') }
 
 export const readRotation = ({ output }: SectionOutput) => {
-  const timers = linesOf(output).filter((line) => /^\S+\.timer /.test(line))
+  const timers = splitLines(output).filter((line) => /^\S+\.timer /.test(line))
   return {
     rotates: timers.some((line) => line.endsWith(' active enabled')),
     timers

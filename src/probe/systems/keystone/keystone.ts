@@ -2,11 +2,11 @@ import { z } from 'zod'
 import { defineProbe, notUnderstood, type SectionOutput } from '../../probe.ts'
 import { type Api, apiFacts, apiSections, controllers, readApi } from '../openstack/api.ts'
 import {
-  placeOf,
+  classifyUrl,
   querySection,
   readService,
-  rowsOf,
   type Service,
+  selectRows,
   serviceFacts,
   serviceFiles,
   serviceSections
@@ -32,10 +32,10 @@ const schemaWords = ['complete', 'half-made', 'no-tables', 'no-database-server']
 
 /** `db_sync` writes the version after the tables. */
 const schemaOf = (tables: SectionOutput): (typeof schemaWords)[number] => {
-  const [count] = rowsOf(tables, 'tables')
+  const [count] = selectRows(tables, 'tables')
   if (count === undefined || tables.output.includes('WSREP')) return 'no-database-server'
   if (count === '0') return 'no-tables'
-  return rowsOf(tables, 'version').length > 0 ? 'complete' : 'half-made'
+  return selectRows(tables, 'version').length > 0 ? 'complete' : 'half-made'
 }
 
 const texts = z.array(z.string())
@@ -88,7 +88,7 @@ export const keystone = defineProbe({
     const { option } = common
     const cache = readServerList(option('cache', 'memcache_servers'), topology)
     const transport = readTransport(sections.configuration.output, topology)
-    const endpoints = [...new Set(rowsOf(sections.tables, 'endpoint'))]
+    const endpoints = [...new Set(selectRows(sections.tables, 'endpoint'))]
     return {
       kind: 'known',
       changedSecondsAgo: Math.min(common.changedSecondsAgo, served.changedSecondsAgo),
@@ -107,9 +107,9 @@ export const keystone = defineProbe({
         ...readKeys(sections.keys),
         ...readRotation(sections.rotation),
         schema: schemaOf(sections.tables),
-        projects: rowsOf(sections.tables, 'project'),
+        projects: selectRows(sections.tables, 'project'),
         endpoints,
-        strayEndpoints: endpoints.filter((url) => placeOf(url, topology) !== 'vip' || !url.includes(`:${api.port}`))
+        strayEndpoints: endpoints.filter((url) => classifyUrl(url, topology) !== 'vip' || !url.includes(`:${api.port}`))
       }
     }
   }

@@ -4,9 +4,9 @@ import type { ProbeContext } from '../../context.ts'
 import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, processesSection, readProcesses } from '../../debian/processes.ts'
-import { boundOf, boundWords, readSockets, socketsSection, spellSocket } from '../../debian/sockets.ts'
+import { boundWords, classifyBinding, readSockets, socketsSection, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesLike, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
 import { memcachedLive } from './live.ts'
 import { en } from './memcached.en.ts'
 import { zhCN } from './memcached.zh-CN.ts'
@@ -178,7 +178,7 @@ export const memcached = defineProbe({
         restartNeeded:
           options !== undefined && file !== undefined && !settings.overridden && !sameOptions(options, file),
 
-        bound: boundOf(
+        bound: classifyBinding(
           tcp.map(({ address }) => address),
           context
         ),
@@ -226,7 +226,7 @@ const isAddressOf = (name: NodeName, written: string, { topology }: ProbeContext
 /** Reads the statistics; undefined if there is no answer, or another program answers. */
 const readStatistics = ({ output }: SectionOutput) => {
   const values = new Map(
-    linesOf(output).flatMap((line) => {
+    splitLines(output).flatMap((line) => {
       const [, name, value] = /^STAT (\S{1,60}) (\d{1,15})$/.exec(line) ?? []
       return name === undefined ? [] : [[name, Number(value)] as const]
     })
@@ -253,7 +253,7 @@ const peerSigns: readonly (readonly [RegExp, PeerWord])[] = [
 const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, PeerWord> | undefined => {
   if (exitCode !== 0) return undefined
   const peers = new Map<NodeName, PeerWord>()
-  for (const line of linesOf(output)) {
+  for (const line of splitLines(output)) {
     const at = line.indexOf(': ')
     const name = nodeNames.find((known) => known === line.slice(0, at))
     if (name === undefined) continue
@@ -261,7 +261,7 @@ const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, P
     if (peers.has(name)) return undefined
     const answer = line.slice(at + 2)
     const address = /\(([\d.]+)\) port/.exec(answer)?.[1]
-    const isMissing = linesOf(output).some((other) => other.startsWith(`${address} dev `))
+    const isMissing = splitLines(output).some((other) => other.startsWith(`${address} dev `))
     // Any other text means that the connection worked, but memcached did not answer.
     peers.set(name, isMissing ? 'unreachable' : (peerSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent'))
   }

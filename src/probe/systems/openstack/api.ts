@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { httpSection, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
-import { boundOf, boundWords, readSockets, socketsSection } from '../../debian/sockets.ts'
+import { boundWords, classifyBinding, readSockets, socketsSection } from '../../debian/sockets.ts'
 import type { ProbeSection, SectionOutput } from '../../probe.ts'
 import { findSocket, showServers, showState } from '../haproxy/socket.ts'
-import { readHaproxyState, servingOf } from '../haproxy/stats.ts'
+import { readHaproxyState, selectServing } from '../haproxy/stats.ts'
 
 export interface Api {
   readonly port: number
@@ -80,7 +80,7 @@ export const readApi = (
     /** Seconds since HAProxy was reloaded, or has changed its mind about a server. */
     changedSecondsAgo: Math.min(state?.uptime ?? Number.POSITIVE_INFINITY, ...servers.map(({ changed }) => changed)),
     facts: {
-      bound: boundOf(
+      bound: classifyBinding(
         sockets.map(({ address }) => address),
         context
       ),
@@ -88,7 +88,7 @@ export const readApi = (
       answersAtVip: readHttpAnswer(sections.vip)?.status === 200,
       strangerStatus: Number(/^(\d{3})\s*$/m.exec(sections.stranger.output)?.[1] ?? 0),
       servers: among(servers),
-      balanced: among(servingOf(servers).filter(({ check }) => check.startsWith('L7'))),
+      balanced: among(selectServing(servers).filter(({ check }) => check.startsWith('L7'))),
       backups: among(servers.filter(({ backup }) => backup)),
       unchecked: among(servers.filter(({ check }) => check === '' || check === 'L4OK')),
       down: servers.flatMap(({ name, status, check, code }) =>

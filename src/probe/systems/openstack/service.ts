@@ -6,7 +6,7 @@ import { withUnseen } from '../../../text/unseen.ts'
 import type { Topology } from '../../../topology.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { linesLike, linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import { readOsloConfiguration } from '../oslo/configuration.ts'
 
@@ -62,7 +62,7 @@ const logSection = ({ project, unit }: Service): ProbeSection => ({
 /** The last errors since the start, each once. */
 export const readErrors = ({ output }: SectionOutput): string[] => {
   const messages = output.split(/^journal$/m).flatMap((part) => {
-    const lines = linesOf(part)
+    const lines = splitLines(part)
     return lines
       .slice(lines.findLastIndex((line) => /Starting (?:uWSGI|\d+ workers)|: Started /.test(line)) + 1)
       .filter((line) => !line.includes('systemd[1]'))
@@ -112,7 +112,7 @@ export const serviceFacts = {
 } as const
 
 /** Where a URL leads. `api` is the name of the VIP in `/etc/hosts`. */
-export const placeOf = (url: string | undefined, { vip }: Topology): (typeof places)[number] => {
+export const classifyUrl = (url: string | undefined, { vip }: Topology): (typeof places)[number] => {
   if (!url) return 'unset'
   if (url.startsWith('sqlite')) return 'local-file'
   const host = /\/\/(?:[^/]*@)?([^:/?]*)/.exec(url)?.[1]
@@ -148,7 +148,7 @@ export const readService = (
       ...factsOfUnit(unit),
       brokenLine: configuration.ok ? undefined : `${configuration.file}: ${withUnseen(configuration.text)}`,
       connection,
-      database: placeOf(connection, topology),
+      database: classifyUrl(connection, topology),
       notLoaded: unit.activeState === 'active' ? changedSinceStart(sections.ages) : [],
       databaseError: (sections.login.exitCode === 0 && sections.login.output.trim().slice(0, 200)) || undefined,
       errors: readErrors(sections.log)
@@ -164,5 +164,5 @@ export const querySection = (...queries: readonly string[]): ProbeSection => ({
 })
 
 /** The rows of `querySection` with one name. */
-export const rowsOf = ({ output }: SectionOutput, name: string): string[] =>
-  linesOf(output).flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
+export const selectRows = ({ output }: SectionOutput, name: string): string[] =>
+  splitLines(output).flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))

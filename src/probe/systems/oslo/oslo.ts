@@ -3,7 +3,7 @@ import { maskOsloSecrets } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { withUnseen } from '../../../text/unseen.ts'
 import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../topology.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood } from '../../probe.ts'
+import { defineProbe, linesLike, notUnderstood, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
 import { commentBehind, findSlips } from './options.ts'
@@ -250,7 +250,7 @@ export const oslo = defineProbe({
         cacheBackend: cache.get('backend') ?? defaults.cacheBackend,
         cacheDeadRetry: number(cache, 'memcache_dead_retry', 'integer', defaults.cacheDeadRetry),
         cacheSocketTimeout: number(cache, cacheTimeoutName, 'float', defaults.cacheSocketTimeout),
-        readerError: linesOf(reader.output).find((line) => line !== '')
+        readerError: splitLines(reader.output).find((line) => line !== '')
       }
     }
   }

@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
 /** Results of operations, errors of fence agents, and fatal errors: the cluster's status leaves most of them out. */
 const wanted = 'Result of [a-z]+ operation|^Failed: |^Unable to |(crit|emerg): |Starting Pacemaker'
@@ -10,7 +10,7 @@ export const journalSection: ProbeSection = {
 
 /** The last result of each of these resources if it is an error, with the line that a fence agent printed before it. */
 export const readAgentErrors = ({ output }: SectionOutput, resources: readonly string[]): string[] => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   return resources.flatMap((resource) => {
     // Pacemaker stops a resource that did not start, and that succeeds.
     const last = lines.findLastIndex(

@@ -5,7 +5,7 @@ import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates, statesSection, unlessStopped } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
+import { defineProbe, linesLike, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import { logClock, readLog } from '../corosync/log.ts'
 import {
@@ -469,6 +469,6 @@ const fencingOf = (running: readonly RunningResource[], { resources, constraints
  */
 const readVerification = ({ output }: SectionOutput): string[] | undefined => {
   return /^verified (?:0|78)$/m.test(output)
-    ? linesOf(output).flatMap((line) => /^(?:\(\w+\)\s+)?error: (.{1,200})/.exec(line)?.[1] ?? [])
+    ? splitLines(output).flatMap((line) => /^(?:\(\w+\)\s+)?error: (.{1,200})/.exec(line)?.[1] ?? [])
     : undefined
 }

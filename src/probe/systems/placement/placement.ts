@@ -2,12 +2,12 @@ import { z } from 'zod'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { type Api, apiFacts, apiSections, controllers, readApi } from '../openstack/api.ts'
 import {
-  placeOf,
+  classifyUrl,
   places,
   querySection,
   readService,
-  rowsOf,
   type Service,
+  selectRows,
   serviceFacts,
   serviceFiles,
   serviceSections
@@ -51,7 +51,7 @@ export const placement = defineProbe({
     const served = readApi(api, sections, context)
     if (!common || !served) return notUnderstood
     const option = (name: string): string | undefined => common.option('keystone_authtoken', name)
-    const endpoints = [...new Set(rowsOf(sections.catalogue, 'endpoint'))]
+    const endpoints = [...new Set(selectRows(sections.catalogue, 'endpoint'))]
     // A process logs in to Keystone at its first token, however long after its start. That login may be slow, or collide in
     // the database with those of the other two, which are asked at the same instant. Both are tried again.
     const isFirstLogin = sections.stranger.output.includes('timed out') || /\(HTTP 50[02]\)/.test(sections.log.output)
@@ -61,12 +61,12 @@ export const placement = defineProbe({
       facts: {
         ...common.facts,
         ...served.facts,
-        keystone: placeOf(option('auth_url'), topology),
+        keystone: classifyUrl(option('auth_url'), topology),
         cacheControllers: [
           ...readServerList(option('memcached_servers') ?? option('memcache_servers'), topology).controllers
         ],
         endpoints,
-        strayEndpoints: endpoints.filter((url) => placeOf(url, topology) !== 'vip' || !url.includes(`:${api.port}`))
+        strayEndpoints: endpoints.filter((url) => classifyUrl(url, topology) !== 'vip' || !url.includes(`:${api.port}`))
       }
     }
   }

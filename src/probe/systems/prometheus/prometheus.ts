@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
 import { readJsonAs } from '../../json.ts'
-import { defineProbe, linesOf, notUnderstood, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { defineProbe, notUnderstood, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { prometheusLive } from './live.ts'
 import { metricsIn } from './metrics.ts'
 import { en } from './prometheus.en.ts'
@@ -14,7 +14,7 @@ const apiSection = (url: string, filter: string): ProbeSection => ({
 })
 
 const linesAs = <T>(schema: z.ZodType<T>, { output }: SectionOutput): T[] =>
-  linesOf(output).flatMap((line) => readJsonAs(schema, line) ?? [])
+  splitLines(output).flatMap((line) => readJsonAs(schema, line) ?? [])
 
 const ruleSchema = z.object({ name: z.string(), query: z.string(), severity: z.string().nullable() })
 
@@ -89,7 +89,7 @@ export const prometheus = defineProbe({
         alertmanagers: readJsonAs(z.number(), sections.alertmanagers.output),
         alertmanagerAnswers: resolves !== undefined,
         neverResolves: resolves === false,
-        errors: linesOf(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])
+        errors: splitLines(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])
       }
     }
   }

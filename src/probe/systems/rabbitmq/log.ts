@@ -1,4 +1,4 @@
-import { linesOf, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { quote, script } from '../../shell.ts'
 import { readStartErrors } from './start-errors.ts'
 
@@ -75,7 +75,7 @@ export const logSection: ProbeSection = {
 
 /** The lines with known errors, and those about the last starts, which old submissions do not have. */
 const partsOf = (output: string): { readonly known: readonly string[]; readonly starts: readonly string[] } => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const end = lines.indexOf('errors')
   return end < 0 ? { known: lines, starts: [] } : { known: lines.slice(0, end), starts: lines.slice(end + 1) }
 }

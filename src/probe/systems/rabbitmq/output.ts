@@ -3,7 +3,7 @@
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import { readStat } from '../../debian/processes.ts'
 import type { Unit } from '../../debian/systemd.ts'
-import { linesOf, type SectionOutput } from '../../probe.ts'
+import { type SectionOutput, splitLines } from '../../probe.ts'
 import type { Broker, BrokerAnswer } from './broker.ts'
 import type { stateWords } from './facts.ts'
 import { neighbourPorts } from './sections.ts'
@@ -24,13 +24,13 @@ export const pausesAlone = ({ handling, awaited = [], members = [] }: Broker): b
   handling === 'pause_minority' ||
   (handling === 'pause_if_all_down' && !members.every((member) => awaited.includes(member)))
 
-export const stateOf = (answer: BrokerAnswer): (typeof stateWords)[number] =>
+export const readBrokerState = (answer: BrokerAnswer): (typeof stateWords)[number] =>
   answer.kind === 'answer' ? answer.broker.state : answer.kind
 
 /** Undefined if the processes could not be read. */
 export const readBrokerProcesses = ({ output, exitCode }: SectionOutput) =>
   exitCode === 0
-    ? linesOf(output).flatMap((line) => (line.startsWith('process ') ? (readStat(line.slice(8)) ?? []) : []))
+    ? splitLines(output).flatMap((line) => (line.startsWith('process ') ? (readStat(line.slice(8)) ?? []) : []))
     : undefined
 
 export const readCookie = ({ output, exitCode }: SectionOutput) => {
@@ -44,7 +44,7 @@ export const readCookie = ({ output, exitCode }: SectionOutput) => {
 }
 
 export const readFiles = ({ output }: SectionOutput) => {
-  const lines = linesOf(output)
+  const lines = splitLines(output)
   const after = (kind: string): readonly string[] =>
     lines.flatMap((line) => (line.startsWith(`${kind} `) ? [line.slice(kind.length + 1).trim()] : []))
   const settingOf = (kind: string, name: RegExp): string | undefined =>
@@ -83,7 +83,7 @@ export const noNeighbours: Neighbours = { open: [], refused: [], silent: [], unr
 const allTargets = (): readonly string[] => nodeNames.flatMap((name) => neighbourPorts.map((port) => `${name}:${port}`))
 
 export const readNeighbours = ({ output, exitCode }: SectionOutput): Neighbours | undefined => {
-  const lines = linesOf(output).filter((line) => line !== '')
+  const lines = splitLines(output).filter((line) => line !== '')
   const read = lines.map((line) => {
     const { name, port, answer = '' } = /^(?<name>\w+):(?<port>\d{1,5}) (?<answer>.*)$/.exec(line)?.groups ?? {}
     const node = nodeNames.find((known) => known === name)

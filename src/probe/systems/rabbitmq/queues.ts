@@ -64,7 +64,7 @@ export type Mirroring = 'none' | 'empty' | 'synchronised'
  * A service that asks for quorum queues gets them, unless it also asks for mirrored ones: then it does not start. If it
  * asks for neither, a policy decides.
  */
-export const serviceQueuesOf = (
+export const classifyServiceQueues = (
   asked: { readonly quorum: boolean; readonly mirrors: boolean },
   mirroring: Mirroring
 ): (typeof serviceQueueWords)[number] => {
@@ -78,7 +78,7 @@ export const serviceQueuesOf = (
 const serviceQueue = 'conductor'
 
 /** The policy that applies to the queues of services: of those that match, the one with the highest priority. */
-export const servicePolicyOf = (policies: readonly Policy[]): Policy | undefined =>
+export const findServicePolicy = (policies: readonly Policy[]): Policy | undefined =>
   policies
     .filter(({ vhost, to, pattern }) => vhost === '/' && to !== 'exchanges' && to !== 'streams' && matches(pattern))
     .sort((one, other) => other.priority - one.priority)[0]
@@ -93,7 +93,7 @@ const matches = (pattern: string): boolean => {
 }
 
 /** Whether a policy asks for mirrors of classic queues on another node, and for messages in those that come later. */
-export const mirroringOf = (policy: Policy): Mirroring => {
+export const classifyMirroring = (policy: Policy): Mirroring => {
   const definition = parseDefinition(policy.definition)
   const mode = definition.get('ha-mode')
   const amount = definition.get('ha-params')

@@ -1,7 +1,7 @@
 import { nodeNames } from '../../../topology.ts'
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped } from '../../debian/processes.ts'
-import { boundOf, readSockets, spellSocket } from '../../debian/sockets.ts'
+import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, notUnderstood, readIfRun } from '../../probe.ts'
 import { distributionPort, loginBarriers, readBroker } from './broker.ts'
@@ -12,14 +12,14 @@ import {
   noNeighbours,
   pausesAlone,
   readBrokerProcesses,
+  readBrokerState,
   readCookie,
   readFiles,
   readNeighbours,
   relevantSeconds,
-  startedAgo,
-  stateOf
+  startedAgo
 } from './output.ts'
-import { mirroringOf, parseDefinition, readQueues, servicePolicyOf, serviceQueuesOf } from './queues.ts'
+import { classifyMirroring, classifyServiceQueues, findServicePolicy, parseDefinition, readQueues } from './queues.ts'
 import { en } from './rabbitmq.en.ts'
 import { zhCN } from './rabbitmq.zh-CN.ts'
 import { epmdPort, rabbitmqSections } from './sections.ts'
@@ -71,16 +71,16 @@ export const rabbitmq = defineProbe({
     const members = broker?.members
     const running = broker?.running
     const queues = broker?.queues && members && running ? readQueues(broker.queues, members, running) : undefined
-    const policy = broker?.policies ? servicePolicyOf(broker.policies) : undefined
+    const policy = broker?.policies ? findServicePolicy(broker.policies) : undefined
     const mirroring = broker?.policies?.filter(({ definition }) => parseDefinition(definition).has('ha-mode'))
-    const copies = broker?.mirroring === true && policy !== undefined ? mirroringOf(policy) : 'none'
+    const copies = broker?.mirroring === true && policy !== undefined ? classifyMirroring(policy) : 'none'
     const declaring = worstQueues(services, copies)
     const permissions = broker?.permissions?.filter(({ vhost }) => vhost === '/')
     const names = broker?.users?.map(({ name }) => name).sort()
     const tcp = sockets.filter(({ protocol }) => protocol === 'tcp')
     const own = tcp.filter(({ program }) => program === 'beam.smp')
     const boundAt = (port: number, listening: typeof tcp) =>
-      boundOf(
+      classifyBinding(
         listening.filter((socket) => socket.port === port).map(({ address }) => address),
         context
       )
@@ -112,7 +112,7 @@ export const rabbitmq = defineProbe({
         fileAddress: files.address,
         filePartitionHandling: files.partitionHandling,
 
-        state: stateOf(answer),
+        state: readBrokerState(answer),
         answers: broker !== undefined,
         nodeName: broker?.node,
         namedAfterHost: broker && broker.node === `rabbit@${context.node}`,
@@ -138,7 +138,8 @@ export const rabbitmq = defineProbe({
         servicePolicy: policy?.name,
         mirroringGone: mirroring && mirroring.length > 0 && !broker?.mirroring,
         policyMisses: mirroring && mirroring.length > 0 && copies === 'none',
-        serviceQueues: broker?.policies && serviceQueuesOf(declaring ?? { quorum: false, mirrors: false }, copies),
+        serviceQueues:
+          broker?.policies && classifyServiceQueues(declaring ?? { quorum: false, mirrors: false }, copies),
         queuesFile: declaring?.file,
 
         queues: queues && [...queues.queues],

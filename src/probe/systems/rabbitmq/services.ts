@@ -2,7 +2,7 @@ import { maskOsloFiles } from '../../../secrets/formats.ts'
 import { nodeNames, type Topology } from '../../../topology.ts'
 import { linesLike, type ProbeSection, type SectionOutput } from '../../probe.ts'
 import type { Login } from './broker.ts'
-import { type Mirroring, serviceQueuesOf, serviceQueueWords } from './queues.ts'
+import { classifyServiceQueues, type Mirroring, serviceQueueWords } from './queues.ts'
 import { readTransport, type ServiceFile, serviceFiles, type Transport } from './transport.ts'
 
 /** Prints whole files, so that the parser finds the lines that the services refuse. */
@@ -73,7 +73,7 @@ export const worstConnection = (services: readonly Service[]): Service | undefin
 /** The same for the kind of queue that a service declares. One that cannot load its file declares none. */
 export const worstQueues = (services: readonly Service[], mirrored: Mirroring): Service | undefined =>
   worst(services, (service) =>
-    service.brokenLine === undefined ? serviceQueueWords.indexOf(serviceQueuesOf(service, mirrored)) : -1
+    service.brokenLine === undefined ? serviceQueueWords.indexOf(classifyServiceQueues(service, mirrored)) : -1
   )
 
 /** Undefined without the file of Nova, which has to exist. */

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { maskCib } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
-import { defineProbe, linesOf, notUnderstood, readIfRun, type SectionOutput } from '../../probe.ts'
+import { defineProbe, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import {
   disabledScripts,
@@ -211,7 +211,7 @@ const readPacemaker = ({ output }: SectionOutput, { topology }: ProbeContext) =>
 const readOwner = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {
   if (output.trim() === '') return exitCode === 0 ? { owns: false, tracked: [] } : undefined
   const [told = '', journal = ''] = output.split(/^journal$/m)
-  const [activeState = '', ...rest] = linesOf(told)
+  const [activeState = '', ...rest] = splitLines(told)
   const written = readKeepalivedFile({ output: rest.join('\n'), exitCode })
   const instance = instanceWith(written?.instances ?? [], topology.vip)
   const owns = activeState === 'active' && (instance?.addresses.includes(topology.vip) ?? false)
@@ -222,7 +222,7 @@ const readOwner = ({ output, exitCode }: SectionOutput, { topology }: ProbeConte
 const maxRemarks = 5
 
 const readRemarks = ({ output }: SectionOutput, node: string, resources: readonly string[]): string[] =>
-  linesOf(output)
+  splitLines(output)
     .filter((line) => {
       const failed = /^\s*\* (?<resource>[\w-]+?)(?:_\w+_\d+)? .*\bon (?<where>\S+) /.exec(line)?.groups
       return failed === undefined
@@ -234,7 +234,7 @@ const readRemarks = ({ output }: SectionOutput, node: string, resources: readonl
 
 /** The elements of the CIB that concern the VIP and HAProxy. */
 const shownResource = (output: string): string =>
-  linesOf(output)
+  splitLines(output)
     .filter((line) =>
       /IPaddr|haproxy|name="(?:ip|nic|cidr_netmask)"|<(?:clone|group|rsc_(?:colocation|order))\b/.test(line)
     )

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { denialOf } from '../../../../src/probe/systems/chrony/access.ts'
+import { findDenial } from '../../../../src/probe/systems/chrony/access.ts'
 
 const denial = (...lines: readonly string[]) =>
-  denialOf(
+  findDenial(
     lines.map((line) => line.split(' ')),
     '10.77.0.12'
   )

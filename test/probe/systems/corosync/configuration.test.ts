@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  mergeSettings,
   nodesOf,
   readCorosyncConfiguration,
-  settingsOf,
   sharedSettingsOf
 } from '../../../../src/probe/systems/corosync/configuration.ts'
 
@@ -49,7 +49,7 @@ describe('corosync.conf', () => {
   it('is read as a tree', () => {
     const root = rootOf(file)
     expect(root.sections.map(({ name }) => name)).toEqual(['totem', 'nodelist', 'quorum', 'logging'])
-    expect(settingsOf(root, 'totem').get('cluster_name')).toBe('openstack')
+    expect(mergeSettings(root, 'totem').get('cluster_name')).toBe('openstack')
     expect(nodesOf(root)).toEqual([
       {
         id: '1',
@@ -65,7 +65,7 @@ describe('corosync.conf', () => {
 
   it('merges sections with the same name, and uses the last value of a setting', () => {
     const root = rootOf('totem {\ntoken: 1000\n}\ntotem {\ntoken: 2000\n}\n')
-    expect(settingsOf(root, 'totem').get('token')).toBe('2000')
+    expect(mergeSettings(root, 'totem').get('token')).toBe('2000')
   })
 
   it.each([

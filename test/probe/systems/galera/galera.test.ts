@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { readOutput } from '../../../../src/probe/read.ts'
-import { type KnownFacts, sectionsOf } from '../../../../src/probe/registry.ts'
+import { type KnownFacts, listSections } from '../../../../src/probe/registry.ts'
 import { buildScript } from '../../../../src/probe/script.ts'
 import { galera } from '../../../../src/probe/systems/galera/galera.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../../../src/topology.ts'
@@ -109,7 +109,7 @@ describe('Galera with MariaDB 11.8 on a controller with the solved lab', () => {
   const addresses = topologyOf('10.30')
 
   it.each(nodeNames)('has the expected facts on %s', (node) => {
-    const script = buildScript(sectionsOf(['galera']), { node, topology: addresses }, nonce, 5)
+    const script = buildScript(listSections(['galera']), { node, topology: addresses }, nonce, 5)
     const { management, cluster } = addresses.nodes[node]
     expect(readOutput(script, recorded('solved-11.8', node)).galera?.facts).toMatchObject({
       kind: 'known',

@@ -5,11 +5,11 @@ import fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import {
   configurationSection,
-  lacksOf,
+  listMissing,
+  parseUuid,
   readGaleraConfiguration,
   readMembers,
-  readSaved,
-  uuidOf
+  readSaved
 } from '../../../../src/probe/systems/galera/configuration.ts'
 import { readLog } from '../../../../src/probe/systems/galera/log.ts'
 import { peersSection, readPeers } from '../../../../src/probe/systems/galera/peers.ts'
@@ -328,13 +328,17 @@ describe('the configuration', () => {
         providerOptionsAt: [],
         lostProviderOptions: []
       }
-    expect(lacksOf('rsync', given('tool rsync'))).toEqual([])
-    expect(lacksOf('rsync', given('tool socat'))).toEqual(['rsync'])
-    expect(lacksOf('mariabackup', given('tool socat\ntool rsync'))).toEqual(['mariabackup', 'mbstream', 'credentials'])
+    expect(listMissing('rsync', given('tool rsync'))).toEqual([])
+    expect(listMissing('rsync', given('tool socat'))).toEqual(['rsync'])
+    expect(listMissing('mariabackup', given('tool socat\ntool rsync'))).toEqual([
+      'mariabackup',
+      'mbstream',
+      'credentials'
+    ])
     const all = 'tool mariabackup\ntool mbstream\ntool socat\n'
-    expect(lacksOf('mariabackup', given(`${all}authentication 0123456789abcdef`))).toEqual([])
-    expect(lacksOf('mariabackup', given(`${all}authentication secret:password`))).toEqual(['credentials'])
-    expect(lacksOf('xtrabackup-v2', given('tool socat'))).toEqual(['xtrabackup'])
+    expect(listMissing('mariabackup', given(`${all}authentication 0123456789abcdef`))).toEqual([])
+    expect(listMissing('mariabackup', given(`${all}authentication secret:password`))).toEqual(['credentials'])
+    expect(listMissing('xtrabackup-v2', given('tool socat'))).toEqual(['xtrabackup'])
   })
 })
 
@@ -548,7 +552,7 @@ describe('random output', () => {
   })
 
   it('is a uuid only if it is complete', () => {
-    expect(uuidOf('b291f6c1-e672-11f1-9007-7adeffbd28fa')).toBeDefined()
-    fc.assert(fc.property(fc.string({ maxLength: 35 }), (text) => uuidOf(text) === undefined))
+    expect(parseUuid('b291f6c1-e672-11f1-9007-7adeffbd28fa')).toBeDefined()
+    fc.assert(fc.property(fc.string({ maxLength: 35 }), (text) => parseUuid(text) === undefined))
   })
 })

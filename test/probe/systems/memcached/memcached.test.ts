@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { boundOf } from '../../../../src/probe/debian/sockets.ts'
+import { classifyBinding } from '../../../../src/probe/debian/sockets.ts'
 import type { KnownFacts } from '../../../../src/probe/registry.ts'
 import { memcached } from '../../../../src/probe/systems/memcached/memcached.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
@@ -242,7 +242,7 @@ describe('the listening address', () => {
     [['10.99.0.110'], 'elsewhere'],
     [[], 'nothing']
   ])('%j is %s', (addresses, word) => {
-    expect(boundOf(addresses, context)).toBe(word)
+    expect(classifyBinding(addresses, context)).toBe(word)
   })
 
   const listening = (lines: string) => observe(withSection(solved('controller1'), 'memcached.listeners', lines))

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Policy, Queue } from '../../../../src/probe/systems/rabbitmq/broker.ts'
 import {
-  mirroringOf,
-  readQueues,
-  servicePolicyOf,
-  serviceQueuesOf
+  classifyMirroring,
+  classifyServiceQueues,
+  findServicePolicy,
+  readQueues
 } from '../../../../src/probe/systems/rabbitmq/queues.ts'
 
 const all = ['rabbit@controller1', 'rabbit@controller2', 'rabbit@controller3']
@@ -90,7 +90,7 @@ describe('queues', () => {
 
 describe("the policy for the services' queues", () => {
   it('is the matching one in / with the highest priority', () => {
-    const names = (policies: readonly Policy[]) => servicePolicyOf(policies)?.name
+    const names = (policies: readonly Policy[]) => findServicePolicy(policies)?.name
     expect(names([policy()])).toBe('ha')
     expect(names([policy(), policy({ name: 'over', priority: 2 })])).toBe('over')
     expect(names([policy({ pattern: '^(?!(amq\\.)|(.*_fanout_)|(reply_)).*' })])).toBe('ha')
@@ -111,16 +111,16 @@ describe("the policy for the services' queues", () => {
     ['{"ha-mode":', 'none'],
     ['null', 'none']
   ])('%s gives classic queues these mirrors: %s', (definition, mirrors) => {
-    expect(mirroringOf(policy({ definition }))).toBe(mirrors)
+    expect(classifyMirroring(policy({ definition }))).toBe(mirrors)
   })
 
   it('only matters if the services do not ask for quorum queues', () => {
     const nothing = { quorum: false, mirrors: false }
-    expect(serviceQueuesOf({ ...nothing, quorum: true }, 'none')).toBe('quorum')
-    expect(serviceQueuesOf({ quorum: true, mirrors: true }, 'synchronised')).toBe('contradictory')
-    expect(serviceQueuesOf({ ...nothing, mirrors: true }, 'none')).toBe('single')
-    expect(serviceQueuesOf(nothing, 'synchronised')).toBe('mirrored')
-    expect(serviceQueuesOf(nothing, 'empty')).toBe('late-mirrors')
-    expect(serviceQueuesOf(nothing, 'none')).toBe('single')
+    expect(classifyServiceQueues({ ...nothing, quorum: true }, 'none')).toBe('quorum')
+    expect(classifyServiceQueues({ quorum: true, mirrors: true }, 'synchronised')).toBe('contradictory')
+    expect(classifyServiceQueues({ ...nothing, mirrors: true }, 'none')).toBe('single')
+    expect(classifyServiceQueues(nothing, 'synchronised')).toBe('mirrored')
+    expect(classifyServiceQueues(nothing, 'empty')).toBe('late-mirrors')
+    expect(classifyServiceQueues(nothing, 'none')).toBe('single')
   })
 })
