@@ -1,46 +1,19 @@
 import { randomBytes } from 'node:crypto'
-import { stat } from 'node:fs/promises'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { defect, messageOf } from '../../errors.ts'
-import type { PowerAction } from '../../host-services/power.ts'
 import { buildSampleScript, readSample, type Sample } from '../../probe/live/sample.ts'
-import { liveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
+import { type QueryId, queries, type SystemQuery } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
-import { readFencing } from '../host-services/fencing.ts'
-import { readPager } from '../host-services/pager.ts'
-import { lastActivity } from '../store/activity.ts'
+import { HostFiles, type HostPaths } from './host-files.ts'
 import { eventsBetween, record } from './live-events.ts'
 import { hasNews, type LiveNode, type LiveSnapshot, noSnapshot } from './live-snapshot.ts'
-
-/** How often each controller is asked, and the time limit for its answer, in milliseconds. */
-const paces = {
-  shown: { period: 1000, timeout: 1000 },
-  hidden: { period: 5000, timeout: 3000 }
-} as const
+import { choosePace, isResting, isSearchDue, type Situation, selectQueries } from './schedule.ts'
 
 /** A controller that has not answered for this long while a query is open counts as silent. */
 const silentAfter = 3000
 
 /** Time limit after which a query is given up, in milliseconds. */
 const givenUpAfter = 10_000
-
-/** From this slowness of the lab host on, controllers are asked half as often. */
-const slowFrom = 1.5
-
-/** Period of the search for processes in milliseconds, while a service is missing and while none is. */
-const searchEvery = { missing: 3000, complete: 60_000 } as const
-
-/** After a change, more changes are expected for this long. */
-const unsettledFor = 20_000
-
-/** Maximum number of daemons that are asked together while nothing changes: more of them take more processes each. */
-const maxTogether = 2
-
-/** Period of queries to daemons while nobody looks and nothing changes, in milliseconds. */
-const hiddenEvery = 60_000
-
-/** After this time without a change and without anybody at work, all periods are `factor` times as long. */
-const resting = { after: 30_000, factor: 3 } as const
 
 /** How often the engine is asked about silent machines, in milliseconds. */
 const inspectEvery = 5000
@@ -59,16 +32,10 @@ interface Connection {
   readonly askedAt: Map<QueryId, number>
 }
 
-export interface LiveOptions {
+export interface LiveOptions extends HostPaths {
   readonly controllers: Pick<Controllers, 'identity' | 'openChannel' | 'inspect'>
   /** How much slower than the reference machine this one is. */
   readonly slowness: number
-  /** The history of the virtual BMC. */
-  readonly fencing: string
-  /** The file of the pager. */
-  readonly pager?: string
-  /** The file in which commands note their work. Without it, the view never rests. */
-  readonly activity?: string
   /** Whether a snapshot is being saved, for which the controllers are frozen. */
   readonly isSaving?: () => Promise<boolean>
 }
@@ -85,14 +52,10 @@ export class LiveCluster {
   readonly #sleepers = new Set<() => void>()
   readonly #waiting = new Set<() => void>()
   #snapshot: LiveSnapshot = noSnapshot
-  #fencing: readonly PowerAction[] = []
-  #fencingChanged: number | undefined
-  #pages: LiveSnapshot['pages']
+  readonly #hostFiles: HostFiles
   #defect: LiveSnapshot['defect']
   #inspectedAt = 0
   #changedAt = Date.now()
-  readonly #startedAt = Date.now()
-  #activeAt: number | undefined
   #workedAt = 0
   #isShown = false
   #isOver = false
@@ -100,6 +63,7 @@ export class LiveCluster {
 
   constructor(options: LiveOptions) {
     this.#options = options
+    this.#hostFiles = new HostFiles(options)
     this.#connections = { controller1: newConnection(), controller2: newConnection(), controller3: newConnection() }
   }
 
@@ -160,16 +124,14 @@ export class LiveCluster {
       const begun = Date.now()
       const isSilent = nodeNames.some((name) => this.#connections[name].node.kind === 'silent')
       if (isSilent && begun - this.#inspectedAt >= inspectEvery) void this.#inspect()
-      await this.#readFencing()
-      await this.#readPages()
-      await this.#readActivity()
+      if (await this.#hostFiles.refresh()) this.#noteWork()
       this.#gather()
       await this.#rest(begun)
     }
   }
 
   async #ask(name: NodeName, connection: Connection): Promise<void> {
-    const { timeout } = paces[this.#isShown ? 'shown' : 'hidden']
+    const { timeout } = choosePace(this.#situation)
     const owed = Math.max(timeout, connection.answeredAt + silentAfter - Date.now())
     // If the whole program was stopped, the time is up before the answer is read: read it first.
     let isOwed = true
@@ -180,7 +142,7 @@ export class LiveCluster {
       // A reboot or a restored snapshot has closed the channel: try a new one, once.
       const isClosed = wasOpen && connection.channel === undefined && !this.#isOver
       if (sample === undefined && isClosed) sample = await this.#sample(name, connection)
-      if (sample !== undefined) this.#hear(connection, sample)
+      if (sample !== undefined) this.#receive(connection, sample)
       else if (connection.channel === undefined || Date.now() - connection.answeredAt >= silentAfter)
         this.#fallSilent(connection)
     } catch (error) {
@@ -208,9 +170,7 @@ export class LiveCluster {
     const now = Date.now()
     const last = connection.node.kind === 'answering' ? connection.node.sample : undefined
     const asked = last === undefined ? [] : this.#due(connection, last)
-    const isMissing = systemIds.some((id) => last?.machine.services[id].kind === 'stopped')
-    const pause = searchEvery[isMissing || this.#isUnsettled ? 'missing' : 'complete']
-    const isSearch = connection.isHurried || now - connection.processesAt >= pause * this.#factor
+    const isSearch = isSearchDue(this.#situation, connection, last)
     const known = isSearch ? undefined : last?.machine.known
     connection.isHurried = false
     const context = { node: name, topology: controllers.identity.topology }
@@ -228,34 +188,14 @@ export class LiveCluster {
   }
 
   /** The queries that are due, the most urgent first. */
-  #due(connection: Connection, { machine }: Sample): readonly SystemQuery[] {
-    const now = Date.now()
-    const due = queries
-      .flatMap((query) => {
-        if (machine.services[query.system].kind === 'running') return [{ query, at: this.#dueAt(connection, query) }]
-        connection.askedAt.delete(query.id)
-        return []
-      })
-      .filter(({ at }) => at <= now)
-      .toSorted((one, other) => one.at - other.at)
-    const isUrgent = this.#isUnsettled || due[0]?.at === 0
-    return due.slice(0, isUrgent ? undefined : maxTogether).map(({ query }) => query)
+  #due(connection: Connection, sample: Sample): readonly SystemQuery[] {
+    // A daemon that starts again is asked at once.
+    for (const { id, system } of queries)
+      if (sample.machine.services[system].kind !== 'running') connection.askedAt.delete(id)
+    return selectQueries(this.#situation, connection, Object.values(this.#connections), sample)
   }
 
-  /** The time from which a query is due; 0 if it has to be asked at once. */
-  #dueAt({ askedAt, isHurried }: Connection, query: SystemQuery): number {
-    const { id, system, name } = query
-    const own = askedAt.get(id)
-    if (own === undefined || isHurried) return 0
-    // A little early is better than a whole period late.
-    const pause = this.#periodOf(query) * this.#factor - 200
-    if (this.#isUnsettled || liveSystem(system).cluster?.query !== name) return own + pause
-    // Every member has the same answer, so they are asked in turn.
-    const all = nodeNames.flatMap((node) => this.#connections[node].askedAt.get(id) ?? [])
-    return own === Math.min(...all) ? Math.max(...all) + pause : Number.POSITIVE_INFINITY
-  }
-
-  #hear(connection: Connection, sample: Sample): void {
+  #receive(connection: Connection, sample: Sample): void {
     if (this.#isOver) return
     const before = connection.node
     connection.node = { kind: 'answering', sample, askedAt: new Map(connection.askedAt) }
@@ -271,14 +211,10 @@ export class LiveCluster {
     for (const name of nodeNames) this.#connections[name].isHurried = true
   }
 
-  get #isUnsettled(): boolean {
-    return Date.now() - this.#changedAt < unsettledFor
-  }
-
-  /** The period of a query, in milliseconds. */
-  #periodOf({ every, calm }: SystemQuery): number {
-    if (this.#isUnsettled) return every * 1000
-    return this.#isShown ? calm * 1000 : hiddenEvery
+  get #situation(): Situation {
+    const { slowness, activity } = this.#options
+    const workedAt = activity === undefined ? undefined : this.#workedAt
+    return { now: Date.now(), isShown: this.#isShown, changedAt: this.#changedAt, workedAt, slowness }
   }
 
   #fallSilent(connection: Connection): void {
@@ -315,43 +251,10 @@ export class LiveCluster {
     this.#gather()
   }
 
-  async #readFencing(): Promise<void> {
-    try {
-      const { mtimeMs } = await stat(this.#options.fencing)
-      if (mtimeMs === this.#fencingChanged) return
-      this.#fencing = await readFencing(this.#options.fencing)
-      this.#fencingChanged = mtimeMs
-    } catch {
-      // There is none yet, or it cannot be read: then nothing is known of it.
-      this.#fencing = []
-      this.#fencingChanged = undefined
-    }
-  }
-
-  async #readPages(): Promise<void> {
-    const { pager: path } = this.#options
-    const pager = path === undefined ? undefined : await readPager(path).catch(() => undefined)
-    this.#pages = pager?.heartbeat || pager?.pages.length ? pager.pages : undefined
-  }
-
-  async #readActivity(): Promise<void> {
-    const { activity: path } = this.#options
-    const activeAt = path === undefined ? undefined : await lastActivity(path)
-    // A note from before the start would only run the first checks twice.
-    if (activeAt === undefined || activeAt <= (this.#activeAt ?? this.#startedAt)) return
-    this.#activeAt = activeAt
-    this.#noteWork()
-  }
-
   #noteWork(): void {
-    const wasResting = this.#isResting
+    const wasResting = isResting(this.#situation)
     this.#workedAt = Date.now()
     if (wasResting) this.#wakeAll()
-  }
-
-  get #isResting(): boolean {
-    const quiet = Date.now() - Math.max(this.#changedAt, this.#workedAt)
-    return this.#options.activity !== undefined && quiet >= resting.after
   }
 
   /** Shows the new state, together with the answers of the next moment. */
@@ -367,7 +270,7 @@ export class LiveCluster {
     const { controller1, controller2, controller3 } = this.#connections
     const nodes = { controller1: controller1.node, controller2: controller2.node, controller3: controller3.node }
     const before = this.#snapshot
-    const host = { fencing: this.#fencing, pages: this.#pages, activeAt: this.#activeAt, defect: this.#defect }
+    const host = { ...this.#hostFiles.state, defect: this.#defect }
     const after = { at: Date.now(), nodes, ...host, events: before.events }
     this.#snapshot = { ...after, events: record(before.events, eventsBetween(before, after)) }
     for (const listener of this.#listeners) listener()
@@ -376,11 +279,6 @@ export class LiveCluster {
   #drop(connection: Connection): void {
     connection.channel?.close()
     connection.channel = undefined
-  }
-
-  get #factor(): number {
-    if (this.#isResting) return resting.factor
-    return this.#options.slowness >= slowFrom ? 2 : 1
   }
 
   /** The answer of the engine, or undefined if it takes too long; `discard` gets a late one. */
@@ -408,8 +306,7 @@ export class LiveCluster {
   /** Waits until the next query is due, counted from the begin of the last one, or until somebody begins to look. */
   async #rest(begun: number): Promise<void> {
     if (this.#isOver) return
-    const { period } = paces[this.#isShown ? 'shown' : 'hidden']
-    const left = Math.max(0, begun + period * this.#factor - Date.now())
+    const left = Math.max(0, begun + choosePace(this.#situation).period - Date.now())
     await new Promise<void>((resolve) => {
       const wake = (): void => {
         clearTimeout(timer)

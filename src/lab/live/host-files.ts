@@ -1,0 +1,53 @@
+import { stat } from 'node:fs/promises'
+import { readFencing } from '../host-services/fencing.ts'
+import { readPager } from '../host-services/pager.ts'
+import { lastActivity } from '../store/activity.ts'
+import type { LiveSnapshot } from './live-snapshot.ts'
+
+export interface HostPaths {
+  /** The history of the virtual BMC. */
+  readonly fencing: string
+  /** The file of the pager. */
+  readonly pager?: string
+  /** The file in which commands note their work. Without it, the view never rests. */
+  readonly activity?: string
+}
+
+/** Follows the files of the lab host that the live view shows. */
+export class HostFiles {
+  state: Pick<LiveSnapshot, 'fencing' | 'pages' | 'activeAt'> = { fencing: [], pages: undefined, activeAt: undefined }
+  readonly #paths: HostPaths
+  readonly #startedAt = Date.now()
+  #fencingChanged: number | undefined
+
+  constructor(paths: HostPaths) {
+    this.#paths = paths
+  }
+
+  /** Reads them again. @returns whether a command has noted new work */
+  async refresh(): Promise<boolean> {
+    const { pager: pagerFile, activity } = this.#paths
+    const fencing = await this.#readFencing()
+    const pager = pagerFile === undefined ? undefined : await readPager(pagerFile).catch(() => undefined)
+    const pages = pager?.heartbeat || pager?.pages.length ? pager.pages : undefined
+    const notedAt = activity === undefined ? undefined : await lastActivity(activity)
+    // A note from before the start would only run the first checks twice.
+    const isNew = notedAt !== undefined && notedAt > (this.state.activeAt ?? this.#startedAt)
+    this.state = { fencing, pages, activeAt: isNew ? notedAt : this.state.activeAt }
+    return isNew
+  }
+
+  async #readFencing(): Promise<LiveSnapshot['fencing']> {
+    try {
+      const { mtimeMs } = await stat(this.#paths.fencing)
+      if (mtimeMs === this.#fencingChanged) return this.state.fencing
+      const actions = await readFencing(this.#paths.fencing)
+      this.#fencingChanged = mtimeMs
+      return actions
+    } catch {
+      // There is none yet, or it cannot be read: then nothing is known of it.
+      this.#fencingChanged = undefined
+      return []
+    }
+  }
+}
