@@ -1,17 +1,12 @@
 import { mkdir } from 'node:fs/promises'
-import { join } from 'node:path'
-import { closeSeat, fetchWork, openSeat } from '../../../class/acts.ts'
-import { putSavedAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
-import { sendMessage } from '../../../class/seats/briefing.ts'
+import { gradeSeat, type SeatGrade } from '../../../class/grade.ts'
 import { learnersNamed } from '../../../class/store.ts'
-import { handOverUnfinished, holdingLab, visit } from '../../../class/visit.ts'
 import { findExam } from '../../../course/exam.ts'
 import { loadCourse } from '../../../course/loader.ts'
 import { callError, messageOf } from '../../../errors.ts'
 import { allowanceOf } from '../../../grade/adjustments.ts'
 import { drillsPart } from '../../../grade/drills.ts'
 import { gradeExamined, labsToGrade } from '../../../grade/examine.ts'
-import { fileFor } from '../../../grade/file-for.ts'
 import type { Adjustment } from '../../../grade/finding.ts'
 import { gradedParts } from '../../../grade/parts.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
@@ -30,11 +25,11 @@ interface Options {
 }
 
 /** The grade of a new submission with the learner's own deadlines and time, in short and with its reasons. */
-const resultOf = async (
+const describeResult = async (
   context: CliContext,
   { study, labs, drills, examined }: Awaited<ReturnType<typeof writeSubmission>>,
   own: readonly Adjustment[]
-): Promise<{ readonly line: string; readonly feedback: string }> => {
+): Promise<SeatGrade> => {
   const { messages, locale } = context
   const grade = await gradeExamined(context, study, labs, examined, drills, allowanceOf(own))
   const document = buildDocument({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
@@ -49,7 +44,7 @@ const resultOf = async (
 export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
   changingClass(called, async (work) => {
     const context = withClassCourse(called)
-    const { home, messages } = context
+    const { messages } = context
     const course = await loadCourse(context.courseFolder)
     const parts = gradedParts(course, context).map(({ id }) => id)
     // `--lab` takes all words after it, also the names of learners.
@@ -68,42 +63,18 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
     })
-    const results = await eachLearner(context, work, learners, async (seat, learner) => {
-      if (exam !== undefined && !(await readClassAttempt(home, learner, exam))?.savedAt)
-        return messages.class.exam.notTaken
-      const wasClosed = (await seat.deskState()) !== 'running'
-      const file = await fileFor(
-        join(out, `${learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)}-${learner.id}`),
-        labs
-      )
-      const visiting = { seat, learner, context: context.lab, announcement: messages.class.desk.graded }
-      try {
-        await openSeat(seat)
-        const gradedAt = new Date().toISOString()
-        const result = await holdingLab(seat, () =>
-          visit(visiting, async (lab) => {
-            // Several learners are graded at once: their steps would be mixed up.
-            const job = { ...context.job, report: () => undefined }
-            const quiet: CliContext = { ...context, home: lab.home, lab, job, remark: () => undefined }
-            if (exam !== undefined) await putSavedAttempt(home, learner, exam, lab.home)
-            try {
-              return await resultOf(
-                quiet,
-                await writeSubmission(quiet, labIds, learner.student, file),
-                adjustmentsOf(learner)
-              )
-            } finally {
-              await handOverUnfinished(seat, lab.home)
-            }
-          })
+    const grading = { work, context: context.lab, folder: out, labs, exam, feedback, messages }
+    const results = await eachLearner(context, work, learners, (seat, learner) =>
+      gradeSeat(grading, seat, learner, async (lab, file) => {
+        // Several learners are graded at once: their steps would be mixed up.
+        const job = { ...context.job, report: () => undefined }
+        const quiet: CliContext = { ...context, home: lab.home, lab, job, remark: () => undefined }
+        return describeResult(
+          quiet,
+          await writeSubmission(quiet, labIds, learner.student, file),
+          adjustmentsOf(learner)
         )
-        if (feedback) await sendMessage(work.open, seat, learner, result.feedback, messages.class.desk.unread)
-        await work.open.changeLearner(learner, () => ({ gradedAt }))
-        await fetchWork(work, seat, learner)
-        return result.line
-      } finally {
-        if (wasClosed && !context.job.signal.aborted) await closeSeat(work, seat, learner)
-      }
-    })
+      })
+    )
     return conclude(context, results, messages.class.nextGradebook(out))
   })
