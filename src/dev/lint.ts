@@ -1,7 +1,7 @@
 // `npm run lint`: runs all static checks of the sources at once.
 
 import { spawn } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -22,22 +22,27 @@ interface Check {
   readonly run: () => Promise<Verdict>
 }
 
-/** Runs a script of an installed package. */
-const tool = (name: string, script: string, ...argv: string[]): Check => ({
+const program = (name: string, file: string, ...argv: readonly string[]): Check => ({
   name,
   run: async () => {
-    const child = spawn(process.execPath, [join('node_modules', script), ...argv], {
+    const child = spawn(file, argv, {
       cwd: root,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ...(process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}) }
     })
-    const exit = new Promise<number | null>((resolve, reject) => {
-      child.once('error', reject).once('close', resolve)
+    const exit = new Promise<number | null | Error>((resolve) => {
+      child.once('error', resolve).once('close', resolve)
     })
     const [stdout, stderr, exitCode] = await Promise.all([text(child.stdout), text(child.stderr), exit])
+    if (exitCode instanceof Error)
+      return { passes: false, output: `${file} did not start: ${exitCode.message}. Install it.` }
     return { passes: exitCode === 0, output: `${stdout}${stderr}` }
   }
 })
+
+/** Runs a script of an installed package. */
+const tool = (name: string, script: string, ...argv: string[]): Check =>
+  program(name, process.execPath, join('node_modules', script), ...argv)
 
 /** Runs a function of our own, which lists the faults. */
 const rule = (name: string, faults: () => readonly string[]): Check => ({
@@ -55,6 +60,16 @@ const sourceFiles = (): string[] =>
     .map((path) => `src/${path.replaceAll('\\', '/')}`)
     .filter((path) => /\.(?:ts|tsx|js)$/.test(path))
 
+/** The scripts that are older than their check. New ones are not added to this list. */
+const unchecked = new Set(readText('src/dev/unchecked-scripts.txt').split('\n'))
+
+const listScripts = (endings: string): readonly string[] =>
+  globSync(`{src,labs,test}/**/*.${endings}`, { cwd: root })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => !unchecked.has(path))
+
+const parsePython = 'import ast, sys; [ast.parse(open(path).read(), path) for path in sys.argv[1:]]'
+
 const checks: readonly Check[] = [
   tool(
     'format, lint rules, import cycles (biome)',
@@ -67,6 +82,10 @@ const checks: readonly Check[] = [
   tool('types (tsc)', 'typescript/bin/tsc', '--project', '.'),
   tool('unused files, exports and packages (knip)', 'knip/bin/knip.js', '--no-progress'),
   tool('duplicates (jscpd)', 'jscpd/bin/jscpd', 'src'),
+  // Scripts of labs are run by bash, and have the learner's values in double braces.
+  program('shell scripts (shellcheck)', 'shellcheck', '--exclude=SC2148,SC1083', ...listScripts('{sh,bash}')),
+  ...listScripts('pl').map((path) => program(`${path} (perl)`, 'perl', '-wc', path)),
+  program('Python scripts (python3)', 'python3', '-c', parsePython, ...listScripts('py')),
   rule('import directions', () => sourceFiles().flatMap((path) => layerFaults(path, readText(path)))),
   rule('words stay in the catalogues', () => sourceFiles().flatMap((path) => sourceFaults(path, readText(path)))),
   rule('lock file', () => lockFaults(JSON.parse(readText('package-lock.json'))))
