@@ -17,7 +17,7 @@ interface Layer {
 const common = '*'
 
 /** The folders that all others may import. */
-const shared: readonly (string | undefined)[] = [common, 'i18n', 'text', 'runtime']
+const shared: readonly (string | undefined)[] = [common, 'i18n', 'text', 'runtime', 'secrets']
 
 /** The rules by folder. A line for an inner folder replaces that of the outer one. */
 export const layers: Readonly<Record<string, Layer>> = {
@@ -157,7 +157,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/host-services': {
     job: "runs the host's services in the background",
-    imports: ['lab/store', 'host-services', 'process']
+    imports: ['lab/store', 'host-services', 'course/variables.ts', 'engine', 'process']
   },
   'lab/store': { job: 'has what is kept on disk', imports: ['compare', 'engine'] },
   'host-services': { job: 'has the time source, the virtual BMC and the pager', imports: ['engine'] },
@@ -169,7 +169,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   check: { job: 'judges facts, and reaches no machine', imports: ['course', 'probe'] },
   course: { job: 'reads the course, and reaches no machine', imports: ['probe'] },
-  probe: { job: 'understands what controllers print, and reaches none', imports: ['secrets'] },
+  probe: { job: 'understands what controllers print, and reaches none', imports: [] },
   secrets: { job: 'masks passwords and keys', imports: [] },
   markdown: { job: 'shows Markdown in a terminal', imports: ['terminal'] },
   terminal: { job: 'knows what terminals show', imports: [] },

@@ -1,5 +1,8 @@
-import type { CourseFile } from '../course/schema.ts'
-import type { Values } from '../course/variables.ts'
+// Masks the secrets in text of any format that is shown or stored: configuration files, logs and typed commands.
+
+/** The variables of the course, and the learner's values for them. */
+type Variables = Readonly<Record<string, { readonly kind: string }>>
+type Values = Readonly<Record<string, string | number>>
 
 const redacted = '***'
 
@@ -58,7 +61,7 @@ const isSetting = (before: string): boolean =>
 
 const redactBy =
   (patterns: readonly RegExp[], isKept: (before: string, value: string) => boolean) =>
-  (text: string, variables: CourseFile['variables'], values: Values): string => {
+  (text: string, variables: Variables, values: Values): string => {
     const named = Object.entries(values)
       .filter(([name]) => name === 'bmcPassword' || variables[name]?.kind === 'password')
       .reduce((left, [name, value]) => left.replaceAll(String(value), `{{${name}}}`), text)

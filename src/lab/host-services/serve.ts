@@ -1,6 +1,8 @@
 import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { drawValues } from '../../course/variables.ts'
+import type { Engine } from '../../engine/engine.ts'
+import { environmentError } from '../../errors.ts'
 import { listenForRedfish } from '../../host-services/bmc-server.ts'
 import { keptCertificate } from '../../host-services/certificate.ts'
 import { listenForPages, type PagerStore } from '../../host-services/pager-server.ts'
@@ -9,9 +11,9 @@ import { keepListening, type ServiceState } from '../../host-services/service.ts
 import { listenForTime } from '../../host-services/time-server.ts'
 import { watchSleep } from '../../runtime/sleep.ts'
 import { hostPorts, nodeNames, type Topology, topologyOf } from '../../topology.ts'
-import { type LabContext, requireRecord } from '../machines/session.ts'
 import { readDeadBmcs } from '../store/drill.ts'
 import { writeJson } from '../store/files.ts'
+import type { Home } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
 import { type Pending, readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
@@ -19,6 +21,13 @@ import { recordFencing } from './fencing.ts'
 import { acquireServiceLock, reportState, wantedLab } from './host-services.ts'
 import { readPager } from './pager.ts'
 import { servicePaths } from './paths.ts'
+
+interface ServeContext {
+  readonly home: Home
+  /** The file that starts Quorate. */
+  readonly program: string
+  readonly connect: (kind: LabRecord['engine']) => Promise<Engine>
+}
 
 /** The user of every virtual BMC. The password differs for each learner. */
 const bmcUser = 'admin'
@@ -86,7 +95,7 @@ const operationOf = (pending: Pending | undefined): LabOperation => {
 }
 
 /** Runs the services of a lab until they are no longer wanted. */
-const runServices = async (context: LabContext, record: LabRecord, stop: AbortController): Promise<void> => {
+const runServices = async (context: ServeContext, record: LabRecord, stop: AbortController): Promise<void> => {
   const { home } = context
   const { signal } = stop
   const paths = servicePaths(home)
@@ -98,7 +107,8 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
   const power = createPower({
     reach: async () => {
       // Read each time: a restore may have created another generation of a machine.
-      const current = await requireRecord(context)
+      const current = await readRecord(home)
+      if (current === undefined) throw environmentError('lab-absent', {})
       return (await context.connect(current.engine)).controllers(identityOf(current))
     },
     // When the services end, the lab is being switched off: no new action may begin.
@@ -159,7 +169,7 @@ const runServices = async (context: LabContext, record: LabRecord, stop: AbortCo
 }
 
 /** The process of the lab host's services. It ends when they are no longer wanted. */
-export const serveLab = async (context: LabContext, signal: AbortSignal): Promise<void> => {
+export const serveLab = async (context: ServeContext, signal: AbortSignal): Promise<void> => {
   const { home, program } = context
   const record = await readRecord(home)
   if (record === undefined) return
