@@ -1,7 +1,7 @@
 // A class as the instructor's machine keeps it, below `class/` in the home.
 
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { callError, environmentError } from '../errors.ts'
 import { comparable } from '../grade/names.ts'
 import { readJson, writeJson } from '../lab/store/files.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { type FactType, facts } from '../probe/registry.ts'
 import { commonSchema, drillSchema } from './drills/schema.ts'
 import { commandsSchema, courseSchema, diagnosesSchema, labSchema } from './schema.ts'

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path'
 import { callError } from '../errors.ts'
 import type { Course } from './course.ts'
 import { forDisplay } from './problem.ts'
-import { type CourseSources, readSources } from './sources.ts'
+import { type CourseBytes, decodeSources, readCourseBytes, readSources } from './sources.ts'
 
 export interface CourseCache {
   readonly folder: string
@@ -24,13 +24,14 @@ interface CachedCourse {
  * @throws call error `course-absent` where the folder holds no course, `course-broken` with every problem found
  */
 export const loadCourse = async (folder: string, cache?: CourseCache): Promise<Course> => {
-  const sources = await readSources(folder)
-  if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
-  const digest = digestOf(sources, cache?.version)
+  const bytes = await readCourseBytes(folder)
+  const digest = hashCourse(bytes, cache?.version)
   const file = cache && join(cache.folder, `course-${sha256(resolve(folder)).slice(0, 16)}.json`)
   const kept = file === undefined ? undefined : await readCache(file)
   if (kept?.digest === digest) return kept.course
 
+  const sources = decodeSources(bytes)
+  if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
   const { parseWholeCourse, parseCourse } = await import('./parse.ts')
   const parsed = parseCourse(sources)
   const course = parseWholeCourse(parsed)
@@ -52,9 +53,12 @@ export const courseDigest = async (folder: string): Promise<string> => {
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-const digestOf = (sources: CourseSources, version: string | undefined): string =>
+const hashCourse = ({ folder, files }: CourseBytes, version: string | undefined): string => {
   // Dates without an offset depend on the time zone.
-  sha256(JSON.stringify([version, sources, new Date().getTimezoneOffset()]))
+  const hash = createHash('sha256').update(JSON.stringify([version, resolve(folder), new Date().getTimezoneOffset()]))
+  for (const [path, content] of files) hash.update(`${path} ${content.length}`).update(content)
+  return hash.digest('hex')
+}
 
 const readCache = async (file: string): Promise<CachedCourse | undefined> => {
   try {

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { releases } from '../release.ts'
 import { nodeNames } from '../topology.ts'
 import { isTimeZone, parseMoment } from './moment.ts'

@@ -30,44 +30,50 @@ const labFolder = /^\d\d-(?<id>.+)$/
 /** Mends what editors and web pages leave behind: lines that end in CR alone, and a no-break space after a key. */
 const asTyped = (text: string): string => text.replace(/\r(?!\n)/g, '\n').replace(/^([ -]*[\w-]+:)\u00a0/gm, '$1 ')
 
-export const readSources = async (folder: string): Promise<CourseSources> => {
-  const problems: Problem[] = []
-  const read = async (file: string): Promise<SourceFile | undefined> => {
-    try {
-      return { file, text: asTyped(await readFile(file, 'utf8')) }
-    } catch (error) {
-      problems.push({ code: 'unreadable', reason: codeOf(error), place: { file } })
-      return undefined
-    }
-  }
-  const [course, labNames, diagnosisNames] = await Promise.all([
-    read(join(folder, 'course.yaml')),
-    namesIn(folder),
-    namesIn(join(folder, 'diagnoses'))
-  ])
-  const folders = labNames.flatMap((name) => {
+/** The files of a course as bytes, or why one cannot be read. Decoding them takes most of the time of a cached start. */
+export interface CourseBytes {
+  readonly folder: string
+  readonly labs: readonly { readonly name: string; readonly id: string }[]
+  readonly diagnoses: readonly string[]
+  readonly files: ReadonlyMap<string, Buffer | string>
+}
+
+export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
+  const [labNames, diagnosisNames] = await Promise.all([namesIn(folder), namesIn(join(folder, 'diagnoses'))])
+  const labs = labNames.flatMap((name) => {
     const id = labFolder.exec(name)?.groups?.['id']
     return id === undefined ? [] : [{ name, id }]
   })
-  const labs = await Promise.all(
-    folders.map(async ({ name, id }): Promise<LabSource | undefined> => {
-      const source = await read(join(folder, name, 'lab.yaml'))
-      return source === undefined ? undefined : { ...source, id, folder: resolve(folder, name) }
-    })
-  )
-  const diagnoses = await Promise.all(
-    diagnosisNames.filter((name) => name.endsWith('.yaml')).map((name) => read(join(folder, 'diagnoses', name)))
-  )
-  const present = <T>(item: T | undefined): item is T => item !== undefined
+  const diagnoses = diagnosisNames
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => join(folder, 'diagnoses', name))
+  const paths = [join(folder, 'course.yaml'), ...labs.map(({ name }) => join(folder, name, 'lab.yaml')), ...diagnoses]
+  const files = await Promise.all(paths.map(async (path) => [path, await readFile(path).catch(codeOf)] as const))
+  return { folder, labs, diagnoses, files: new Map(files) }
+}
+
+export const decodeSources = ({ folder, labs, diagnoses, files }: CourseBytes): CourseSources => {
+  const problems: Problem[] = []
+  const decode = (file: string): readonly SourceFile[] => {
+    const content = files.get(file) ?? 'ENOENT'
+    if (typeof content !== 'string') return [{ file, text: asTyped(content.toString('utf8')) }]
+    problems.push({ code: 'unreadable', reason: content, place: { file } })
+    return []
+  }
   return {
     folder,
-    course,
-    labs: labs.filter(present),
-    folders: folders.map(({ id }) => id),
-    diagnoses: diagnoses.filter(present),
+    course: decode(join(folder, 'course.yaml'))[0],
+    labs: labs.flatMap(({ name, id }) =>
+      decode(join(folder, name, 'lab.yaml')).map((source) => ({ ...source, id, folder: resolve(folder, name) }))
+    ),
+    folders: labs.map(({ id }) => id),
+    diagnoses: diagnoses.flatMap(decode),
     problems
   }
 }
+
+export const readSources = async (folder: string): Promise<CourseSources> =>
+  decodeSources(await readCourseBytes(folder))
 
 /** The sorted names in a folder; none where it does not exist. */
 export const namesIn = async (folder: string): Promise<readonly string[]> => {

@@ -1,6 +1,6 @@
 // Finds what would break `npm ci` on another machine.
 
-import { z } from 'zod'
+import * as z from 'zod'
 
 const lockSchema = z.object({
   packages: z.record(

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { isSeq, LineCounter, parseDocument } from 'yaml'
-import { z } from 'zod'
+import * as z from 'zod'
 import { parseMoment } from '../course/moment.ts'
 import { callError, messageOf } from '../errors.ts'
 import type { Adjustment } from './finding.ts'

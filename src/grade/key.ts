@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import { defect, environmentError } from '../errors.ts'
 import { createJson, readJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'

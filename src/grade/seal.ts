@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { z } from 'zod'
+import * as z from 'zod'
 import { isWithinBounds } from './bounded-json.ts'
 import type { Refusal } from './finding.ts'
 import { publicKeyOf } from './key.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { outcomes } from '../check/outcome.ts'
 import { drillRecordingSchema } from '../drill/judge/recording.ts'
 import { engineKinds } from '../engine/engines.ts'

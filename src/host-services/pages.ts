@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { stripControl } from '../text/control.ts'
 
 /** A page from its first ring until it is resolved. Times are those of the lab host, in milliseconds since 1970. */

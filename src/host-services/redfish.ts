@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { isNodeName, type NodeName, nodeNames } from '../topology.ts'
 import { type Power, type PowerOutcome, type ResetType, resetTypes } from './power.ts'
 

@@ -112,6 +112,8 @@ export const bundle = (entry, folder) =>
     platform: 'node',
     target: 'node22.13',
     minifySyntax: true,
+    minifyWhitespace: true,
+    lineLimit: 200,
     sourcemap: true,
     metafile: true,
     chunkNames: '[name]-[hash]',

@@ -1,4 +1,4 @@
-import type { z } from 'zod'
+import type * as z from 'zod'
 
 /** Undefined if a text is no JSON of this shape. */
 export const readJsonAs = <T>(schema: z.ZodType<T>, text: string): T | undefined => {

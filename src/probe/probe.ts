@@ -1,4 +1,4 @@
-import type { z } from 'zod'
+import type * as z from 'zod'
 import type { Locale } from '../i18n/locales.ts'
 import type { ProbeContext } from './context.ts'
 import type { Shell } from './shell.ts'

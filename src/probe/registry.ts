@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Locale } from '../i18n/locales.ts'
 import type { ProbeContext } from './context.ts'
 import type { LiveSystem } from './live/live-system.ts'

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import type { ScheduledExam } from '../../course/schema.ts'
 import { deskPrefix } from '../../desk.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'

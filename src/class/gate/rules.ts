@@ -1,7 +1,7 @@
 // The calls that a desk may make. Nothing is passed on as it came: each allowed call is made anew from the few values that
 // it needs (docs/decisions/020-gate.md).
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
 import { controllerRecipe } from '../../engine/lxd/template.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'

@@ -1,6 +1,6 @@
 // Asks the desks of a class what their learners do, each over a shell that stays open.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Course } from '../../course/course.ts'
 import { endOfExam, findExam } from '../../course/exam.ts'
 import { channelOver } from '../../engine/channel.ts'

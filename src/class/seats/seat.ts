@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import { deskPrefix } from '../../desk.ts'
 import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
 import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'

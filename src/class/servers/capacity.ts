@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { gibibyte } from '../../engine/amounts.ts'
 import { poolSpace } from '../../engine/lxd/class-engine.ts'
 import { poolName } from '../../engine/lxd/names.ts'

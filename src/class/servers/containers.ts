@@ -1,6 +1,6 @@
 // The containers and volumes of a class that are no controllers. Each function can be repeated.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import type { ExecOptions } from '../../engine/engine.ts'
 import { execOver } from '../../engine/exec.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'

@@ -2,7 +2,7 @@
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { loadCourse } from '../../course/loader.ts'
 import { deskPrefix } from '../../desk.ts'
 import { gibibyte } from '../../engine/amounts.ts'

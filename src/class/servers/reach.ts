@@ -3,7 +3,7 @@
 import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import tls from 'node:tls'
-import { z } from 'zod'
+import * as z from 'zod'
 import { LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal, EngineUnreachable, systemCode } from '../../engine/lxd/errors.ts'
 import { fingerprintOf, otherCertificate, parseEndpoint, type Remote } from '../../engine/lxd/remote.ts'

@@ -1,6 +1,6 @@
 // Whether an engine restores snapshots in a restricted project. Versions do not tell, because distributions patch them.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { inheritedFrom } from '../../engine/lxd/copy.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'

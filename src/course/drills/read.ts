@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import type { z } from 'zod'
+import type * as z from 'zod'
 import { callError, isSystemError, messageOf } from '../../errors.ts'
 import type { Course } from '../course.ts'
 import { forDisplay, type Problem } from '../problem.ts'

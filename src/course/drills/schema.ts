@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Form } from '../problem.ts'
 import { duration, step as experimentStep, id, text } from '../schema.ts'
 

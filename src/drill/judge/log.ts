@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { operationNames } from '../../course/drills/schema.ts'
 import { nodeNames } from '../../topology.ts'
 

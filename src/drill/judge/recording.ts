@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import { operationNames } from '../../course/drills/schema.ts'
 import { nodeNames } from '../../topology.ts'
 import { answerSchema, commandShape, markNames, maxTextLength, noticeShape } from './log.ts'

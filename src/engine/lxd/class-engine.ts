@@ -1,6 +1,6 @@
 // The engine of a learner in a class, as the learner's desk and the instructor reach it.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { callError, environmentError, QuorateError } from '../../errors.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
 import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity, Shell } from '../engine.ts'

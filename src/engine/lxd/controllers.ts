@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'

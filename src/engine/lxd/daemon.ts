@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { pause } from '../../runtime/pause.ts'

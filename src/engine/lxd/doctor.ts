@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import type { Release } from '../../release.ts'

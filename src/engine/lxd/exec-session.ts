@@ -1,5 +1,5 @@
 import WebSocket from 'ws'
-import { z } from 'zod'
+import * as z from 'zod'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
 
 type OutputStream = 'stdout' | 'stderr'

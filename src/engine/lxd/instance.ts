@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import type { MachineState } from '../engine.ts'
 
 const addressSchema = z.object({ family: z.string(), address: z.string(), scope: z.string() })

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { gibibyte } from '../amounts.ts'

@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto'
 import type { AgentOptions } from 'node:https'
-import { z } from 'zod'
+import * as z from 'zod'
 
 export const remoteSchema = z.object({
   /** `host:port`, with an IPv6 address in brackets. */

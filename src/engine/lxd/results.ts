@@ -1,5 +1,5 @@
 import type WebSocket from 'ws'
-import { z } from 'zod'
+import * as z from 'zod'
 import { hostSlowness } from '../host-slowness.ts'
 import { type Operation, operationSchema } from './exec-session.ts'
 

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError, Interrupted } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { pause } from '../../runtime/pause.ts'

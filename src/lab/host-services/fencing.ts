@@ -1,7 +1,7 @@
 import { appendFile, mkdir, readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { z } from 'zod'
+import * as z from 'zod'
 import { type PowerAction, powerOutcomes, resetTypes } from '../../host-services/power.ts'
 import { nodeNames } from '../../topology.ts'
 import { isMissing } from '../store/files.ts'

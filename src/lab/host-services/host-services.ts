@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { rm, stat, utimes } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import { serviceStates } from '../../host-services/service.ts'
 import { startInBackground } from '../../process/background.ts'

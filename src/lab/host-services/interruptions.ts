@@ -1,7 +1,7 @@
 // Whether this machine was restarted or has slept while the controllers ran. On a laptop both are normal.
 
 import { readFile } from 'node:fs/promises'
-import { z } from 'zod'
+import * as z from 'zod'
 import { isInDesk } from '../../desk.ts'
 import type { Sleep } from '../../runtime/sleep.ts'
 import { readJson } from '../store/files.ts'

@@ -1,6 +1,6 @@
 // How slow the controllers are now, compared with a machine on which all time limits hold as they are written.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Controllers } from '../../engine/engine.ts'
 import { hostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'

@@ -1,7 +1,7 @@
 // Signals between a learner's desk and the instructor: a raised hand, that the instructor is looking, rules and messages.
 
 import { stat } from 'node:fs/promises'
-import { z } from 'zod'
+import * as z from 'zod'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 

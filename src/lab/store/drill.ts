@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { readJson, writeJson } from './files.ts'

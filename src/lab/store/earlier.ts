@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Description } from '../../compare/description.ts'
 import type { nodeNames } from '../../topology.ts'
 import { readJson, writeJson } from './files.ts'

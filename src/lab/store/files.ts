@@ -3,7 +3,7 @@ import { link, mkdir, readFile, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import writeFileAtomic from 'write-file-atomic'
-import type { z } from 'zod'
+import type * as z from 'zod'
 import { environmentError, isSystemError } from '../../errors.ts'
 
 /** Whether a file operation failed because the file does not exist. */
@@ -33,7 +33,8 @@ export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T
     throw environmentError('file-unreadable', { path, detail: String(error) }, error)
   }
   try {
-    return schema.parse(JSON.parse(text))
+    // Compiling a schema takes longer than parsing one file with it.
+    return schema.parse(JSON.parse(text), { jitless: true })
   } catch (error) {
     throw environmentError('file-damaged', { path }, error)
   }

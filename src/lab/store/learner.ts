@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import { isInDesk } from '../../desk.ts'
 import { defect, environmentError, QuorateError } from '../../errors.ts'
 import { createJson, readJson, writeJson } from './files.ts'

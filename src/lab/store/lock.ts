@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { link, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { environmentError, isSystemError } from '../../errors.ts'
 import { isMissing, writingState } from './files.ts'
 import { isAlive, ownMark } from './liveness.ts'

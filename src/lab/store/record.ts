@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import type { LabIdentity } from '../../engine/engine.ts'
 import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { defaultRelease, type Release, releases } from '../../release.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import type { ProbeContext } from '../context.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { script } from '../shell.ts'

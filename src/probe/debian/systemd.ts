@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { readStat } from './processes.ts'
 

@@ -1,6 +1,6 @@
 // The content of recordings. Each part has the digest of what was sent to the controllers to get it.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { drillRecordingSchema } from '../../drill/judge/recording.ts'
 import { unknownReasons } from '../../probe/probe.ts'
 import { releases } from '../../release.ts'

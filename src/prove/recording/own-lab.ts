@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import type { Job } from '../../job.ts'
 import { destroy } from '../../lab/machines/destroy.ts'

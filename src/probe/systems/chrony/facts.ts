@@ -1,6 +1,6 @@
 // The facts about chrony that checks can expect.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { nodeNames } from '../../../topology.ts'
 import { unitFacts } from '../../debian/systemd.ts'
 import { ntpAnswerWords } from './ntp.ts'

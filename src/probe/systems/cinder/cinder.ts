@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { controllers } from '../openstack/api.ts'
 import {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { z } from 'zod'
+import * as z from 'zod'
 import { maskCorosync } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { endpointAt, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { en } from './api.en.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { endpointAt } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood, type ProbeSection, splitLines } from '../../probe.ts'
 import { en } from './clustercheck.en.ts'

@@ -1,6 +1,6 @@
 // The facts about HAProxy that checks can expect.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { nodeNames } from '../../../topology.ts'
 import { boundWords } from '../../debian/sockets.ts'
 import { healthCheckWords } from './configuration.ts'

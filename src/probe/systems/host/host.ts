@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
 import { defineProbe, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { defineProbe, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { maskKeepalived } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'

@@ -1,6 +1,6 @@
 // The parts of a probe for an API that uWSGI serves on each controller, and HAProxy at the VIP.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { nodeNames } from '../../../topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { httpSection, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'

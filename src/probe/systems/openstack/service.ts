@@ -1,6 +1,6 @@
 // The parts of a probe that all OpenStack services have in common: package, unit, configuration and log.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { maskLog, maskOsloFiles } from '../../../secrets/formats.ts'
 import { withUnseen } from '../../../text/unseen.ts'
 import type { Topology } from '../../../topology.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { maskOsloSecrets } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { withUnseen } from '../../../text/unseen.ts'

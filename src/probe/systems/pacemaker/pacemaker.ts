@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { maskCib } from '../../../secrets/formats.ts'
 import { type NodeName, nodeNames, type Topology } from '../../../topology.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'

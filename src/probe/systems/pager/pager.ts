@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { hostPorts } from '../../../topology.ts'
 import { httpSection, readHttpAnswer } from '../../debian/endpoint.ts'
 import { readJsonAs } from '../../json.ts'

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { type Api, apiFacts, apiSections, controllers, readApi } from '../openstack/api.ts'
 import {

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
 import { readJsonAs } from '../../json.ts'

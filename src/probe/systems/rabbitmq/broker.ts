@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import type { SectionOutput } from '../../probe.ts'
 import { contentOf, type Shell, script, words } from '../../shell.ts'
 import { serviceFiles } from './transport.ts'

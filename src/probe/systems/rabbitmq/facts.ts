@@ -1,6 +1,6 @@
 // The facts about RabbitMQ that checks can expect.
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { nodeNames } from '../../../topology.ts'
 import { boundWords } from '../../debian/sockets.ts'
 import { unitFacts } from '../../debian/systemd.ts'
