@@ -2,7 +2,6 @@
 
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { isOfQuestions } from '../../src/course/course.ts'
 import { environmentOf, programFile, runProgram } from '../../src/dev/program.ts'
 import type { EngineKind } from '../../src/engine/engines.ts'
 import { openEngine } from '../../src/engine/open.ts'
@@ -24,17 +23,20 @@ const quorate = (...argv: readonly string[]): Promise<void> => runProgram(labEnv
 export const makeLab = (): Promise<void> => quorate('up')
 export const endLab = (): Promise<void> => quorate('destroy')
 
-let isSolved = false
+let atKeystone: Promise<void> | undefined
+let solved: Promise<void> | undefined
 
-/** The reference solution of every lab that fetches no packages, in the order of the course; once. */
-const solveAll = async (): Promise<void> => {
-  if (isSolved) return
-  isSolved = true
-  const { course } = await openStudy(home, courseFolder)
-  for (const { id } of course.labs.filter((lab) => !isOfQuestions(lab) && lab.packages.length === 0)) {
-    process.stderr.write(`         solving ${id}\n`)
-    await quorate('solve', id)
-  }
+const goToKeystone = (): Promise<void> => {
+  atKeystone ??= quorate('goto', 'keystone')
+  return atKeystone
+}
+
+/** Solves the whole course, once. */
+const solveAll = (): Promise<void> => {
+  solved ??= goToKeystone()
+    .then(() => quorate('solve', 'keystone'))
+    .then(() => quorate('solve', 'monitoring'))
+  return solved
 }
 
 const home = homeOf(labEnvironment)
@@ -61,12 +63,14 @@ export const openSolved = async () => {
 
 /** Opens the channels that the UI keeps open. */
 const openChannels = async (): Promise<void> => {
-  const solved = await openSolved()
-  study = solved.study
-  checker = openChecker(solved.lab, study, 'en')
+  if (checker !== undefined) return
+  const opened = await openSolved()
+  study = opened.study
+  checker = openChecker(opened.lab, study, 'en')
 }
 
-const checkAll = async (): Promise<unknown> => checker?.check(study?.course.labs ?? [], { settle: false, signal })
+const checkOpenLab = (id: string) => async (): Promise<unknown> =>
+  checker?.check(study?.course.labs.filter((lab) => lab.id === id) ?? [], { settle: false, signal })
 
 const snapshot = 'bench'
 const deleteSnapshot = (): Promise<void> => quorate('snapshot', 'delete', snapshot).catch(() => undefined)
@@ -197,20 +201,52 @@ export const commandRows: readonly BenchRow[] = [
   },
   {
     ...onLab,
-    what: 'all checks of the course, solved, whole process',
+    what: 'whole course: goto keystone, from untouched controllers',
+    budget: 180_000,
+    runs: 1,
+    isLong: true,
+    isOnlyByName: true,
+    run: timed(goToKeystone)
+  },
+  {
+    ...onLab,
+    what: 'whole course: all checks, solved, whole process',
     budget: 2000,
     runs: 5,
     isOnlyByName: true,
     before: solveAll,
     run: timed(() => quorate('check', '--all'))
   },
+  ...['galera', 'pacemaker', 'haproxy'].map(
+    (id): BenchRow => ({
+      ...onLab,
+      what: `whole course: checks of the open lab ${id}, over open channels`,
+      budget: id === 'pacemaker' ? 500 : 300,
+      runs: 5,
+      isOnlyByName: true,
+      before: openChannels,
+      run: timed(checkOpenLab(id))
+    })
+  ),
   {
     ...onLab,
-    what: 'all checks of the course, solved, over open channels',
-    budget: 300,
-    runs: 5,
+    what: 'whole course: snapshot, whole process',
+    budget: 5000,
+    runs: 2,
+    isLong: true,
     isOnlyByName: true,
-    before: openChannels,
-    run: timed(checkAll)
+    before: solveAll,
+    prepare: deleteSnapshot,
+    run: timed(saveSnapshot)
+  },
+  {
+    ...onLab,
+    what: 'whole course: rollback until every service is healthy',
+    budget: 45_000,
+    runs: 1,
+    isLong: true,
+    isOnlyByName: true,
+    before: () => solveAll().then(makeSnapshot),
+    run: async () => (await rollBack()).services
   }
 ]
