@@ -78,7 +78,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'tui/setup': { job: 'has the screen of the setup', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
   'tui/quiz': { job: 'has the questions', imports: ['tui/frame', 'lab', 'course', 'markdown', 'terminal'] },
-  'tui/cluster': { job: 'has the live cluster', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },
+  'tui/cluster': { job: 'has the live view', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },
   'tui/shell': { job: 'has the shells in the UI', imports: ['tui/frame', 'process', 'markdown', 'terminal'] },
   'tui/work': { job: 'shows work that takes long', imports: ['tui/frame', 'engine', 'terminal'] },
   'tui/frame': {

@@ -6,7 +6,7 @@ type ErrorEntry = NonNullable<Submission['witnesses']>
 
 const clean = (text: string): string => oneLine(text, 400)
 
-/** The systems' own words and the differences at failed checks, for a submission. Only the learner's machine can find them. */
+/** The systems' error output and the differences at failed checks, for a submission. Only the learner's machine can find them. */
 export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): ErrorEntry => {
   const line = (text: string): string => clean(withoutSecrets(text))
   const lines = (all: readonly string[]): string[] => all.slice(0, maxErrorEntries).map(line)

@@ -111,7 +111,7 @@ export const submissionSchema = z.strictObject({
   drills: z.array(drillRecordingSchema).max(100).optional(),
   /** Configuration files without secrets, for instructors to read. */
   files: perNode(z.array(z.strictObject({ path: z.string().max(4096), text: z.string().max(20_000) })).max(60)),
-  /** The systems' own words and the differences that the learner saw at failed checks. */
+  /** The systems' error output and the differences that the learner saw at failed checks. */
   witnesses: z.array(witnesses).max(maxErrorEntries).optional(),
   /** Results on the learner's side. They are compared, but do not count. */
   claimed: z.strictObject({

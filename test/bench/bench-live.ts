@@ -1,4 +1,4 @@
-// The processor time that the live cluster costs the controllers.
+// The processor time that the live view costs the controllers.
 
 import { setTimeout } from 'node:timers/promises'
 import { LiveCluster } from '../../src/lab/live/live.ts'
@@ -7,7 +7,7 @@ import { nodeNames } from '../../src/topology.ts'
 import { processorTime } from './bench-probe-runs.ts'
 import type { BenchRow } from './measure.ts'
 
-/** How long each measurement takes, and how long the live cluster runs before it, in milliseconds. */
+/** How long each measurement takes, and how long the live view runs before it, in milliseconds. */
 const measuredTime = 30_000
 const settlingTime = 35_000
 
@@ -39,7 +39,7 @@ const costOf = async (lab: OpenLab, isShown: boolean, isAtWork: boolean): Promis
 export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly BenchRow[] => {
   let opened: Promise<{ lab: OpenLab }> | undefined
   const row = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
-    what: `processor time of three solved controllers for the live cluster, each second, ${what}`,
+    what: `processor time of three solved controllers for the live view, each second, ${what}`,
     unit: 'ms',
     budget,
     runs: 2,

@@ -50,7 +50,7 @@ const openLesson = async (): Promise<void> => {
   await shows((screen) => partOf(screen) !== '')
 }
 
-/** A lab with its live cluster and a shell, whose prompt waits. */
+/** A lab with its live view and a shell, whose prompt waits. */
 const openShell = async (): Promise<void> => {
   ui = openTerminal([programFile, 'memcached'], size, labEnvironment)
   await shows((screen) => /[✔✖○] /.test(screen))
@@ -150,7 +150,7 @@ export const uiRows: readonly BenchRow[] = [
   },
   {
     ...keys,
-    what: 'echo in the embedded shell, beside the live cluster',
+    what: 'echo in the embedded shell, beside the live view',
     before: openShell,
     run: keyToFrame(['x', '\u007f'], typedIn),
     needsLab: true
@@ -158,7 +158,7 @@ export const uiRows: readonly BenchRow[] = [
   { ...idle, what: 'output of the idle UI, in a lesson', before: openLesson, run: idleOutput, needsLab: false },
   {
     ...idle,
-    what: 'output of the idle UI, beside the live cluster',
+    what: 'output of the idle UI, beside the live view',
     before: openShell,
     run: idleOutput,
     needsLab: true

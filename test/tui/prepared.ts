@@ -10,7 +10,7 @@ import { appendJournal } from '../../src/lab/store/journal.ts'
 import type { Study } from '../../src/lab/study/study.ts'
 import type { AttachableShell } from '../../src/process/terminal.ts'
 
-/** A live cluster that is as a test says. */
+/** A live view that is as a test says. */
 class PreparedCluster {
   #snapshot = noSnapshot
   readonly #listeners = new Set<() => void>()

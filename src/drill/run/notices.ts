@@ -34,7 +34,7 @@ const placeOf = (change: Change): Pick<Notice, 'source' | 'kind'> | undefined =>
   }
 }
 
-/** Logs the events of the live cluster until the signal aborts. */
+/** Logs the events of the live view until the signal aborts. */
 export const logNotices = async (
   { home, controllers, record }: OpenLab,
   log: Log,

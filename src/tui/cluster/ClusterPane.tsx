@@ -12,7 +12,7 @@ export interface ClusterPaneProps {
   readonly size: Size
 }
 
-/** The live cluster. Ages of events count from the time of the snapshot. */
+/** The live view. Ages of events count from the time of the snapshot. */
 export const ClusterPane = ({ snapshot, size }: ClusterPaneProps): ReactElement => {
   const ui = useUi()
   useWatching(ui)

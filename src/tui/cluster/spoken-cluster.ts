@@ -20,7 +20,7 @@ const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): strin
   return spoken.row(title, spoken.list(said.map(({ name, text }) => `${name} ${text}`)))
 }
 
-/** The live cluster as sentences, followed by the events, newest first. */
+/** The live view as sentences, followed by the events, newest first. */
 export const spokenCluster = (
   snapshot: LiveSnapshot,
   { columns, rows }: Size,

@@ -5,7 +5,7 @@ import type { Ui } from '../frame/ui.ts'
 const noChange = (): (() => void) => () => undefined
 const nothing = (): LiveSnapshot => noSnapshot
 
-/** The live cluster, as soon as the machines are reached. A change that checks may see runs them again. */
+/** The live view, as soon as the machines are reached. A change that checks may see runs them again. */
 export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   const snapshot = useSyncExternalStore(live?.subscribe ?? noChange, live?.getSnapshot ?? nothing)
@@ -25,7 +25,7 @@ const idleAfter = 5 * 60_000
 
 const updateEvery = 1000
 
-/** Keeps the live cluster up to date, at the cost of the controllers, while its pane is open and somebody seems to look. */
+/** Keeps the live view up to date, at the cost of the controllers, while its pane is open and somebody seems to look. */
 export const useWatching = ({ machines, keyboard }: Ui): void => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   useEffect(() => {

@@ -26,7 +26,7 @@ export interface LabPanesProps {
 /** How far one notch of the wheel scrolls. */
 const wheelRows = 3
 
-/** The lesson, the checks, the live cluster and a shell of one lab. */
+/** The lesson, the checks, the live view and a shell of one lab. */
 export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const { data, shells, notice, isVisible, overrides, dispatch } = props
   const ui = useUi()

@@ -1,0 +1,74 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { commandMark } from '../../src/probe/output.ts'
+import { maskOutput } from '../../src/probe/read.ts'
+import { listSections, nameOfSection, probeIds } from '../../src/probe/registry.ts'
+import { maskKeepalived, maskOsloFiles, maskOsloSecrets } from '../../src/secrets/formats.ts'
+import { nonce, topology } from '../probe/recorded.ts'
+
+const script = { sections: listSections(probeIds), context: { node: 'controller1', topology }, nonce } as const
+
+const asReply = (name: string, text: string): string =>
+  `\n${nonce} begin ${name}\n${commandMark}\n${text}\n${commandMark}\n${nonce} end 0\n`
+
+describe('the output of a controller', () => {
+  it.each([
+    ['oslo.file', 'memcache_secret_key = s3cret'],
+    ['oslo.file', 'transport_url = rabbit://a:s3cret@one,b:s3/cret@two/'],
+    ['keystone.configuration', 'connection = mysql+pymysql://keystone:s3cret@vip/keystone'],
+    ['keystone.configuration', 'connection = mysql+pymysql://vip/keystone?password=s3cret'],
+    ['keystone.configuration', 'connection = keystone:s3cret@vip'],
+    ['keystone.configuration', 'pasword = s3cret'],
+    ['keystone.configuration', 'password s3cret'],
+    ['keystone.configuration', '# password = s3cret'],
+    ['keystone.configuration', 'host = a\n  password = s3cret'],
+    ['keystone.log', 'ERROR cannot reach mysql://keystone:s3cret@vip/keystone'],
+    ['rabbitmq.service', 'transport_url = rabbit://a:s3\n  cret@one/'],
+    ['rabbitmq.service', 'rabbit_password = s3cret'],
+    ['galera.configuration', '--wsrep_sst_auth=backup:s3cret'],
+    ['galera.configuration', '--pasword=s3\ncret'],
+    ['galera.validation', "[ERROR] mariadbd: unknown variable 'pasword=s3cret'"],
+    ['haproxy.file', '  stats auth admin:s3cret'],
+    ['corosync.file', '  key: s3cret'],
+    ['keepalived.file', 'authentication { auth_pass s3cret }'],
+    ['vip.keepalived', 'auth_pass s3cret'],
+    ['vip.resource', '<nvpair name="passwd" value="s3cret"/>']
+  ])('has no password in %s: %j', (name, text) => {
+    const masked = maskOutput(script, asReply(name, text))
+    expect(masked).toContain(`begin ${name}`)
+    expect(masked).not.toContain('cret\n')
+    expect(masked).not.toMatch(/s3|cret@/)
+  })
+
+  it('loses a section that was cut off, which nothing has masked', () => {
+    expect(maskOutput(script, `\n${nonce} begin corosync.file\nkey: s3cret`)).toBe('')
+  })
+
+  it('is masked whatever it is', () => {
+    const masking = script.sections.filter(({ section }) => section.mask).map(nameOfSection)
+    fc.assert(
+      fc.property(fc.constantFrom(...masking), fc.string({ unit: 'binary' }), (name, text) => {
+        expect(maskOutput(script, asReply(name, text))).toContain(`${nonce} end 0`)
+      }),
+      { seed: 1 }
+    )
+  })
+})
+
+describe('a masked file', () => {
+  it('of oslo.config keeps the numbers of its lines', () => {
+    const text = '# a\n[DEFAULT]\ntransport_url = rabbit://a:b@one,\n  a:b@two/\nbroken\n'
+    expect(maskOsloFiles('transport_url')(text)).toBe(
+      '#\n[DEFAULT]\ntransport_url = rabbit://a:***@one,a:***@two/\n#\nbroken\n'
+    )
+  })
+
+  it('of oslo.config still shows that a secret is empty', () => {
+    for (const line of ['memcache_secret_key =', 'memcache_secret_key = ""']) expect(maskOsloSecrets(line)).toBe(line)
+  })
+
+  it('of keepalived tells passwords apart by their first eight characters', () => {
+    expect(maskKeepalived('auth_pass 12345678a')).toBe(maskKeepalived('auth_pass 12345678b'))
+    expect(maskKeepalived('auth_pass 1234567a')).not.toBe(maskKeepalived('auth_pass 1234567b'))
+  })
+})
