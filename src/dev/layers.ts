@@ -89,6 +89,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'gives the learners of a class their seats on servers',
     imports: [
       'grade',
+      'probe/shell.ts',
       'drill/judge',
       'lab',
       'host-services/certificate.ts',

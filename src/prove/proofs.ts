@@ -24,7 +24,7 @@ export interface MistakeProof {
   readonly diagnosis?: string
   /** The diagnosis that was shown first. */
   readonly diagnosed?: string
-  /** The text that had to show in error output of a system or in a difference, and did not. */
+  /** The text that had to show in the error output of a system or in a difference, and did not. */
   readonly notShown?: string
   readonly ok: boolean
 }
@@ -72,7 +72,7 @@ const judgeRed = (result: LabResult): Proof =>
 
 const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome === 'pass')
 
-/** The lines that a failed check shows beside its causes: error output of the system, and differences between controllers. */
+/** The lines that a failed check shows beside its causes: the error output of the system, and differences between controllers. */
 export const listShownLines = ({ ownWords = [], differences = [] }: CheckResult): readonly string[] => [
   ...ownWords.flatMap(({ lines }) => lines),
   ...differences.flatMap(({ here, there }) => [...here, ...there])

@@ -9,7 +9,7 @@ type Mask = (text: string) => string
 const fingerprint = (secret: string, digits: number): string => hash('sha256', `quorate ${secret}`).slice(0, digits)
 
 /** `scheme://user:secret@host,user:secret@host?password=secret`. A password may have a slash or an at sign. */
-export const maskUrls: Mask = (text) =>
+const maskUrls: Mask = (text) =>
   text.replace(/(\/\/|,)([^:,@\n]{0,200}):[^,\n]{0,500}@/g, '$1$2:***@').replace(/(password=)[^&\s]*/g, '$1***')
 
 /** In a log, an address ends at a space. */

@@ -4,8 +4,7 @@ import { redact, redactCommand } from '../../src/secrets/redact.ts'
 
 const variables = { dbPassword: { kind: 'password', length: 16 }, vipName: { kind: 'choice', of: ['a', 'b'] } } as const
 const values = { dbPassword: 'kT9xQ2mWvB7cRzPa', bmcPassword: 'bM5bM5bM5bM5bM5b', vipName: 'a' }
-const redacted = (text: string): string =>
-  redact(text, { ...variables, vipName: { kind: 'choice' } }, values)
+const redacted = (text: string): string => redact(text, { ...variables, vipName: { kind: 'choice' } }, values)
 
 const redactedCommand = (text: string): string => redactCommand(text, { dbPassword: variables.dbPassword }, values)
 

@@ -49,6 +49,13 @@ describe('a script on a slow machine', () => {
     expect(run(script)).toBe(printed)
   })
 
+  it('gives the scripts and clients that it installs more time, and leaves other files as they are', () => {
+    const install = (text: string): string => run(`cat <<'END'\n${text}\nEND`)
+    expect(install('#!/bin/sh\ntimeout 2 mariadb')).toBe('#!/bin/sh\ntimeout 6 mariadb')
+    expect(install('[client]\nconnect-timeout = 1')).toBe('[client]\nconnect-timeout = 3')
+    expect(install('[cache]\nsocket timeout = 1')).toBe('[cache]\nsocket timeout = 1')
+  })
+
   it('is sent as it is to a machine of the usual speed', () => {
     expect(withLongerLimits('timeout 10 true', 1.4)).toBe('timeout 10 true')
   })

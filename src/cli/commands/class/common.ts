@@ -62,7 +62,7 @@ export const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
   return learner
 }
 
-/** Does a task for each learner, and says how each ended as soon as it has. The task returns its error output. */
+/** Does a task for each learner, and says how each ended as soon as it has. The task returns the text for that. */
 export const eachLearner = (
   context: CliContext,
   work: ClassWork,

@@ -18,7 +18,7 @@ export const validationSection: ProbeSection = {
 
 /** The errors that the server finds in its files. */
 export interface Validation {
-  /** Its error output, each with the file and line that it is about. */
+  /** Its error messages, each with the file and line that it is about. */
   readonly complaints: readonly string[]
   /** Options that it does not know, with the ones that were probably meant. */
   readonly unknownOptions: readonly string[]
