@@ -4,7 +4,6 @@ import {
   type EvidenceSource,
   type Facts,
   notRun,
-  type ProbeSection,
   resolveStep,
   type SectionOutput,
   timedOut,
@@ -89,9 +88,9 @@ interface SentSection extends NamedSection {
 const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   const own = asked.flatMap((one) => (one.printed === undefined ? [] : [{ ...one, printed: one.printed }]))
   const evidence = Object.fromEntries(
-    own.flatMap(({ name, section, printed, context }) => {
-      const found = findEvidence(section, printed, context)
-      return found === undefined ? [] : [[name, found] as const]
+    own.flatMap((one) => {
+      const found = findEvidence(one, one.printed)
+      return found === undefined ? [] : [[one.name, found] as const]
     })
   )
   const [first] = asked
@@ -106,26 +105,30 @@ const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   return { facts: withReason(probeOf(id).parse(sections, first.context), own), evidence }
 }
 
-/** The section's command with what it printed; if it did not run, the one-line `before` that failed and said why. */
-const findEvidence = (
-  section: ProbeSection,
-  { output, exitCode }: SectionOutput,
-  context: ProbeContext
-): EvidenceSource | undefined => {
-  const { before, command } = splitSteps(output)
-  if (command === undefined) {
-    const shown = section.before && !section.find && shownText(resolveStep(section.before, context))
-    return shown && !shown.includes('\n') && exitCode !== 0 && before !== ''
-      ? { command: shown, output: before }
-      : undefined
+/** The command that printed a section's output. Where that is not known, a comment with the name of the section. */
+const nameCommand = (one: SentSection, { output, exitCode }: SectionOutput): string => {
+  const { section, context } = one
+  const { command } = splitSteps(output)
+  if (command !== undefined) {
+    // A controller must not be able to add a command to one that people may copy.
+    const found = command.found.replace(/[^\w ./*@:=-]/g, '?').slice(0, 500)
+    return shownText(resolveStep(section.command, context)).replaceAll('$found', found)
   }
-  // A controller must not be able to add a command to one that people may copy.
-  const found = command.found.replace(/[^\w ./*@:=-]/g, '?').slice(0, 500)
+  const hasFailed = section.before !== undefined && section.find === undefined && exitCode !== 0
+  const before = hasFailed ? shownText(resolveStep(section.before ?? '', context)) : '\n'
+  return before.includes('\n') ? `# ${nameOfSection(one)}` : before
+}
+
+const findEvidence = (one: SentSection, printed: SectionOutput): EvidenceSource | undefined => {
+  if (printed.output === '') return undefined
   return {
-    command: shownText(resolveStep(section.command, context)).replaceAll('$found', found),
     // Computed on demand: few checks fail, and some excerpts cost as much as the facts.
+    get command() {
+      return nameCommand(one, printed)
+    },
     get output() {
-      return section.excerpt?.(command.output) ?? command.output
+      const { before, command } = splitSteps(printed.output)
+      return (one.section.excerpt ?? String)(command?.output ?? before)
     }
   }
 }

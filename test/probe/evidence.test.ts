@@ -60,9 +60,9 @@ describe.each(listSections(probeIds).map((one) => [nameOfSection(one), one] as c
       )
       expect(outputs.size).toBeGreaterThan(0)
       for (const [output, prefix] of outputs) {
-        const { command } = splitSteps(output)
+        const { before, command } = splitSteps(output)
         const lines = findEvidence(one, output, prefix)?.output.split('\n') ?? []
-        expect(lines.filter((line) => !isExcerpt(line, command?.output ?? ''))).toEqual([])
+        expect(lines.filter((line) => !isExcerpt(line, command?.output ?? before))).toEqual([])
       }
     })
   }
@@ -80,6 +80,10 @@ describe('evidence', () => {
 
   it('is missing where the command did not run', () => {
     expect(findEvidence(processes, '')).toBeUndefined()
+  })
+
+  it('names no command for the output of an earlier release', () => {
+    expect(findEvidence(processes, 'process 7 (memcached) S')?.command).toBe('# memcached.processes')
   })
 
   it('takes no further command from a controller', () => {

@@ -83,7 +83,7 @@ describe('chrony on a controller with the solved lab', () => {
 
   it('shows the error of chronyc if there is no answer', () => {
     const silent = withSection(healthy, 'chrony.daemon', '506 Cannot talk to daemon\n', 1)
-    expect(factsOf('controller1', silent).chrony?.evidence['daemon']?.output).toBe('506 Cannot talk to daemon\n')
+    expect(factsOf('controller1', silent).chrony?.evidence['daemon']?.output).toBe('506 Cannot talk to daemon')
   })
 })
 
