@@ -48,9 +48,25 @@ export const readAnswer = (question: Question, typed: string): Answer | undefine
   return question.kind === 'number' ? readNumber(text) : readChoices(question, text)
 }
 
+/** A unit behind a number, such as `min`, `%` or `分钟`. A word that multiplies the number is none. */
+const unit = /(?<=[\d.])\s*(?!(?:k|mio|million|thousand)\.?$|[百千万亿])[\p{L}%][\p{L}%/]*\.?$/u
+
+/** The ways to write a number, each with its separator of thousands. `1,234` may be either, and fits none. */
+const notations: readonly (readonly [RegExp, RegExp])[] = [
+  [/^(?:\d+\.?\d*|\.\d+)$/, /^$/],
+  [/^(?![1-9]\d{0,2},\d{3}$)\d*,\d+$/, /^$/],
+  [/^\d{1,3}(?:[ '’]\d{3})+(?:[.,]\d+)?$/, /[ '’]/g],
+  [/^\d{1,3}(?:,\d{3})+(?:\.\d+|,\d{3})$/, /,/g],
+  [/^\d{1,3}(?:\.\d{3})+(?:,\d+|\.\d{3})$/, /\./g]
+]
+
 const readNumber = (text: string): Answer | undefined => {
-  const value = /^[-+]?(?:\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : Number.NaN
-  return Number.isFinite(value) ? { kind: 'number', value } : undefined
+  const bare = text.replaceAll('。', '.').replace(unit, '')
+  const digits = bare.replace(/^[-+−]/, '')
+  const [, thousands] = notations.find(([pattern]) => pattern.test(digits)) ?? []
+  if (thousands === undefined) return undefined
+  const value = Number(digits.replace(thousands, '').replace(',', '.'))
+  return Number.isFinite(value) ? { kind: 'number', value: /^[-−]/.test(bare) ? -value : value } : undefined
 }
 
 const readChoices = (question: ChoiceQuestion, text: string): Answer | undefined => {

@@ -64,9 +64,30 @@ describe('a question for a number', () => {
     expect(verdict(capacity, '5')?.explanations[0]?.en).toBe('It adds up.')
   })
 
-  it.each(['', 'many', '1e3', '0x10', 'Infinity', '1,2', '..', '.'])('does not take «%s» for a number', (typed) => {
-    expect(readAnswer(capacity, typed)).toBeUndefined()
+  it.each([
+    ['367,9', 367.9],
+    ['３６７，９', 367.9],
+    ['367。9', 367.9],
+    ['0,999', 0.999],
+    ['367.9 min', 367.9],
+    ['99,9%', 99.9],
+    ['368分钟', 368],
+    ['1 250', 1250],
+    ['1,250.5', 1250.5],
+    ['1.250,5', 1250.5],
+    ['1,250,000', 1_250_000],
+    ['1.250', 1.25],
+    ['−3', -3]
+  ])('reads «%s» as %s', (typed, value) => {
+    expect(readAnswer(capacity, typed)).toEqual({ kind: 'number', value })
   })
+
+  it.each(['', 'many', '1e3', '0x10', 'Infinity', '1,234', '1,2,3', '3 4', '5k', '2万', '..', '.'])(
+    'does not take «%s» for a number',
+    (typed) => {
+      expect(readAnswer(capacity, typed)).toBeUndefined()
+    }
+  )
 
   it('is not answered by a choice', () => {
     expect(judge(capacity, { kind: 'choice', chosen: [0] }, values).right).toBe(false)

@@ -81,7 +81,7 @@ export const answerOf = (quiz: QuizState, question: Question): string =>
   question.kind === 'number' ? quiz.typed : chosenOf(quiz).map(choiceLetter).join(',')
 
 /** Whether a key belongs to a number, be it in the full-width form of Chinese input methods. */
-export const isOfNumber = (key: string): boolean => /^[-+.\d]$/.test(key.normalize('NFKC'))
+export const isOfNumber = (key: string): boolean => /^[-+.,。\d]$/.test(key.normalize('NFKC'))
 
 /** The first question that has not been answered correctly. If there is none, all are asked once more. */
 export const openingAt = (

@@ -92,7 +92,14 @@ describe('an answer', () => {
   })
 
   it('may be typed with full-width digits, and is of a bounded length', () => {
-    expect(['1', '９', '．', '.', '-', 'q', '?', 'left'].filter(isOfNumber)).toEqual(['1', '９', '．', '.', '-'])
+    expect(['1', '９', '．', '.', '-', '，', 'q', '?', 'left'].filter(isOfNumber)).toEqual([
+      '1',
+      '９',
+      '．',
+      '.',
+      '-',
+      '，'
+    ])
     const long = reduceQuiz(opened, { type: 'type', typed: '1'.repeat(500) })
     expect(long.typed.length).toBe(30)
   })
