@@ -106,7 +106,8 @@ const timedOut = [124, 137, 142]
 const readAnswer = <T>({ output, exitCode }: SectionOutput, schema: z.ZodType<T>): BrokerAnswer<T> | undefined => {
   if (timedOut.includes(exitCode)) return { kind: 'hung' }
   if (exitCode === 0) {
-    const read = schema.safeParse(parseJson(output.trim()))
+    // Where the broker does not listen on the loopback address, the error of the first attempt comes before the answer.
+    const read = schema.safeParse(parseJson(output.trim().replace(/^(?:erl_call: .*\n)+/, '')))
     return read.success ? { kind: 'answer', broker: read.data } : undefined
   }
   if (/nothing listens on port/.test(output)) return { kind: 'down' }
