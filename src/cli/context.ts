@@ -17,6 +17,8 @@ export interface CliContext {
   readonly json: boolean
   /** `--yes`: skip questions. */
   readonly yes: boolean
+  /** Whether a long report is cut to one screen: in a terminal, without `--verbose`. */
+  readonly brief?: boolean
   /** Whether standard input and output are a terminal. */
   readonly interactive: boolean
   readonly paint: Paint

@@ -137,6 +137,7 @@ const contextFor = (surroundings: Surroundings): CliContext => {
     engine: options.engine,
     json,
     yes: options.yes === true,
+    brief: stdout.isTTY === true && options.verbose !== true,
     interactive: stdin.isTTY === true && stdout.isTTY === true,
     paint: paintFor(color && stdout.isTTY === true && stdout.hasColors(), unicode, {
       links: stdout.isTTY === true && !json && showsLinks(env),

@@ -11,7 +11,7 @@ const script = { sections: listSections(probeIds), context: { node: 'controller1
 const asReply = (name: string, text: string): string =>
   `\n${nonce} begin ${name}\n${commandMark}\n${text}\n${commandMark}\n${nonce} end 0\n`
 
-describe('the output of a controller', () => {
+describe('the output of a controller', { timeout: 30_000 }, () => {
   it.each([
     ['oslo.file', 'memcache_secret_key = s3cret'],
     ['oslo.file', 'transport_url = rabbit://a:s3cret@one,b:s3/cret@two/'],

@@ -13,6 +13,7 @@ import { requireRunning } from '../../lab/study/require-running.ts'
 import { noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
+import { formatScreen, layOutScreen, type Screen } from '../check-screen.ts'
 import { checkText } from '../check-text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnExam } from '../exam-text.ts'
@@ -102,23 +103,37 @@ const experimentRunner =
     return runExperimentAlone(context.lab.command, laboratory, check)
   }
 
+/** Formats one report after another; the text is empty where nothing has changed. */
+const createFormatter = ({ context, labs, study }: CheckSession): ((report: CheckReport) => string) => {
+  let lastScreen: Screen | undefined
+  let lastText: string | undefined
+  return (report) => {
+    const [earlierScreen, earlierText] = [lastScreen, lastText]
+    if (context.brief) {
+      lastScreen = layOutScreen(context, report, labs, study.values)
+      return formatScreen(lastScreen, earlierScreen)
+    }
+    lastText = checkText(context, report, labs, study.values)
+    return lastText === earlierText ? '' : lastText
+  }
+}
+
 const checkOnce = async (session: CheckSession, { behaviour = false }: Options): Promise<CheckReport> => {
   const { context, open, study, checker, labs } = session
   const texts = context.messages.cli.check
   const experiments = behaviour ? { run: experimentRunner(session) } : undefined
-  /** The output from before the checks ran again. */
-  let known: string | undefined
+  const format = createFormatter(session)
+  let hasWaited = false
   const onWait = (sofar: CheckReport): void => {
-    if (context.json) return
-    known = checkText(context, sofar, labs, study.values)
-    context.print(`${known}\n\n${context.paint('accent', texts.lookingAgain)}`)
+    hasWaited = true
+    if (!context.json) context.print(`${format(sofar)}\n\n${context.paint('accent', texts.lookingAgain)}`)
   }
   const checked = await checker.check(labs, { settle: true, ...context.job, experiments, onWait })
   await requireRunning(open, checked)
   const report = await openDifferenceFinder(open, study).explain(checked)
   if (!context.json) {
-    const text = checkText(context, report, labs, study.values)
-    context.print(text === known ? texts.unchanged : `${known === undefined ? '' : '\n'}${text}`)
+    const text = format(report)
+    context.print(text === '' ? texts.unchanged : `${hasWaited ? '\n' : ''}${text}`)
   }
   await record(session, report)
   return report
@@ -129,7 +144,7 @@ const watchPause = 1000
 
 /** Runs the checks until all pass. It prints the whole report first, then each check whose outcome changed. */
 const watch = async (session: CheckSession): Promise<CheckReport> => {
-  const { context, open, study, checker, labs } = session
+  const { context, open, checker, labs } = session
   const { signal } = context.job
   const { messages, paint } = context
   const time = new Intl.DateTimeFormat(context.locale, { timeStyle: 'medium' })
@@ -140,7 +155,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
     const changed = checks.filter(({ id, outcome }) => before.get(id) !== outcome)
     if (!context.json && before.size === 0) {
       await requireRunning(open, report)
-      context.print(checkText(context, report, labs, study.values))
+      context.print(createFormatter(session)(report))
       if (report.outcome !== 'pass') context.print(paint('quiet', messages.cli.check.watching))
     } else if (!context.json) {
       for (const { title, outcome, diagnoses } of changed) {

@@ -107,7 +107,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     ascii: 'nothing but ASCII characters',
     mouse: 'use the mouse: a click focuses a pane, the wheel scrolls; hold Shift to select text',
     screenReader: 'for a screen reader: text line by line, nothing drawn (or INK_SCREEN_READER=true)',
-    verbose: 'show the causes of errors',
+    verbose: 'show the causes of errors, and the whole report of check',
     fix: 'install and start what is missing',
     user: 'as root, with --fix: let this user use the engine',
     boxSource: 'file or URL of the box for virtual machines, in place of a public one',
@@ -234,6 +234,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     passedAndKept: (lab: string) => `${lab} is passed. The controllers are kept as they are now: snapshot ${lab}/done.`,
     lookingAgain:
       'That is what is known now. Something has changed a moment ago and may still be starting, so the checks run again until it has settled.',
+    everything: (lab: string) => `Every check with all its evidence: quorate check ${lab} --verbose`,
     unchanged: 'Nothing has changed since.',
     watching: 'Watching; Ctrl-C ends it.'
   },
@@ -272,7 +273,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     askLetter: 'Your answer (letter; several with commas): ',
     askNumber: 'Your answer (a number): ',
     needsLetter: 'Please give the letter of a choice, such as a; several as a,c.',
-    needsNumber: 'Please give a number, such as 3 or 0.5.',
+    needsNumber: 'Please give a number, such as 3, 0.5 or 1250, without a separator of thousands.',
     sum: (right: number, asked: number) => `${right} of ${asked} answered correctly this time.`,
     left: (open: number, of: number) => `${open} of ${of} questions have no correct answer yet:`,
     practice: 'You have answered all of them correctly before. Once more, for practice:',

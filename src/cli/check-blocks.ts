@@ -1,0 +1,120 @@
+// The result of one check as blocks of lines for a terminal.
+
+import type { CheckResult, ErrorOutput, Evidence } from '../check/outcome.ts'
+import { differenceTexts } from '../compare/text.ts'
+import type { CourseLab } from '../course/course.ts'
+import type { Localization } from '../course/localization.ts'
+import { widthOf } from '../terminal/cells.ts'
+import type { Paint, Tone } from '../terminal/paint.ts'
+import { wrapText } from '../terminal/wrap.ts'
+import type { NodeName } from '../topology.ts'
+
+export interface Page {
+  readonly localization: Localization
+  readonly columns: number
+  readonly paint: Paint
+}
+
+export interface Block {
+  readonly kind: 'title' | 'values' | 'why' | 'cause' | 'error-output' | 'difference' | 'evidence'
+  readonly lines: readonly string[]
+}
+
+export const tones = {
+  pass: 'good',
+  fail: 'bad',
+  'not-yet': 'quiet',
+  blocked: 'quiet',
+  error: 'warning'
+} as const satisfies Record<CheckResult['outcome'], Tone>
+
+const indent = (text: string, by: number): string => ' '.repeat(by) + text
+
+/** The column in which the text behind an outcome begins. */
+const measureMargin = ({ localization }: Page): number =>
+  Math.max(...Object.values(localization.messages.check.outcomes).map(widthOf)) + 4
+
+/** An outcome with a title and its points. The five outcomes differ in words, so that colour may be missing. */
+export const formatOutcome = (
+  { outcome, title, points, possible }: Pick<CheckResult, 'outcome' | 'title' | 'points' | 'possible'>,
+  page: Page
+): readonly string[] => {
+  const { outcomes, report } = page.localization.messages.check
+  const margin = measureMargin(page)
+  const [first = '', ...more] = wrapText(
+    `${title}  ${report.points({ points, possible })}`,
+    Math.max(10, page.columns - margin)
+  )
+  const mark = outcomes[outcome]
+  return [
+    `  ${page.paint(tones[outcome], mark)}${indent(first, margin - 2 - widthOf(mark))}`,
+    ...more.map((line) => indent(line, margin))
+  ]
+}
+
+/** Puts together the controllers whose entries are the same. */
+const groupByNodes = <T extends ErrorOutput | Evidence>(entries: readonly T[]): readonly (readonly [T, NodeName[]])[] =>
+  [...Map.groupBy(entries, ({ node: _, ...rest }) => JSON.stringify(rest)).values()].flatMap(([first, ...others]) =>
+    first === undefined ? [] : [[first, [first, ...others].map(({ node }) => node)] as const]
+  )
+
+export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): readonly Block[] => {
+  const { localization, paint, columns } = page
+  const { messages } = localization
+  const words = messages.check.report
+  const margin = measureMargin(page)
+  const room = Math.max(10, columns - margin)
+  const labels = [words.expected, words.observed, words.why, words.cause, words.look, words.says, words.differs]
+  const labelWidth = Math.max(...labels.map(widthOf)) + 2
+  const detail = (label: string, text: string | undefined, tone?: Tone): readonly string[] =>
+    (text === undefined ? [] : wrapText(text, Math.max(10, room - labelWidth))).map((line, at) => {
+      const start = at === 0 ? paint('quiet', label) + ' '.repeat(labelWidth - widthOf(label)) : ' '.repeat(labelWidth)
+      return indent(start + (tone === undefined ? line : paint(tone, line)), margin)
+    })
+  const quote = (label: string, title: string, quoted: readonly string[]): readonly string[] => [
+    ...detail(label, title),
+    ...quoted
+      .flatMap((line) => wrapText(line, room - labelWidth))
+      .map((row) => indent(paint('accent', row), margin + labelWidth))
+  ]
+  const find = (id: string | undefined) => lab.checks.find((one) => `${lab.id}.${one.id}` === id)
+  const title = formatOutcome(check, page)
+  if (check.outcome === 'blocked') {
+    const blocker = find(check.blockedBy)
+    const waits = words.waitsFor({ check: blocker ? localization.text(blocker.title) : (check.blockedBy ?? '') })
+    return [{ kind: 'title', lines: [...title, indent(paint('quiet', waits), margin)] }]
+  }
+  if (check.outcome !== 'fail' && check.outcome !== 'error') return [{ kind: 'title', lines: title }]
+  const why = check.outcome === 'fail' ? find(check.id)?.why : undefined
+  const block = (kind: Block['kind'], ...parts: readonly (readonly string[])[]): Block => ({
+    kind,
+    lines: parts.flat()
+  })
+  return [
+    block('title', title),
+    block(
+      'values',
+      detail(words.expected, check.expected),
+      detail(words.observed, check.observed, tones[check.outcome])
+    ),
+    block('why', detail(words.why, why && localization.text(why))),
+    ...(check.diagnoses ?? []).map(({ message, look }) =>
+      block('cause', detail(words.cause, message, 'strong'), detail(words.look, look, 'accent'))
+    ),
+    ...groupByNodes(check.ownWords ?? []).map(([{ command, lines }, nodes]) =>
+      block('error-output', quote(words.says, words.saidBy({ node: messages.check.list(nodes), command }), lines))
+    ),
+    ...differenceTexts(check.differences ?? [], messages, localization.locale).map((one) =>
+      block('difference', quote(words.differs, one.title, one.lines))
+    ),
+    ...groupByNodes(check.evidence ?? []).map(([{ command, excerpt }, nodes]) =>
+      block(
+        'evidence',
+        wrapText(`${messages.check.list(nodes)}$ ${command}`, room).map((line) =>
+          indent(paint('accent', line), margin)
+        ),
+        excerpt.split('\n').map((line) => indent(paint('quiet', line), margin + 2))
+      )
+    )
+  ].filter(({ lines }) => lines.length > 0)
+}

@@ -1,0 +1,110 @@
+// A report that fits on one screen: a line for each task, and the first check that needs the learner.
+
+import type { CheckReport, CheckResult, LabResult } from '../check/outcome.ts'
+import type { CourseLab } from '../course/course.ts'
+import type { Values } from '../course/variables.ts'
+import { widthOf } from '../terminal/cells.ts'
+import { type Block, formatCheck, formatOutcome, type Page } from './check-blocks.ts'
+import { createPage, formatHeading, formatSummary, type TextContext } from './check-text.ts'
+
+const maxRows = 40
+
+/** The outcome that says most about several checks comes first. */
+const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
+
+const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
+  byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
+
+/** The order in which blocks get room. The first block of each kind comes before all second ones. */
+const byImportance: readonly Block['kind'][] = [
+  'title',
+  'cause',
+  'values',
+  'error-output',
+  'difference',
+  'why',
+  'evidence'
+]
+
+/** A quotation may lose its end, if this much of it is left. */
+const minQuotedRows = 4
+
+/** Keeps the most important blocks that fit, in their order. A line of evidence is not wrapped, and may take several rows. */
+const fitBlocks = (blocks: readonly Block[], rows: number, columns: number): readonly Block[] => {
+  const rank = (block: Block): number =>
+    byImportance.indexOf(block.kind) +
+    (blocks.find(({ kind }) => kind === block.kind) === block ? 0 : byImportance.length)
+  const kept = new Map<Block, readonly string[]>()
+  let left = rows
+  for (const block of blocks.toSorted((one, other) => rank(one) - rank(other))) {
+    let free = left
+    const fitting = block.lines.filter((line) => {
+      free -= Math.max(1, Math.ceil(widthOf(line) / columns))
+      return free >= 0
+    })
+    const isNeeded = rank(block) <= byImportance.indexOf('cause')
+    const isQuoted = ['error-output', 'difference', 'evidence'].includes(block.kind)
+    if (free < 0 && !isNeeded && !(isQuoted && fitting.length >= minQuotedRows)) continue
+    kept.set(block, isNeeded ? block.lines : fitting)
+    left = Math.max(0, free)
+  }
+  return blocks.flatMap((block) => (kept.has(block) ? [{ ...block, lines: kept.get(block) ?? [] }] : []))
+}
+
+const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page): readonly (readonly string[])[] =>
+  lab.tasks.flatMap((task) => {
+    const own = checks.filter((check) => check.task === task.id)
+    const sum = (key: 'points' | 'possible'): number => own.reduce((all, check) => all + check[key], 0)
+    const outcome = findUrgent(own)?.outcome ?? 'pass'
+    const title = page.localization.text(task.title)
+    return own.length === 0
+      ? []
+      : [formatOutcome({ outcome, title, points: sum('points'), possible: sum('possible') }, page)]
+  })
+
+export interface Screen {
+  /** The other labs, the heading and the tasks of the lab that is shown. */
+  readonly overview: readonly (readonly string[])[]
+  /** The first check that needs the learner. */
+  readonly detail: readonly Block[]
+  readonly end: readonly string[]
+}
+
+/** Of several labs it shows the one with the most urgent check, and the others with a line each. */
+export const layOutScreen = (
+  context: TextContext,
+  report: CheckReport,
+  labs: readonly CourseLab[],
+  values: Values
+): Screen => {
+  const page = createPage(context, values)
+  const urgent = findUrgent(report.labs.flatMap(({ checks }) => checks))
+  const shown = report.labs.find(({ checks }) => urgent && checks.includes(urgent)) ?? report.labs.at(-1)
+  const lab = labs.find(({ id }) => id === shown?.id)
+  if (shown === undefined || lab === undefined) return { overview: [], detail: [], end: [] }
+  const others = report.labs.filter((one) => one !== shown).map((one) => formatOutcome({ ...one, title: one.id }, page))
+  const overview = [
+    ...others,
+    [...(others.length > 0 ? [''] : []), formatHeading(lab, page)],
+    ...formatTasks(shown, lab, page)
+  ]
+  const hasFailed = urgent?.outcome === 'fail' || urgent?.outcome === 'error'
+  const more = hasFailed ? [page.paint('quiet', context.messages.cli.check.everything(lab.id))] : []
+  const end = ['', formatSummary(shown, page), ...more]
+  const rows = maxRows - overview.flat().length - end.length - 1
+  return { overview, detail: urgent ? fitBlocks(formatCheck(urgent, lab, page), rows, page.columns) : [], end }
+}
+
+/** The text of a screen. After an earlier one it has only what is new, and is empty if nothing is. */
+export const formatScreen = ({ overview, detail, end }: Screen, earlier?: Screen): string => {
+  const isNew = (lines: readonly string[], among: readonly (readonly string[])[] = []): boolean =>
+    !among.some((other) => other.join('\n') === lines.join('\n'))
+  const tasks = overview.filter((lines) => isNew(lines, earlier?.overview))
+  const known = earlier?.detail.map(({ lines }) => lines)
+  const [title, ...rest] = detail.map(({ lines }) => lines)
+  const isOtherCheck = title !== undefined && isNew(title, known)
+  const news = rest.filter((lines) => isOtherCheck || isNew(lines, known))
+  const check = title !== undefined && (isOtherCheck || news.length > 0) ? [...title, ...news.flat()] : []
+  if (tasks.length === 0 && check.length === 0) return ''
+  return [...tasks.flat(), ...(tasks.length > 0 && check.length > 0 ? [''] : []), ...check, ...end].join('\n')
+}

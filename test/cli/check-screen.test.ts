@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest'
+import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
+import { formatScreen, layOutScreen } from '../../src/cli/check-screen.ts'
+import { checkText } from '../../src/cli/check-text.ts'
+import { loadCourse } from '../../src/course/loader.ts'
+import { loadMessages } from '../../src/i18n/locale.ts'
+import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
+import { widthOf } from '../../src/terminal/cells.ts'
+import { paintFor } from '../../src/terminal/paint.ts'
+
+const course = await loadCourse('labs')
+const columns = 80
+const context = { messages: await loadMessages('en'), locale: 'en', columns, paint: paintFor(false, true) } as const
+
+const replay = async (id: string) => {
+  const lab = course.labs.find((one) => one.id === id)
+  if (lab === undefined) throw new Error(`no lab ${id}`)
+  const recordings = [...(await readLabRecordings(course, lab, 13)).values()].filter((one) => one !== undefined)
+  return Promise.all(recordings.map((recording) => replayRecording(course, lab, recording, 'en')))
+}
+
+const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0, labs: [result] })
+const withoutSpace = (text: string): string => text.replace(/\s/g, '')
+
+describe('the report of check in a terminal', { timeout: 120_000 }, () => {
+  it.each(['memcached', 'galera', 'pacemaker', 'keystone'])(
+    'has the first failure of each recorded state of %s, with its cause, in 40 rows',
+    async (id) => {
+      const states = await replay(id)
+      expect(states.length).toBeGreaterThan(10)
+      for (const { result, values } of states) {
+        const text = formatScreen(layOutScreen(context, asReport(result), course.labs, values))
+        const rows = text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
+        expect(rows, text).toBeLessThanOrEqual(40)
+        const failed = result.checks.find(({ outcome }) => outcome === 'fail')
+        const [cause] = failed?.diagnoses ?? []
+        for (const part of [failed?.title, cause?.message, cause?.look]) {
+          expect(withoutSpace(text)).toContain(withoutSpace(part ?? ''))
+        }
+      }
+    }
+  )
+
+  it('prints only what has changed the second time', async () => {
+    const states = await replay('memcached')
+    const [green, red] = ['pass', 'fail'].map((outcome) => states.find(({ result }) => result.outcome === outcome))
+    if (green === undefined || red === undefined) throw new Error('the recordings lack a state')
+    const screen = ({ result, values }: typeof red) => layOutScreen(context, asReport(result), course.labs, values)
+    expect(formatScreen(screen(red), screen(red))).toBe('')
+    const mended = formatScreen(screen(green), screen(red))
+    expect(mended).toMatch(/^ {2}passed /)
+    expect(mended.split('\n').length).toBeLessThan(formatScreen(screen(green)).split('\n').length)
+  })
+
+  it('shows the same error output of three controllers once', async () => {
+    const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
+    if (red === undefined) throw new Error('the recordings lack a failure')
+    const nodes = ['controller1', 'controller2', 'controller3'] as const
+    const ownWords = nodes.map((node) => ({ node, command: 'journalctl', lines: ['failed to listen'] }))
+    const failed = red.result.checks.filter(({ outcome }) => outcome === 'fail').slice(0, 1)
+    const report = asReport({ ...red.result, checks: failed.map((check) => ({ ...check, ownWords })) })
+    expect(checkText(context, report, course.labs, red.values).match(/failed to listen/g)).toHaveLength(1)
+  })
+})
