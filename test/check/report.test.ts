@@ -55,7 +55,7 @@ describe('a report', () => {
       evidence: [
         {
           node: 'controller1',
-          command: expect.stringContaining('stats settings'),
+          command: expect.stringContaining('memcached.statistics'),
           excerpt: expect.stringContaining('STAT maxbytes')
         }
       ],

@@ -47,9 +47,9 @@ afterEach(() => rm(home.folder, { recursive: true }))
 const answer = (node: NodeName, script: string): string => {
   const nonce = /(?<nonce>[0-9a-f]{32}) exit/.exec(script)?.groups?.['nonce']
   if (nonce !== undefined) return solved(node).replaceAll('a'.repeat(32), nonce)
-  if (!script.includes('base64 -w 0')) return ''
+  if (!script.includes('unpack "H*"')) return ''
   const file = (path: string, text: string) =>
-    `${Buffer.from(path).toString('base64')} ${Buffer.from(text).toString('base64')}\n`
+    `file ${[path, '644 root:root', text].map((one) => Buffer.from(one).toString('hex')).join(' ')}\n`
   return file('/etc/nova/nova.conf', `password = ${study.values['dbPassword']}\ntoken = hunter2\n`)
 }
 

@@ -20,7 +20,7 @@ const print = async (section: ProbeSection, files: Readonly<Record<string, strin
   const { root, moved } = withFiles(files)
   prepare(root)
   const { output, exitCode } = await printed(section, context, (text) =>
-    moved(text).replace('PATH=', `PATH=${root}/bin:`)
+    moved(text).replace('PATH=', `PATH=${root}/bin:`).replaceAll('in /proc/', `in ${root}/proc/`)
   )
   return { output: output.replaceAll(root, ''), exitCode }
 }

@@ -8,6 +8,7 @@ import type { NodeName } from '../../../src/topology.ts'
 import { nonce, onlySections, readRecorded, scriptFor, topology } from '../../probe/recorded.ts'
 
 const recorded = {
+  api: 'haproxy',
   corosync: 'pacemaker',
   chrony: 'chrony',
   clustercheck: 'haproxy',
@@ -41,14 +42,14 @@ const controllersOf = (probe: RecordedProbe, change = (text: string): string => 
   const asked: { readonly node: NodeName; readonly sections: readonly string[] }[] = []
   const silent = new Set<NodeName>()
   const answer = (node: NodeName, script: string): ChannelAnswer => {
-    const marks = [...script.matchAll(/"(\w{32}) begin (\S+)"/g)]
-    asked.push({ node, sections: marks.map(([, , section]) => String(section)) })
+    const marks = [...script.matchAll(/mark begin ([\w.]+);/g)]
+    asked.push({ node, sections: marks.map(([, section]) => String(section)) })
     if (silent.has(node)) return { kind: 'silent', reason: 'time-out' }
     const text = onlySections(
       outputOf(probe, node),
-      marks.map(([, , section]) => String(section))
+      marks.map(([, section]) => String(section))
     )
-    return { kind: 'output', text: change(text).replaceAll(nonce, marks[0]?.[1] ?? '') }
+    return { kind: 'output', text: change(text).replaceAll(nonce, /(\w{32}) exit/.exec(script)?.[1] ?? '') }
   }
   const controllers: Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'> = {
     identity: {
@@ -72,7 +73,7 @@ const factsOf = (probe: RecordedProbe, explaining: boolean): readonly string[] =
     fact.probe === probe && explainedBy(probe).includes(`${probe}.${fact.section}`) === explaining ? [fact.key] : []
   )
 
-describe.each(recordedProbes)('a look at %s', (probe) => {
+describe.each(recordedProbes)('a probe run of %s', (probe) => {
   const whole = readRecorded('controller1', outputOf(probe, 'controller1'), [probe])[probe]?.facts
 
   it('leaves what only explains failures for later, and comes to the same facts then', async () => {
@@ -82,7 +83,7 @@ describe.each(recordedProbes)('a look at %s', (probe) => {
     expect(first.filter((section) => explainedBy(probe).includes(section))).toEqual([])
     const explained = await look.explained()
     const later = asked.findLast(({ node }) => node === 'controller1')?.sections ?? []
-    if (explainedBy(probe).length > 0) expect(later).toEqual(explainedBy(probe))
+    if (explainedBy(probe).length > 0) expect(later.toSorted()).toEqual(explainedBy(probe).toSorted())
     expect(explained.controller1[probe]?.facts).toEqual(whole)
   })
 
@@ -97,14 +98,14 @@ describe.each(recordedProbes)('a look at %s', (probe) => {
   })
 })
 
-describe('a look', () => {
+describe('a probe run', () => {
   it('records what judged: the first answers, and not those that explain', async () => {
     const { reader, asked, silent } = controllersOf('galera')
     silent.add('controller3')
     const look = await reader.probe({ facts: ['galera.ready'], toExplain: ['galera'] })
     await look.explained()
     const { sections, nodes } = look.recorded
-    expect(sections).toEqual(asked[0]?.sections)
+    expect(sections.toSorted()).toEqual(asked[0]?.sections.toSorted())
     expect(sections).toContain('galera.status')
     expect(sections).not.toContain('galera.log')
     expect(nodes.controller3).toEqual({ reason: 'time-out' })

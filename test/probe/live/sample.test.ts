@@ -331,17 +331,10 @@ describe('the text of a sample', () => {
   })
 
   it('bounds every query to a daemon in time', () => {
-    for (const program of [
-      'corosync-quorumtool',
-      'corosync-cfgtool',
-      'crm_mon',
-      'erl_call',
-      'socat',
-      'chronyc',
-      '\\$client'
-    ]) {
+    for (const program of ['corosync-quorumtool', 'corosync-cfgtool', 'crm_mon', 'socat', 'chronyc', '\\$client']) {
       expect(text).toMatch(new RegExp(`timeout -k [\\d.]+ [\\d.]+ ${program}`))
     }
+    expect(text).toMatch(/set -- 'timeout -k [\d.]+ [\d.]+' [\s\S]*\$limit erl_call/)
   })
 
   it('looks at processes that are known', () => {

@@ -170,7 +170,7 @@ const readLinks = ({ output, exitCode }: SectionOutput): ReadonlySet<string> | u
     const flags = groups?.['flags']?.split(',') ?? []
     return flags.includes('UP') && flags.includes('LOWER_UP')
   })
-  return new Set(carrying.map(({ groups }) => groups?.['card'] ?? ''))
+  return new Set(carrying.map(({ groups }) => groups?.['nic'] ?? ''))
 }
 
 const readNames = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, readonly string[]> | undefined => {
