@@ -175,7 +175,9 @@ const refusal = new RegExp(String.raw`${packetStart}M-\^\?`)
 const answerSigns: readonly (readonly [RegExp, (typeof answerWords)[number]])[] = [
   [/connection refused/i, 'refused'],
   [/unreachable|no route to host/i, 'unreachable'],
-  [/timed out/i, 'timed-out']
+  [/timed out/i, 'timed-out'],
+  // The server may reset the connection before the client has seen that it is open.
+  [/reset by peer|broken pipe/i, 'closed']
 ]
 
 const readAnswer = ({ output }: SectionOutput): (typeof answerWords)[number] | undefined => {
