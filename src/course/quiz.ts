@@ -48,8 +48,8 @@ export const readAnswer = (question: Question, typed: string): Answer | undefine
   return question.kind === 'number' ? readNumber(text) : readChoices(question, text)
 }
 
-/** A unit behind a number, such as `min`, `%` or `分钟`. A word that multiplies the number is none. */
-const unit = /(?<=[\d.])\s*(?!(?:k|mio|million|thousand)\.?$|[百千万亿])[\p{L}%][\p{L}%/]*\.?$/u
+/** A unit behind a number, such as `min` or `%`. A word that multiplies the number, in English or Chinese, is none. */
+const unit = /(?<=[\d.])\s*(?!(?:k|mio|million|thousand)\.?$|[\u767e\u5343\u4e07\u4ebf])[\p{L}%][\p{L}%/]*\.?$/u
 
 /** The ways to write a number, each with its separator of thousands. `1,234` may be either, and fits none. */
 const notations: readonly (readonly [RegExp, RegExp])[] = [

@@ -142,7 +142,9 @@ const splitAnswer = ({ output, exitCode }: SectionOutput): { response: string } 
     /^(?<connected>connected\n)?(?<received>[\s\S]*)\nend \d{1,3}\s*$/.exec(output)?.groups ?? {}
   if (received !== undefined) return connected ? { response: received } : { failure: received }
   if (exitCode > 1) return undefined
-  return /socat\[\d+\] [EW] connect(?!.*reset by peer)/.test(output) ? { failure: output } : { response: output.replace(socatMessage, '') }
+  return /socat\[\d+\] [EW] connect(?!.*reset by peer)/.test(output)
+    ? { failure: output }
+    : { response: output.replace(socatMessage, '') }
 }
 
 /** Reads the output of `httpSection`. */
