@@ -55,7 +55,7 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
   )
 }
 
-/** Removes the secrets from the output of a script. It comes first, so that no fact, recording or submission can have one. */
+/** Applies the `mask` of each section to the output of a script. It comes before parsing, recording and submitting. */
 export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string): string => {
   const { sections, exitCode } = splitOutput(output, nonce)
   const masked = sent.flatMap((one) => {
