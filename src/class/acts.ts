@@ -1,7 +1,7 @@
 // The instructor's actions on the seat of one learner.
 
 import type { Course } from '../course/course.ts'
-import { isOfQuestions } from '../course/course.ts'
+import { isOfQuestions, isStandalone } from '../course/course.ts'
 import { isInExam } from '../course/exam.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { appendJournal, readJournal } from '../lab/store/journal.ts'
@@ -116,7 +116,10 @@ export const labToResume = (course: Course, journal: Parameters<typeof computePr
   const progress = computeProgress(course.labs, journal)
   const closed = closedLabs(course, Date.now())
   const labs = course.labs.filter(
-    (lab, index, all) => !isOfQuestions(lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))
+    (lab, index, all) =>
+      !isOfQuestions(lab) &&
+      (!isStandalone(course, lab) || progress.get(lab.id)?.opened) &&
+      !all.slice(0, index + 1).some(({ id }) => closed.has(id))
   )
   const next = labs.findLastIndex(({ id }) => progress.get(id)?.state === 'passed') + 1
   const exam = labs.findIndex(({ id }) => isInExam(course, id))

@@ -55,3 +55,7 @@ export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): reado
 
 export const languagesOf = (file: Pick<CourseFile, 'languages'> | undefined): readonly Locale[] =>
   file?.languages ?? locales
+
+/** Whether a lab does not continue on the controllers of the labs before it. That also holds if it needs such a lab. */
+export const isStandalone = (course: Pick<Course, 'labs'>, lab: CourseLab): boolean =>
+  [lab, ...neededFor(course, lab)].some(({ standalone, defects }) => standalone === true || defects !== undefined)

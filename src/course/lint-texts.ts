@@ -139,6 +139,7 @@ const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report
       }
     }
   }
+  lintPlaceholders(lab.defects?.seed ?? '', vocabulary.variables, places.of(['defects', 'seed']), report)
   for (const [index, { undo }] of lab.mistakes.entries()) {
     lintPlaceholders(undo || '', vocabulary.variables, places.of(['mistakes', index, 'undo']), report)
   }

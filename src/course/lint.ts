@@ -129,6 +129,10 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
       report(places.of(['mistakes', index, 'name']), { code: 'missing-key', key: 'diagnosis' })
     }
   }
+  for (const [index, group] of (lab.defects?.groups ?? []).entries()) {
+    for (const [at, name] of group.entries())
+      refer('mistake', name, names(lab.mistakes), ['defects', 'groups', index, at])
+  }
   if (!isOfQuestions(lab) && lab.routes.length === 0) report(places.of(['checks']), { code: 'no-route', lab: lab.id })
   const sum = [...lab.checks, ...lab.quiz].reduce((all, { points }) => all + points, 0)
   if (sum !== lab.points) report(places.of(['points']), { code: 'points', found: lab.points, expected: sum })

@@ -312,6 +312,17 @@ export const labSchema = z.strictObject({
   summary: text.describe('One or two sentences for the list of labs'),
   minutes: z.int().min(1).describe('How long a learner takes'),
   needs: z.array(id).default([]).describe('Earlier labs whose setup this one builds on'),
+  standalone: z
+    .literal(true)
+    .optional()
+    .describe('The lab starts on untouched controllers, with only the reference solutions of the labs that it needs'),
+  defects: z
+    .strictObject({
+      seed: z.string().describe('Decides which are drawn. With a variable in it, learners get different defects'),
+      groups: z.array(z.array(id).min(1)).min(1).describe('Names of mistakes. One of each group is drawn')
+    })
+    .optional()
+    .describe('Mistakes that are made at the start, for the learner to repair. Such a lab is always standalone'),
   needsExperiments: z
     .literal(true)
     .optional()

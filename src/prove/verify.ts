@@ -1,6 +1,6 @@
 import type { Outcome } from '../check/outcome.ts'
 import { type CourseLab, neededFor } from '../course/course.ts'
-import { applySolution } from '../lab/study/solve.ts'
+import { applySolution, makeDefects } from '../lab/study/solve.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { type Observed, observe, type ProofContext } from './observe.ts'
 import { proveMistakes } from './prove-mistakes.ts'
@@ -21,6 +21,7 @@ export const makeStates = async (
   const start = neededFor(study.course, lab)
   const solved = [...start, lab]
   const check = async (state: State): Promise<Outcome> => {
+    await makeDefects(context().open, lab, study.values, job)
     const observed = await observe(context(), lab, [state])
     await onState(observed)
     return observed.result.outcome

@@ -25,14 +25,19 @@ const withoutAnswer = (question: Question): Question =>
 const rewrite = async (file: string, changes: object): Promise<void> =>
   writeFile(file, stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false }))
 
-const withhold = async (folder: string, { tasks, quiz }: CourseLab, hasAnswers: boolean): Promise<void> => {
-  for (const name of ['solution', 'routes', 'mistakes']) await rm(join(folder, name), { recursive: true, force: true })
+const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean): Promise<void> => {
+  const { tasks, quiz, mistakes, defects } = lab
+  // The desk makes the defects when its learner begins.
+  const kept = mistakes.filter(({ name }) => defects?.groups.flat().includes(name))
+  const others = mistakes.filter((one) => !kept.includes(one)).map(({ name }) => `mistakes/${name}.sh`)
+  for (const name of ['solution', 'routes', ...(kept.length === 0 ? ['mistakes'] : others)])
+    await rm(join(folder, name), { recursive: true, force: true })
   for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
     await writeFile(file, hideAnswers(await readFile(file, 'utf8')))
   await rewrite(join(folder, 'lab.yaml'), {
     tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
     quiz: hasAnswers ? quiz : quiz.map(withoutAnswer),
-    mistakes: [],
+    mistakes: kept.map(({ name, on, fails }) => ({ name, on, fails })),
     routes: []
   })
 }
@@ -60,6 +65,7 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
     if (grading?.exams === undefined) return
     await rewrite(join(copy, 'course.yaml'), {
       labs: course.file.labs.filter((id) => !absent.includes(id)),
+      ungraded: course.file.ungraded?.filter((id) => !absent.includes(id)),
       grading: {
         ...grading,
         opens: Object.fromEntries(Object.entries(grading.opens ?? {}).filter(([id]) => !absent.includes(id))),

@@ -1,7 +1,8 @@
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import type { ExperimentOptions } from '../../check/run.ts'
-import { type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
+import { isInExam } from '../../course/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { runExperimentAlone } from '../../lab/experiment/experiment.ts'
@@ -76,9 +77,17 @@ interface CheckSession {
   readonly labs: readonly CourseLab[]
 }
 
+/** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
+const labsOnControllers = ({ course, progress }: Study): readonly CourseLab[] =>
+  course.labs.filter(
+    (lab) =>
+      isInExam(course, lab.id) ||
+      (!isStandalone(course, lab) && (!course.file.ungraded?.includes(lab.id) || progress.get(lab.id)?.opened))
+  )
+
 const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] => {
   // Labs of questions have no checks.
-  if (all) return study.course.labs.filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
+  if (all) return labsOnControllers(study).filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
   return (labIds.length === 0 ? [study.current.id] : labIds).map((id) => labToWorkOn(study, id))
 }
 

@@ -277,6 +277,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     points: (points: number, possible: number) => `${points}/${possible} points`,
     minutes: (minutes: number) => `${minutes} min`,
     excused: 'excused',
+    ungraded: 'ungraded',
     inExam: 'in an exam',
     opens: (time: string) => `opens ${time}`,
     due: (time: string) => `due ${time}`

@@ -267,6 +267,7 @@ export const cli = {
     points: (points: number, possible: number) => `${points}/${possible} 分`,
     minutes: (minutes: number) => `${minutes} 分钟`,
     excused: '免做',
+    ungraded: '不计分',
     inExam: '用于考试',
     opens: (time: string) => `${time} 开放`,
     due: (time: string) => `${time} 截止`

@@ -112,7 +112,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
         await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
       }
-      if (!(await needsStartSnapshot(open, lab))) return
+      if (!(await needsStartSnapshot(open, study.course, lab))) return
       onSaving(true)
       await maySave(withLab(context, 'exclusively', silent, (locked) => openCourseLab(locked, study, lab, silent)))
       onSaving(false)

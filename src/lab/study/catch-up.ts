@@ -1,4 +1,4 @@
-import type { Course, CourseLab } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { callError, environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
@@ -10,19 +10,21 @@ import { appendJournal, type JournalLine, readJournal } from '../store/journal.t
 import type { OpenLab } from '../store/open-lab.ts'
 import { type LabRecord, readRecord } from '../store/record.ts'
 import { providePackages } from './packages.ts'
-import { solveForLearner } from './solve.ts'
+import { makeDefects, solveForLearner } from './solve.ts'
 import { closureError, noteOpened, type Study } from './study.ts'
 
 const has = ({ record }: OpenLab, name: string): boolean => record.snapshots.some((snapshot) => snapshot.name === name)
 
-/** Whether a lab has no snapshot of its start, and the controllers are still at that start. */
-export const needsStartSnapshot = async (open: OpenLab, lab: CourseLab): Promise<boolean> =>
-  !has(open, startSnapshotName(lab)) && firstWorkOn([lab], await readJournal(open.home)) === undefined
+/** Whether a lab has no snapshot of its start, and the controllers are still at that start. Only `goTo` reaches that of a standalone lab. */
+export const needsStartSnapshot = async (open: OpenLab, course: Course, lab: CourseLab): Promise<boolean> =>
+  !isStandalone(course, lab) &&
+  !has(open, startSnapshotName(lab)) &&
+  firstWorkOn([lab], await readJournal(open.home)) === undefined
 
 /** Opens a lab of the course. Before any work on it, it saves a snapshot of the start. */
 export const openCourseLab = async (open: OpenLab, study: Study, lab: CourseLab, job: Job): Promise<OpenLab> => {
   await noteOpened(open.home, study, lab)
-  if (!(await needsStartSnapshot(open, lab))) return open
+  if (!(await needsStartSnapshot(open, study.course, lab))) return open
   return { ...open, record: await saveSnapshot(open, startSnapshotName(lab), job, { lab: lab.id }) }
 }
 
@@ -90,8 +92,12 @@ export const nearestBefore = (
   { snapshots }: Pick<LabRecord, 'snapshots'>,
   journal: readonly JournalLine[]
 ): StartingPoint => {
-  const earlier = before(course, lab)
-  const tooLate = firstWorkOn(course.labs.slice(earlier.length), journal)
+  if (isStandalone(course, lab)) return { snapshot: untouched, between: neededFor(course, lab) }
+  const earlier = before(course, lab).filter((one) => !isStandalone(course, one))
+  const tooLate = firstWorkOn(
+    course.labs.filter((one) => !earlier.includes(one)),
+    journal
+  )
   const isClean = (name: string): boolean =>
     snapshots.some((one) => one.name === name && (tooLate === undefined || one.createdAt < tooLate))
   const points = earlier.flatMap((one, index): StartingPoint[] => [
@@ -121,5 +127,6 @@ const solveUpTo = async (open: OpenLab, study: Study, lab: CourseLab, job: Job, 
     })
   }
   await providePackages(back, lab, job)
+  await makeDefects(back, lab, study.values, job)
   return { ...back, record: await saveSnapshot(back, startSnapshotName(lab), job, { lab: lab.id }) }
 }

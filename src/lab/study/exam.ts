@@ -19,7 +19,7 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { type LabRecord, writeRecord } from '../store/record.ts'
 import type { OnSolve } from './catch-up.ts'
 import { providePackages } from './packages.ts'
-import { applySolution } from './solve.ts'
+import { applySolution, makeDefects } from './solve.ts'
 
 const startPoint = 'exam/start'
 
@@ -71,7 +71,10 @@ export const beginExam = async (
     const fresh = requireAllServices(await restoreSnapshot(saved, findSnapshot(saved.record, untouched), job))
     for (const lab of startingLabs(course, exam))
       await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
-    for (const lab of course.labs.filter(({ id }) => exam.labs.includes(id))) await providePackages(fresh, lab, job)
+    for (const lab of course.labs.filter(({ id }) => exam.labs.includes(id))) {
+      await providePackages(fresh, lab, job)
+      await makeDefects(fresh, lab, values, job)
+    }
     const { record } = await withSnapshot(fresh, startPoint, job)
     await rename(home.earlier, asideOf(before)).catch(() => undefined)
     // In the exam, its starting point takes the place of the untouched controllers.

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../check/outcome.ts'
-import { type CourseLab, factChecksOf, isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { type CourseLab, factChecksOf, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema.ts'
 import type { JournalLine } from '../store/journal.ts'
 
@@ -77,7 +77,10 @@ export const computeProgress = (
     )
     // Later right answers pass the lab, but give no points (docs/decisions/010-questions.md).
     if (isOfQuestions(lab) && lab.quiz.every(({ id }) => understood.has(id))) passed = true
-    const missing = lab.needs.filter((need) => progress.get(need)?.state !== 'passed')
+    // A standalone lab starts from reference solutions, and not from the learner's work.
+    const missing = (isStandalone({ labs }, lab) ? [] : lab.needs).filter(
+      (need) => progress.get(need)?.state !== 'passed'
+    )
     progress.set(lab.id, {
       state: passed ? 'passed' : missing.length > 0 ? 'locked' : 'open',
       points: Math.max(checkPoints, factPoints + experimentPoints) + quizPoints,

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { CourseLab } from '../../course/course.ts'
-import { solutionScripts, type TaskScript } from '../../course/scripts.ts'
+import { drawDefects } from '../../course/defects.ts'
+import { mistakeScript, solutionScripts, type TaskScript } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
@@ -60,6 +61,18 @@ export const runText = async (
   }
 }
 
+/** Makes the drawn defects of a lab, unless these controllers have had them. The mark comes and goes with snapshots. */
+export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values, { signal }: Job): Promise<void> => {
+  if (lab.defects === undefined) return
+  const mark = `/var/lib/quorate/defects-${lab.id}`
+  if ((await open.controllers.exec(nodeNames[0], ['test', '-e', mark], { signal })).exitCode === 0) return
+  for (const { name, on } of drawDefects(lab, values)) {
+    // An error message must not name the defect.
+    await runText(open, lab.id, await readFile(mistakeScript(lab, name), 'utf8'), on, values, signal)
+  }
+  await runText(open, lab.id, `install -D -m 644 /dev/null ${mark}`, nodeNames, values, signal)
+}
+
 /** The scripts of one task, or of all. @throws call error `task-unknown`, which names the nearest */
 const scriptsFor = async (lab: CourseLab, task: string | undefined, route?: string): Promise<readonly TaskScript[]> => {
   const scripts = await solutionScripts(lab, route)
@@ -78,6 +91,7 @@ export const applySolution = async (
 ): Promise<readonly string[]> => {
   const scripts = await scriptsFor(lab, options.task, options.route)
   await providePackages(open, lab, job)
+  await makeDefects(open, lab, values, job)
   const done: string[] = []
   for (const { task, file } of scripts) {
     if ((await options.onTask?.(task)) === false) continue

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { descriptionScript } from '../../compare/description.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
+import { drawDefects } from '../../course/defects.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import type { BehaviourCheck } from '../../course/schema.ts'
@@ -62,7 +63,7 @@ export const digestsOfState = async (
 ): Promise<Digests> => {
   const route = routeIn(lab, states)
   const isSolved = route === undefined && !states.includes('start') && !states.includes('start-again')
-  const mistakes = mistakesIn(lab, states).map(async ({ name, on }) => [
+  const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(async ({ name, on }) => [
     `mistake ${name}`,
     digest([on, await readFilled(mistakeScript(lab, name), values)])
   ])
