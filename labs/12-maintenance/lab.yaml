@@ -96,8 +96,9 @@ tasks:
         zh-CN: 服务器可以提供 TLS 而不强制使用。客户端要验证证书，每个服务器就都得先有证书。
       - en: >-
           `show variables like 'ssl%'` shows what a server has loaded, and `show create user keystone2` what the account
-          demands.
-        zh-CN: '`show variables like ''ssl%''` 显示服务器加载了哪些文件，`show create user keystone2` 显示账号的要求。'
+          demands. If a restarted node cannot join, remove the new options on the controllers that you have not restarted
+          yet.
+        zh-CN: '`show variables like ''ssl%''` 显示服务器加载了哪些文件，`show create user keystone2` 显示账号的要求。如果重启后的节点无法加入集群，请在尚未重启的控制节点上去掉新选项。'
       - en: Change all servers first, then all Keystones, and the account last.
         zh-CN: 先修改所有服务器，再修改所有 Keystone，最后修改账号。
   - id: broker-tls
