@@ -416,8 +416,11 @@ checks:
       en: controller3 is a new machine with the packages of the old one
       zh-CN: controller3 是一台新机器，装有旧机器的软件包
     why:
-      en: A missing package is often noticed only when the controller has to take over.
-      zh-CN: 缺少软件包，往往要到这个控制节点接管服务时才被发现。
+      en: >-
+        A missing package is often noticed only when the controller has to take over. The list of packages is in the
+        archive of the old controller3. If you have not saved it, restore the snapshot from before the rebuild
+        (`before-rebuild-1` the first time), save the files, and rebuild again.
+      zh-CN: 缺少软件包，往往要到这个控制节点接管服务时才被发现。软件包列表在旧 controller3 的归档里。如果没有保存归档，请恢复重建之前的快照（第一次重建时是 `before-rebuild-1`），备份文件，再重建一次。
     tier: foundation
     on: [controller3]
     run: |
