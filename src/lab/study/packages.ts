@@ -15,6 +15,7 @@ import type { Job } from '../../job.ts'
 import { rootFolder } from '../../root.ts'
 import { stripControl } from '../../text/control.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
+import { machineLock } from '../store/machine-lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 
 type Lab = Pick<CourseLab, 'id' | 'packages' | 'room'>
@@ -103,15 +104,21 @@ export const providePackages = async ({ home, record, controllers }: OpenLab, la
   const states = await Promise.all(
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
-  for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-    const order = { target, packages: lab.packages, installed, folder }
-    const archive = await fetchPackages(order, job).catch((error: unknown) => {
-      const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
-      // Containers have no way to the internet.
-      if (!lacksApt || record.engine !== 'vagrant') throw error
-      return fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
-    })
-    await copy(archive, alike)
-    await rm(archive)
+  // `verify --record` shares this folder with the learner's lab, and each fetch replaces the archive in it.
+  const lock = await machineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
+  try {
+    for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
+      const order = { target, packages: lab.packages, installed, folder }
+      const archive = await fetchPackages(order, job).catch((error: unknown) => {
+        const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
+        // Containers have no way to the internet.
+        if (!lacksApt || record.engine !== 'vagrant') throw error
+        return fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
+      })
+      await copy(archive, alike)
+      await rm(archive)
+    }
+  } finally {
+    await lock.release()
   }
 }
