@@ -49,7 +49,7 @@ export const diagnose = (
     for (const fit of chosen) shown.add(fit)
     found.set(
       failure.judgement,
-      chosen.flatMap(({ definition, nodes }) => causesOf(definition, nodes, facts))
+      chosen.flatMap((fit) => causesOf(fit.definition, nodesToName(failure, fit), facts))
     )
   }
   return found
@@ -88,6 +88,10 @@ const isExplanation = (failure: Failure, { definition }: Fit): boolean =>
 
 const isWhereItFailed = (failure: Failure, { definition: { on }, nodes }: Fit): boolean =>
   on === 'anywhere' || on === 'several' || nodes.some((node) => failure.nodes.includes(node))
+
+/** A check of one controller says nothing about the others, on which the same facts may be right. */
+const nodesToName = ({ judgement }: Failure, { definition: { on }, nodes }: Fit): readonly NodeName[] =>
+  on === 'any' ? nodes.filter((node) => judgement.nodes.some((one) => one.node === node)) : nodes
 
 /** Fallbacks last; then by rank, then by the number of facts that the diagnosis checks. */
 const likelier = (one: DiagnosisDefinition, other: DiagnosisDefinition): number =>

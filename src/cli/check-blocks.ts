@@ -112,6 +112,8 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     return [block('title', title, warning), ...errorOutput]
   }
   const why = check.outcome === 'fail' ? find(check.id)?.why : undefined
+  // A long script would push its own output off the screen.
+  const hasScript = 'run' in (find(check.id) ?? {})
   const listCauses = (kind: 'cause' | 'guess'): readonly Block[] =>
     (check.diagnoses ?? [])
       .filter(({ fallback = false }) => fallback === (kind === 'guess'))
@@ -138,7 +140,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     ...groupByNodes(check.evidence ?? []).map(([{ command, excerpt }, nodes]) =>
       block(
         'evidence',
-        wrapText(`${messages.check.list(nodes)}$ ${command}`, room).map((line) =>
+        wrapText(`${messages.check.list(nodes)}$ ${hasScript ? oneLine(command, 120) : command}`, room).map((line) =>
           indent(paint('accent', line), margin)
         ),
         excerpt.split('\n').map((line) => indent(paint('quiet', line), margin + 2))

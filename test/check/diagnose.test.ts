@@ -53,6 +53,11 @@ describe('the causes of a failed check', () => {
     expect(shown(none, [one], [several, loopback])).toEqual([['one', 'm.loopback 123']])
   })
 
+  it('name no controller that the check is not about', () => {
+    const second = check('second', { 'memcached.memory': 160 }, { on: ['controller2'] })
+    expect(shown(givenAll(solved, { 'memcached.memory': 64 }), [second], [small])).toEqual([['second', 'm.small 2']])
+  })
+
   it('are none where nothing failed, or nobody could look', () => {
     expect(shown(solved, [memory], [diagnosis('m.any', { 'memcached.active': true })])).toEqual([])
     expect(shown(unknown(solved, 'controller1', 'time-out'), [memory], [small])).toEqual([])
