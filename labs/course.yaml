@@ -17,9 +17,11 @@ labs:
   - monitoring
   - recovery
   - maintenance
+  - capstone
+  - takeover
 
 # Remove a lab from this list to make it count for the grade.
-ungraded: [recovery, maintenance]
+ungraded: [recovery, maintenance, capstone, takeover]
 
 drills:
   - api-trouble
@@ -68,6 +70,13 @@ variables:
   httpsPort: { kind: integer, min: 13000, max: 13900, step: 100 }
   certificateDays: { kind: integer, min: 360, max: 720, step: 30 }
   warningDays: { kind: integer, min: 14, max: 28, step: 7 }
+  customer: { kind: choice, of: [bakery, clinic, harbour, museum, railway, theatre] }
+  customerPassword: { kind: password }
+  customerDbPort: { kind: integer, min: 3310, max: 3399 }
+  customerBrokerPort: { kind: integer, min: 5700, max: 5799 }
+  customerHttpsPort: { kind: integer, min: 14000, max: 14999 }
+  customerBudget: { kind: integer, min: 45, max: 55, step: 5 }
+  customerLoss: { kind: integer, min: 35, max: 50, step: 5 }
   tokenHours: { kind: integer, min: 12, max: 48, step: 12 }
   rotationHours: { kind: choice, of: [2, 3, 4, 6] }
   scrapeSeconds: { kind: integer, min: 15, max: 60, step: 15 }

@@ -25,6 +25,13 @@ const forDesks = async (grading: string, held?: string) => {
 }
 
 describe('the course on desks', () => {
+  it('keeps the scripts of the defects that an exam starts with, but not their repairs', async () => {
+    const { folder, onDesks } = await forDesks(openExam('takeover'), 'midterm')
+    const names = onDesks.labs.find(({ id }) => id === 'takeover')?.mistakes.map(({ name }) => `mistakes/${name}.sh`)
+    expect(names).toHaveLength(10)
+    expect(globSync('**/*.sh', { cwd: join(folder, '14-takeover') }).sort()).toEqual(names?.sort())
+  })
+
   it('has no solution, hint or right answer of the exam that is held, nor has the built program', async () => {
     const { course, folder, onDesks } = await forDesks(openExam('concepts, memcached'), 'midterm')
     const labs = course.labs.filter(({ id }) => ['concepts', 'memcached'].includes(id))

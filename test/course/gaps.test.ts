@@ -34,7 +34,7 @@ describe('what a lesson leaves to the learner', () => {
 
   it('is something in every task from galera on, and a whole block in the last task of each lab', async () => {
     const { labs } = await loadCourse('labs')
-    for (const lab of labs.slice(labs.findIndex(({ id }) => id === 'galera'))) {
+    for (const lab of labs.slice(labs.findIndex(({ id }) => id === 'galera')).filter((one) => !one.standalone)) {
       const sections = (await readLesson(lab, 'en')).filter((one) => one.task !== undefined)
       const complete = sections.filter((one) => asShown(one, lab.tasks).markdown === one.markdown)
       expect(complete.map((one) => `${lab.id} ${one.task}`)).toEqual([])

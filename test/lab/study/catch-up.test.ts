@@ -61,3 +61,22 @@ describe('the way to where a lab starts', () => {
     expect(basisOf([snapshot('ntp/done', 3)], earlier, renewed)).toEqual(['ntp/done'])
   })
 })
+
+describe('a standalone lab', () => {
+  const snapshots = [snapshot('maintenance/done', 1), snapshot('capstone/done', 2)]
+  const wayTo = (id: string, needs: string[] = []) => {
+    const longer = { ...course, labs: [...course.labs, { ...requireCourseLab(course, 'ntp'), id: 'later', needs }] }
+    const way = nearestBefore(requireCourseLab(longer, id), longer, { snapshots }, [created])
+    return [way.snapshot, ...way.between.map((lab) => lab.id)]
+  }
+
+  it("starts on untouched controllers with the labs that it needs, and never from the learner's own work", () => {
+    expect(wayTo('capstone')).toEqual(['untouched'])
+    expect(wayTo('takeover')).toEqual(['untouched', 'capstone'])
+  })
+
+  it('is skipped on the way to a later lab, unless that lab needs it', () => {
+    expect(wayTo('later')).toEqual(['maintenance/done'])
+    expect(wayTo('later', ['capstone'])).toEqual(['untouched', 'capstone'])
+  })
+})

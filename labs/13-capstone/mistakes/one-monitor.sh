@@ -1,0 +1,5 @@
+#!/bin/bash
+# Only controller3 watches.
+set -euo pipefail
+
+systemctl stop site-watch

@@ -1,0 +1,5 @@
+#!/bin/bash
+# A controller counts itself as a peer.
+set -euo pipefail
+
+sed -i /HOSTNAME/d /etc/keepalived/sees-peer

@@ -1,0 +1,16 @@
+#!/bin/bash
+# A holder that reaches no other controller gives the VIP up.
+set -euo pipefail
+
+install -m 755 /dev/stdin /etc/keepalived/sees-peer <<'SH'
+#!/bin/bash
+for name in controller1 controller2 controller3; do
+  [ $name != "$HOSTNAME" ] || continue
+  ping -c 1 -W 1 $name >/dev/null && exit 0
+done
+exit 1
+SH
+grep -q weight /etc/keepalived/keepalived.conf || exit 0
+sed -i /weight/d /etc/keepalived/keepalived.conf
+systemctl restart keepalived
+timeout 120 bash -c 'until nc -z -w 1 {{vip}} {{customerDbPort}}; do sleep 1; done'

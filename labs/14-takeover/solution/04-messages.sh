@@ -1,0 +1,14 @@
+#!/bin/bash
+# A quorum queue with three members.
+set -euo pipefail
+
+[ "$(hostname)" = controller1 ] || exit 0
+
+python3 - <<'PY'
+import pika
+
+url = 'amqp://{{customer}}:{{customerPassword}}@controller1:{{customerBrokerPort}}/{{customer}}'
+with pika.BlockingConnection(pika.URLParameters(url)) as connection:
+    connection.channel().queue_delete('orders')
+    connection.channel().queue_declare('orders', durable=True, arguments={'x-queue-type': 'quorum'})
+PY
