@@ -853,8 +853,8 @@ checks:
   - id: power
     task: power
     title:
-      en: After a power cut of all three, everything comes back by itself, with its data
-      zh-CN: 三个节点全部断电后，所有服务自动恢复，数据完好
+      en: After a power cut of all three, database, messages and logins work again without help, and no data is lost
+      zh-CN: 三个节点全部断电之后，数据库、消息和登录无需人工干预即可恢复，且不丢失数据
     why:
       en: Nobody is at the site to start services by hand.
       zh-CN: 现场无人值守，没有人来手动启动服务。
@@ -960,7 +960,7 @@ mistakes:
     on: [controller1, controller2, controller3]
     fails: [partition]
   - name: not-at-boot
-    on: [controller3]
+    on: [controller1, controller2, controller3]
     fails: [power]
     undo: false
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The broker was only ever started by hand.
+# Keystone was only ever started by hand.
 set -euo pipefail
 
-systemctl disable --quiet rabbitmq-server
+systemctl disable --quiet keystone
