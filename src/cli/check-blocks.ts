@@ -1,8 +1,8 @@
 // The result of one check as blocks of lines for a terminal.
 
-import type { CheckResult, ErrorOutput, Evidence } from '../check/outcome.ts'
+import type { CheckResult, Difference, ErrorOutput, Evidence } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
-import { differenceTexts, optionTexts } from '../compare/text.ts'
+import { differenceTexts, optionTexts, splitDifferences } from '../compare/text.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import { widthOf } from '../terminal/cells.ts'
@@ -120,6 +120,11 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
       .map(({ message, look }) =>
         block(kind, detail(words.cause, message, 'strong'), detail(words.look, look, 'accent'))
       )
+  const { drops, others } = splitDifferences(check.differences)
+  const listDifferences = (some: readonly Difference[] = []): readonly Block[] =>
+    differenceTexts(some, messages, localization.locale).map((one) =>
+      block('difference', quote(words.differs, one.title, one.lines))
+    )
   return [
     block('title', title),
     block(
@@ -129,10 +134,9 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     ),
     block('why', detail(words.why, why && localization.text(why))),
     ...listCauses('cause'),
+    ...listDifferences(drops),
     ...errorOutput,
-    ...differenceTexts(check.differences ?? [], messages, localization.locale).map((one) =>
-      block('difference', quote(words.differs, one.title, one.lines))
-    ),
+    ...listDifferences(others),
     ...optionTexts(check.options ?? [], messages).map((one) =>
       block('options', quote(words.file, one.title, one.lines))
     ),

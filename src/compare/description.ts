@@ -27,10 +27,13 @@ const packagesIn = (text: string): readonly string[] =>
     return name === undefined ? [] : [name]
   })
 
+export const dropsPackets = (rule: string): boolean => /\b(?:drop|reject)\b/i.test(rule)
+
 const withoutCounters = (rules: string): string => rules.replace(/ packets \d+ bytes \d+/g, '')
 
+/** Without the lines that only begin or end a table or a chain: they would fill a difference before its first rule. */
 const rulesIn = (text: string): readonly string[] =>
-  normalizeLines(withoutCounters(text)).filter((line) => !/^(?:.* )?\}$/.test(line))
+  normalizeLines(withoutCounters(text)).filter((line) => !/(?:^|: )\}$|\{$| policy accept;$/.test(line))
 
 const unitsIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => /^\S+\.\S+ +\S+/.exec(line)?.[0].replace(/ +/, ' ') ?? [])

@@ -7,7 +7,7 @@ import { probeOf, probesOf } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { NodeName } from '../topology.ts'
-import { filterCommand, isFileOf } from './description.ts'
+import { dropsPackets, filterCommand, isFileOf } from './description.ts'
 
 /** Most lines that are shown of one file. */
 const maxLines = 8
@@ -111,6 +111,6 @@ export const findFilterRules = (node: NodeName, files: readonly ConfigurationFil
   const rules = files.filter(({ path }) => path === filterCommand).flatMap(readLines)
   return groupByFile(
     node,
-    rules.filter(({ text }) => /\b(?:drop|reject)\b/i.test(text))
+    rules.filter(({ text }) => dropsPackets(text))
   )
 }

@@ -1,7 +1,7 @@
 import type { Difference, OptionLines } from '../check/outcome.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { stripControl } from '../text/control.ts'
-import { isPlace } from './description.ts'
+import { dropsPackets, isPlace } from './description.ts'
 
 export interface DifferenceText {
   readonly title: string
@@ -24,6 +24,10 @@ const differenceText = (
     lines: [...there.map((line) => `- ${stripControl(line)}`), ...here.map((line) => `+ ${stripControl(line)}`)]
   }
 }
+
+/** Rules that drop packets are shown before error lines: a service behind them reports only the consequences. */
+export const splitDifferences = (all: readonly Difference[] = []) =>
+  Object.groupBy(all, ({ place, here }) => (place === 'firewall' && here.some(dropsPackets) ? 'drops' : 'others'))
 
 /** Differences in words. The same one on several controllers is told once. */
 export const differenceTexts = (

@@ -64,6 +64,20 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect(text).not.toContain(consequence.title)
   })
 
+  it('shows a rule that drops packets before error lines, and other differences after them', async () => {
+    const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
+    const failed = red?.result.checks.find(({ outcome }) => outcome === 'fail')
+    if (red === undefined || failed === undefined) throw new Error('the recordings lack a failure')
+    const where = { from: 'others', node: 'controller3', there: [] } as const
+    const differences = [
+      { ...where, place: '/etc/hosts', here: ['another line'] },
+      { ...where, place: 'firewall', here: ['dport 4369 reject'] }
+    ]
+    const ownWords = [{ node: where.node, command: 'journalctl', lines: ['nodistribution'] }]
+    const report = asReport({ ...red.result, checks: [{ ...failed, differences, ownWords }] })
+    expect(checkText(context, report, course.labs, red.values)).toMatch(/4369 reject.*nodistribution.*another line/s)
+  })
+
   it('shows the same error output of three controllers once', async () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     if (red === undefined) throw new Error('the recordings lack a failure')

@@ -149,11 +149,7 @@ describe('the description of a controller', () => {
       units: ['chrony.service enabled', 'nfs.service masked'],
       sockets: ['10.77.0.11:4444 rsync'],
       packages: ['haproxy 3.0'],
-      firewall: [
-        'table inet filter {',
-        'table inet filter: chain input {',
-        'table inet filter: chain input: tcp dport 4567 counter drop'
-      ]
+      firewall: ['table inet filter: chain input: tcp dport 4567 counter drop']
     })
   })
 

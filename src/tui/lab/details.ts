@@ -1,5 +1,5 @@
 import type { Evidence } from '../../check/outcome.ts'
-import { type DifferenceText, differenceTexts, optionTexts } from '../../compare/text.ts'
+import { type DifferenceText, differenceTexts, optionTexts, splitDifferences } from '../../compare/text.ts'
 import type { Lesson } from '../../course/course.ts'
 import { isBehaviour } from '../../course/course.ts'
 import { nextHint } from '../../course/hints.ts'
@@ -115,6 +115,7 @@ export const checkRows = (
     ])
     return titled(title, separated(blocks), page)
   }
+  const { drops = [], others = [] } = splitDifferences(result.differences)
   const evidence = (result.evidence ?? []).map((seen) => evidenceRows(seen, page))
   return [
     ...heading,
@@ -125,8 +126,9 @@ export const checkRows = (
     ...titled(words.expected, plain(result.expected), page),
     ...titled(words.observed, plain(result.observed), page),
     ...causes(false),
+    ...quoted(messages.check.differences.title, differenceTexts(drops, messages, locale)),
     ...titled(messages.check.ownWords, separated(ownWords), page),
-    ...quoted(messages.check.differences.title, differenceTexts(result.differences ?? [], messages, locale)),
+    ...quoted(messages.check.differences.title, differenceTexts(others, messages, locale)),
     ...quoted(messages.check.options.title, optionTexts(result.options ?? [], messages)),
     ...causes(true),
     ...titled(words.evidence, separated(evidence), page),
