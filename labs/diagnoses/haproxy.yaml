@@ -63,6 +63,7 @@
   rank: 80
 
 - code: haproxy.too-few-backups
+  fallback: true
   when: { haproxy.writers: 1, haproxy.reserves: { lte: 1 } }
   message:
     en: >-
@@ -369,13 +370,14 @@
 
 - code: haproxy.in-maintenance
   when: { haproxy.downServers: { not: [] }, haproxy.maintained: { not: [] } }
+  explains: [haproxy.writers, haproxy.reserves]
   message:
     en: >-
       In HAProxy on {{node}}, the database of {{haproxy.maintained}} was taken out of service by hand (MAINT or DRAIN).
-      Health checks do not change this state. You have to enable the server again, through the admin socket or the
-      statistics page.
+      Health checks do not change this state. If the server has the word `disabled` in haproxy.cfg, remove that word.
+      Otherwise, enable the server through the admin socket or the statistics page.
     zh-CN: >-
-      有人在 {{node}} 的 HAProxy 里把 {{haproxy.maintained}} 的数据库摘了下来（MAINT 或 DRAIN），之后没有放回去。健康检查改变不了这个状态，要在套接字上或统计页面上下命令。
+      有人在 {{node}} 的 HAProxy 里把 {{haproxy.maintained}} 的数据库摘了下来（MAINT 或 DRAIN），之后没有放回去。健康检查改变不了这个状态。如果 haproxy.cfg 里这台服务器带有 `disabled`，就删掉这个词；否则通过管理套接字或统计页面重新启用它。
   look: 'echo ''show servers state'' | socat - /run/haproxy/admin.sock; echo ''help'' | socat - /run/haproxy/admin.sock | grep ''server '''
   rank: 88
 

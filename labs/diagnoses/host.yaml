@@ -44,6 +44,7 @@
   when: { host.resolvesToLoopback: { not: [] } }
   explains:
     - memcached.answeredBy
+    - memcached.bound
     - rabbitmq.active
     - rabbitmq.runningMembers
     - rabbitmq.state
