@@ -672,6 +672,20 @@ checks:
     within: 10s
     points: 1
 
+  - id: ping-wins
+    task: reach
+    title:
+      en: The ping result counts more than the stickiness
+      zh-CN: ping 结果的分数高于粘性
+    why:
+      en: Pacemaker adds up the scores of each controller. The address moves only if another controller has a higher sum.
+      zh-CN: Pacemaker 把每个控制节点的分数相加。只有别的控制节点总分更高时，地址才会迁移。
+    tier: cluster
+    needs: [reach, follows-users]
+    expect: { pacemaker.tooSticky: [] }
+    within: 30s
+    points: 0
+
   - id: volume
     task: once
     title:
@@ -1478,7 +1492,7 @@ mistakes:
     fails: [encrypted]
     diagnosis: corosync.unencrypted
     alone: true
-  - { name: weak-reach, on: [controller1], fails: [users-first] }
+  - { name: weak-reach, on: [controller1], fails: [ping-wins, users-first], diagnosis: pacemaker.too-sticky }
   - { name: tied-address, on: [controller1], fails: [fenced, lost-vote] }
   - { name: unmanaged-address, on: [controller1], fails: [lost-vote, minority-stops] }
   - { name: harmless-fencing, on: [controller1], fails: [fenced] }

@@ -337,6 +337,18 @@
   look: crm_mon -1A; crm configure show type:clone
   rank: 38
 
+- code: pacemaker.too-sticky
+  when: { pacemaker.tooSticky: { not: [] } }
+  message:
+    en: >-
+      {{pacemaker.tooSticky}} stays on a controller that users cannot reach, because the ping score is not higher than
+      the stickiness. Lower the stickiness, or raise the score: it comes from the location rule, or from `multiplier` of
+      the ping resource.
+    zh-CN: >-
+      {{pacemaker.tooSticky}} 会留在用户连不上的控制节点上，因为 ping 的分数不高于粘性。请降低粘性，或者提高分数：分数来自位置规则，或者来自 ping 资源的 `multiplier`。
+  look: crm_simulate --live-check --show-scores | grep vip
+  rank: 36
+
 - code: pacemaker.reach-unused
   when: { pacemaker.pinged: { not: [] }, pacemaker.placedByReach: { not: { includes: vip } } }
   message:

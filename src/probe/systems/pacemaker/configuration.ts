@@ -7,6 +7,8 @@ export interface ConfiguredResource {
   /** `ocf:heartbeat:IPaddr2` */
   readonly agent: string
   readonly parameters: ReadonlyMap<string, string>
+  /** Undefined where the default applies. */
+  readonly stickiness: string | undefined
   /** `monitor 10s timeout=20s` */
   readonly operations: readonly string[]
 }
@@ -19,8 +21,15 @@ export interface Constraint {
   readonly leftover: boolean
   /** A location constraint with the score -INFINITY: the resource must not run on the node. */
   readonly bans: { readonly resource: string; readonly node: string } | undefined
-  /** A location constraint: its resources, and the node attributes in its rules. */
-  readonly places: { readonly resources: readonly string[]; readonly attributes: readonly string[] } | undefined
+  /** A location constraint: its resources and its rules. */
+  readonly places: { readonly resources: readonly string[]; readonly rules: readonly LocationRule[] } | undefined
+}
+
+interface LocationRule {
+  /** The node attributes that it compares, or uses as the score. */
+  readonly attributes: readonly string[]
+  /** A number, or the name of the node attribute that has it. */
+  readonly score: number | string
 }
 
 export interface CibConfiguration {
@@ -99,6 +108,7 @@ export const readCib = (text: string): CibConfiguration | undefined => {
         .filter((part) => part !== undefined)
         .join(':'),
       parameters: new Map(childrenOf(primitive, 'instance_attributes').flatMap((set) => [...pairsIn(set)])),
+      stickiness: findMeta(resources, primitive, 'resource-stickiness'),
       operations: allOf(childOf(primitive, 'operations'), 'op')
         .filter(({ attributes }) => !/^(?:false|no|n|off|0)$/i.test(attributes['enabled'] ?? ''))
         .map(describeOperation)
@@ -114,8 +124,19 @@ export const readCib = (text: string): CibConfiguration | undefined => {
 
 const idOf = ({ attributes }: Element): string => attributes['id'] ?? ''
 
-const scoreOf = ({ attributes }: Element): number =>
-  Number((attributes['score'] ?? '0').replace('INFINITY', 'Infinity')) || 0
+/** Pacemaker's INFINITY. */
+export const maxScore = 1_000_000
+
+export const readScore = (text = ''): number => Number.parseInt(text.replace(/inf(?:inity)?/i, `${maxScore}`), 10) || 0
+
+const scoreOf = ({ attributes }: Element): number => readScore(attributes['score'])
+
+/** A meta attribute of a primitive, or else of the nearest group or clone around it. */
+const findMeta = (within: Element, primitive: Element, name: string): string | undefined => {
+  const inner = within.children.find((one) => one === primitive || allOf(one, 'primitive').includes(primitive))
+  const own = pairsIn({ ...within, children: childrenOf(within, 'meta_attributes') })
+  return (inner && findMeta(inner, primitive, name)) ?? own.get(name)
+}
 
 /** Of several sets with the same name in them, Pacemaker takes the one with the highest score, and then the first. */
 const pairsIn = (element: Element | undefined): ReadonlyMap<string, string> =>
@@ -156,7 +177,10 @@ const describeConstraint = (element: Element): Constraint => {
     text: (parts[name] ?? [name, id]).filter((part) => part !== undefined).join(' '),
     leftover: /^cli-(?:prefer|standby|ban)-/.test(id),
     bans: banned && rsc !== undefined && node !== undefined ? { resource: rsc, node } : undefined,
-    places: name === 'rsc_location' ? { resources: resourcesIn(element), attributes: attributesIn(element) } : undefined
+    places:
+      name === 'rsc_location'
+        ? { resources: resourcesIn(element), rules: childrenOf(element, 'rule').map(readRule) }
+        : undefined
   }
 }
 
@@ -165,12 +189,13 @@ const resourcesIn = (location: Element): readonly string[] =>
     (name) => name !== undefined
   )
 
-/** Node attributes in the rules of a location constraint: they are compared, or used as the score. */
-const attributesIn = (location: Element): readonly string[] =>
-  [
-    ...allOf(location, 'rule').map(({ attributes }) => attributes['score-attribute']),
-    ...allOf(location, 'expression').map(({ attributes }) => attributes['attribute'])
-  ].filter((name) => name !== undefined)
+const readRule = (rule: Element): LocationRule => ({
+  attributes: [
+    rule.attributes['score-attribute'],
+    ...allOf(rule, 'expression').map(({ attributes }) => attributes['attribute'])
+  ].filter((name) => name !== undefined),
+  score: rule.attributes['score-attribute'] ?? scoreOf(rule)
+})
 
 const units: Readonly<Record<string, number>> = {
   us: 1e-6,

@@ -56,6 +56,7 @@ export const en = {
     reaching: 'controllers that reach these hosts',
     unreaching: 'controllers that do not reach these hosts',
     placedByReach: 'resources with a location rule on the result of the pings',
+    tooSticky: 'resources that the ping score cannot move',
     fenceDevices: 'fence devices',
     fenceable: 'controllers with a fence device',
     fenceReady: 'controllers with a running fence device',

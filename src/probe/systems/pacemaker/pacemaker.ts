@@ -12,7 +12,9 @@ import {
   type CibConfiguration,
   type ConfiguredResource,
   harmlessNames,
+  maxScore,
   readCib,
+  readScore,
   secondsOfDuration
 } from './configuration.ts'
 import { journalSection, readAgentErrors, readFatalError } from './journal.ts'
@@ -194,6 +196,8 @@ export const pacemaker = defineProbe({
       pinged: z.array(z.string()).optional(),
       /** Resources with a location rule on an attribute that `ocf:pacemaker:ping` sets. */
       placedByReach: z.array(z.string()).optional(),
+      /** Those that such rules cannot move, each with its stickiness and the score of the rules. */
+      tooSticky: z.array(z.string()).optional(),
 
       fenceDevices: z.array(z.string()).optional(),
       /** Controllers with a fence device. */
@@ -360,8 +364,7 @@ const propertiesOf = ({ properties, resourceDefaults }: CibConfiguration) => {
     inputSeriesMax: whole('pe-input-series-max', 4000),
     errorSeriesMax: whole('pe-error-series-max', -1),
     loadThreshold: whole('load-threshold', 80),
-    stickiness:
-      Number.parseInt(resourceDefaults.get('resource-stickiness')?.replace('INFINITY', '1000000') ?? '', 10) || 0,
+    stickiness: readScore(resourceDefaults.get('resource-stickiness')),
     migrationThreshold: Number.parseInt(resourceDefaults.get('migration-threshold') ?? '', 10) || 0
   }
 }
@@ -409,24 +412,35 @@ const resourcesOf = (
   }
 }
 
-const reachOf = ({ nodes }: ClusterStatus, { resources, constraints, members }: CibConfiguration) => {
+const reachOf = ({ nodes }: ClusterStatus, { resources, constraints, members, resourceDefaults }: CibConfiguration) => {
   const pings = resources.filter(({ agent }) => agent === 'ocf:pacemaker:ping')
   const attributes = pings.map(({ parameters }) => parameters.get('name') ?? 'pingd')
   const written = (name: NodeName): readonly number[] => {
     const node = nodes.find((one) => one.name === name)
     return attributes.map((attribute) => Number(node?.attributes.get(attribute) ?? Number.NaN))
   }
+  const rules = constraints.flatMap(({ places = { resources: [], rules: [] } }) =>
+    places.rules
+      .filter((rule) => rule.attributes.some((one) => attributes.includes(one)))
+      .map(({ score }) => ({
+        placed: places.resources.flatMap((name) => [name, ...(members.get(name) ?? [])]),
+        score:
+          typeof score === 'number' ? score : Math.max(0, ...nodes.map((node) => readScore(node.attributes.get(score))))
+      }))
+  )
+  // A ban wins against any stickiness. With equal scores, a resource stays.
+  const tooSticky = resources.flatMap(({ name, stickiness = resourceDefaults.get('resource-stickiness') }) => {
+    const scores = rules.flatMap(({ placed, score }) => (placed.includes(name) ? score : []))
+    const gain = scores.reduce((sum, score) => sum + Math.abs(score), 0)
+    const stays = gain > 0 && gain <= readScore(stickiness) && scores.every((score) => score > -maxScore)
+    return stays ? `${name} (resource-stickiness ${stickiness}, ping ${gain})` : []
+  })
   return {
+    tooSticky,
     pinged: unique(pings.flatMap(({ parameters }) => parameters.get('host_list')?.match(/\S+/g) ?? [])),
     reaching: nodeNames.filter((name) => pings.length > 0 && written(name).every((value) => value > 0)),
     unreaching: nodeNames.filter((name) => written(name).some((value) => value <= 0)),
-    placedByReach: unique(
-      constraints.flatMap(({ places }) =>
-        places?.attributes.some((one) => attributes.includes(one))
-          ? places.resources.flatMap((name) => [name, ...(members.get(name) ?? [])])
-          : []
-      )
-    )
+    placedByReach: unique(rules.flatMap(({ placed }) => placed))
   }
 }
 

@@ -56,6 +56,7 @@ export const zhCN = {
     reaching: '能连到这些主机的控制节点',
     unreaching: '连不到这些主机的控制节点',
     placedByReach: '位置规则取决于探测结果的资源',
+    tooSticky: 'ping 的分数不足以移动的资源',
     fenceDevices: '隔离设备',
     fenceable: '有隔离设备的控制节点',
     fenceReady: '隔离设备正在运行的控制节点',

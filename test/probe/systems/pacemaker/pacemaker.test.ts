@@ -254,6 +254,23 @@ describe('the reachability of pinged hosts', () => {
     })
   })
 
+  it.each([
+    ['999', 'score-attribute="pingd"', false],
+    ['1000', 'score-attribute="pingd"', true],
+    ['INFINITY', 'score-attribute="pingd"', true],
+    ['INFINITY', 'score="INFINITY"', true],
+    ['INFINITY', 'score="-INFINITY"', false],
+    ['100', 'score="-500"', false]
+  ])('loses against the stickiness %s of a group with %s: %s', (stickiness, score, loses) => {
+    const meta = `<meta_attributes><nvpair name="resource-stickiness" value="${stickiness}"/></meta_attributes>`
+    const output = edit(inSituation('reach', 'controller3'), 'pacemaker.configuration', (text) =>
+      text
+        .replace(/<primitive id="vip".*?<\/primitive>/s, `<group id="addresses">${meta}$&</group>`)
+        .replace('score-attribute="pingd"', score)
+    )
+    expect(known(output, 'controller3')['tooSticky']).toHaveLength(loses ? 1 : 0)
+  })
+
   it('is missing on controllers without an answer', () => {
     expect(cluster('reach-cut')).toMatchObject({
       online: [...nodeNames],
