@@ -207,7 +207,7 @@ checks:
     tier: service
     needs: [schema]
     on: [controller1]
-    expect: { keystone.active: true, keystone.strangerStatus: 401 }
+    expect: { keystone.active: true, keystone.strangerStatus: 401, keystone.refusesPasswords: false }
     within: 60s
     points: 2
 
@@ -257,6 +257,7 @@ checks:
       keystone.enabled: true
       keystone.bound: management
       keystone.strangerStatus: 401
+      keystone.refusesPasswords: false
     within: 60s
     points: 2
 
@@ -338,7 +339,7 @@ checks:
       zh-CN: 有了密钥，任何人都能造出管理员的令牌。
     tier: service
     needs: [on-three]
-    expect: { keystone.foreignKeys: [], keystone.exposedKeys: [] }
+    expect: { keystone.foreignKeys: [], keystone.lockedKeys: [], keystone.exposedKeys: [] }
     points: 1
 
   - id: balanced

@@ -37,6 +37,20 @@ describe('the lab keystone', () => {
     expect(keystone.unpassed(factsWith(['keystone.configuration', `@${at.vip}`, '@api:3306']))).toEqual([])
   })
 
+  it.each<readonly [string, string, ...Change]>([
+    [
+      'first',
+      'a 401 for the method',
+      'keystone.stranger',
+      /The request[^"]*/,
+      'Attempted to authenticate with an unsupported method.'
+    ],
+    ['private-keys', 'a folder that cannot be entered', 'keystone.keys', '700 keystone', '600 keystone'],
+    ['private-keys', 'a key that cannot be read', 'keystone.keys', '600 keystone', '0 keystone']
+  ])('fails the check %s for %s', (check, _what, ...change) => {
+    expect(keystone.failed(factsWith(change)).map(({ id }) => id)).toEqual([check])
+  })
+
   it('asks Placement again where Keystone has failed on its login, and not where it has refused it', () => {
     const changedAgo = (answer: string) => {
       const facts = factsWith(['placement.log', /^/, `Bad response code while validating token: ${answer}\n`])

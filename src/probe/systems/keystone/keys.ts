@@ -20,6 +20,9 @@ export const readKeys = ({ output }: SectionOutput) => {
     tokenKeys: keysOf('fernet'),
     credentialKeys: keysOf('credential'),
     foreignKeys: files.flatMap(([, , owner, name = '']) => (owner === 'keystone' ? [] : name)),
+    lockedKeys: files.flatMap(([, mode = '', , name = '']) =>
+      (name.includes('/') ? /[4-7]..$/ : /[57]..$/).test(mode) ? [] : `${name} (${mode})`
+    ),
     exposedKeys: files.flatMap(([, mode = '', , name = '']) => (mode.endsWith('0') ? [] : name))
   }
 }

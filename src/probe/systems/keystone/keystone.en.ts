@@ -17,6 +17,8 @@ export const en = {
     tokenKeys: 'Fernet keys (name:hash)',
     credentialKeys: 'credential keys (name:hash)',
     foreignKeys: 'keys that do not belong to the user keystone',
+    lockedKeys: 'keys and key folders that their owner cannot read',
+    refusesPasswords: 'the login method password is switched off',
     exposedKeys: 'keys that are open to all users',
     rotates: 'a timer rotates the keys',
     timers: 'timers for fernet_rotate',

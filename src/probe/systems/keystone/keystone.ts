@@ -66,6 +66,7 @@ export const keystone = defineProbe({
   options: [
     ...apiOptions(api),
     { names: ['[database] connection'], explains: ['database'] },
+    { names: ['[auth] methods'], explains: ['refusesPasswords'] },
     { names: ['[cache] enabled', '[cache] backend'], explains: ['cacheShared'] },
     {
       names: ['[cache] memcache_servers', '[cache] backend_argument'],
@@ -108,7 +109,8 @@ export const keystone = defineProbe({
       brokers: controllers,
       quorumQueues: z.boolean()
     },
-    keys: { tokenKeys: texts, credentialKeys: texts, foreignKeys: texts, exposedKeys: texts },
+    keys: { tokenKeys: texts, credentialKeys: texts, foreignKeys: texts, lockedKeys: texts, exposedKeys: texts },
+    stranger: { ...apiFacts.stranger, refusesPasswords: z.boolean() },
     connections: connectionFacts,
     manage: { manageErrors: texts },
     rotation: { rotates: z.boolean(), rotationTime: z.string().optional(), timers: texts },
@@ -143,6 +145,8 @@ export const keystone = defineProbe({
         ...common.facts,
         ...served.facts,
         ...(connections ?? { brokerErrors: [], cacheErrors: [] }),
+        // This answer has the status 401, too, but comes before any query of the database.
+        refusesPasswords: sections.stranger.output.includes('unsupported method'),
         manageErrors: readErrors(sections.manage),
         hasDatabase: selectRows(sections.tables, 'database').length > 0,
         // Unlike other services, Keystone has its cache enabled by default.

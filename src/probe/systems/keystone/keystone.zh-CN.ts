@@ -17,6 +17,8 @@ export const zhCN = {
     tokenKeys: 'Fernet 密钥（名称:哈希）',
     credentialKeys: '凭据密钥（名称:哈希）',
     foreignKeys: '不属于 keystone 用户的密钥',
+    lockedKeys: '属主无法读取的密钥和密钥目录',
+    refusesPasswords: '登录方式 password 已关闭',
     exposedKeys: '对所有用户开放的密钥',
     rotates: '有定时器轮换密钥',
     timers: '执行 fernet_rotate 的定时器',
