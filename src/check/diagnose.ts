@@ -31,7 +31,7 @@ export const diagnose = (
   const failures = judgements.filter(({ outcome }) => outcome === 'fail').map(failureOf)
   if (failures.length === 0) return new Map()
   const fitting = definitions
-    .map((definition): Fit => ({ definition, nodes: fittingNodes(definition, facts, values) }))
+    .map((definition): Fit => ({ definition, nodes: fittingNodes(withOutput(definition), facts, values) }))
     .filter(({ nodes }) => nodes.length > 0)
     .sort((one, other) => likelier(one.definition, other.definition))
   const ownWords = collectErrorOutput(judgements, facts)
@@ -54,6 +54,29 @@ export const diagnose = (
   }
   return found
 }
+
+/** The fact with the output of a diagnosis's script, if it has one. */
+export const outputFacts = ({ run }: DiagnosisDefinition): readonly string[] =>
+  run === undefined ? [] : [`command(${run}).lines`]
+
+const withOutput = (definition: DiagnosisDefinition): DiagnosisDefinition => ({
+  ...definition,
+  when: { ...definition.when, ...Object.fromEntries(outputFacts(definition).map((fact) => [fact, { not: [] }])) }
+})
+
+/** The scripts that are worth running, as facts: their diagnoses explain a failure if they print something. */
+export const findFollowUps = (
+  judgements: readonly Judgement[],
+  definitions: readonly DiagnosisDefinition[],
+  facts: ClusterFacts,
+  values: Values
+): readonly string[] =>
+  definitions.flatMap((definition) =>
+    outputFacts(definition).filter(() => {
+      const found = diagnose(judgements, [{ ...definition, run: undefined }], facts, values)
+      return [...found.values()].flat().length > 0
+    })
+  )
 
 /** A diagnosis and the controllers where it applies. */
 interface Fit {
@@ -130,7 +153,9 @@ const causesOf = (
   facts: ClusterFacts
 ): readonly Cause[] => {
   const texts = [definition.message.en, definition.message['zh-CN'], definition.look ?? '']
-  const mentions = texts.flatMap(findPlaceholders).filter((name) => describeFact(name) !== undefined)
+  const mentions = [...texts.flatMap(findPlaceholders), ...outputFacts(definition)].filter(
+    (name) => describeFact(name) !== undefined
+  )
   const groups = new Map<string, { nodes: NodeName[]; mentioned: Readonly<Record<string, FactValue>> }>()
   for (const node of nodes) {
     const mentioned = Object.fromEntries(

@@ -24,6 +24,8 @@ export interface ProbeRun {
   readonly facts: ClusterFacts
   /** Asks the controllers again, for the facts that may explain a failure. @returns all facts */
   readonly explained: () => Promise<ClusterFacts>
+  /** Asks for further facts, and returns only those. A submission cannot be asked. */
+  readonly followUp?: (facts: readonly string[]) => Promise<ClusterFacts>
 }
 
 /** The value of a fact on a controller, or why there is none. */

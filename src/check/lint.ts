@@ -48,8 +48,9 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
   }
   for (const { definitions, source } of parsed.diagnoses) {
     const places = locateValues(source)
-    for (const [index, { when, explains, message, look }] of definitions.entries()) {
+    for (const [index, { when, explains, message, look, run = '' }] of definitions.entries()) {
       lintExpectation(when, variables, places, [index, 'when'], report)
+      lintPlaceholders(run, listVariables(variables), places.of([index, 'run']), report)
       for (const [at, fact] of explains.entries()) {
         if (!describeFact(fact)) report(places.of([index, 'explains', at]), describeUnknownFact(fact))
       }
@@ -59,6 +60,11 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
   }
   return problems
 }
+
+const listVariables = (variables: CourseFile['variables']): readonly string[] => [
+  ...builtInVariables(topologyOf(defaultPrefix)),
+  ...Object.keys(variables)
+]
 
 const describeUnknownFact = (fact: string): ProblemDetail => {
   const general = findGeneralProbe(fact)
@@ -81,12 +87,7 @@ const lintExpectation = (
 ): void => {
   for (const [fact, matcher] of Object.entries(expectation)) {
     const description = describeFact(fact)
-    lintPlaceholders(
-      fact,
-      [...builtInVariables(topologyOf(defaultPrefix)), ...Object.keys(variables)],
-      places.ofKey([...path, fact]),
-      report
-    )
+    lintPlaceholders(fact, listVariables(variables), places.ofKey([...path, fact]), report)
     if (description === undefined) report(places.ofKey([...path, fact]), describeUnknownFact(fact))
     else lintMatcher(fact, matcher, description.type, variables, places.of([...path, fact]), report)
   }

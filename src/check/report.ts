@@ -4,7 +4,7 @@ import type { CheckDefinition } from '../course/schema.ts'
 import { fill } from '../course/variables.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { NodeName } from '../topology.ts'
-import type { Cause } from './diagnose.ts'
+import { type Cause, outputFacts } from './diagnose.ts'
 import type { FactJudgement, Judgement, NodeJudgement } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
@@ -236,7 +236,7 @@ const diagnosisOf = (
   const look = definition.look && fill(definition.look, { ...localization.values, ...facts, node: nodes[0] ?? '' })
   return {
     code: definition.code,
-    message,
+    message: [message, ...outputFacts(definition).map((fact) => facts[fact])].join(' '),
     ...(look === undefined ? {} : { look }),
     ...((definition.fallback || definition.unspecific) && { fallback: true })
   }

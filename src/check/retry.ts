@@ -14,6 +14,8 @@ export interface SettleOptions {
   /** Asks all controllers for the facts that checks need. */
   readonly collect: (checks: 'all' | readonly FactCheck[]) => Promise<ProbeRun>
   readonly evaluate: (facts: ClusterFacts) => readonly Judgement[]
+  /** The facts to ask for after those that explain a failure. */
+  readonly findFollowUps?: (judgements: readonly Judgement[], facts: ClusterFacts) => readonly string[]
   readonly clock: Clock
   /**
    * How many times slower than expected this machine is; multiplies all time limits. At least 1, or 0 to never wait.
@@ -99,6 +101,8 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
     if (isOver()) {
       // The log of a cluster tells when it changed last. It is read only here because that takes as long as the probe run.
       if (judgements.some(needsExplanation)) facts = merged(seen, await probeRun.explained())
+      const more = options.findFollowUps?.(judgements, facts) ?? []
+      if (more.length > 0 && probeRun.followUp) facts = merged(facts, await probeRun.followUp(more))
       // A service that restarts in a loop changes all the time, so the time from the start is limited too.
       deadlines = judgements.map((judgement) => {
         const limit = hasGivenUp(judgement, facts) ? 0 : limitOf(judgement)

@@ -3,7 +3,7 @@ import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, FactCheck } from '../course/schema.ts'
 import { fill } from '../course/variables.ts'
 import { probesOf } from '../probe/registry.ts'
-import { diagnose, explainedBy } from './diagnose.ts'
+import { diagnose, explainedBy, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf } from './experiment.ts'
@@ -71,6 +71,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
     collect: (checks) =>
       run.collect(checks === 'all' ? wanted : { ...wanted, facts: fromSameProbes(wanted.facts, checks) }),
     evaluate: (facts) => evaluateAll(facts).flat(),
+    findFollowUps: (judgements, facts) => findFollowUps(judgements, course.diagnoses, facts, localization.values),
     clock,
     signal,
     recovery: run.recovery,

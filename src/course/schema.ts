@@ -485,6 +485,13 @@ const diagnosis = z.strictObject({
   message: text.describe(
     'The fault and its reason. {{node}} is the controller, {{memcached.port}} the value of a fact'
   ),
+  run: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'A read-only script that runs only if `when` holds. The cause is shown where it prints something, followed by that output'
+    ),
   look: z.string().optional().describe('A command that shows more, not the fix'),
   fallback: z
     .boolean()

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { diagnose } from '../../src/check/diagnose.ts'
+import { diagnose, findFollowUps } from '../../src/check/diagnose.ts'
 import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import type { DiagnosisDefinition, FactCheck } from '../../src/course/schema.ts'
 import { check, given, givenAll, solved, unknown } from './facts.ts'
@@ -148,5 +148,30 @@ describe('the causes of a failed check', () => {
       }
     )
     expect(shown(facts, [memory], [mentions])).toEqual([['memory', 'm.mentions 1', 'm.mentions 2']])
+  })
+})
+
+describe('the script of a diagnosis', () => {
+  const scripted = { ...small, run: 'why' }
+  const facts = given(solved, 'controller2', { 'memcached.memory': 64 })
+
+  it('runs only if the diagnosis fits a failed check', () => {
+    const toRun = (seen: ClusterFacts, one: FactCheck) =>
+      findFollowUps(evaluate([one], seen, { memory: 160 }), [scripted], seen, {})
+    expect(toRun(facts, memory)).toEqual(['command(why).lines'])
+    expect(toRun(facts, bound)).toEqual([])
+    expect(toRun(given(solved, 'controller2', { 'memcached.memory': 96 }), memory)).toEqual([])
+  })
+
+  it('has to print something for the cause to be shown', () => {
+    const printing = (...lines: string[]): ClusterFacts => ({
+      ...facts,
+      controller2: {
+        ...facts.controller2,
+        'command(why)': { facts: { kind: 'known', facts: { lines } }, evidence: {} }
+      }
+    })
+    expect(shown(printing('-m 64'), [memory], [scripted])).toEqual([['memory', 'm.small 2']])
+    for (const silent of [facts, printing()]) expect(shown(silent, [memory], [scripted])).toEqual([['memory']])
   })
 })

@@ -54,8 +54,9 @@ export type RunSections = (node: NodeName, sections: readonly NamedSection[]) =>
 export const runProbes = async (
   ask: RunSections,
   topology: Topology,
-  { facts, toExplain, fillIn }: WantedFacts
+  wanted: WantedFacts
 ): Promise<ProbeRun & { readonly recorded: RecordedProbeRun }> => {
+  const { facts, toExplain, fillIn } = wanted
   const at = new Date().toISOString()
   const probes = probesOf(facts)
   const atFirst = sectionsToJudge(facts, fillIn)
@@ -80,6 +81,7 @@ export const runProbes = async (
       sections: atFirst.map(nameOfSection),
       nodes: await forEachNode(async (node) => answers[node].reply)
     },
+    followUp: async (more) => (await runProbes(ask, topology, { ...wanted, facts: more })).facts,
     explained: () =>
       forEachNode(async (node) => {
         const { reply: first, seen } = answers[node]

@@ -1,6 +1,7 @@
 // Takes the replies of controllers apart by section, and puts them together again for a replay.
 
 import { randomBytes } from 'node:crypto'
+import { outputFacts } from '../../check/diagnose.ts'
 import { expectedFacts } from '../../check/run.ts'
 import type { Course } from '../../course/course.ts'
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
@@ -32,7 +33,11 @@ export class Outputs {
   }
 
   forRecording(topology: Topology, { labs, diagnoses }: Pick<Course, 'labs' | 'diagnoses'>): Sections {
-    const named = probesOf([...expectedFacts(labs), ...diagnoses.flatMap(({ when }) => Object.keys(when))])
+    const named = probesOf([
+      ...expectedFacts(labs),
+      ...diagnoses.flatMap(({ when }) => Object.keys(when)),
+      ...diagnoses.flatMap(outputFacts)
+    ])
     const entries = listSections([...new Set([...probeIds, ...named])]).flatMap((section) => {
       const name = nameOfSection(section)
       const nodes = nodeNames.flatMap((node) => (this.get(name, node) ? [[node, this.get(name, node)]] : []))
