@@ -247,6 +247,7 @@ checks:
       prometheus.errors: []
       prometheus.downTargets: []
       prometheus.unknownMetrics: []
+      prometheus.sendsToOne: false
       prometheus.neverResolves: false
     within: 30s
     points: 0

@@ -44,6 +44,7 @@
 
 - code: prometheus.target-down
   when: { prometheus.downTargets: { not: [] } }
+  unspecific: true
   message:
     en: >-
       Prometheus on {{node}} cannot scrape {{prometheus.downTargets}}. Rules that use the metrics of these targets

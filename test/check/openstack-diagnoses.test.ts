@@ -65,6 +65,11 @@ describe('the lab keystone', () => {
 describe('the lab monitoring', () => {
   const noHeartbeat: Change = ['pager.heartbeat', /"at":\d+/, '"at":0']
 
+  it('fails when alerts go to only one Alertmanager', () => {
+    const facts = factsWith(['prometheus.alertmanagers', '2', '1'])
+    expect(monitoring.failed(facts).map(({ id }) => id)).toEqual(['can-fire'])
+  })
+
   it('passes when it is solved, although controller3 has no Prometheus', () => {
     expect(monitoring.unpassed(factsWith())).toEqual([])
   })

@@ -7,6 +7,7 @@ export const en = {
     metrics: 'number of metrics',
     downTargets: 'targets that cannot be scraped',
     alertmanagers: 'Alertmanagers that Prometheus sends to',
+    sendsToOne: 'Prometheus sends to only one Alertmanager (this lab asks for two)',
     alertmanagerAnswers: 'Alertmanager answers',
     neverResolves: 'Alertmanager has no webhook that sends resolutions',
     errors: 'errors of promtool and amtool'

@@ -31,6 +31,10 @@ export const prometheus = defineProbe({
   isOnSomeNodes: true,
   live: prometheusLive,
   errorOutput: [{ fact: 'errors', explains: ['errors'] }],
+  options: [
+    { names: ['- static_configs', '- targets'], block: /^alerting:/, explains: ['sendsToOne'] },
+    { names: ['ARGS'], block: /--web\./, explains: ['downTargets'] }
+  ],
   sections: {
     package: packageSection('prometheus'),
     unit: unitSection('prometheus'),
@@ -60,7 +64,7 @@ export const prometheus = defineProbe({
     },
     metrics: { metrics: z.number().optional() },
     targets: { downTargets: texts },
-    alertmanagers: { alertmanagers: z.number().optional() },
+    alertmanagers: { alertmanagers: z.number().optional(), sendsToOne: z.boolean() },
     receivers: { alertmanagerAnswers: z.boolean(), neverResolves: z.boolean() },
     validation: { errors: texts }
   },
@@ -73,6 +77,7 @@ export const prometheus = defineProbe({
     const rules = linesAs(ruleSchema, sections.rules)
     const metrics = readJsonAs(texts, sections.metrics.output)
     const known = new Set([...(metrics ?? []), ...rules.map(({ name }) => name), 'ALERTS'])
+    const alertmanagers = readJsonAs(z.number(), sections.alertmanagers.output)
     const resolves = readJsonAs(z.boolean(), sections.receivers.output)
     return {
       kind: 'known',
@@ -88,7 +93,8 @@ export const prometheus = defineProbe({
         hasHeartbeat: rules.some(({ severity }) => severity === 'heartbeat'),
         metrics: metrics?.length,
         downTargets: linesAs(z.string(), sections.targets),
-        alertmanagers: readJsonAs(z.number(), sections.alertmanagers.output),
+        alertmanagers,
+        sendsToOne: alertmanagers === 1,
         alertmanagerAnswers: resolves !== undefined,
         neverResolves: resolves === false,
         errors: splitLines(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])

@@ -7,6 +7,7 @@ export const zhCN = {
     metrics: '指标数量',
     downTargets: '无法抓取的目标',
     alertmanagers: 'Prometheus 发往的 Alertmanager 数量',
+    sendsToOne: 'Prometheus 只发往一个 Alertmanager（本实验要求两个）',
     alertmanagerAnswers: 'Alertmanager 有应答',
     neverResolves: 'Alertmanager 没有发送恢复通知的 webhook',
     errors: 'promtool 和 amtool 报告的错误'
