@@ -1107,6 +1107,8 @@ mistakes:
     on: [controller1, controller2, controller3]
     fails: [balanced]
     diagnosis: keystone.check-fails
+  - { name: closed-key-folder, on: [controller2], fails: [private-keys], diagnosis: keystone.locked-keys }
+  - { name: rsync-slash, on: [controller1], fails: [same-keys], diagnosis: keystone.rotation-not-copied }
   - { name: key-of-root, on: [controller3], fails: [private-keys], diagnosis: keystone.foreign-keys }
   - { name: own-credential-keys, on: [controller2], fails: [same-keys], diagnosis: keystone.other-credential-keys }
   - { name: cache-in-process, on: [controller1, controller2, controller3], fails: [cache], diagnosis: keystone.no-cache }

@@ -184,6 +184,31 @@
   look: ls -la /etc/keystone/*-keys
   rank: 65
 
+- code: keystone.locked-keys
+  when: { keystone.lockedKeys: { not: [] } }
+  explains: [keystone.strangerStatus, keystone.active]
+  message:
+    en: >-
+      Keystone on {{node}} cannot read its keys because of the mode of {{keystone.lockedKeys}}. A key needs the mode 600.
+      Its directory needs 700, because without `x` even the owner cannot open the files in it.
+    zh-CN: '{{node}} 上的 Keystone 读不了密钥，原因是 {{keystone.lockedKeys}} 的权限。密钥文件需要 600；目录需要 700，因为没有 `x` 权限，连属主也打不开其中的文件。'
+  look: ls -la /etc/keystone/*-keys
+  rank: 66
+
+- code: keystone.rotation-not-copied
+  on: cluster
+  when: { keystone.tokenKeys: { not: { same: true } }, keystone.rotates: true }
+  run: grep -rlsI fernet_rotate /usr/local/*bin /etc/systemd/system | xargs -r grep -HnE '^[^#]*fernet-keys'
+  message:
+    en: >-
+      {{node}} rotates the keys, but its present keys have not arrived in /etc/keystone/fernet-keys on the others. The
+      copy has to run after the rotation. If its source ends in `/`, rsync copies the files without their directory. The
+      keys are named here:
+    zh-CN: >-
+      {{node}} 负责轮换密钥，但它现在的密钥没有到达其他节点的 /etc/keystone/fernet-keys。复制必须在轮换之后进行。如果源路径以 `/` 结尾，rsync 只复制其中的文件，不带目录本身。涉及密钥的行是：
+  look: ls /etc/keystone /etc/keystone/fernet-keys
+  rank: 42
+
 - code: keystone.open-keys
   when: { keystone.exposedKeys: { not: [] } }
   message:
