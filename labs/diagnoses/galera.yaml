@@ -755,20 +755,24 @@
 # The health check on port 9200
 
 - code: galera.health-check-cannot-ask
-  unspecific: true
   when:
     clustercheck.status: 503
     clustercheck.stateless: true
     galera.localState: Synced
     galera.accounts: { includes: clustercheck@localhost }
+  # The check's script hides the error, so its login is repeated as the user of its unit.
+  run: |
+    file=$(grep -osPm 1 -- '--defaults(-extra)?-file=\K/[\w./-]+' /usr/local/bin/clustercheck) || file=/etc/clustercheck.cnf
+    user=$(systemctl cat clustercheck.service clustercheck@.service 2>/dev/null | sed -n 's/^User=//p' | tail -n 1)
+    error=$(runuser -u "${user:=root}" -- timeout 3 mariadb --defaults-file="$file" -e 'do 1' 2>&1) ||
+      printf '%s\n' "User=$user" "$(stat -c '%n (%a %U:%G)' "$file" 2>&1)" "$(grep -v ^WARNING <<< "$error" | head -n 1)"
   message:
     en: >-
-      The health check on {{node}} cannot log in to the database: it answers 503 and reports no Galera state, although
-      Galera is Synced. The account clustercheck exists, so a value in the check's file is wrong, or the user of the
-      unit cannot read that file. HAProxy treats this healthy database as down.
+      The health check on {{node}} cannot log in to the database, so HAProxy treats this healthy database as down. The
+      user of its unit, its option file and the error are:
     zh-CN: >-
-      {{node}} 上的健康检查无法登录数据库：Galera 是 Synced，它却返回 503，而且不带状态。账户 clustercheck 是有的，所以要么检查所用文件里有一个值不对，要么运行该服务的用户读不了这个文件。HAProxy 会把这个健康的数据库当成宕机。
-  look: 'ls -l /etc/clustercheck.cnf; mariadb --defaults-file=/etc/clustercheck.cnf -e "show status like ''wsrep_local_state''"'
+      {{node}} 上的健康检查无法登录数据库，所以 HAProxy 会把这个健康的数据库当成宕机。运行该服务的用户、它的选项文件和报错依次是：
+  look: systemctl cat clustercheck; grep -v password /etc/clustercheck.cnf
   rank: 110
 
 - code: galera.health-check-no-account
