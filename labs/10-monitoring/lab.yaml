@@ -252,6 +252,7 @@ checks:
       prometheus.exporterErrors: []
       prometheus.unknownMetrics: []
       prometheus.emptySelectors: []
+      prometheus.alwaysInhibits: []
       prometheus.ruleErrors: []
       prometheus.notJoined: []
       prometheus.sendsToOne: false
@@ -1035,6 +1036,7 @@ mistakes:
   - { name: one-alertmanager, on: [controller2], fails: [can-fire], diagnosis: prometheus.one-alertmanager }
   - { name: url-prefix, on: [controller2], fails: [can-fire], diagnosis: prometheus.url-prefix }
   - { name: data-source-name, on: [controller3], fails: [can-fire], diagnosis: prometheus.data-source-name, release: 13 }
+  - { name: heartbeat-inhibits, on: [controller1, controller2], fails: [can-fire], diagnosis: prometheus.always-inhibits }
   - { name: wrong-port, on: [controller1, controller2], fails: [heartbeat], diagnosis: prometheus.cannot-send }
   - { name: half-an-hour, on: [controller1, controller2], fails: [quorum] }
   - { name: process-only, on: [controller1, controller2], fails: [non-primary] }

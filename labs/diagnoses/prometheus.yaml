@@ -156,3 +156,15 @@
     zh-CN: '{{node}} 上 MariaDB 的 exporter 没有登录信息，因为这个版本不再读取 DATA_SOURCE_NAME，而是读取 `--config.my-cnf` 指定的文件。被忽略的变量位于'
   look: journalctl -u prometheus-mysqld-exporter -n 10
   rank: 44
+
+- code: prometheus.always-inhibits
+  when: { prometheus.alwaysInhibits: { not: [] } }
+  message:
+    en: >-
+      An inhibit rule on {{node}} has the source {{prometheus.alwaysInhibits}}, which matches the heartbeat. The
+      heartbeat always fires, so this rule always suppresses alerts. A label in `equal` also counts as equal if both
+      alerts lack it.
+    zh-CN: >-
+      {{node}} 上有一条抑制规则的抑制源是 {{prometheus.alwaysInhibits}}，它会匹配心跳。心跳一直在触发，所以这条规则一直在抑制告警。如果两条告警都没有 `equal` 里的某个标签，这个标签也算相等。
+  look: grep -A 5 ^inhibit_rules /etc/prometheus/alertmanager.yml
+  rank: 26

@@ -64,7 +64,13 @@ if metrics=$(get -f "$host:9093/metrics"); then
   value() { echo "$metrics" | awk -v name="alertmanager_$1" '$1 == name { printf "%d", $2 }'; }
   changed_after "$(value config_last_reload_success_timestamp_seconds)" /etc/prometheus/alertmanager.yml
   last_error prometheus-alertmanager 'Notify.*failed' | sed 's/.* err=//; s/^/notify: /'
-  get "$host:9093/api/v2/status" | jq -r .config.original | sed -n '/^inhibit_rules:/,/^[a-z]/s/^ *- \(\w*=".*"\)$/matcher: \1/p'
+  inhibits=$(get "$host:9093/api/v2/status" | jq -r .config.original | sed -n '/^inhibit_rules:/,/^[a-z]/p')
+  echo "$inhibits" | sed -n 's/^ *- \(\w*=".*"\)$/matcher: \1/p'
+  # Alertmanager itself says whether the source matchers of a rule select the heartbeat.
+  echo "$inhibits" | jq -Rrs 'scan("source_matchers:((?:\n  - .*)+)")[0] | split("\n  - ")[1:] |
+    (map("&filter=" + @uri) | add) + " " + join(", ")' | while read -r filters source; do
+    if get "$host:9093/api/v2/alerts?filter=severity=heartbeat$filters" | grep -q '"labels"'; then echo "always: $source"; fi
+  done
   if [ "$(value cluster_members)" = 1 ] && grep -q '^[^#]*cluster\.peer[= ]' /etc/default/prometheus-alertmanager; then
     for other in controller1 controller2 controller3; do
       if [ "$other" != "$host" ] && get -f -o /dev/null "$other:9093/-/ready"; then echo "not-joined: $other"; fi

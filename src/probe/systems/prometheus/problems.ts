@@ -18,6 +18,8 @@ export const problemFacts = {
   ruleErrors: texts,
   /** Selectors of rules and matchers of inhibit rules with a label, a job or an alert that does not exist. */
   emptySelectors: texts,
+  /** Source matchers of inhibit rules that select the heartbeat. */
+  alwaysInhibits: texts,
   exporterErrors: texts,
   onLoopback: texts,
   startErrors: texts,
@@ -52,6 +54,7 @@ export const readProblems = (
     notLoaded: select('not-loaded'),
     ruleErrors: select('rule'),
     emptySelectors: [...new Set(emptySelectors)],
+    alwaysInhibits: select('always'),
     exporterErrors: select('exporter'),
     onLoopback: select('loopback'),
     startErrors: select('failed'),

@@ -14,6 +14,7 @@ export const en = {
     notLoaded: 'alerts that are in a file, but not loaded',
     ruleErrors: 'rules that Prometheus cannot evaluate',
     emptySelectors: 'selectors in rules that match nothing',
+    alwaysInhibits: 'inhibit rules with the heartbeat as their source',
     exporterErrors: 'errors of exporters',
     onLoopback: 'exporters that listen only on 127.0.0.1',
     startErrors: 'monitoring services that cannot start',

@@ -14,6 +14,7 @@ export const zhCN = {
     notLoaded: '写在文件里但没有加载的告警',
     ruleErrors: 'Prometheus 无法求值的规则',
     emptySelectors: '规则中匹配不到任何内容的选择器',
+    alwaysInhibits: '以心跳为抑制源的抑制规则',
     exporterErrors: 'exporter 的错误',
     onLoopback: '只监听 127.0.0.1 的 exporter',
     startErrors: '无法启动的监控服务',
