@@ -5,7 +5,6 @@ import { readJsonAs } from '../../json.ts'
 import { defineProbe, notUnderstood, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { prometheusLive } from './live.ts'
 import { metricsIn } from './metrics.ts'
-import { problemFacts, problemsSection, readProblems } from './problems.ts'
 import { en } from './prometheus.en.ts'
 import { zhCN } from './prometheus.zh-CN.ts'
 
@@ -31,14 +30,10 @@ export const prometheus = defineProbe({
   files: ['/etc/prometheus/*.yml', '/etc/prometheus/rules/*.yml', '/etc/default/prometheus*'],
   isOnSomeNodes: true,
   live: prometheusLive,
-  errorOutput: (['errors', 'startErrors', 'exporterErrors', 'ruleErrors'] as const).map((fact) => ({
-    fact,
-    explains: [fact]
-  })),
+  errorOutput: [{ fact: 'errors', explains: ['errors'] }],
   options: [
-    { names: ['rule_files'], explains: ['notLoaded'] },
-    { names: ['- job_name', '- source_matchers', 'target_matchers'], explains: ['emptySelectors'] },
-    { names: ['ARGS', '--cluster.peer'], explains: ['notJoined'] }
+    { names: ['- static_configs', '- targets'], block: /^alerting:/, explains: ['sendsToOne'] },
+    { names: ['ARGS'], block: /--web\./, explains: ['downTargets'] }
   ],
   sections: {
     package: packageSection('prometheus'),
@@ -54,7 +49,6 @@ export const prometheus = defineProbe({
       '9093/api/v2/status',
       '.config.original | test("webhook_configs:\\\\s+- send_resolved: true")'
     ),
-    problems: problemsSection,
     validation: {
       explains: true,
       command: `{ ${validate}; } 2>&1 | grep -A 2 FAILED | grep -vE '^(--|$)|^Checking \\S+$|SUCCESS|failed to validate' | head -c 600`
@@ -72,9 +66,9 @@ export const prometheus = defineProbe({
     targets: { downTargets: texts },
     alertmanagers: { alertmanagers: z.number().optional(), sendsToOne: z.boolean() },
     receivers: { alertmanagerAnswers: z.boolean(), neverResolves: z.boolean() },
-    problems: problemFacts,
     validation: { errors: texts }
   },
+  absentWithout: ['package'],
   absenceShownBy: 'package',
   parse: (sections) => {
     const installed = readPackage(sections.package)?.installed
@@ -90,7 +84,6 @@ export const prometheus = defineProbe({
       // A reload or the next scrape may change all of it.
       changedSecondsAgo: 0,
       facts: {
-        ...readProblems(sections.problems, rules),
         installed,
         failed: unit?.activeState === 'failed',
         unknownMetrics:
