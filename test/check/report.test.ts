@@ -69,7 +69,7 @@ describe('a report', () => {
       return reportOn(seen).labs[0]?.checks[1]?.diagnoses?.[0]?.message
     }
     expect(messageOf('controller2')).toBe('controller2 has 64 MB, not 160.')
-    expect(messageOf('controller2', 'controller3')).toBe('controller2 (and controller3) has 64 MB, not 160.')
+    expect(messageOf('controller1', 'controller2')).toBe('controller1 (and controller2) has 64 MB, not 160.')
   })
 
   it('speaks Chinese as well', () => {
@@ -77,7 +77,7 @@ describe('a report', () => {
     expect(memory).toMatchObject({
       expected: '实际生效的内存上限（MB）：160',
       observed: '实际生效的内存上限（MB）：64（controller1、controller2）',
-      diagnoses: [{ message: 'controller1、controller2、controller3 只有 64 MB，不是 160。' }]
+      diagnoses: [{ message: 'controller1、controller2 只有 64 MB，不是 160。' }]
     })
   })
 
