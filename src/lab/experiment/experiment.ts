@@ -17,9 +17,11 @@ import type { LocalizedText } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { NodeName } from '../../topology.ts'
 import { withLongerLimits } from '../inspect/slow-machine.ts'
+import { measureProcessor } from '../inspect/speed.ts'
 import type { Home } from '../store/home.ts'
 import { acquire } from '../store/lock.ts'
 import { clearPending, writePending } from '../store/pending.ts'
+import { judgeOutage, scaleOutage } from './budget.ts'
 import type { NotServed, RunningClient } from './client.ts'
 
 export interface ExperimentContext {
@@ -173,6 +175,7 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
   let client: RunningClient | undefined
   let clientEnd = new AbortController()
   let measured: Measured | undefined
+  let ofProcessor = 1
   /** Starts or stops the client before the script of a step. */
   const switchClient = async (step: ExperimentStep, [node]: readonly NodeName[]): Promise<NotServed | undefined> => {
     if (step.client === undefined || node === undefined) return undefined
@@ -189,9 +192,22 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
     clientEnd.abort()
     if ('exitCode' in result) return result
     measured = result
-    const outage = Math.ceil(result.outageMs / context.slowness / 1000)
-    kept = { ...kept, outage: String(outage), lost: String(result.lost), errors: result.errors }
+    ofProcessor = await measureProcessor(context.controllers, node, context.slowness)
+    const outage = scaleOutage(result.outageMs, ofProcessor)
+    kept = { ...kept, outage, lost: String(result.lost), errors: result.errors }
     return undefined
+  }
+  const runStep = (
+    step: ExperimentStep,
+    nodes: readonly NodeName[],
+    script: string
+  ): Promise<readonly StepResult[]> => {
+    const run = (variables: Kept): Promise<readonly StepResult[]> =>
+      runUntilHeld(context, nodes, script, variables, step.within ?? 0)
+    if (step.client !== 'stop' || measured === undefined) return run(kept)
+    return judgeOutage(measured.outageMs, { slowness: context.slowness, ofProcessor }, (outage) =>
+      run({ ...kept, outage })
+    )
   }
   const perform = async (): Promise<ExperimentEnd> => {
     for (const step of check.experiment) {
@@ -207,7 +223,7 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
       const notServed = await switchClient(step, nodes)
       const results = notServed
         ? nodes.map((node) => ({ node, stdout: '', ...notServed }))
-        : await runUntilHeld(context, nodes, script, kept, step.within ?? 0)
+        : await runStep(step, nodes, script)
       context.onResults?.(results)
       const verdict = judgeStepResults(results)
       if (verdict !== 'held') return failure(verdict, step, script, results.filter(isWrong))

@@ -20,9 +20,10 @@ timeout() {
   command timeout "$@"
 }
 curl() { with_longer_limits '-m --max-time --connect-timeout' curl "$@"; }
+nc() { with_longer_limits '-w' nc "$@"; }
 rabbitmqctl() { with_longer_limits '--timeout' rabbitmqctl "$@"; }
 ssh() { with_longer_limits '' ssh "$@"; }
-export -f with_longer_limits timeout curl rabbitmqctl ssh
+export -f with_longer_limits timeout curl nc rabbitmqctl ssh
 
 # Loops that wait until a value of SECONDS: it counts more slowly.
 # shellcheck disable=SC2034 # the trap reads it

@@ -40,6 +40,12 @@ const ask = async (controllers: Controllers, node: NodeName, milliseconds: numbe
   return answer.kind === 'output' ? parseSpeed(answer.text) : undefined
 }
 
+/** The factor for budgets now. It is never above `slowness`, the factor for time limits. */
+export const measureProcessor = async (controllers: Controllers, node: NodeName, slowness: number): Promise<number> => {
+  const speed = await ask(controllers, node, answerLimit * slowness).catch(() => undefined)
+  return Math.min(slowness, speed?.ofProcessor ?? 1)
+}
+
 /** The best guess where no controller can be measured. */
 export const guessSlowness = ({ record }: Pick<OpenLab, 'record'>): number => Math.max(record.slowness, hostSlowness())
 

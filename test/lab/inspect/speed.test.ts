@@ -31,7 +31,7 @@ describe('a script on a slow machine', () => {
   /** Runs it with programs that print their arguments. */
   const run = (script: string): string => {
     const folder = folderWith({})
-    for (const name of ['timeout', 'curl', 'ssh', 'rabbitmqctl'])
+    for (const name of ['timeout', 'curl', 'nc', 'ssh', 'rabbitmqctl'])
       writeFileSync(join(folder, name), `#!/bin/sh\necho ${name} "$@"\n`, { mode: 0o755 })
     const env = { PATH: `${folder}:${process.env['PATH']}` }
     return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], { env, encoding: 'utf8' }).trim()
@@ -39,6 +39,7 @@ describe('a script on a slow machine', () => {
 
   it.each([
     ['timeout 10 nc -z host 11211', 'timeout 30 nc -z host 11211'],
+    ['nc -N -w 2 host 8913', 'nc -N -w 6 host 8913'],
     ['timeout 2m true', 'timeout 6m true'],
     ["bash -c 'curl -sf --max-time 3 -m 5 8080'", 'curl -sf --max-time 9 -m 15 8080'],
     ['ssh -o ConnectTimeout=5 controller1', 'ssh -o ConnectTimeout=15 controller1'],
