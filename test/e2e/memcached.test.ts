@@ -21,6 +21,12 @@ describe('a learner of the lab memcached', () => {
     expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(['not-yet', 'blocked']))
   })
 
+  it('who names takeover by mistake keeps these controllers, and is told how to get its cluster', async () => {
+    const stderr = expect.stringContaining('quorate goto takeover')
+    expect(await quorate(['solve', 'takeover'])).toMatchObject({ code: 2, stderr })
+    expect(await quorate(['check', 'memcached', 'takeover'])).toMatchObject({ code: 1, stderr })
+  })
+
   it('who only installs it sees why the others are refused, with evidence and where to look', async () => {
     await on('all', 'apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -yqq memcached >/dev/null')
     const listens = (await check(1)).get('memcached.management-address')

@@ -13,6 +13,7 @@ import { type Checker, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { noteResults, owesExperiments } from '../../lab/study/results.ts'
+import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { formatScreen, layOutScreen, type Screen } from '../check-screen.ts'
@@ -151,6 +152,10 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     context.print(text === '' ? texts.unchanged : `${hasWaited ? '\n' : ''}${text}`)
   }
   if (report.outcome !== 'pass' && isHostOverloaded()) context.remark(context.messages.lab.overloaded)
+  for (const lab of labs) {
+    // The report already names a controller that does not answer.
+    if (await lacksDefects(open, lab, context.job.signal).catch(() => false)) context.remark(texts.otherCluster(lab.id))
+  }
   await record(session, report)
   return report
 }

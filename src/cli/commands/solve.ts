@@ -6,7 +6,7 @@ import { withLab } from '../../lab/machines/session.ts'
 import { openChecker } from '../../lab/study/checker.ts'
 import { findOwnTasks } from '../../lab/study/own-tasks.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
-import { solveForLearner } from '../../lab/study/solve.ts'
+import { lacksDefects, solveForLearner } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, requireTask } from '../../lab/study/study.ts'
 import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
@@ -23,6 +23,8 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const localization = new Localization({ ...context, values: study.values })
   const titleOf = (id: string): string => localization.text(requireTask(lab, id).title)
   return withLab(context.lab, 'exclusively', context.job, async (open) => {
+    // Its scripts would damage the learner's own cluster.
+    if (await lacksDefects(open, lab, context.job.signal)) throw callError('other-cluster', { lab: lab.id })
     const checker = openChecker(open, study, context.locale)
     const findOwn = async (progress?: LabProgress): Promise<readonly string[]> => {
       const [result] = (await checker.check([lab], { settle: false, signal: context.job.signal })).labs

@@ -248,6 +248,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
   },
   check: {
     passed: (lab: string) => `${lab} is passed.`,
+    otherCluster: (lab: string) => `${lab} needs a prepared cluster. Build it with: quorate goto ${lab}`,
     owesExperiments: (lab: string) => `To pass ${lab}, run its experiments: quorate check ${lab} --behaviour`,
     passedAndKept: (lab: string) => `${lab} is passed. The controllers are kept as they are now: snapshot ${lab}/done.`,
     lookingAgain:
@@ -423,6 +424,10 @@ export const cliErrors = {
   'questions-none': (p: { lab: string; task: string }) => ({
     message: `No question of ${p.lab} belongs to the task ${p.task}.`,
     fix: `All questions of the lab: quorate quiz ${p.lab}`
+  }),
+  'other-cluster': (p: { lab: string }) => ({
+    message: `${p.lab} needs a prepared cluster, which is not on the controllers now. Nothing was changed.`,
+    fix: `Build that cluster first: quorate goto ${p.lab}`
   }),
   'nothing-to-solve': (p: { lab: string }) => ({
     message: `${p.lab} has questions and nothing to set up, so there is no reference solution.`,

@@ -241,6 +241,7 @@ export const cli = {
   },
   check: {
     passed: (lab: string) => `${lab} 已通过。`,
+    otherCluster: (lab: string) => `${lab} 需要一个预先搭好的集群。搭建命令：quorate goto ${lab}`,
     owesExperiments: (lab: string) => `要通过 ${lab}，还需运行它的演练：quorate check ${lab} --behaviour`,
     passedAndKept: (lab: string) => `${lab} 已通过。控制节点现在的状态已保存为快照 ${lab}/done。`,
     lookingAgain: '以上是目前的结果。刚才有变化，有的服务可能还在启动，所以会继续检查，直到稳定下来。',
@@ -412,6 +413,10 @@ export const cliErrors = {
   'questions-none': (p: { lab: string; task: string }) => ({
     message: `${p.lab} 没有属于任务 ${p.task} 的题目。`,
     fix: `查看本实验的全部题目：quorate quiz ${p.lab}`
+  }),
+  'other-cluster': (p: { lab: string }) => ({
+    message: `${p.lab} 需要一个预先搭好的集群，但控制节点上现在没有这个集群。没有做任何改动。`,
+    fix: `请先搭建这个集群：quorate goto ${p.lab}`
   }),
   'nothing-to-solve': (p: { lab: string }) => ({
     message: `${p.lab} 只有问答，没有要动手配置的内容，因此没有参考解答。`,

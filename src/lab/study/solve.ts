@@ -61,16 +61,22 @@ export const runText = async (
   }
 }
 
-/** Makes the drawn defects of a lab, unless these controllers have had them. The mark comes and goes with snapshots. */
+/** A file on the controllers, so that it comes and goes with snapshots. */
+const markOfDefects = ({ id }: CourseLab): string => `/var/lib/quorate/defects-${id}`
+
+/** Whether a lab has defects that these controllers have never had. */
+export const lacksDefects = async ({ controllers }: OpenLab, lab: CourseLab, signal: AbortSignal): Promise<boolean> =>
+  lab.defects !== undefined &&
+  (await controllers.exec(nodeNames[0], ['test', '-e', markOfDefects(lab)], { signal })).exitCode !== 0
+
+/** Makes the drawn defects of a lab, unless these controllers have had them. */
 export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values, { signal }: Job): Promise<void> => {
-  if (lab.defects === undefined) return
-  const mark = `/var/lib/quorate/defects-${lab.id}`
-  if ((await open.controllers.exec(nodeNames[0], ['test', '-e', mark], { signal })).exitCode === 0) return
+  if (!(await lacksDefects(open, lab, signal))) return
   for (const { name, on } of drawDefects(lab, values)) {
     // An error message must not name the defect.
     await runText(open, lab.id, await readFile(mistakeScript(lab, name), 'utf8'), on, values, signal)
   }
-  await runText(open, lab.id, `install -D -m 644 /dev/null ${mark}`, nodeNames, values, signal)
+  await runText(open, lab.id, `install -D -m 644 /dev/null ${markOfDefects(lab)}`, nodeNames, values, signal)
 }
 
 /** The scripts of one task, or of all. @throws call error `task-unknown`, which names the nearest */
