@@ -245,9 +245,18 @@ checks:
     needs: [heartbeat]
     expect:
       prometheus.errors: []
+      prometheus.startErrors: []
+      prometheus.notReloaded: []
+      prometheus.notLoaded: []
       prometheus.downTargets: []
+      prometheus.exporterErrors: []
       prometheus.unknownMetrics: []
+      prometheus.emptySelectors: []
+      prometheus.alwaysInhibits: []
+      prometheus.ruleErrors: []
+      prometheus.notJoined: []
       prometheus.sendsToOne: false
+      prometheus.disabled: []
       prometheus.neverResolves: false
     within: 30s
     points: 0
@@ -273,7 +282,10 @@ checks:
         run: |
           pages=$(curl -sSf -m 5 http://{{labHost}}:{{pagerPort}}/pages) || exit 3
           open=$(jq -r '[.pages[] | select(.resolvedAt | not).what] | join("; ")' <<< "$pages")
-          [ -z "$open" ] || { echo "open: $open"; exit 1; }
+          [ -n "$open" ] || exit 0
+          rules=$(curl -sf -m 2 "$(hostname):9090/api/v1/rules?type=alert" | jq -j --arg open "$open" '
+            .data.groups[].rules[] | select(.name | inside($open)) | "\(.name) is \(.state), with `\(.query)`. "')
+          echo "${rules}Open: $open"; exit 1
         within: 60s
       - &mark
         says:
@@ -294,7 +306,20 @@ checks:
             sleep 3
             pages=$(curl -sSf -m 5 http://{{labHost}}:{{pagerPort}}/pages) || exit 3
             new=$(jq -r --argjson since "$since" '[.pages[] | select(.openedAt > $since).what] | join("; ")' <<< "$pages")
-            [ -z "$new" ] || { echo "paged: $new"; exit 1; }
+            [ -n "$new" ] || continue
+            # Only for the explanation: the rule that has fired, or what should have inhibited it.
+            if [ "$(crm_standby --node controller3 --query --quiet)" = on ]; then
+              standby=$(curl -sf -m 2 "$(hostname):9090/api/v1/rules?type=alert" | jq -j '.data.groups[].rules[] |
+                select(.query | test("standby")) | " \(.name) is \(.state)\([.alerts[].labels | " for the node \(.node)"] | unique | add // "")."')
+              reason=$standby$(for name in controller1 controller2; do
+                curl -sf -m 2 $name:9093/api/v2/status | jq -j --arg name $name '" Inhibit rules on \($name): " +
+                  ((.config.original | capture("inhibit_rules:(?<all>(\n[ -].*)*)").all | gsub("\\s+(- )?"; " ")) // "none") + "."'
+              done)
+            else
+              reason=$(curl -sf -m 2 "$(hostname):9090/api/v1/rules?type=alert" | jq -j --arg new "$new" '
+                .data.groups[].rules[] | select(.name | inside($new)) | " Its rule is `\(.query)`, for \(.duration) s."')
+            fi
+            echo "paged: $new.$reason"; exit 1
           done
       - *quiet
 
@@ -350,11 +375,22 @@ checks:
           open=$(jq -r --arg words "$words" '[.pages[] | select(.resolvedAt | not).what | select(test($words; "i"))] | join("; ")' <<< "$pages")
           [ -z "$open" ] || exit 0
           others=$(jq -r '[.pages[] | select(.resolvedAt | not).what] | join("; ")' <<< "$pages")
-          # Only for the explanation: what Prometheus, where there is one, makes of the fault.
-          alerts=$(curl -sf -m 2 "$(hostname):9090/api/v1/alerts" | jq -r '
-            [.data.alerts[] | select(.labels.severity != "heartbeat") | .labels.alertname + " is " + .state] | unique |
-            if . == [] then "no rule sees the fault" else join(", ") | gsub("pending"; "pending, and waits for its `for`") end')
-          echo "no page names $words. Open pages: ${others:-none}.${alerts:+ In Prometheus, $alerts.}"; exit 1
+          # Only for the explanation: what Prometheus and Alertmanager, where they run, make of the fault.
+          muted=$(curl -sf -m 2 "$(hostname):9093/api/v2/alerts" | jq -r --arg words "$words" '
+            [.[] | select([.labels.alertname, .annotations[]] | join(" ") | test($words; "i")) | .labels.alertname + " fires, but " +
+              if .status.silencedBy != [] then "a silence in Alertmanager mutes it"
+              elif .status.inhibitedBy != [] then "an inhibit rule in Alertmanager mutes it"
+              else "Alertmanager has not sent it; its route leads to the receiver \(.receivers[0].name)" end] | unique | join("; ")')
+          [[ $muted != *receiver* ]] || muted+=", with $(grep -ohE 'group_(wait|interval): *\w+' /etc/prometheus/alertmanager.yml | xargs)"
+          rules=$(curl -sf -m 2 "$(hostname):9090/api/v1/rules?type=alert" | jq -r --arg words "$words" '
+            [.data.groups[].rules[] | select([.name, .annotations[]] | join(" ") | test($words; "i")) | .name +
+              if .state == "pending" then " sees the fault, but waits \(.duration) s because of its `for`"
+              elif .state == "firing" then " fires"
+              else " does not fire, because `\(.query)` returns no line" end] |
+            if . == [] then "no rule has such a word in its name or summary" else join("; ") end')
+          echo "Open pages: ${others:-none}"
+          reason=${muted:-$rules}
+          echo "no page names $words${reason:+: $reason}"; exit 1
         within: 60s
       - says:
           en: Both controllers rejoin the cluster
@@ -992,6 +1028,16 @@ mistakes:
   - { name: broken-rule, on: [controller1], fails: [can-fire], diagnosis: prometheus.invalid-file, dependsOnRelease: true }
   - { name: exporter-stopped, on: [controller3], fails: [can-fire], diagnosis: prometheus.target-down }
   - { name: never-resolved, on: [controller1, controller2], fails: [can-fire], diagnosis: prometheus.never-resolves }
+  - { name: not-reloaded, on: [controller2], fails: [can-fire], diagnosis: prometheus.not-reloaded }
+  - { name: other-extension, on: [controller1, controller2], fails: [can-fire], diagnosis: prometheus.not-loaded }
+  - { name: other-job, on: [controller1, controller2], fails: [can-fire], diagnosis: prometheus.empty-selector }
+  - { name: private-textfile, on: [controller3], fails: [can-fire], shows: permission denied }
+  - { name: exporter-on-loopback, on: [controller3], fails: [can-fire], diagnosis: prometheus.exporter-on-loopback }
+  - { name: one-alertmanager, on: [controller2], fails: [can-fire], diagnosis: prometheus.one-alertmanager }
+  - { name: url-prefix, on: [controller2], fails: [can-fire], diagnosis: prometheus.url-prefix }
+  - { name: data-source-name, on: [controller3], fails: [can-fire], diagnosis: prometheus.data-source-name, release: 13 }
+  - { name: heartbeat-inhibits, on: [controller1, controller2], fails: [can-fire], diagnosis: prometheus.always-inhibits }
+  - { name: wrong-port, on: [controller1, controller2], fails: [heartbeat], diagnosis: prometheus.cannot-send }
   - { name: half-an-hour, on: [controller1, controller2], fails: [quorum] }
   - { name: process-only, on: [controller1, controller2], fails: [non-primary] }
   - { name: known-queues, on: [controller1, controller2], fails: [unread] }

@@ -80,12 +80,13 @@ class Lines {
 }
 
 /** Lessons install some programs on two controllers only, such as Prometheus. */
-const onSomeNodes = probeIds.filter((id) => probeOf(id).isOnSomeNodes)
+const onSomeNodes = probeIds.filter((id) => probeOf(id).onSomeNodes)
+const namesOnSomeNodes = onSomeNodes.flatMap((id) => [id, ...(probeOf(id).onSomeNodes?.dependencies ?? [])])
 
 /** The lines that all controllers should have, without the files, packages, units and ports of those programs. */
 const listShared = (description: Description, place: string): readonly string[] => {
   const lines = isFileOf(onSomeNodes, place) ? [] : (description[place] ?? [])
-  return isPlace(place) ? lines.filter((line) => !onSomeNodes.some((id) => line.includes(id))) : lines
+  return isPlace(place) ? lines.filter((line) => !namesOnSomeNodes.some((name) => line.includes(name))) : lines
 }
 
 /**

@@ -14,6 +14,8 @@ const addedIn04: Missing = Object.fromEntries(
   ].map((name) => [name, []])
 )
 
+const addedIn05: Missing = { 'prometheus.problems': [] }
+
 /**
  * The sections that checks need today and that an earlier version of Quorate did not record, each with those that it
  * recorded in their place. A parser has to do without them: a learner cannot hand in again what is gone.
@@ -23,8 +25,9 @@ const notRecorded: ReadonlyMap<string, Missing> = new Map([
     '0.1.0',
     { 'corosync.validation': [], 'haproxy.clients': [], 'host.services': ['units'], 'pacemaker.addresses': [] }
   ],
-  ['0.2.0', addedIn04],
-  ['0.3.0', addedIn04]
+  ['0.2.0', { ...addedIn04, ...addedIn05 }],
+  ['0.3.0', { ...addedIn04, ...addedIn05 }],
+  ['0.4.0', addedIn05]
 ])
 
 /** The sections that a submission of some version has for those that are needed today. */

@@ -18,7 +18,7 @@ export interface AnyProbe {
   readonly id: string
   readonly words: Readonly<Record<Locale, ProbeWords>>
   readonly files?: readonly string[]
-  readonly isOnSomeNodes?: true
+  readonly onSomeNodes?: { readonly dependencies: readonly string[] }
   readonly health?: HealthSign
   readonly errorOutput?: readonly ErrorOutput[]
   readonly options?: readonly OptionGroup[]

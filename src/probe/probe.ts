@@ -161,8 +161,8 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
    * or certificates.
    */
   readonly files?: readonly string[]
-  /** The system runs on only some controllers, so its files differ between them. */
-  readonly isOnSomeNodes?: true
+  /** The system runs on only some controllers, so its files and the packages that come with it differ between them. */
+  readonly onSomeNodes?: { readonly dependencies: readonly string[] }
   readonly health?: HealthSign<Extract<keyof Shape<G>, string>>
   readonly errorOutput?: readonly ErrorOutput<Extract<keyof Shape<G>, string>>[]
   readonly options?: readonly OptionGroup<Extract<keyof Shape<G>, string>>[]

@@ -5,6 +5,7 @@ import { readJsonAs } from '../../json.ts'
 import { defineProbe, notUnderstood, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { prometheusLive } from './live.ts'
 import { metricsIn } from './metrics.ts'
+import { problemFacts, problemsSection, readProblems } from './problems.ts'
 import { en } from './prometheus.en.ts'
 import { zhCN } from './prometheus.zh-CN.ts'
 
@@ -28,12 +29,16 @@ export const prometheus = defineProbe({
   id: 'prometheus',
   words: { en, 'zh-CN': zhCN },
   files: ['/etc/prometheus/*.yml', '/etc/prometheus/rules/*.yml', '/etc/default/prometheus*'],
-  isOnSomeNodes: true,
+  onSomeNodes: { dependencies: ['promtool', 'fonts-glyphicons-halflings', 'javascript-common'] },
   live: prometheusLive,
-  errorOutput: [{ fact: 'errors', explains: ['errors'] }],
+  errorOutput: (['errors', 'startErrors', 'exporterErrors', 'ruleErrors'] as const).map((fact) => ({
+    fact,
+    explains: [fact]
+  })),
   options: [
-    { names: ['- static_configs', '- targets'], block: /^alerting:/, explains: ['sendsToOne'] },
-    { names: ['ARGS'], block: /--web\./, explains: ['downTargets'] }
+    { names: ['rule_files'], explains: ['notLoaded'] },
+    { names: ['- job_name', '- source_matchers', 'target_matchers'], explains: ['emptySelectors'] },
+    { names: ['ARGS', '--cluster.peer'], explains: ['notJoined'] }
   ],
   sections: {
     package: packageSection('prometheus'),
@@ -49,6 +54,7 @@ export const prometheus = defineProbe({
       '9093/api/v2/status',
       '.config.original | test("webhook_configs:\\\\s+- send_resolved: true")'
     ),
+    problems: problemsSection,
     validation: {
       explains: true,
       command: `{ ${validate}; } 2>&1 | grep -A 2 FAILED | grep -vE '^(--|$)|^Checking \\S+$|SUCCESS|failed to validate' | head -c 600`
@@ -66,9 +72,9 @@ export const prometheus = defineProbe({
     targets: { downTargets: texts },
     alertmanagers: { alertmanagers: z.number().optional(), sendsToOne: z.boolean() },
     receivers: { alertmanagerAnswers: z.boolean(), neverResolves: z.boolean() },
+    problems: problemFacts,
     validation: { errors: texts }
   },
-  absentWithout: ['package'],
   absenceShownBy: 'package',
   parse: (sections) => {
     const installed = readPackage(sections.package)?.installed
@@ -84,6 +90,7 @@ export const prometheus = defineProbe({
       // A reload or the next scrape may change all of it.
       changedSecondsAgo: 0,
       facts: {
+        ...readProblems(sections.problems, rules),
         installed,
         failed: unit?.activeState === 'failed',
         unknownMetrics:
