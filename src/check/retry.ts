@@ -134,7 +134,7 @@ const needsExplanation = ({ outcome, nodes }: Judgement): boolean =>
   outcome === 'fail' ||
   nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'not-understood'))
 
-const hasTimeOut = (all: ClusterFacts): boolean =>
+export const hasTimeOut = (all: ClusterFacts): boolean =>
   Object.values(all)
     .flatMap((ofNode) => Object.values(ofNode))
     .some(({ facts, isLate }) => isLate || (facts.kind === 'unknown' && facts.reason === 'time-out'))

@@ -159,7 +159,10 @@ describe('the description of a controller', () => {
 })
 
 it('takes it for no difference that the third controller has no Prometheus', () => {
-  const monitor = { '/etc/prometheus/alertmanager.yml': ['route:'], packages: ['prometheus 2.53', 'promtool 2.53', 'rsync 3.4'] }
+  const monitor = {
+    '/etc/prometheus/alertmanager.yml': ['route:'],
+    packages: ['prometheus 2.53', 'promtool 2.53', 'rsync 3.4']
+  }
   const all = { controller1: monitor, controller2: monitor, controller3: { packages: [] } }
   expect(fromOthers('controller3', all, () => true, topology)).toMatchObject([
     { place: 'packages', there: ['rsync 3.4'] }

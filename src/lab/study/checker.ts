@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import type { Clock, SettleOptions } from '../../check/retry.ts'
+import { type Clock, hasTimeOut, type SettleOptions } from '../../check/retry.ts'
 import { type ExperimentOptions, runChecks } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
@@ -42,6 +42,9 @@ export const clock: Clock = {
   sleep: pause
 }
 
+/** The probes of several labs run at once and slow each other down. After a time-out, they get up to this many times as long. */
+const maxExtension = 4
+
 /** Opens a checker on a lab. Its reports are in the given language. */
 export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
   const reader = new FactsReader(lab.controllers, slownessOf(lab))
@@ -58,6 +61,7 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
           if (hasProbed) report?.({ step: 'check-again' })
           hasProbed = true
           const probeRun = await reader.probe(wanted)
+          if (hasTimeOut(probeRun.facts)) reader.slowness = slowness * Math.min(labs.length, maxExtension)
           onProbeRun?.(probeRun.recorded)
           return probeRun
         },

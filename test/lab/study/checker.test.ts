@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import type { Channel, Controllers } from '../../../src/engine/engine.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { openChecker } from '../../../src/lab/study/checker.ts'
+import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
+import { folderWith } from '../../dev/folder.ts'
+
+it.each([
+  [['recovery'], 1],
+  [['keystone', 'recovery'], 2],
+  [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 4]
+])('after a time-out, the probes of %j get %d times as long', async (ids, factor) => {
+  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const [study, record] = [await openStudy(home, 'labs'), newRecord('lxd', '10.77')]
+  const limits: number[] = []
+  const ask: Channel['ask'] = async (_script, { milliseconds }) => {
+    limits.push(milliseconds)
+    return { kind: 'silent', reason: 'time-out' }
+  }
+  const controllers = {
+    identity: identityOf(record),
+    stateOf: async () => 'running',
+    openChannel: async () => ({ ask, close: () => undefined })
+  } as unknown as Controllers
+  const labs = ids.map((id) => requireCourseLab(study.course, id))
+  const checker = openChecker({ home, record, controllers }, study, 'en')
+  await checker.check(labs, { settle: true, signal: new AbortController().signal })
+  expect(limits.map((limit) => limit / Math.min(...limits))).toEqual([1, 1, 1, factor, factor, factor])
+})
