@@ -13,7 +13,6 @@ import { type Checker, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { noteResults, owesExperiments } from '../../lab/study/results.ts'
-import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { formatScreen, layOutScreen, type Screen } from '../check-screen.ts'
@@ -153,8 +152,8 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
   }
   if (report.outcome !== 'pass' && isHostOverloaded()) context.remark(context.messages.lab.overloaded)
   for (const lab of labs) {
-    // The report already names a controller that does not answer.
-    if (await lacksDefects(open, lab, context.job.signal).catch(() => false)) context.remark(texts.otherCluster(lab.id))
+    const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
+    if (lab.defects !== undefined && isNotBegun) context.remark(texts.otherCluster(lab.id))
   }
   await record(session, report)
   return report
