@@ -1,7 +1,9 @@
+import { rm } from 'node:fs/promises'
 import type { TestProject } from 'vitest/node'
+import { homeOf } from '../../src/lab/store/home.ts'
 import { findEngineNeeds } from './engine-needs.ts'
 import { type EngineVerdict, engineVerdict } from './engine-verdict.ts'
-import { quorate } from './program.ts'
+import { environment, quorate } from './program.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -28,12 +30,17 @@ const leftOut: Readonly<Record<string, string>> = {
   e2e: 'The end-to-end tests on real controllers'
 }
 
+/** Image and template stay for the next run. The journal of the end-to-end tests must not, because they use up hints. */
+const cleanUp = async (project: TestProject): Promise<void> => {
+  await quorate(['destroy', '--yes'])
+  if (project.name === 'e2e') await rm(homeOf(environment).journal, { force: true })
+}
+
 /** Decides once for all tests of a project whether they run; says loudly, and last, when they did not. */
 export default async (project: TestProject): Promise<() => unknown> => {
   const verdict = await decide()
   project.provide('engineVerdict', verdict)
-  // Image and template stay for the next run.
-  if (!('reason' in verdict)) return () => quorate(['destroy', '--yes'])
+  if (!('reason' in verdict)) return () => cleanUp(project)
   const rule = '!'.repeat(80)
   const became = { skip: 'SKIPPED', fail: 'FAILED' }[verdict.kind]
   return () =>
