@@ -31,12 +31,19 @@ export const setEngine = (engine: string | undefined): void => {
 export const withEngine = (text: string, engine: string | undefined): string =>
   engine === undefined ? text : text.replace(/(?<=quorate )doctor(?= --fix)/g, `doctor --engine ${engine}`)
 
+/** Leaves out the sentence that advises the virtual machine, for a Quorate that runs in it already. */
+const withoutVmAdvice = (text: string): string =>
+  text.includes('QUORATE_VM=lima') && process.env['QUORATE_LAUNCHER']
+    ? text.replace(/[^.。]*QUORATE_VM=lima[^.。]*[.。]?/, '')
+    : text
+
 /** A catalogue in which all commands can be typed here as they stand. */
 export const typeable = (messages: Messages, invocation: () => string = () => ownInvocation()): Messages => {
   const commands = Object.keys(messages.cli.commands)
   const proxies = new WeakMap<object, unknown>()
   const adapt = (value: unknown): unknown => {
-    if (typeof value === 'string') return withInvocation(withEngine(value, ownEngine), commands, invocation)
+    if (typeof value === 'string')
+      return withInvocation(withEngine(withoutVmAdvice(value), ownEngine), commands, invocation)
     // Not by a proxy: iterators of arrays do not work on one.
     if (Array.isArray(value)) return value.map(adapt)
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null) return value

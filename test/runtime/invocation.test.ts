@@ -1,7 +1,7 @@
 import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { commands } from '../../src/cli/commands.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { typeable, withEngine, withInvocation } from '../../src/i18n/invocation.ts'
@@ -57,6 +57,15 @@ describe('a text that names a command', () => {
     )
     expect(withEngine('quorate doctor --engine vagrant --fix', 'incus')).toBe('quorate doctor --engine vagrant --fix')
     expect(withEngine('Run: quorate doctor --fix', undefined)).toBe('Run: quorate doctor --fix')
+  })
+
+  it.each([en, zhCN])('advises the virtual machine only outside of it', (catalogue) => {
+    const advice = () => typeable(catalogue, () => 'npm start --').errors['no-package-manager']({ packages: 'lxd' }).fix
+    const outside = advice()
+    expect(outside).toMatch(/QUORATE_VM=lima npm start -- up$/)
+    onTestFinished(() => void vi.unstubAllEnvs())
+    vi.stubEnv('QUORATE_LAUNCHER', 'npm start --')
+    expect(advice()).toBe(/^[^.。]+[.。]/.exec(outside)?.[0])
   })
 
   it('names one that exists, in every language', () => {

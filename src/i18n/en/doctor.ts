@@ -2,6 +2,7 @@ import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
+import { orInVm } from './vm.ts'
 
 export const doctor = {
   findings: { ...lxd.findings, ...vagrant.findings, ...hostFindings }
@@ -63,7 +64,9 @@ export const doctorErrors = {
   }),
   'no-package-manager': (p: { packages: string }) => ({
     message: `This machine has no apt-get, so that Quorate cannot install the missing packages: ${p.packages}.`,
-    fix: 'Install the programs of these Debian packages in the way of your distribution, then repeat the command.'
+    fix: orInVm(
+      'Install the programs of these Debian packages in the way of your distribution, then repeat the command.'
+    )
   }),
   'packages-not-installed': (p: { packages: string; detail: string }) => ({
     message: `apt-get could not install ${p.packages}: ${p.detail}`,

@@ -2,6 +2,10 @@ type Kind = 'lima' | 'wsl'
 
 const names = { lima: 'Lima', wsl: 'WSL' } as const
 
+/** Adds the virtual machine to the advice of an error or finding, as the way out where containers cannot work. */
+export const orInVm = (fix: string): string =>
+  `${fix.replace(/\.$/, '')}. Or let Quorate run in one virtual machine with Debian 13: QUORATE_VM=lima quorate up`
+
 export const vm = {
   plan: (kind: Kind) => `The controllers need Linux, so Quorate runs in one virtual machine on this computer. It will:
   1 Make a machine named quorate. It has Debian 13, which ${names[kind]} downloads.

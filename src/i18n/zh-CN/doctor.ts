@@ -2,6 +2,7 @@ import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
+import { orInVm } from './vm.ts'
 
 export const doctor = {
   findings: { ...lxd.findings, ...vagrant.findings, ...hostFindings }
@@ -63,7 +64,7 @@ export const doctorErrors = {
   }),
   'no-package-manager': (p: { packages: string }) => ({
     message: `本机没有 apt-get，Quorate 不知道如何在这里安装缺少的软件：${p.packages}。`,
-    fix: '请用你的发行版自己的方式安装这些 Debian 软件包所提供的程序，然后重新运行同一条命令。'
+    fix: orInVm('请用你的发行版自己的方式安装这些 Debian 软件包所提供的程序，然后重新运行同一条命令。')
   }),
   'packages-not-installed': (p: { packages: string; detail: string }) => ({
     message: `apt-get 无法安装 ${p.packages}：${p.detail}`,

@@ -2,6 +2,9 @@ type Kind = 'lima' | 'wsl'
 
 const names = { lima: 'Lima', wsl: 'WSL' } as const
 
+export const orInVm = (fix: string): string =>
+  `${fix.replace(/。$/, '')}。也可以让 Quorate 在一台 Debian 13 虚拟机中运行：QUORATE_VM=lima quorate up`
+
 export const vm = {
   plan: (kind: Kind) => `控制节点需要 Linux，所以 Quorate 在本机的一台虚拟机中运行。它将：
   1 用 ${names[kind]} 创建名为 quorate 的虚拟机：系统是 Debian 13，由 ${names[kind]} 下载。

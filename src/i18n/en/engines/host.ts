@@ -42,7 +42,7 @@ export const hostFindings = {
     ({ detail }) => ({
       message:
         'The controllers do not reach the virtual BMC on this machine. The time source and the pager are then blocked, too.',
-      fix: `Let the network ${detail} reach the TCP ports 8443, 8911 and 8912 and the UDP port 1123. With ufw: sudo ufw allow from ${detail}. On Windows, as administrator: netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+      fix: `Let the network ${detail} reach the TCP ports 8443, 8911 and 8912 and the UDP port 1123. With ufw: sudo ufw allow from ${detail}. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}, then sudo firewall-cmd --reload. On Windows, as administrator: netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
     })
   )
 } as const

@@ -41,7 +41,7 @@ export const hostFindings = {
     () => ({ message: '控制节点可以连到实验主机的服务。' }),
     ({ detail }) => ({
       message: '控制节点连不上本机的虚拟 BMC。这种情况下，时间源和寻呼器也连不上。',
-      fix: `请允许网段 ${detail} 访问 TCP 端口 8443、8911、8912 和 UDP 端口 1123。使用 ufw 时：sudo ufw allow from ${detail}。在 Windows 上，以管理员身份运行：netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+      fix: `请允许网段 ${detail} 访问 TCP 端口 8443、8911、8912 和 UDP 端口 1123。使用 ufw 时：sudo ufw allow from ${detail}。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}，然后 sudo firewall-cmd --reload。在 Windows 上，以管理员身份运行：netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
     })
   )
 } as const
