@@ -35,7 +35,7 @@ Vagrant.configure("2") do |config|
         libvirt__network_name: lab["networks"]["cluster"], libvirt__forward_mode: "veryisolated",
         libvirt__dhcp_enabled: false
 
-      # A machine of a public box becomes a controller first, with packages that the first one fetched for all.
+      # A machine of a box from elsewhere becomes a controller first, with packages that the first one fetched for all.
       if lab["archive"]
         if File.exist?(lab["archive"])
           node.vm.provision "file", source: lab["archive"], destination: "/tmp/quorate-packages.tar"

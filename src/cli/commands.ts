@@ -1,4 +1,4 @@
-import { boxProviders } from '../engine/vagrant/public-box.ts'
+import { boxProviders } from '../engine/vagrant/providers.ts'
 import { releaseNames } from '../release.ts'
 import { machineSizeNames } from '../topology.ts'
 import { classCommand } from './commands/class/definitions.ts'

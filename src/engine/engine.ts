@@ -164,6 +164,8 @@ export interface Engine {
   prepare(release: Release, job: Job): Promise<void>
   /** Makes new controllers from a box in a file or at a URL. Only engines of virtual machines have it. */
   takeBox?(source: string, release: Release, job: Job): Promise<void>
+  /** @throws environment error `box-needed` where there is no box and `prepare` cannot build one */
+  requireBox?(release: Release): Promise<void>
   controllers(identity: LabIdentity): Promise<Controllers>
   /** Everything of Quorate's on this engine, of all labs, that `removeAll` would remove. */
   belongings(): Promise<readonly Belonging[]>

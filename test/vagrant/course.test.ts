@@ -11,6 +11,9 @@ import { environment, json, quorate, testHome, withControllers } from '../dev/pr
 
 const prefix = '10.97'
 
+/** The file or URL of a box to try. Without it, `up` builds one. */
+const givenBox = process.env['QUORATE_TEST_BOX']
+
 /** Runs the program with the Vagrant engine; what it said is shown where it fails. */
 const must = async (...args: readonly string[]): Promise<void> => {
   const began = performance.now()
@@ -42,10 +45,7 @@ describe('the course on virtual machines', () => {
     // It brings virsh, which is asked next.
     await must('doctor', '--fix')
     expect(left(), 'machines of another lab').toEqual([])
-    const box = join(testHome, 'handed-out.box')
-    await must('box', 'build', '--out', box)
-    await must('up', '--prefix', prefix, '--box', box)
-    rmSync(box)
+    await must('up', '--prefix', prefix, ...(givenBox ? ['--box', givenBox] : []))
   })
 
   afterAll(async () => {

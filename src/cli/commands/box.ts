@@ -1,6 +1,6 @@
 import { thisHost } from '../../engine/host.ts'
 import { VagrantEngine } from '../../engine/vagrant/engine.ts'
-import type { BoxProvider } from '../../engine/vagrant/public-box.ts'
+import type { BoxProvider } from '../../engine/vagrant/providers.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { runProgram } from '../../process/run.ts'
 import { type Release, releaseOf } from '../../release.ts'

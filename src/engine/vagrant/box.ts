@@ -7,7 +7,7 @@ import { rootFolder } from '../../root.ts'
 import { type BuildContext, bootstrap, buildOnce, pathsIn, runOrExplain } from '../image/build.ts'
 import { type CommandLine, contained } from '../image/contained.ts'
 import { type Additions, bootstrapArguments, recipeHash } from '../image/recipe.ts'
-import type { BoxProvider } from './public-box.ts'
+import type { BoxProvider } from './providers.ts'
 
 /** The name in Vagrant of a box that was built here. */
 export const boxName = (hash: string): string => `quorate/controller-${hash}`

@@ -14,23 +14,26 @@ import { boxHash, boxName, boxPrograms, builtBox, givenBoxName, isBoxName } from
 import { libvirtUri, removeBoxCopies } from './libvirt.ts'
 import { type Box, boxesIn, selectValues } from './machine-readable.ts'
 import { fetchedPart } from './progress.ts'
-import type { BoxProvider } from './public-box.ts'
-import { providers, publicBox } from './public-box.ts'
+import { type BoxProvider, boxProviders, providers } from './providers.ts'
 import { Vagrant } from './vagrant.ts'
 
 /** The provider and the box for the machines of a lab. */
 export interface BoxChoice {
   readonly provider: string
-  /** The name of the box in Vagrant. */
-  readonly box: string
+  /** The name of the box in Vagrant. Undefined where none was given and this machine cannot build one. */
+  readonly box: string | undefined
   /** Whether Vagrant has it already. */
   readonly isThere: boolean
   /**
-   * Only for a public box, which has no package archive: the file on this host that keeps the archive which its first machine
-   * downloads. Each version of a box has its own, because each lacks other packages.
+   * Only for the box of `--box`, which may have no package archive: the file on this host that keeps the archive which its first
+   * machine downloads.
    */
   readonly archive?: string
 }
+
+/** Whether this machine can build a box. mmdebstrap needs apt, and the boot loader exists only for Intel and AMD. */
+export const canBuildBox = async ({ platform, architecture, findProgram }: Host): Promise<boolean> =>
+  platform === 'linux' && architecture === 'x64' && (await findProgram('apt-get')) !== undefined
 
 /** A Vagrantfile from which `vagrant status` names the provider that Vagrant would choose. */
 const anyMachine = `Vagrant.configure("2") { |config| %w[${providers.join(' ')}].each { |name| config.vm.provider name } }\n`
@@ -62,11 +65,12 @@ export class Boxes {
     return boxesIn(await (await this.#vagrant()).call(['box', 'list']))
   }
 
-  /** The context for building a box, or undefined where this machine cannot build one. */
-  #buildContext(release: Release): BuildContext | undefined {
+  /** @throws environment error `box-unsupported` where this machine cannot build a box */
+  async #buildContext(release: Release): Promise<BuildContext> {
     const { runProgram, user, architecture, platform } = this.#host
     const known = architectureOf(architecture)
-    if (known?.debian !== 'amd64' || platform !== 'linux') return undefined
+    if (known === undefined || !(await canBuildBox(this.#host)))
+      throw environmentError('box-unsupported', { platform: `${platform} ${architecture}` })
     return {
       runProgram,
       recipeFolder,
@@ -80,23 +84,29 @@ export class Boxes {
     return join(this.#cache, 'archives')
   }
 
-  /** Chooses the box: that of `--box`, else one that was built here, else a public one. @param asked the provider; without it, Vagrant chooses */
+  /** Chooses the box: that of `--box`, else the one that is built here. @param asked the provider; without it, Vagrant chooses */
   async choose(release: Release, asked?: string): Promise<BoxChoice> {
     const provider = asked ?? (await this.#defaultProvider())
     const architecture = architectureOf(this.#host.architecture)
-    const usual = publicBox(provider, architecture, release)
-    if (usual === undefined || architecture === undefined)
+    if (!providers.includes(provider) || architecture === undefined)
       throw environmentError('vagrant-provider', { provider, known: providers.join(', ') })
-    const boxes = (await this.#known()).filter((one) => one.provider === provider)
-    const context = this.#buildContext(release)
-    const own = context === undefined ? undefined : boxName(await boxHash(context))
-    const has = (wanted: string | undefined): boolean => boxes.some(({ name }) => name === wanted)
-    const box = has(givenBoxName(release)) ? givenBoxName(release) : usual
-    if (box === usual && own !== undefined && has(own)) return { provider, box: own, isThere: true }
-    const there = boxes.findLast(({ name }) => name === box)
-    const hash = await recipeHash(recipeFolder, { architecture, release })
-    const words = [box.replaceAll('/', '-'), there?.version ?? '0', hash]
-    return { provider, box, isThere: there !== undefined, archive: join(this.#archives, `${words.join('-')}.tar`) }
+    const names = (await this.#known()).filter((one) => one.provider === provider).map(({ name }) => name)
+    const given = givenBoxName(release)
+    if (names.includes(given)) {
+      const hash = await recipeHash(recipeFolder, { architecture, release })
+      return { provider, box: given, isThere: true, archive: join(this.#archives, `given-${release}-${hash}.tar`) }
+    }
+    const buildable = boxProviders.find((one) => one === provider)
+    if (buildable === undefined || !(await canBuildBox(this.#host))) return { provider, box: undefined, isThere: false }
+    const box = boxName(await boxHash(await this.#buildContext(release), buildable))
+    return { provider, box, isThere: names.includes(box) }
+  }
+
+  /** As `choose`. @throws environment error `box-needed` where there is no box to choose */
+  async require(release: Release, asked?: string): Promise<BoxChoice & { readonly box: string }> {
+    const { box, ...choice } = await this.choose(release, asked)
+    if (box === undefined) throw environmentError('box-needed', { provider: choice.provider, release })
+    return { ...choice, box }
   }
 
   async #defaultProvider(): Promise<string> {
@@ -116,10 +126,11 @@ export class Boxes {
     })
   }
 
-  /** Downloads the box for new labs, unless Vagrant has it. */
+  /** Builds the box for new labs, unless Vagrant has one. */
   async prepare(release: Release, job: Job): Promise<void> {
-    const { box, provider, isThere } = await this.choose(release)
-    if (!isThere) await this.#add(['--provider', provider, box], job)
+    const { provider, isThere } = await this.require(release)
+    const buildable = boxProviders.find((one) => one === provider)
+    if (!isThere && buildable !== undefined) await this.build(release, buildable, job)
   }
 
   /** Makes a box in a file or at a URL the one for new labs. @throws environment error `box-not-added` */
@@ -141,13 +152,6 @@ export class Boxes {
     if (archive !== undefined) await rm(archive, { force: true })
   }
 
-  #requireBuildContext(release: Release): BuildContext {
-    const context = this.#buildContext(release)
-    const { platform, architecture } = this.#host
-    if (context === undefined) throw environmentError('box-unsupported', { platform: `${platform} ${architecture}` })
-    return context
-  }
-
   /** Builds a box, and removes it when `use` has made its copy. */
   async #withBuilt(
     context: BuildContext,
@@ -158,24 +162,30 @@ export class Boxes {
     await this.#installTools(job)
     // The build needs a key that Vagrant writes when it is called for the first time.
     await this.#known()
-    await use(await builtBox(context, provider, join(vagrantHome(this.#host.environment), 'insecure_private_key'), job))
+    const key = join(vagrantHome(this.#host.environment), 'insecure_private_key')
+    const file = await builtBox(context, provider, key, job).catch((error: unknown) => {
+      // The advice for an image does not fit: root's Vagrant has its own boxes.
+      if (!(error instanceof QuorateError && error.code === 'image-not-as-user')) throw error
+      throw environmentError('box-not-as-user', { provider, release: context.target.release }, error)
+    })
+    await use(file)
     await rm(context.imagesFolder, { recursive: true, force: true })
   }
 
-  /** Builds the box of the present recipe for libvirt from the distribution's packages. @returns its name in Vagrant */
-  async build(release: Release, job: Job): Promise<string> {
-    const context = this.#requireBuildContext(release)
-    const name = boxName(await boxHash(context))
+  /** Builds the box of the present recipe from the distribution's packages. @returns its name in Vagrant */
+  async build(release: Release, provider: BoxProvider, job: Job): Promise<string> {
+    const context = await this.#buildContext(release)
+    const name = boxName(await boxHash(context, provider))
     if ((await this.#known()).some((box) => box.name === name)) return name
-    await this.#withBuilt(context, 'libvirt', job, (file) =>
-      this.#add(['--name', name, '--provider', 'libvirt', file], job)
+    await this.#withBuilt(context, provider, job, (file) =>
+      this.#add(['--name', name, '--provider', provider, file], job)
     )
     return name
   }
 
   /** Builds a box into a file, which others name with `--box`. */
   async export(release: Release, provider: BoxProvider, out: string, job: Job): Promise<void> {
-    await this.#withBuilt(this.#requireBuildContext(release), provider, job, (file) => copyFile(file, out))
+    await this.#withBuilt(await this.#buildContext(release), provider, job, (file) => copyFile(file, out))
   }
 
   /** Installs the missing tools as root. @throws environment error `box-tools-missing` for other users */
@@ -190,7 +200,7 @@ export class Boxes {
     return (await this.#known()).map(({ name }) => name).filter(isBoxName)
   }
 
-  /** The boxes that were built here, and the archives. Public boxes may have other users. */
+  /** The boxes that Quorate has added, and the archives. */
   async belongings(): Promise<readonly Belonging[]> {
     const archives = await readdir(this.#archives).catch(() => [])
     return [

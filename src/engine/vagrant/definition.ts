@@ -9,15 +9,12 @@ export const vagrant: EngineDefinition = {
   costs: {
     /** Vagrant, libvirt and QEMU, as `apt-get install --assume-no` counts them. */
     packages: { download: 52 * megabyte, disk: 239 * megabyte },
-    /**
-     * Estimated from a box that was made of the same packages as the public one: 0.5 GB, of which Vagrant and the provider
-     * keep a copy each. The rest is the package archive, which the first machine fetches for all.
-     */
-    image: { download: 650 * megabyte, disk: 1_500 * megabyte },
+    /** Estimated: the packages of the image and a kernel. Vagrant and the provider each keep a copy of the box. */
+    image: { download: 250 * megabyte, disk: 1_500 * megabyte },
     controllers: { download: 0, disk: 4_300 * megabyte }
   },
   findings: {
-    packages: ['vagrant.packages'],
+    packages: ['vagrant.packages', 'vagrant.box-tools'],
     engine: ['vagrant.libvirt'],
     image: 'vagrant.box'
   }

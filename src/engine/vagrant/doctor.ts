@@ -6,7 +6,7 @@ import type { Host } from '../host.ts'
 import { installPackages, missingPackages } from '../install.ts'
 import { markNeedsRoot } from '../user-rights.ts'
 import { boxPrograms } from './box.ts'
-import type { BoxChoice } from './boxes.ts'
+import { type BoxChoice, canBuildBox } from './boxes.ts'
 import { shownDetail } from './failure.ts'
 import { kvmWorks } from './hardware.ts'
 import { libvirtUri } from './libvirt.ts'
@@ -61,22 +61,39 @@ const wantsLibvirt = ({ platform, environment }: Host): boolean =>
 /** Whether Vagrant comes from HashiCorp's package. That has its own Ruby and does not see the distribution's plug-ins. */
 const isFromHashiCorp = (host: Host): Promise<boolean> => host.exists('/opt/vagrant/embedded')
 
-/**
- * Finds what this machine has and lacks. Changes nothing.
- * @param choose chooses provider and box; called only where Vagrant works
- */
-export const examine = async (host: Host, choose: () => Promise<BoxChoice>): Promise<readonly DoctorFinding[]> => {
-  const finding = (
-    id: DoctorFindingId,
-    level: DoctorFinding['level'],
-    detail?: string,
-    fixable = false
-  ): DoctorFinding => ({
-    id,
-    level,
-    fixable,
-    ...(detail === undefined ? {} : { detail })
-  })
+/** What the doctor has to know about boxes. */
+export interface BoxSituation {
+  /** Chooses provider and box; called only where Vagrant works. */
+  readonly choose: () => Promise<BoxChoice>
+  /** The machines of a lab exist. They need no box any more. */
+  readonly hasLab: boolean
+}
+
+const finding = (
+  id: DoctorFindingId,
+  level: DoctorFinding['level'],
+  detail?: string,
+  fixable = false
+): DoctorFinding => ({ id, level, fixable, ...(detail === undefined ? {} : { detail }) })
+
+/** Whether there is a box, or what its build lacks. @param choice undefined where Vagrant has no provider yet */
+const examineBox = async (
+  host: Host,
+  choice: BoxChoice | undefined,
+  hasLab: boolean
+): Promise<readonly DoctorFinding[]> => {
+  if (choice?.isThere) return [finding('vagrant.box', 'ok', choice.box)]
+  const level = hasLab ? 'warn' : 'error'
+  if (choice !== undefined && choice.box === undefined) return [finding('vagrant.box-source', level, choice.provider)]
+  const missing = (await canBuildBox(host)) ? await missingPackages(host, boxPrograms) : []
+  return [
+    ...(missing.length === 0 ? [] : [finding('vagrant.box-tools', level, missing.join(' '), !hasLab)]),
+    ...(choice === undefined ? [] : [finding('vagrant.box', 'warn', choice.box)])
+  ]
+}
+
+/** Finds what this machine has and lacks. Changes nothing. */
+export const examine = async (host: Host, { choose, hasLab }: BoxSituation): Promise<readonly DoctorFinding[]> => {
   const hasApt = (await host.findProgram('apt-get')) !== undefined
   const [vagrant, ssh, memory] = [await askVagrant(host), await host.findProgram('ssh'), host.freeMemoryBytes()]
   const version = await host.runProgram('vagrant', ['--version'], { limit: 60_000 })
@@ -101,20 +118,16 @@ export const examine = async (host: Host, choose: () => Promise<BoxChoice>): Pro
       ...(await missingPackages(host, libvirtPrograms)),
       ...(lacksPlugin && !installsPlugin ? ['vagrant-libvirt'] : [])
     ]
-    const boxTools = await missingPackages(host, boxPrograms)
     const libvirt = await askLibvirt(host)
     findings.push(
       missing.length === 0
         ? finding('vagrant.packages', 'ok')
         : finding('vagrant.packages', 'error', missing.join(' '), hasApt),
       finding('vagrant.libvirt', libvirt.answers ? 'ok' : 'error', libvirt.detail, !libvirt.answers),
-      finding('vagrant.hardware', (await kvmWorks(host.runProgram)) ? 'ok' : 'warn'),
-      boxTools.length === 0
-        ? finding('vagrant.box-tools', 'ok')
-        : finding('vagrant.box-tools', 'warn', boxTools.join(' '))
+      finding('vagrant.hardware', (await kvmWorks(host.runProgram)) ? 'ok' : 'warn')
     )
   }
-  if (choice !== undefined) findings.push(finding('vagrant.box', choice.isThere ? 'ok' : 'warn', choice.box))
+  findings.push(...(await examineBox(host, choice, hasLab)))
   const disk = await host.freeDiskBytes(onLibvirt ? '/var/lib' : '.')
   return [
     ...markNeedsRoot(host, findings),
@@ -123,19 +136,19 @@ export const examine = async (host: Host, choose: () => Promise<BoxChoice>): Pro
   ]
 }
 
-/** Installs what libvirt needs, and starts it. Other providers have their own installers. */
-export const fix = async (host: Host, choose: () => Promise<BoxChoice>, job: Job): Promise<void> => {
-  if (!wantsLibvirt(host)) return
-  const findings = await examine(host, choose)
-  const packages = findings.find(({ id }) => id === 'vagrant.packages')
-  const missing = packages?.level === 'error' ? (packages.detail?.split(' ') ?? []) : []
-  const program = findings.find(({ id }) => id === 'vagrant.program')
-  const wanted = program?.level === 'error' ? ['vagrant', 'vagrant-libvirt', ...missing] : missing
+/** Installs what libvirt and the build of a box need, and starts libvirt. Other providers have their own installers. */
+export const fix = async (host: Host, situation: BoxSituation, job: Job): Promise<void> => {
+  const findings = await examine(host, situation)
+  const wanted = findings.flatMap(({ id, level, detail = '', fixable }) => {
+    if (level !== 'error') return []
+    if (id === 'vagrant.program') return fixable ? ['vagrant', 'vagrant-libvirt'] : []
+    return id === 'vagrant.packages' || id === 'vagrant.box-tools' ? detail.split(' ') : []
+  })
   const isDown = findings.some(({ id, level }) => id === 'vagrant.libvirt' && level === 'error')
   if (host.user !== 'root' && (wanted.length > 0 || isDown))
     throw environmentError('root-needed', { command: 'quorate doctor --engine vagrant --fix' })
   if (wanted.length > 0) await installPackages(host, [...new Set(wanted)], job)
-  if ((await askLibvirt(host)).answers) return
+  if (!isDown || (await askLibvirt(host)).answers) return
   job.report({ step: 'start-daemon' })
   const hasSystemd = await host.exists('/run/systemd/system')
   const commands = hasSystemd

@@ -18,12 +18,12 @@ import { keepArchive } from './archive.ts'
 import { boxFolder } from './box.ts'
 import { Boxes } from './boxes.ts'
 import { VagrantControllers } from './controllers.ts'
-import { examine, fix } from './doctor.ts'
+import { type BoxSituation, examine, fix } from './doctor.ts'
 import { equipScript } from './equip.ts'
 import { genericMachines } from './generic-provider.ts'
 import { kvmWorks } from './hardware.ts'
 import { libvirtMachines, libvirtUri } from './libvirt.ts'
-import type { BoxProvider } from './public-box.ts'
+import type { BoxProvider } from './providers.ts'
 import { SshConnections } from './ssh.ts'
 import { Vagrant } from './vagrant.ts'
 import { macOf, nics, renderVagrantfile } from './vagrantfile.ts'
@@ -59,16 +59,21 @@ export class VagrantEngine implements Engine {
         'ssh-keygen'
       )
     }
-    const { box, archive } = await this.#boxes.choose(identity.release, provider)
+    const { box, archive } = await this.#boxes.require(identity.release, provider)
     const rendered = renderVagrantfile(await readFile(template, 'utf8'), identity, {
       box,
       ...(archive === undefined ? {} : { archive }),
       hardware: platform !== 'linux' || (await kvmWorks(runProgram)),
       publicKey: (await readFile(`${key}.pub`, 'utf8')).trim()
     })
+    const file = join(folder, 'Vagrantfile')
+    const earlier = await readFile(file, 'utf8').catch(() => undefined)
+    // An interrupted `up` may have left a machine of another box, which the scripts for this box would not complete.
+    if (earlier !== undefined && !earlier.includes(JSON.stringify(box)))
+      await new Vagrant(folder, runProgram).call(['destroy', '--force'], { signal })
     await copyFile(provisionScript, join(folder, 'provision.sh'))
     await writeFileAtomic(join(folder, 'equip.sh'), await equipScript(recipeFolder, identity.release))
-    await writeFileAtomic(join(folder, 'Vagrantfile'), rendered)
+    await writeFileAtomic(file, rendered)
   }
 
   /** @throws environment error `vagrant-memory` where this host has less memory than three machines together */
@@ -78,7 +83,7 @@ export class VagrantEngine implements Engine {
     if (has < needed) throw environmentError('vagrant-memory', { size, needed: amount(needed), has: amount(has) })
   }
 
-  /** The first machine of a public box downloads the package archive. Keeps it on this host for all other machines. */
+  /** The first machine of a box from elsewhere downloads the package archive. Keeps it on this host for all other machines. */
   async #keepArchive(
     { release }: LabIdentity,
     provider: string,
@@ -139,7 +144,7 @@ export class VagrantEngine implements Engine {
 
   /** Builds the box of the present recipe for libvirt from the distribution's packages. @returns its name in Vagrant */
   buildBox(release: Release, job: Job): Promise<string> {
-    return this.#boxes.build(release, job)
+    return this.#boxes.build(release, 'libvirt', job)
   }
 
   /** Builds a box for others, and writes it to a file. */
@@ -151,12 +156,21 @@ export class VagrantEngine implements Engine {
     return this.#boxes.take(source, release, job)
   }
 
-  examine(release: Release): Promise<readonly DoctorFinding[]> {
-    return examine(this.#host, () => this.#boxes.choose(release))
+  async requireBox(release: Release): Promise<void> {
+    await this.#boxes.require(release)
   }
 
-  fix(release: Release, job: Job): Promise<void> {
-    return fix(this.#host, () => this.#boxes.choose(release), job)
+  async #boxSituation(release: Release): Promise<BoxSituation> {
+    const hasLab = (await this.#labIds()).some((id) => existsSync(join(this.#machines, id, 'Vagrantfile')))
+    return { choose: () => this.#boxes.choose(release), hasLab }
+  }
+
+  async examine(release: Release): Promise<readonly DoctorFinding[]> {
+    return examine(this.#host, await this.#boxSituation(release))
+  }
+
+  async fix(release: Release, job: Job): Promise<void> {
+    return fix(this.#host, await this.#boxSituation(release), job)
   }
 
   /** libvirt asks polkit, which reads the groups of a user anew each time. */
@@ -164,8 +178,12 @@ export class VagrantEngine implements Engine {
     return admitUser(this.#host, user, 'libvirt')
   }
 
+  async #labIds(): Promise<readonly string[]> {
+    return (await readdir(this.#machines).catch(() => [])).filter((name) => /^[0-9a-f]{8}$/.test(name))
+  }
+
   async #labs(): Promise<readonly VagrantControllers[]> {
-    const ids = (await readdir(this.#machines).catch(() => [])).filter((name) => /^[0-9a-f]{8}$/.test(name))
+    const ids = await this.#labIds()
     // Listing and removing need only the id.
     const others = {
       topology: topologyOf('10.77'),

@@ -16,7 +16,7 @@ const unpacking = (files: readonly (readonly [path: string, text: string])[]): s
     .join('')
 
 /**
- * The script that turns a machine from a public box into a controller. It contains all files of the recipe: Vagrant copies
+ * The script that turns a machine from any Debian box into a controller. It contains all files of the recipe: Vagrant copies
  * one file into a machine at once, but takes half a minute for twenty.
  */
 export const equipScript = async (recipeFolder: string, release: Release): Promise<string> => {

@@ -5,8 +5,8 @@ import type { LabIdentity } from '../engine.ts'
 export interface MachineSettings {
   readonly box: string
   /**
-   * Only for a public box, which has no package archive: the file on this host that keeps it, as soon as the first machine has
-   * downloaded it.
+   * Only for the box of `--box`, which may have no package archive: the file on this host that keeps it, as soon as the first
+   * machine has downloaded it.
    */
   readonly archive?: string
   /** Whether KVM works. Otherwise machines are emulated, ten times slower. */

@@ -190,6 +190,9 @@ export const up = async (
       if (engine.takeBox === undefined) throw callError('box-of-containers', {})
       if (known?.snapshots.length) throw callError('box-too-late', {})
       await engine.takeBox(options.box, known?.release ?? options.release ?? (await releaseOfNewLab(context)), job)
+    } else if (known === undefined) {
+      // Before a lab is recorded, because the advice may be to use another engine.
+      await engine.requireBox?.(options.release ?? (await releaseOfNewLab(context)))
     }
     const { record, claim } = await plan(context, kind, engine, known, options)
     const controllers = await engine.controllers(identityOf(record))

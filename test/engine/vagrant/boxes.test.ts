@@ -37,6 +37,7 @@ const host = (runProgram: RunProgram, more: Partial<Host> = {}): Host => ({
   ...thisHost(runProgram),
   platform: 'linux',
   architecture: 'x64',
+  findProgram: async (name) => `/usr/bin/${name}`,
   ...more
 })
 const job = { report: () => undefined, signal: new AbortController().signal }
@@ -48,10 +49,14 @@ const ownBox = async (): Promise<string> => {
 }
 
 describe('the choice of a box', () => {
-  it('is the public box if none was built here, with an archive for each of its versions', async () => {
+  it('is the box that Quorate builds, even if Vagrant has a public one', async () => {
     const choice = await new Boxes(host(vagrant('libvirt', ['debian/trixie64'])), cache).choose(13)
-    expect(choice).toMatchObject({ provider: 'libvirt', box: 'debian/trixie64', isThere: true })
-    expect(choice.archive).toMatch(/debian-trixie64-13\.1-[0-9a-f]{12}\.tar$/)
+    expect(choice).toEqual({ provider: 'libvirt', box: await ownBox(), isThere: false })
+  })
+
+  it('is first the box of --box, with a file for its package archive', async () => {
+    const choice = await new Boxes(host(vagrant('libvirt', [await ownBox(), 'quorate/given-13'])), cache).choose(13)
+    expect(choice).toMatchObject({ box: 'quorate/given-13', isThere: true, archive: expect.stringMatching(/\.tar$/) })
   })
 
   it('is the box that was built here from the present recipe, not from another', async () => {
@@ -59,12 +64,14 @@ describe('the choice of a box', () => {
     const made = host(vagrant('libvirt', ['quorate/controller-0123456789ab', own]))
     expect(await new Boxes(made, cache).choose(13)).toEqual({ provider: 'libvirt', box: own, isThere: true })
     const old = host(vagrant('libvirt', ['quorate/controller-0123456789ab']))
-    expect(await new Boxes(old, cache).choose(13)).toMatchObject({ box: 'debian/trixie64', isThere: false })
+    expect(await new Boxes(old, cache).choose(13)).toMatchObject({ box: own, isThere: false })
   })
 
   it('ignores boxes for libvirt if the machines run on another provider', async () => {
-    const boxes = new Boxes(host(vagrant('virtualbox', ['bento/debian-13', await ownBox()])), cache)
-    expect(await boxes.choose(13)).toMatchObject({ provider: 'virtualbox', box: 'bento/debian-13', isThere: false })
+    const boxes = new Boxes(host(vagrant('virtualbox', ['quorate/given-13', await ownBox()])), cache)
+    const choice = await boxes.choose(13)
+    expect(choice).toMatchObject({ provider: 'virtualbox', box: expect.stringMatching(/controller-/), isThere: false })
+    expect(choice.box).not.toBe(await ownBox())
   })
 
   it('fails if the provider cannot run a lab', async () => {
@@ -73,26 +80,44 @@ describe('the choice of a box', () => {
     })
   })
 
-  it('downloads a box only once', async () => {
-    await new Boxes(host(vagrant('libvirt', [])), cache).prepare(13, job)
-    expect(calls).toContain('box add --provider libvirt debian/trixie64')
-    calls = []
-    await new Boxes(host(vagrant('libvirt', ['debian/trixie64'])), cache).prepare(13, job)
-    expect(calls.filter((call) => call.startsWith('box add'))).toEqual([])
+  it.each<[string, string, Partial<Host>]>([
+    ['macOS', 'virtualbox', { platform: 'darwin' }],
+    ['Linux on ARM', 'libvirt', { architecture: 'arm64' }],
+    ['Linux without apt', 'libvirt', { findProgram: async () => undefined }],
+    ['Linux with VMware', 'vmware_desktop', {}]
+  ])('is none on %s, where nothing is downloaded and one error says how to get a box', async (_, provider, more) => {
+    await expect(new Boxes(host(vagrant(provider, []), more), cache).prepare(13, job)).rejects.toMatchObject({
+      code: 'box-needed'
+    })
+    expect(calls).toEqual(['status', 'box list'])
   })
 })
 
 describe('building a box', () => {
   it('works only on Linux, on Intel and AMD', async () => {
     const mac = host(vagrant('parallels', []), { platform: 'darwin', architecture: 'arm64' })
-    await expect(new Boxes(mac, cache).build(13, job)).rejects.toMatchObject({ code: 'box-unsupported' })
-    expect(await new Boxes(host(vagrant('libvirt', [await ownBox()])), cache).build(13, job)).toBe(await ownBox())
+    await expect(new Boxes(mac, cache).build(13, 'libvirt', job)).rejects.toMatchObject({ code: 'box-unsupported' })
+  })
+
+  it('happens only once', async () => {
+    await new Boxes(host(vagrant('libvirt', [await ownBox()])), cache).prepare(13, job)
+    expect(calls).toEqual(['status', 'box list'])
+  })
+
+  it('is left to root where users may not create namespaces', async () => {
+    const refusing: RunProgram = async (program, args) =>
+      program === 'setpriv'
+        ? { kind: 'ended', exitCode: 1, stdout: '', stderr: 'unshare: Operation not permitted' }
+        : vagrant('libvirt', [])(program, args)
+    await expect(new Boxes(host(refusing, { user: 'other' }), cache).prepare(13, job)).rejects.toMatchObject({
+      code: 'box-not-as-user'
+    })
   })
 
   it('does not begin while programs are missing, which only root can install', async () => {
     const findProgram = async (name: string) => (name === 'sfdisk' ? undefined : `/usr/bin/${name}`)
     const bare = host(vagrant('libvirt', []), { findProgram, user: 'other' })
-    await expect(new Boxes(bare, cache).build(13, job)).rejects.toMatchObject({ code: 'box-tools-missing' })
+    await expect(new Boxes(bare, cache).build(13, 'libvirt', job)).rejects.toMatchObject({ code: 'box-tools-missing' })
     expect(calls).toEqual(['box list'])
   })
 
@@ -108,6 +133,30 @@ describe('building a box', () => {
     await boxes.remove()
     expect(calls.filter((call) => call.startsWith('box remove'))).toEqual([`box remove --all --force ${own}`])
     expect((await boxes.belongings()).map(({ kind }) => kind)).toEqual(['image'])
+  })
+})
+
+describe('a lab of a public box', () => {
+  const labWith = async (boxes: readonly string[], more: Partial<Host> = {}) => {
+    const folder = join(cache, 'machines', identity.id)
+    await mkdir(folder, { recursive: true })
+    const files = { provider: 'libvirt', Vagrantfile: '"box": "debian/trixie64"', id_ed25519: '', 'id_ed25519.pub': '' }
+    for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text)
+    const runProgram: RunProgram = (program, args) =>
+      args.includes('up') ? Promise.reject(new Error('vagrant up')) : vagrant('libvirt', boxes)(program, args)
+    const machine = host(runProgram, { memoryBytes: () => 16 * 1024 ** 3, ...more })
+    return new VagrantEngine(machine, { cache, machines: join(cache, 'machines') }).controllers(identity)
+  }
+
+  it('opens without a look at boxes, also where none can be built', async () => {
+    await (await labWith([], { platform: 'darwin' })).belongings()
+    expect(new Set(calls)).toEqual(new Set(['virsh']))
+  })
+
+  it('loses its machines only if it was never finished, and goes on with another box', async () => {
+    const lab = await labWith([await ownBox()])
+    for (const _ of ['first', 'again']) await expect(lab.create(job)).rejects.toThrow('vagrant up')
+    expect(calls.filter((call) => call === 'destroy --force')).toHaveLength(1)
   })
 })
 

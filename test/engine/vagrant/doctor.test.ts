@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Host } from '../../../src/engine/host.ts'
 import type { BoxChoice } from '../../../src/engine/vagrant/boxes.ts'
-import { examine, fix } from '../../../src/engine/vagrant/doctor.ts'
+import { type BoxSituation, examine, fix } from '../../../src/engine/vagrant/doctor.ts'
 import { environmentError } from '../../../src/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { ProgramResult } from '../../../src/process/run.ts'
@@ -35,15 +35,22 @@ const host = (answers: Readonly<Record<string, ProgramResult>> = {}, more: Parti
   ...more
 })
 
-const libvirt: BoxChoice = { provider: 'libvirt', box: 'debian/bookworm64', isThere: true }
+const libvirt: BoxChoice = { provider: 'libvirt', box: 'quorate/controller-0123456789ab', isThere: true }
 
-/** The choice of a box where nothing can run a machine. */
-const nothing = async (): Promise<BoxChoice> => {
-  throw environmentError('vagrant-no-provider', { detail: '' })
+const chosen = (choice: BoxChoice, hasLab = false): BoxSituation => ({ choose: async () => choice, hasLab })
+
+/** Nothing can run a machine. */
+const nothing: BoxSituation = {
+  choose: () => Promise.reject(environmentError('vagrant-no-provider', { detail: '' })),
+  hasLab: false
 }
 
-const levels = async (of: Host, choice: BoxChoice = libvirt) =>
-  Object.fromEntries((await examine(of, async () => choice)).map(({ id, level }) => [id, level]))
+const levels = async (of: Host, choice: BoxChoice = libvirt, hasLab = false) =>
+  Object.fromEntries((await examine(of, chosen(choice, hasLab))).map(({ id, level }) => [id, level]))
+
+const withoutSyslinux: Partial<Host> = {
+  findProgram: async (name) => (name === 'syslinux' ? undefined : `/usr/bin/${name}`)
+}
 
 describe('the doctor for Vagrant', () => {
   it('finds everything, and only warns if KVM does not work', async () => {
@@ -82,16 +89,36 @@ describe('the doctor for Vagrant', () => {
     expect(findings.some(({ id }) => id === 'vagrant.provider')).toBe(false)
   })
 
-  it('only warns of a missing box, and of missing programs that build one', async () => {
-    const bare = host({}, { findProgram: async (name) => (name === 'syslinux' ? undefined : `/usr/bin/${name}`) })
-    const findings = await examine(bare, async () => ({ ...libvirt, isThere: false }))
-    expect(findings.find(({ id }) => id === 'vagrant.box')).toMatchObject({ level: 'warn', detail: libvirt.box })
-    // A user who needs no box of their own is not told to ask root.
-    expect(findings.find(({ id }) => id === 'vagrant.box-tools')).toMatchObject({
-      level: 'warn',
-      detail: 'syslinux',
-      fixable: false
-    })
+  it('asks for the programs that build a box only where a new lab needs one', async () => {
+    const tools = async (situation: BoxSituation) =>
+      (await examine(host({}, withoutSyslinux), situation)).find(({ id }) => id === 'vagrant.box-tools')
+    const missing = { ...libvirt, isThere: false }
+    const needed = { level: 'error', detail: 'syslinux', fixable: true, needsRoot: true }
+    expect(await tools(chosen(missing))).toMatchObject(needed)
+    expect(await tools(nothing)).toMatchObject(needed)
+    expect(await tools(chosen(missing, true))).toMatchObject({ level: 'warn', fixable: false })
+    expect(await tools(chosen(libvirt))).toBeUndefined()
+  })
+
+  it('installs these programs, also for VirtualBox, and then leaves libvirt alone', async () => {
+    const calls: string[] = []
+    const made = host({}, { ...withoutSyslinux, user: 'root' })
+    const runProgram: Host['runProgram'] = (file, args, options) => {
+      calls.push([file, ...args].join(' '))
+      return made.runProgram(file, args, options)
+    }
+    const job = { report: () => undefined, signal: new AbortController().signal }
+    await fix({ ...made, runProgram }, chosen({ ...libvirt, provider: 'virtualbox', isThere: false }), job)
+    expect(calls.filter((call) => !call.startsWith('vagrant'))).toEqual([
+      expect.stringMatching(/^apt-get install .* syslinux$/)
+    ])
+  })
+
+  it('stops a new lab where no box can be built, but not a lab that exists', async () => {
+    const mac = host({}, { platform: 'darwin' })
+    const none: BoxChoice = { provider: 'parallels', box: undefined, isThere: false }
+    expect(await levels(mac, none)).toMatchObject({ 'vagrant.box-source': 'error' })
+    expect(Object.values(await levels(mac, none, true))).not.toContain('error')
   })
 
   it('reports a missing provider', async () => {
@@ -120,7 +147,7 @@ describe('the doctor for Vagrant', () => {
       return file === 'virsh' && !isInTime ? { kind: 'time-out' } : busy.runProgram(file, args, options)
     }
     const job = { report: () => undefined, signal: new AbortController().signal }
-    await fix({ ...busy, runProgram }, async () => libvirt, job)
+    await fix({ ...busy, runProgram }, chosen(libvirt), job)
     expect(isStarted).toBe(true)
   })
 })

@@ -83,13 +83,12 @@ describe('the plan of a setup', () => {
     const findings = [
       finding('vagrant.packages', 'error', true, 'vagrant'),
       finding('vagrant.libvirt', 'error', true),
-      // Only `quorate box build` needs these.
-      finding('vagrant.box-tools', 'warn', false, 'syslinux'),
-      finding('vagrant.box', 'warn', false, 'debian/bookworm64')
+      finding('vagrant.box-tools', 'error', true, 'syslinux'),
+      finding('vagrant.box', 'warn', false, 'quorate/controller-0123456789ab')
     ]
     const plan = planSetup('vagrant', findings, 'absent')
     expect(plan.map(({ kind }) => kind)).toEqual(['packages', 'engine', 'image', 'controllers'])
-    expect(plan[0]).toMatchObject({ names: 'vagrant', cost: engines.vagrant.costs.packages })
+    expect(plan[0]).toMatchObject({ names: 'vagrant syslinux', cost: engines.vagrant.costs.packages })
     expect(planSetup('vagrant', [finding('vagrant.box', 'ok')], 'absent').map(({ kind }) => kind)).toEqual([
       'controllers'
     ])

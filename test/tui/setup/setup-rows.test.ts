@@ -64,15 +64,15 @@ describe('what is said before anything is set up', () => {
   it('speaks of libvirt and a box where the controllers are virtual machines', () => {
     const some: readonly DoctorFinding[] = [
       { id: 'vagrant.libvirt', level: 'error', detail: '', fixable: true },
-      { id: 'vagrant.box', level: 'warn', detail: 'debian/bookworm64', fixable: false }
+      { id: 'vagrant.box', level: 'warn', detail: 'quorate/controller-0123456789ab', fixable: false }
     ]
     const survey: Survey = { engine: 'vagrant', findings: some, plan: planSetup('vagrant', some, 'absent') }
     const text = surveyRows(survey, 100, english, paint).join('\n')
     expect(text).toContain('Vagrant runs the controllers, as virtual machines.')
     expect(text).toContain('1 Start libvirt')
-    expect(text).toMatch(/2 Download a box with Debian.* 650 MB/s)
-    // The plan fetches the box: there is nothing for the person to do about it.
-    expect(text).not.toContain('quorate box build')
+    expect(text).toMatch(/2 Build the box for the machines.* 250 MB/s)
+    // The plan builds the box: there is nothing for the person to do about it.
+    expect(text).not.toContain('quorate up')
   })
 
   it('says first what only the person can put right, and how', () => {

@@ -1,4 +1,4 @@
-# Run as root by Vagrant in a machine of a public box, behind the files of the recipe ($recipe) and its lists of packages
+# Run as root by Vagrant in a machine of any Debian box, behind the files of the recipe ($recipe) and its lists of packages
 # ($base, $packages): makes of it what a machine of a box of our own is from the start. Safe to repeat.
 export DEBIAN_FRONTEND=noninteractive
 archive=/srv/packages

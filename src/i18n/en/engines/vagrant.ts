@@ -1,14 +1,14 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  'Public boxes come from a registry that closes on 31 December 2026. Name a box in a file or at a URL, such as one from your instructor: quorate up --box FILE. On Linux you can make one: quorate box build. On Windows and macOS, Quorate needs no box if you leave out --engine.'
+  'Name a box with Debian in a file or at a URL, such as one from your instructor: quorate up --box FILE. Debian or Ubuntu on an Intel or AMD processor can make one for libvirt or VirtualBox: quorate box build --provider PROVIDER --out FILE. Or leave out --engine: containers need no box.'
 
 export const vagrant = {
   setup: {
     machines: 'virtual machines',
     start: 'Start libvirt, on which the virtual machines run.',
     image: (p: { download: string; disk: string; from: string | undefined }) =>
-      `Download a box with Debian, and the packages of the labs for its first machine: about ${p.download} to download, ${p.disk} on disk.`
+      `Build the box for the machines from Debian's packages, a few minutes: about ${p.download} to download, ${p.disk} on disk.`
   },
   findings: {
     'vagrant.program': finding(
@@ -66,14 +66,21 @@ export const vagrant = {
       () => ({ message: 'The programs that build a box are installed.' }),
       ({ detail }) => ({
         message: `Programs that build a box are missing. Their packages: ${detail}`,
-        fix: 'Only `quorate box build` needs them. As root, it installs them itself.'
+        fix: 'Only a new lab needs them. Run: quorate doctor --engine vagrant --fix'
       })
     ),
     'vagrant.box': finding(
       ({ detail }) => ({ message: `The box for the controllers is installed: ${detail}.` }),
       ({ detail }) => ({
         message: `The box for new controllers, ${detail}, is not in Vagrant yet.`,
-        fix: `Controllers that exist go on without it. For a new lab, Quorate tries to download it. ${boxWays}`
+        fix: 'Controllers that exist go on without it. For a new lab, quorate up builds it.'
+      })
+    ),
+    'vagrant.box-source': finding(
+      () => ({ message: 'This machine can build a box.' }),
+      ({ detail }) => ({
+        message: `A new lab needs a box for ${detail}, and this machine cannot build one.`,
+        fix: boxWays
       })
     ),
     'vagrant.disk': disk('16 GiB'),
@@ -107,8 +114,16 @@ export const vagrant = {
       fix: "Add the line «* 10.0.0.0/8 192.168.56.0/21» to /etc/vbox/networks.conf, then repeat the command. The second range is VirtualBox's default. Other projects may use it, and VirtualBox allows it by itself only while there is no such file."
     }),
     'vagrant-box': (p: { detail: string }) => ({
-      message: `The box for the controllers cannot be downloaded: ${p.detail}`,
+      message: `The box for the controllers cannot be used: ${p.detail}`,
       fix: boxWays
+    }),
+    'box-needed': (p: { provider: string; release: number }) => ({
+      message: `A new lab needs a box with Debian ${p.release} for ${p.provider}, and this machine cannot build one.`,
+      fix: boxWays
+    }),
+    'box-not-as-user': (p: { provider: string; release: number }) => ({
+      message: 'Only root can build a box on this machine, because users may not create the namespaces for it.',
+      fix: `Run as root: quorate box build --provider ${p.provider} --release ${p.release} --out /var/tmp/quorate.box. Then, as yourself: quorate up --release ${p.release} --box /var/tmp/quorate.box`
     }),
     'vagrant-other-machine': (p: { node: string }) => ({
       message: `Another machine answers where Vagrant expects ${p.node}. Nothing was run on it.`,
@@ -159,12 +174,12 @@ export const vagrant = {
       fix: 'Use libvirt or VirtualBox, which can.'
     }),
     'box-unsupported': (p: { platform: string }) => ({
-      message: `Building a box needs Linux on a 64-bit Intel or AMD processor; this machine is ${p.platform}.`,
+      message: `Building a box needs Debian or Ubuntu on a 64-bit Intel or AMD processor; this machine is ${p.platform}.`,
       fix: 'Build it on such a machine, and use the file here: quorate up --box FILE'
     }),
     'box-tools-missing': (p: { packages: string }) => ({
       message: `Programs that build a box are missing; install these packages: ${p.packages}.`,
-      fix: `As root: apt-get install --no-install-recommends ${p.packages}`
+      fix: `Run: quorate doctor --engine vagrant --fix. Or as root: apt-get install --no-install-recommends ${p.packages}`
     })
   }
 } as const

@@ -1,14 +1,14 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  '公共 box 来自一个在 2026 年 12 月 31 日关闭的仓库。请用文件或网址指定一个 box，例如教师提供的：quorate up --box 文件。在 Linux 上可以自己制作：quorate box build。在 Windows 和 macOS 上，去掉 --engine 就不需要 box。'
+  '请用文件或网址指定一个装有 Debian 的 box，例如教师提供的：quorate up --box 文件。在 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上，可以为 libvirt 或 VirtualBox 制作一个：quorate box build --provider 提供者 --out 文件。也可以去掉 --engine：容器不需要 box。'
 
 export const vagrant = {
   setup: {
     machines: '虚拟机',
     start: '启动运行虚拟机的 libvirt。',
     image: (p: { download: string; disk: string; from: string | undefined }) =>
-      `下载 Debian 的 box，以及第一台虚拟机所需的实验软件包：约需下载 ${p.download}，占用磁盘 ${p.disk}。`
+      `用 Debian 的软件包制作虚拟机的 box，需要几分钟：约需下载 ${p.download}，占用磁盘 ${p.disk}。`
   },
   findings: {
     'vagrant.program': finding(
@@ -64,14 +64,21 @@ export const vagrant = {
       () => ({ message: '制作 box 所需的程序都已安装。' }),
       ({ detail }) => ({
         message: `缺少在本机制作 box 所需的程序，它们来自这些软件包：${detail}`,
-        fix: '只有 `quorate box build` 用得到；以 root 身份运行时，它会自己安装。'
+        fix: '只有新建实验环境时才用得到。请运行：quorate doctor --engine vagrant --fix'
       })
     ),
     'vagrant.box': finding(
       ({ detail }) => ({ message: `控制节点的 box 已就绪：${detail}。` }),
       ({ detail }) => ({
         message: `Vagrant 中还没有用于新控制节点的 box（${detail}）。`,
-        fix: `已有的控制节点用不到它；新建实验环境时，Quorate 会尝试下载它。${boxWays}`
+        fix: '已有的控制节点用不到它；新建实验环境时，quorate up 会制作它。'
+      })
+    ),
+    'vagrant.box-source': finding(
+      () => ({ message: '本机可以制作 box。' }),
+      ({ detail }) => ({
+        message: `新建实验环境需要一个用于 ${detail} 的 box，而本机无法制作。`,
+        fix: boxWays
       })
     ),
     'vagrant.disk': disk('16 GiB'),
@@ -105,8 +112,16 @@ export const vagrant = {
       fix: '请在 /etc/vbox/networks.conf 中加入一行 `* 10.0.0.0/8 192.168.56.0/21`，然后重试。第二段是 VirtualBox 的默认范围，其他项目可能在用；一旦有了这个文件，默认范围就不再自动生效。'
     }),
     'vagrant-box': (p: { detail: string }) => ({
-      message: `无法取得控制节点的 box：${p.detail}`,
+      message: `无法使用控制节点的 box：${p.detail}`,
       fix: boxWays
+    }),
+    'box-needed': (p: { provider: string; release: number }) => ({
+      message: `新建实验环境需要一个装有 Debian ${p.release}、用于 ${p.provider} 的 box，而本机无法制作。`,
+      fix: boxWays
+    }),
+    'box-not-as-user': (p: { provider: string; release: number }) => ({
+      message: '在本机只有 root 能制作 box，因为普通用户无权创建所需的命名空间。',
+      fix: `请以 root 身份运行：quorate box build --provider ${p.provider} --release ${p.release} --out /var/tmp/quorate.box。然后以你自己的身份运行：quorate up --release ${p.release} --box /var/tmp/quorate.box`
     }),
     'vagrant-other-machine': (p: { node: string }) => ({
       message: `在 Vagrant 认为是 ${p.node} 的地址上，应答的是另一台机器。没有在它上面运行任何命令。`,
@@ -157,12 +172,12 @@ export const vagrant = {
       fix: '请改用 libvirt 或 VirtualBox。'
     }),
     'box-unsupported': (p: { platform: string }) => ({
-      message: `box 只能在 64 位 Intel 或 AMD 处理器的 Linux 上制作；本机是 ${p.platform}。`,
+      message: `box 只能在 64 位 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上制作；本机是 ${p.platform}。`,
       fix: '请在这样的机器上制作，再在本机使用得到的文件：quorate up --box 文件'
     }),
     'box-tools-missing': (p: { packages: string }) => ({
       message: `缺少制作 box 所需的程序，它们来自这些软件包：${p.packages}。`,
-      fix: `以 root 身份运行：apt-get install --no-install-recommends ${p.packages}`
+      fix: `请运行：quorate doctor --engine vagrant --fix。或以 root 身份运行：apt-get install --no-install-recommends ${p.packages}`
     })
   }
 } as const
