@@ -101,15 +101,18 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
    */
   readonly #kept: http.Agent
   readonly #fresh: http.Agent
+  /** For the results of commands. Each session closes its own connection, after its command has ended. */
+  readonly #ofSessions: http.Agent
   readonly #sessions = new Set<ExecSession>()
   #isClosed = false
 
   constructor(target: Target) {
     this.target = target
-    // Each running command keeps one connection, on which it waits for its end: the room of a class has one for each desk.
+    // The room of a class asks many desks at once.
     const maxSockets = 'remote' in target ? 1024 : 32
     this.#kept = agentFor(target, { keepAlive: true, maxSockets })
     this.#fresh = agentFor(target, { maxSockets })
+    this.#ofSessions = agentFor(target, {})
   }
 
   /** Closes all sessions, also those that are just being started: an open one would keep the program from ending. */
@@ -163,18 +166,19 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     path: string,
     body?: Body,
     headers: Record<string, string> = {},
-    signal?: AbortSignal
+    signal?: AbortSignal,
+    agent?: http.Agent
   ) {
-    const raw = await this.#send({ method, path, body, headers, signal })
+    const raw = await this.#send({ method, path, body, headers, signal }, agent)
     const response = responseSchema.parse(JSON.parse(raw.body.toString()))
     if (response.type === 'error') throw new EngineRefusal(response.error_code ?? raw.status, response.error ?? '')
     return response
   }
 
   /** Waits until an operation has ended, well or not. */
-  async #ended(operation: string, signal?: AbortSignal): Promise<Operation> {
+  async #ended(operation: string, signal?: AbortSignal, agent?: http.Agent): Promise<Operation> {
     const path = `/1.0/operations/${idOf(operation)}/wait?timeout=-1`
-    const answer = await this.#request('GET', path, undefined, undefined, signal)
+    const answer = await this.#request('GET', path, undefined, undefined, signal, agent)
     return operationSchema.parse(answer.metadata)
   }
 
@@ -299,7 +303,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       secrets: execMetadataSchema.parse(metadata).fds,
       hasTerminal: terminal !== undefined,
       connect: (secret) => this.#socket(`${operation}/websocket?secret=${secret}`),
-      result: () => this.#ended(operation)
+      result: (signal) => this.#ended(operation, signal, this.#ofSessions)
     })
   }
 }

@@ -1,5 +1,6 @@
 import WebSocket from 'ws'
 import * as z from 'zod'
+import { hostSlowness } from '../host-slowness.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
 
 type OutputStream = 'stdout' | 'stderr'
@@ -19,6 +20,7 @@ export interface ExecSession {
   signal(number: number): void
   /** The exit code, once the command has ended and all its output was handed on. */
   readonly ended: Promise<number>
+  /** Asks the command to end. The daemon kills one that does not end soon. */
   close(): void
 }
 
@@ -39,12 +41,19 @@ export interface PreparedCommand {
   readonly secrets: Readonly<Record<string, string>>
   readonly hasTerminal: boolean
   readonly connect: (secret: string) => WebSocket
-  /** Resolves when the command has ended. */
-  readonly result: () => Promise<Operation>
+  /** Resolves when the command has ended. The signal ends the waiting. */
+  readonly result: (signal: AbortSignal) => Promise<Operation>
 }
 
 /** SIGHUP of POSIX: a terminal sends it when it closes. */
 const hangUp = 1
+
+/** Milliseconds for a command to end after it was asked to, and again after it was killed. */
+const endLimit = 500
+
+/** The timer does not keep the program alive: the open sockets do that, for as long as it is needed. */
+const after = (milliseconds: number, act: () => void): void =>
+  void setTimeout(act, milliseconds * hostSlowness()).unref()
 
 const bytesOf = (data: WebSocket.RawData): Buffer =>
   Buffer.isBuffer(data) ? data : Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data)
@@ -81,7 +90,10 @@ const drain = (socket: WebSocket, onChunk: (chunk: Buffer) => void): Promise<voi
 /** Connects the streams of a command, which then starts. */
 export const connectSession = async (command: PreparedCommand): Promise<ExecSession> => {
   // Asked before the command can start: the daemon forgets a result after five seconds, which a busy machine may need to ask.
-  const result = command.result()
+  const waiting = new AbortController()
+  const result = command.result(waiting.signal).catch((error: unknown) => {
+    throw waiting.signal.aborted ? new EngineUnreachable(error) : error
+  })
   result.catch(() => undefined)
   const { control: controlSecret, ...streamSecrets } = command.secrets
   // LXD 5.0.2 crashes where a socket connects at the moment in which the command ends. The command waits for its streams but
@@ -110,20 +122,33 @@ export const connectSession = async (command: PreparedCommand): Promise<ExecSess
     const socket = streams.get(fd)
     return socket === undefined ? [] : [drain(socket, (chunk) => handOn(stream, chunk))]
   })
+  const tell = (message: object): void => {
+    if (control?.readyState === WebSocket.OPEN) control.send(JSON.stringify(message))
+  }
+  const closeStreams = (): void => {
+    for (const socket of streams.values()) socket.close()
+  }
   const closeAll = (): void => {
     control?.close()
-    for (const socket of streams.values()) socket.close()
+    closeStreams()
+  }
+  // The order matters. The daemon kills a command whose control socket closes. It also answers a request for the result whose
+  // connection closes, and LXD 5.0 crashes if it writes that answer while it stores the exit code.
+  const close = (): void => {
+    tell({ command: 'signal', signal: hangUp })
+    closeStreams()
+    after(endLimit, () => {
+      closeAll()
+      after(endLimit, () => waiting.abort())
+    })
   }
   try {
     await Promise.all([...streams.values()].map(opened))
   } catch (error) {
-    closeAll()
+    close()
     throw error
   }
 
-  const tell = (message: object): void => {
-    if (control?.readyState === WebSocket.OPEN) control.send(JSON.stringify(message))
-  }
   const exitCode = async (): Promise<number> => {
     // The operation of a terminal goes on until its stream is closed, which happens at the end mark.
     if (command.hasTerminal) await Promise.all(drained)
@@ -163,9 +188,6 @@ export const connectSession = async (command: PreparedCommand): Promise<ExecSess
     },
     signal: (number) => tell({ command: 'signal', signal: number }),
     ended,
-    close: () => {
-      tell({ command: 'signal', signal: hangUp })
-      closeAll()
-    }
+    close
   }
 }
