@@ -54,6 +54,12 @@ describe.runIf(startedByHand)('an engine that is killed', () => {
     }
   )
 
+  it('is started again by up', async () => {
+    await killDaemon()
+    await expect.poll(async () => (await quorate(['status'])).code, { timeout: 60_000 }).toBe(3)
+    expect(await json(['up'])).toMatchObject({ lab: 'running' })
+  })
+
   it('while a snapshot is restored leaves what the next command completes', async () => {
     expect(await quorate(['exec', 'all', '--', 'sh', '-c', 'echo kept > /root/mark; sync'])).toMatchObject({ code: 0 })
     expect(await quorate(['snapshot', 'save', 'kept'])).toMatchObject({ code: 0 })
