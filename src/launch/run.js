@@ -14,7 +14,7 @@ import { replaceFolder } from './replace-folder.js'
 import { restoreTerminal } from './restore-terminal.js'
 import { SetupFailed, withExplanations } from './setup-errors.js'
 import { readTestArguments } from './test-arguments.js'
-import { slowestFiles, summaryOf } from './test-summary.js'
+import { skippedTests, slowestFiles, summaryOf } from './test-summary.js'
 
 const root = resolve(fileURLToPath(new URL('../..', import.meta.url)))
 const messages = messagesFor(process.env)
@@ -115,7 +115,7 @@ const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vites
 const biome = 'node_modules/@biomejs/biome/bin/biome'
 
 /**
- * Runs tests. Those on real controllers may need an engine and an image, which are installed only with permission.
+ * Runs tests. They may need programs, an engine and an image, which are installed only with permission.
  * @param {readonly string[]} projects of Vitest, unless the user names others
  * @returns {Task}
  */
@@ -124,10 +124,11 @@ const testTask = (projects) => ({
   argv: [...vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${testReport}`],
   prepare: async (typed) => {
     const { extra, mayInstall, needsEngine } = readTestArguments(typed, projects, process.env)
-    // Asked here, because Vitest draws over a question.
-    const isAsked = !mayInstall && needsEngine && process.stdin.isTTY
-    const answer = isAsked
-      ? await run(node, [...typescript, 'test/dev/engine.ask.ts'], { cwd: root, env: environment })
+    // A run of only the unit tests asks nothing: it is repeated often.
+    const isPrepared = mayInstall || (needsEngine && process.stdin.isTTY)
+    const options = [...(mayInstall ? ['--yes'] : []), ...(needsEngine ? ['--engine'] : [])]
+    const answer = isPrepared
+      ? await run(node, [...typescript, 'test/dev/prepare.ts', ...options], { cwd: root, env: environment })
       : 1
     if (answer >= 128) throw new SetupFailed(answer)
     return { extra, env: { ...environment, QUORATE_TEST_MAY_INSTALL: String(mayInstall || answer === 0) } }
@@ -135,7 +136,7 @@ const testTask = (projects) => ({
   conclude: (exitCode) => {
     const report = takeReport(join(root, testReport))
     const summary = summaryOf(report, exitCode)
-    for (const line of [...slowestFiles(report, root), summary.line]) console.log(line)
+    for (const line of [...slowestFiles(report, root), ...skippedTests(report, root), summary.line]) console.log(line)
     return summary.exitCode
   }
 })

@@ -4,7 +4,7 @@ import { relative } from 'node:path'
  * The last line of `npm test`, for people and for tools that read only that line.
  * A run that broke without a failed test (a file that does not load, a setup that throws, no report at all) counts as
  * one failure, and so does a run without tests.
- * @param {{ numPassedTests: number, numFailedTests: number, numPendingTests: number, numTodoTests: number } | undefined} report
+ * @param {{ numPassedTests: number, numFailedTests: number } | undefined} report
  *   vitest's JSON report, if it wrote one
  * @param {number} exitCode vitest's
  * @returns {{ line: string, exitCode: number }}
@@ -12,13 +12,39 @@ import { relative } from 'node:path'
 export const summaryOf = (report, exitCode) => {
   const passed = report?.numPassedTests ?? 0
   const failedTests = report?.numFailedTests ?? 0
-  const skipped = (report?.numPendingTests ?? 0) + (report?.numTodoTests ?? 0)
   const isBroken = exitCode !== 0 || passed + failedTests === 0
   const failed = isBroken ? Math.max(failedTests, 1) : failedTests
   return {
-    line: `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
+    line: `${passed} passed, ${failed} failed`,
     exitCode: exitCode === 0 && failed > 0 ? 1 : exitCode
   }
+}
+
+/** @typedef {{ status: string, meta?: { skipped?: string } }} TestResult */
+
+/** For a test that names no reason. */
+const otherReason = 'They were not selected, are for another system, or follow a failure.'
+
+/**
+ * The skipped tests by reason and file, as lines to print.
+ * @param {{ testResults?: readonly { name: string, assertionResults?: readonly TestResult[] }[] } | undefined} report
+ * @param {string} root
+ * @returns {string[]}
+ */
+export const skippedTests = (report, root) => {
+  const skipped = (report?.testResults ?? []).flatMap(({ name, assertionResults = [] }) =>
+    assertionResults
+      .filter(({ status }) => status !== 'passed' && status !== 'failed')
+      .map(({ meta }) => ({ file: relative(root, name), reason: meta?.skipped ?? otherReason }))
+  )
+  return [...new Set(skipped.map(({ reason }) => reason))].flatMap((reason) => {
+    const files = skipped.filter((one) => one.reason === reason).map(({ file }) => file)
+    /** @param {string} file */
+    const row = (file) => `${String(files.filter((one) => one === file).length).padStart(8)}  ${file}`
+    // With `-t`, these would be all files.
+    const rows = reason === otherReason ? [] : [...new Set(files)].sort().map(row)
+    return [`${files.length} skipped. ${reason}`, ...rows, '']
+  })
 }
 
 /**

@@ -25,24 +25,15 @@ const decide = async (): Promise<EngineVerdict> => {
   return engineVerdict({ obstacles, installs: [] }, { mayInstall, isCi })
 }
 
-const leftOut: Readonly<Record<string, string>> = {
-  smoke: 'The smoke test on real controllers (setup, checks, snapshots, grading, the UI)',
-  e2e: 'The end-to-end tests on real controllers'
-}
-
 /** Image and template stay for the next run. The journal of the end-to-end tests must not, because they use up hints. */
 const cleanUp = async (project: TestProject): Promise<void> => {
   await quorate(['destroy', '--yes'])
   if (project.name === 'e2e') await rm(homeOf(environment).journal, { force: true })
 }
 
-/** Decides once for all tests of a project whether they run; says loudly, and last, when they did not. */
+/** Decides once for all tests of a project whether they run. */
 export default async (project: TestProject): Promise<() => unknown> => {
   const verdict = await decide()
   project.provide('engineVerdict', verdict)
-  if (!('reason' in verdict)) return () => cleanUp(project)
-  const rule = '!'.repeat(80)
-  const became = { skip: 'SKIPPED', fail: 'FAILED' }[verdict.kind]
-  return () =>
-    void process.stdout.write(`${rule}\n${became}: ${leftOut[project.name]}.\n${verdict.reason}\n${rule}\n\n`)
+  return () => ('reason' in verdict ? undefined : cleanUp(project))
 }

@@ -11,7 +11,7 @@ import { readClients } from '../../src/probe/systems/haproxy/clients.ts'
 import { readKernel } from '../../src/probe/systems/haproxy/output.ts'
 import { readCookie } from '../../src/probe/systems/rabbitmq/output.ts'
 import { topology } from './recorded.ts'
-import { canRunProbes, loopback, printed, serve, withFiles } from './run-section.ts'
+import { loopback, printed, runsProbes, serve, withFiles } from './run-section.ts'
 
 const { galera, haproxy, oslo, rabbitmq } = probes
 const context = { node: 'controller1', topology } as const
@@ -25,7 +25,7 @@ const print = async (section: ProbeSection, files: Readonly<Record<string, strin
   return { output: output.replaceAll(root, ''), exitCode }
 }
 
-describe.runIf(canRunProbes)('the section', { timeout: 30_000 }, () => {
+describe('the section', runsProbes, () => {
   it('of the Erlang cookie tells cookies apart by their first line, and shows none', async () => {
     const file = '/var/lib/rabbitmq/.erlang.cookie'
     const of = async (cookie: string) =>

@@ -1,4 +1,4 @@
-import { execFile, spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -10,13 +10,10 @@ import { mapSteps, removeMarks, splitOutput } from '../../src/probe/output.ts'
 import type { ProbeSection, SectionOutput } from '../../src/probe/probe.ts'
 import { buildScript } from '../../src/probe/script.ts'
 import { topologyOf } from '../../src/topology.ts'
+import { needsLinux } from '../dev/programs.ts'
 
-/** Scripts of probes only run on Linux, with programs that every controller has. `.ci/run` installs them. */
-export const canRunProbes =
-  process.platform === 'linux' &&
-  ['socat', 'nc.openbsd', 'ss', 'ps', 'ping', 'perl'].every(
-    (name) => spawnSync('sh', ['-c', `command -v ${name}`]).status === 0
-  )
+/** Options for tests that run the scripts of probes, which call programs that every controller has. */
+export const runsProbes = needsLinux('socat', 'nc.openbsd', 'ss', 'ps', 'ping', 'perl', 'curl', 'openssl')
 
 /** A lab with loopback addresses of this machine. */
 export const loopback = topologyOf('127.0')

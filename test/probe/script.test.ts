@@ -7,7 +7,7 @@ import { readOutput } from '../../src/probe/read.ts'
 import { listSections, nameOfSection, probeIds, probes } from '../../src/probe/registry.ts'
 import { buildScript, buildSection } from '../../src/probe/script.ts'
 import { scriptFor, topology } from './recorded.ts'
-import { canRunProbes, withFiles } from './run-section.ts'
+import { runsProbes, withFiles } from './run-section.ts'
 
 const run = promisify(execFile)
 
@@ -47,7 +47,7 @@ describe('the script for a controller', { timeout: 120_000 }, () => {
     expect(errors).toEqual([])
   })
 
-  it.runIf(canRunProbes)('runs to its end on a machine without the lab, and reports nothing healthy', async () => {
+  it('runs to its end on a machine without the lab, and reports nothing healthy', runsProbes, async () => {
     const script = scriptFor('controller1')
     const { stdout } = await run('sh', ['-c', script.text])
     const { sections, exitCode } = splitOutput(stdout, script.nonce)
@@ -58,41 +58,38 @@ describe('the script for a controller', { timeout: 120_000 }, () => {
     expect(oslo?.facts).toEqual({ kind: 'absent' })
   })
 
-  it.runIf(canRunProbes)(
-    'skips the other sections of an absent system, unless one of its processes is running',
-    async () => {
-      const script = scriptFor('controller1', ['memcached'])
-      const asked = async (status: string, exitCode = 0, processName = 'other') => {
-        const { root } = withFiles({
-          '/bin/dpkg-query': `#!/bin/sh\necho '${status}'; exit ${exitCode}`,
-          [`/proc/${process.pid}/comm`]: `${processName}\n`
-        })
-        chmodSync(`${root}/bin/dpkg-query`, 0o755)
-        const text = script.text
-          .replace('PATH=', `PATH=${root}/bin:`)
-          .replace('in /proc/[0-9]*', `in ${root}/proc/*`)
-          .replace('{folder#/proc/}', '{folder##*/}')
-        const { sections } = splitOutput((await run('sh', ['-c', text])).stdout, script.nonce)
-        return sections.get('memcached.peers')?.output !== ''
-      }
-      expect(await asked('dpkg-query: no packages found matching memcached', 1)).toBe(false)
-      expect(await asked('not-installed ')).toBe(false)
-      expect(await asked('config-files 1.6')).toBe(false)
-      expect(await asked('installed 1.6')).toBe(true)
-      expect(await asked('half-configured 1.6')).toBe(true)
-      expect(await asked('dpkg-query: error: parsing file', 2)).toBe(true)
-      expect(await asked('not-installed ', 0, 'memcached')).toBe(true)
+  it('skips the other sections of an absent system, unless one of its processes is running', runsProbes, async () => {
+    const script = scriptFor('controller1', ['memcached'])
+    const asked = async (status: string, exitCode = 0, processName = 'other') => {
+      const { root } = withFiles({
+        '/bin/dpkg-query': `#!/bin/sh\necho '${status}'; exit ${exitCode}`,
+        [`/proc/${process.pid}/comm`]: `${processName}\n`
+      })
+      chmodSync(`${root}/bin/dpkg-query`, 0o755)
+      const text = script.text
+        .replace('PATH=', `PATH=${root}/bin:`)
+        .replace('in /proc/[0-9]*', `in ${root}/proc/*`)
+        .replace('{folder#/proc/}', '{folder##*/}')
+      const { sections } = splitOutput((await run('sh', ['-c', text])).stdout, script.nonce)
+      return sections.get('memcached.peers')?.output !== ''
     }
-  )
+    expect(await asked('dpkg-query: no packages found matching memcached', 1)).toBe(false)
+    expect(await asked('not-installed ')).toBe(false)
+    expect(await asked('config-files 1.6')).toBe(false)
+    expect(await asked('installed 1.6')).toBe(true)
+    expect(await asked('half-configured 1.6')).toBe(true)
+    expect(await asked('dpkg-query: error: parsing file', 2)).toBe(true)
+    expect(await asked('not-installed ', 0, 'memcached')).toBe(true)
+  })
 
-  it.runIf(canRunProbes)('ends after its time-out and reports it', async () => {
+  it('ends after its time-out and reports it', runsProbes, async () => {
     const script = buildScript(listSections(probeIds), { node: 'controller1', topology }, 'c'.repeat(32), 0.1)
     const hanging = { ...script, text: script.text.replace('is_absent()', 'exec tail -f /dev/null; is_absent()') }
     const { stdout } = await run('sh', ['-c', hanging.text])
     expect(readOutput(script, stdout).memcached?.facts).toEqual({ kind: 'unknown', reason: 'time-out' })
   })
 
-  it.runIf(canRunProbes)('does not read the input that follows it on the channel', async () => {
+  it('does not read the input that follows it on the channel', runsProbes, async () => {
     const script = scriptFor('controller1', ['oslo'])
     const shell = run('sh', ['-s'])
     shell.child.stdin?.end(`${script.text}echo afterwards\n`)

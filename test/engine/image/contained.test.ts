@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { contained, findBuildObstacle } from '../../../src/engine/image/contained.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
+import { skippedFor } from '../../dev/programs.ts'
 
 const user = process.getuid?.() === 0 ? 'root' : 'other'
 
@@ -23,7 +24,9 @@ const parentScript = `
 /** The end of a pipe comes when the last process that holds it is gone: all of them are. */
 const allGone = (output: Readable): Promise<unknown> => once(output.resume(), 'end')
 
-describe.skipIf(!canContain)('contained, where this machine has namespaces for it', () => {
+const withNamespaces = skippedFor(!canContain && 'This user cannot create namespaces here.')
+
+describe('contained', withNamespaces, () => {
   it('ends everything that it started when its parent is killed', async () => {
     const parent = spawn(process.execPath, ['-e', parentScript], { stdio: ['ignore', 'pipe', 'inherit'] })
     await once(parent.stdout, 'data')

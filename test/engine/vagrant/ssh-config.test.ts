@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { asRoot, parseSshConfig, renderSshConfig, socketPath } from '../../../src/engine/vagrant/ssh-config.ts'
+import { needs } from '../../dev/programs.ts'
 import { recorded } from './recorded.ts'
 
 const target = { hostName: '192.168.121.21', port: 22, user: 'vagrant', identityFile: '/home/learner/lab/id_ed25519' }
@@ -50,7 +51,7 @@ describe('parseSshConfig', () => {
 })
 
 describe('renderSshConfig', () => {
-  it('works with ssh in a folder with a space in its name', () => {
+  it('works with ssh in a folder with a space in its name', needs('ssh'), () => {
     const file = join(folder, 'config')
     const identityFile = join(folder, 'id')
     writeFileSync(file, renderSshConfig('controller1', { ...target, identityFile }, join(folder, 's')))

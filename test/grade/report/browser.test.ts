@@ -10,6 +10,7 @@ import { classPage } from '../../../src/grade/report/class-page.ts'
 import { buildDocument } from '../../../src/grade/report/document.ts'
 import { toHtml } from '../../../src/grade/report/html.ts'
 import { en } from '../../../src/i18n/en/index.ts'
+import { needs } from '../../dev/programs.ts'
 import { honest, ownGradingContext, regraded } from '../handed-in.ts'
 import { browserProgram, lookAt } from './browser.ts'
 
@@ -66,8 +67,7 @@ const alignment = `(() => {
   return { left: cell.textContent.trim().length - names.length, isAligned: Math.abs(sign.getBoundingClientRect().left - names.at(-1).getBoundingClientRect().left) < 4 }
 })()`
 
-// Not every machine has a browser; that which decides whether a change lands has.
-describe.skipIf(browserProgram === undefined && process.env['CI'] === undefined)('in a real browser', () => {
+describe('in a real browser', needs('chromium'), () => {
   it.each(['class.html', 'grade.html'])('%s runs nothing, loads nothing, and fits on a phone', async (name) => {
     const url = pathToFileURL(join(folder, name)).href
     const seen = await lookAt(browserProgram ?? '', url, 360, expression)

@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Controllers } from '../../../src/engine/engine.ts'
 import { startClient } from '../../../src/lab/experiment/client.ts'
 import { nodeNames } from '../../../src/topology.ts'
+import { needsLinux } from '../../dev/programs.ts'
 
 /** The real relay runs on this machine, in front of a web server that fails on request. */
 const start = async () => {
@@ -34,7 +35,7 @@ const start = async () => {
   return { api, client, power }
 }
 
-describe('the client of an experiment', { timeout: 100_000 }, () => {
+describe('the client of an experiment', { ...needsLinux('python3'), timeout: 100_000 }, () => {
   it('measures failed requests, and names their error', async () => {
     const { api, client } = await start()
     api.failures = 10

@@ -18,6 +18,7 @@ import { sectionsToJudge } from '../../../src/probe/registry.ts'
 import { buildScript } from '../../../src/probe/script.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { nonce, topology } from '../recorded.ts'
+import { runsProbes } from '../run-section.ts'
 
 const context = { node: 'controller1', topology } as const
 
@@ -38,7 +39,7 @@ const expectFacts = async (expected: Record<string, unknown>) => {
   expect(Object.fromEntries(found)).toEqual(expected)
 }
 
-describe.skipIf(process.platform !== 'linux')('facts about what an author names', () => {
+describe('facts about what an author names', runsProbes, () => {
   it('tell of a file with any name, and of one that is absent', async () => {
     const folder = folderWith({ "it's $(a) file.conf": 'one\n  two = 2\npassword = hunter2\n' })
     const file = join(folder, "it's $(a) file.conf")

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { readNtpAnswers, type TimeServer, timeSection } from '../../../../src/probe/systems/chrony/ntp.ts'
 import { topology } from '../../recorded.ts'
-import { canRunProbes, printed } from '../../run-section.ts'
+import { printed, runsProbes } from '../../run-section.ts'
 
 const one: TimeServer = { address: '10.77.0.1', port: 1123 }
 const two: TimeServer = { address: '10.77.0.11', port: 123 }
@@ -78,7 +78,7 @@ describe('the answer of a time server', () => {
   })
 })
 
-describe.runIf(canRunProbes)('an NTP request', { timeout: 30_000 }, () => {
+describe('an NTP request', runsProbes, () => {
   const sockets: Socket[] = []
   afterEach(() => {
     for (const socket of sockets.splice(0)) socket.close()

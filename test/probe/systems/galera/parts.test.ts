@@ -17,7 +17,7 @@ import { providerOption, readGaleraStatus } from '../../../../src/probe/systems/
 import { readTransfer } from '../../../../src/probe/systems/galera/transfer.ts'
 import { readValidation } from '../../../../src/probe/systems/galera/validation.ts'
 import { topologyOf } from '../../../../src/topology.ts'
-import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
+import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 
 /** The addresses in these recordings. */
 const topology = topologyOf('10.77')
@@ -475,7 +475,7 @@ describe('the other controllers', () => {
   })
 })
 
-describe.runIf(canRunProbes)('a connection to the other controllers', { timeout: 30_000 }, () => {
+describe('a connection to the other controllers', runsProbes, () => {
   const here = { node: 'controller1', topology: loopback } as const
   const { controller2, controller3 } = loopback.nodes
 

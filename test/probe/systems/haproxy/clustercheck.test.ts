@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { clustercheck } from '../../../../src/probe/systems/haproxy/clustercheck.ts'
 import { nodeNames } from '../../../../src/topology.ts'
 import { withSection } from '../../recorded.ts'
-import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
+import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, having, known, solved } from './recorded.ts'
 
@@ -73,7 +73,7 @@ describe('the health check on port 9200', () => {
   })
 })
 
-describe.runIf(canRunProbes)('a request to port 9200', { timeout: 30_000 }, () => {
+describe('a request to port 9200', runsProbes, () => {
   const { management } = loopback.nodes.controller1
   const askedAt = async (port: number) => {
     const { output } = await printed(

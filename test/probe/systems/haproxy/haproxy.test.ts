@@ -9,7 +9,7 @@ import { readHaproxyState } from '../../../../src/probe/systems/haproxy/stats.ts
 import { releases } from '../../../../src/release.ts'
 import { nodeNames } from '../../../../src/topology.ts'
 import { edit, nonce, sectionOf, topology, withSection } from '../../recorded.ts'
-import { canRunProbes, printed } from '../../run-section.ts'
+import { printed, runsProbes } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, given, having, known, own, recordings, solved } from './recorded.ts'
 
@@ -254,7 +254,7 @@ describe('the running HAProxy', () => {
     expect([facts['socket'], facts['backendState'], facts['downServers']]).toEqual([word, undefined, undefined])
   })
 
-  it.runIf(canRunProbes)('is asked at the socket in the file', async () => {
+  it('is asked at the socket in the file', runsProbes, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'haproxy-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const [file, path] = [join(folder, 'haproxy.cfg'), join(folder, 'admin.sock')]

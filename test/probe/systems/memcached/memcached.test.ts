@@ -4,7 +4,7 @@ import type { KnownFacts } from '../../../../src/probe/registry.ts'
 import { memcached } from '../../../../src/probe/systems/memcached/memcached.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
 import { edit, factsOf, solved, topology, untouched, withSection } from '../../recorded.ts'
-import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
+import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 
 const observe = (output: string, node: NodeName = 'controller1') => factsOf(node, output).memcached?.facts
@@ -320,7 +320,7 @@ describe('the answers of the controllers', () => {
   })
 })
 
-describe.runIf(canRunProbes)('a request to memcached', { timeout: 30_000 }, () => {
+describe('a request to memcached', runsProbes, () => {
   const here = { node: 'controller1', topology: loopback } as const
 
   /**

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { rabbitmq } from '../../../../src/probe/systems/rabbitmq/rabbitmq.ts'
 import { type NodeName, nodeNames } from '../../../../src/topology.ts'
 import { edit, nonce, sectionOf, topology, withSection } from '../../recorded.ts'
-import { canRunProbes, printed, serve } from '../../run-section.ts'
+import { printed, runsProbes, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { editBroker, knownFrom, nodeFactsOf, recorded } from './recorded.ts'
 
@@ -257,7 +257,7 @@ describe('the ports of the other controllers', () => {
   })
 })
 
-describe.runIf(canRunProbes)('a connection to the other controllers', { timeout: 30_000 }, () => {
+describe('a connection to the other controllers', runsProbes, () => {
   it('has a result for each port', async () => {
     const open = await serve('127.0.0.2', 0, () => {})
     const { output } = await printed(rabbitmq.sections.neighbours, { node: 'controller1', topology }, (text) =>

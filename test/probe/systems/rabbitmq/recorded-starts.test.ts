@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { type Log, logSection, type Problem, readLog } from '../../../../src/probe/systems/rabbitmq/log.ts'
 import { topology } from '../../recorded.ts'
-import { canRunProbes, printed } from '../../run-section.ts'
+import { printed, runsProbes } from '../../run-section.ts'
 
 /** The parsed log of a start that failed on a real controller, with RabbitMQ 4.0.5. */
 const logOf = async (name: string): Promise<Log | undefined> => {
@@ -19,7 +19,7 @@ const logOf = async (name: string): Promise<Log | undefined> => {
   return readLog({ output: output.replace(/^now \d+/, `now ${failedAt + 10}`), exitCode }, 60, 30)
 }
 
-describe.runIf(canRunProbes)('the log of a failed start', () => {
+describe('the log of a failed start', runsProbes, () => {
   it.each<[string, readonly Problem[], string]>([
     [
       'old-file-name',

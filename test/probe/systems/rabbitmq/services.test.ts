@@ -11,7 +11,7 @@ import {
 } from '../../../../src/probe/systems/rabbitmq/services.ts'
 import { serviceFiles } from '../../../../src/probe/systems/rabbitmq/transport.ts'
 import { topologyOf } from '../../../../src/topology.ts'
-import { canRunProbes, printed } from '../../run-section.ts'
+import { printed, runsProbes } from '../../run-section.ts'
 
 const topology = topologyOf('10.99')
 const [nova, cinder, neutron] = serviceFiles
@@ -67,7 +67,7 @@ describe('the services of a controller', () => {
   })
 })
 
-describe.runIf(canRunProbes)('the printed configuration of the services', () => {
+describe('the printed configuration of the services', runsProbes, () => {
   const print = async (text: string) => {
     const folder = mkdtempSync(join(tmpdir(), 'services-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readVipResource } from '../../../../src/probe/systems/vip/resource.ts'
 import { vip } from '../../../../src/probe/systems/vip/vip.ts'
 import { withSection } from '../../recorded.ts'
-import { canRunProbes, loopback, printed, serve } from '../../run-section.ts'
+import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, given, having, known, recordings, solved } from '../haproxy/recorded.ts'
 
@@ -89,7 +89,7 @@ describe('the answer at the VIP', () => {
   })
 })
 
-describe.runIf(canRunProbes)('a connection to the VIP', { timeout: 30_000 }, () => {
+describe('a connection to the VIP', runsProbes, () => {
   /** The result of the probe for a server on that port. */
   const askedAt = async (port: number) => {
     const here = { node: 'controller1', topology: loopback } as const
