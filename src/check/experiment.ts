@@ -32,6 +32,8 @@ export type ExperimentEnd =
       readonly kind: 'failed' | 'not-looked' | 'not-undone'
       readonly says: LocalizedText
       readonly script: string
+      /** How many steps have passed before this one. */
+      readonly stepsPassed?: number
       /** Only of the controllers where that happened. */
       readonly results: readonly StepResult[]
     }

@@ -1,3 +1,4 @@
+import type { ProgressSign } from '../probe/probe.ts'
 import type { NodeName } from '../topology.ts'
 
 /**
@@ -82,12 +83,16 @@ export interface CheckResult {
   readonly diagnoses?: readonly Diagnosis[]
   readonly ownWords?: readonly ErrorOutput[]
   readonly blockedBy?: string
+  /** Of an experiment that did not pass: the number of its steps that did. */
+  readonly stepsPassed?: number
   /** The controllers on which it failed. */
   readonly failedOn?: readonly NodeName[]
   /** The facts that are not as expected there, such as `galera.clusterSize`. */
   readonly failedFacts?: readonly string[]
   readonly differences?: readonly Difference[]
   readonly options?: readonly OptionLines[]
+  /** Why it may still pass by itself. With `time-left`, nothing shows progress, but its time after a change is not over. */
+  readonly underWay?: { readonly kind: ProgressSign | 'change' | 'time-left'; readonly message: string }
 }
 
 export interface LabResult {

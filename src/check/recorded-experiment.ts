@@ -44,7 +44,7 @@ const judgeSteps = (
     }))
     const verdict = judgeStepResults(results)
     const wrong = results.filter(({ exitCode }) => exitCode !== 0)
-    if (verdict !== 'held') return { kind: verdict, says, script: step.run, results: wrong }
+    if (verdict !== 'held') return { kind: verdict, says, script: step.run, stepsPassed: index, results: wrong }
   }
   return { kind: 'held' }
 }

@@ -2,6 +2,7 @@ import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import type { CheckDefinition } from '../course/schema.ts'
 import { fill } from '../course/variables.ts'
+import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { NodeName } from '../topology.ts'
 import { type Cause, outputFacts } from './diagnose.ts'
@@ -11,12 +12,14 @@ import { type FactFormatter, factFormatter } from './fact-formatter.ts'
 import { comparisonOf } from './matcher.ts'
 import { findNearMiss } from './near-miss.ts'
 import type { CheckReport, CheckResult, Diagnosis, ErrorOutput, Evidence, LabResult, Outcome } from './outcome.ts'
+import type { Progress } from './progress.ts'
 import { makeExcerpt, makeFocusedExcerpt, oneLine } from './text.ts'
 
 /** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
   readonly judgement: Judgement
   readonly durationMs: number
+  readonly progress?: Progress | undefined
   readonly causes: readonly Cause[]
   readonly ownWords: readonly ErrorOutput[]
 }
@@ -43,6 +46,16 @@ export const reportLabs = (labs: readonly LabResult[], durationMs: number): Chec
   durationMs: Math.round(durationMs),
   labs
 })
+
+/** The report of one check alone. If it waits for another check, that one is kept, too. */
+export const narrowReport = (report: CheckReport, id: string): CheckReport => {
+  const labs = report.labs.flatMap((lab) => {
+    const own = lab.checks.find((check) => check.id === id)
+    const checks = lab.checks.filter((check) => check === own || check.id === own?.blockedBy)
+    return own === undefined ? [] : [{ ...lab, ...sumUp(checks), checks }]
+  })
+  return reportLabs(labs, report.durationMs)
+}
 
 interface Scored {
   readonly outcome: Outcome
@@ -76,7 +89,7 @@ const commonResult = (
   ...(blockedBy === undefined ? {} : { blockedBy: `${lab.id}.${blockedBy}` })
 })
 
-const reportBehaviour = (
+export const reportBehaviour = (
   lab: CourseLab,
   { judgement, durationMs }: JudgedBehaviour,
   localization: Localization
@@ -95,6 +108,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
     return messages.check.seen({ value: exitCode === undefined ? words.unanswered({ value }) : value, nodes: [node] })
   })
   return {
+    ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
     expected: end.kind === 'not-undone' ? words.undone : end.says[locale],
     observed: answers.length === 0 ? words.nobody : messages.check.statements(answers),
     evidence: end.results.map(({ node, printed }) => ({
@@ -107,7 +121,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
 
 const reportCheck = (
   lab: CourseLab,
-  { judgement, durationMs, causes, ownWords }: JudgedCheck,
+  { judgement, durationMs, progress, causes, ownWords }: JudgedCheck,
   localization: Localization
 ): CheckResult => {
   const format = factFormatter(localization.messages, localization.locale, localization.values)
@@ -130,8 +144,17 @@ const reportCheck = (
       ? { failedOn: failedOn(judgement), failedFacts: shown.map(({ fact }) => fact) }
       : {}),
     ...(diagnoses.length === 0 ? {} : { diagnoses }),
-    ...(ownWords.length === 0 ? {} : { ownWords })
+    ...(ownWords.length === 0 ? {} : { ownWords }),
+    ...(progress && { underWay: { kind: progress.kind, message: describeProgress(progress, judgement, localization) } })
   }
+}
+
+const describeProgress = (progress: Progress, { check }: Judgement, { messages, values }: Localization): string => {
+  const words = messages.check.progress
+  if (!('system' in progress)) return words[progress.kind](Math.ceil((check.within ?? 0) / 1000))
+  const unit = fill(progress.system.replace(/^unit\((.*)\)$/s, '$1'), values)
+  const system = probeOf(progress.system).health?.service ?? unit
+  return words[progress.kind]({ system, nodes: messages.check.list(progress.nodes) })
 }
 
 const failedOn = ({ nodes }: Judgement): readonly NodeName[] =>

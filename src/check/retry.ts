@@ -1,6 +1,7 @@
 import type { FactCheck } from '../course/schema.ts'
 import { type ClusterFacts, hasGivenUp, type Judgement, type ProbeRun, sinceChange } from './evaluate.ts'
 import { addTally, extend, type History, isUnconfirmed } from './history.ts'
+import { findProgress, mayStillPass, type Progress } from './progress.ts'
 
 /** The time, which tests simulate. */
 export interface Clock {
@@ -21,6 +22,18 @@ export interface SettleOptions {
    * How many times slower than expected this machine is; multiplies all time limits. At least 1, or 0 to never wait.
    */
   readonly slowness: number
+  /**
+   * For a person who waits: a check is waited for only while something shows progress, and all waiting ends after this time,
+   * ms. Without it, as in grading, each check gets all of its `within`.
+   */
+  readonly patience?: number
+  /**
+   * Called after a probe run that was late or found a failure. It gives the next run longer time limits, if those may help.
+   * @returns whether to ask again
+   */
+  readonly extendLimits?:
+    | ((probeRun: { readonly isLate: boolean; readonly took: number }) => Promise<boolean>)
+    | undefined
   readonly signal: AbortSignal
   /**
    * Tells whether the judgements are those that the caller waits for. The waiting then ends when this is true twice in
@@ -29,7 +42,7 @@ export interface SettleOptions {
   readonly isEnough?: (judgements: readonly Judgement[]) => boolean
   /** Checks that Quorate itself has disturbed. They are waited for until this time from the start, ms, even with a slowness of 0. */
   readonly recovery?: { readonly checks: readonly FactCheck[]; readonly until: number } | undefined
-  /** Called once before the first pause, with what is known by then. */
+  /** Called before the first pause with what is known by then, and again when something else is waited for. */
   readonly onWait?: (settled: Settled) => unknown
   /** Called after each probe run, to show progress. */
   readonly onProbeRun?: (judgements: readonly Judgement[]) => void
@@ -42,6 +55,8 @@ export interface Settled {
   readonly judgements: readonly Judgement[]
   /** For each judgement, the time from the start until its outcome was final, ms. */
   readonly knownAfter: readonly number[]
+  /** With `patience`: for each judgement, why it may still pass. */
+  readonly progress: readonly (Progress | undefined)[]
 }
 
 /** Pause between probe runs, ms. It starts short, because most services are up at once. */
@@ -62,7 +77,7 @@ const maxRest = 3000
  * that it is about: a failure that is older is final at once.
  */
 export const settle = async (options: SettleOptions): Promise<Settled> => {
-  const { collect, evaluate, clock, slowness, signal, isEnough, recovery, onWait, onProbeRun } = options
+  const { evaluate, clock, slowness, patience, signal, isEnough, recovery, onWait, onProbeRun } = options
   const started = clock.now()
   let pause = firstPause
   let seen: ClusterFacts | undefined
@@ -70,16 +85,14 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
   let awaited: 'all' | readonly FactCheck[] = 'all'
   let histories: readonly History[] = []
   let wasEnough = false
-  let hasTold = false
+  let told: string | undefined
   const limitOf = ({ check }: Judgement): number => (check.within ?? 0) * slowness
   /** For each check, the time until which it may still pass, ms from the start. Not known at first. */
   let deadlines: readonly number[] | undefined
   for (;;) {
-    const lookedAt = clock.now()
-    let probeRun = await collect(awaited)
-    // On a busy lab host a controller misses the time limit now and then.
-    if (slowness > 0 && hasTimeOut(probeRun.facts)) probeRun = await collect(awaited)
+    const { probeRun, took } = await askUntilAnswered(options, awaited, seen)
     seen = merged(seen, probeRun.facts)
+    let facts = seen
     const found = evaluate(seen)
     onProbeRun?.(found)
     const now = clock.now() - started
@@ -92,12 +105,16 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
       now < (recovery?.until ?? 0) && judgements.some((one) => isRed(one) && recovery?.checks.includes(one.check))
     // After its time, one failure of a check that comes and goes decides.
     const isDecided = (): boolean => judgements.some((one, index) => one.tally !== undefined && !hasTime(one, index))
+    const progressOf = (one: Judgement): Progress | undefined =>
+      patience === undefined ? undefined : findProgress(one, facts, slowness)
+    const isWorthWaiting = (one: Judgement): boolean =>
+      patience === undefined ? mayStillPass(one) : (progressOf(one)?.kind ?? 'time-left') !== 'time-left'
     const isWaiting = (): boolean =>
-      judgements.some((one, index) => mayStillPass(one) && hasTime(one, index)) ||
+      judgements.some((one, index) => isWorthWaiting(one) && hasTime(one, index)) ||
       (unconfirmed.length > 0 && !isDecided())
     const enough = isEnough?.(judgements) ?? false
-    const isOver = (): boolean => !isRecovering && (!isWaiting() || (enough && wasEnough))
-    let facts = seen
+    const timeLeft = (patience ?? Number.POSITIVE_INFINITY) - now
+    const isOver = (): boolean => timeLeft < took || (!isRecovering && (!isWaiting() || (enough && wasEnough)))
     if (isOver()) {
       // The log of a cluster tells when it changed last. It is read only here because that takes as long as the probe run.
       if (judgements.some(needsExplanation)) facts = merged(seen, await probeRun.explained())
@@ -109,10 +126,12 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
         return Math.min(limit, now + limit - sinceChange(judgement.check, facts))
       })
     }
-    const settled: Settled = { facts, judgements, knownAfter: known.map(({ at }) => at) }
+    const progress = judgements.map(progressOf)
+    const settled: Settled = { facts, judgements, knownAfter: known.map(({ at }) => at), progress }
     if (isOver()) return settled
-    if (!hasTold && !isRecovering && judgements.some(mayStillPass)) {
-      hasTold = true
+    const reasons = JSON.stringify(progress.filter((one) => one !== undefined && 'system' in one))
+    if (told !== reasons && !isRecovering && judgements.some(mayStillPass)) {
+      told = reasons
       await onWait?.(settled)
     }
     histories = isRecovering ? [] : known
@@ -121,9 +140,27 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
     awaited = enough
       ? 'all'
       : judgements.flatMap((one) => (one.outcome !== 'pass' || unconfirmed.includes(one) ? one.check : []))
-    const rest = Math.max(pause, Math.min(2 * (clock.now() - lookedAt), maxRest))
+    const rest = Math.min(Math.max(pause, Math.min(2 * took, maxRest)), timeLeft - took)
     await clock.sleep(enough ? confirmingPause : rest, signal)
     pause = Math.min(maxPause, pause * 1.5)
+  }
+}
+
+/** A busy lab host makes controllers miss time limits. A command that was cut off can also look like a service that is down. */
+const askUntilAnswered = async (
+  { collect, evaluate, clock, slowness, extendLimits }: SettleOptions,
+  checks: 'all' | readonly FactCheck[],
+  seen: ClusterFacts | undefined
+): Promise<{ readonly probeRun: ProbeRun; readonly took: number }> => {
+  for (let isFirst = true; ; isFirst = false) {
+    const began = clock.now()
+    const probeRun = await collect(checks)
+    const [isLate, took] = [hasTimeOut(probeRun.facts), clock.now() - began]
+    const asksAgain =
+      extendLimits === undefined
+        ? isLate && isFirst && slowness > 0
+        : (isLate || evaluate(merged(seen, probeRun.facts)).some(isRed)) && (await extendLimits({ isLate, took }))
+    if (!asksAgain) return { probeRun, took }
   }
 }
 
@@ -134,14 +171,10 @@ const needsExplanation = ({ outcome, nodes }: Judgement): boolean =>
   outcome === 'fail' ||
   nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'not-understood'))
 
-export const hasTimeOut = (all: ClusterFacts): boolean =>
+const hasTimeOut = (all: ClusterFacts): boolean =>
   Object.values(all)
     .flatMap((ofNode) => Object.values(ofNode))
     .some(({ facts, isLate }) => isLate || (facts.kind === 'unknown' && facts.reason === 'time-out'))
-
-/** A check of something that the learner has not begun does not pass by itself. */
-const mayStillPass = ({ check, outcome }: Judgement): boolean =>
-  outcome === 'fail' || (outcome === 'not-yet' && check.underWay !== undefined)
 
 /** The facts after another probe run, which may have asked for fewer. */
 const merged = (

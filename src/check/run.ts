@@ -7,8 +7,8 @@ import { diagnose, explainedBy, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf } from './experiment.ts'
-import type { CheckReport, LabResult, Outcome } from './outcome.ts'
-import { type JudgedBehaviour, type JudgedCheck, reportLab, reportLabs } from './report.ts'
+import type { CheckReport, CheckResult, LabResult, Outcome } from './outcome.ts'
+import { type JudgedBehaviour, type JudgedCheck, reportBehaviour, reportLab, reportLabs } from './report.ts'
 import { type Clock, type Settled, type SettleOptions, settle } from './retry.ts'
 
 export interface CheckRun {
@@ -19,9 +19,10 @@ export interface CheckRun {
   readonly clock: Clock
   readonly signal: AbortSignal
   /** How to wait for systems that are still changing; without it, the controllers are asked once. */
-  readonly settle?: Pick<SettleOptions, 'slowness' | 'isEnough'>
+  readonly settle?: Pick<SettleOptions, 'slowness' | 'isEnough' | 'patience'>
+  readonly extendLimits?: SettleOptions['extendLimits']
   readonly recovery?: SettleOptions['recovery']
-  /** Called before the first wait for a system that is still changing, with what is known by then. */
+  /** Called when a wait for a system that is still changing begins, with what is known by then. */
   readonly onWait?: ((report: CheckReport) => unknown) | undefined
   /** Without it, behaviour checks are left out. */
   readonly experiments?: ExperimentOptions
@@ -33,7 +34,14 @@ export interface ExperimentOptions {
   readonly only?: readonly string[]
   /** Names of behaviour checks that are known to pass, and not run when others need them. */
   readonly passed?: readonly string[]
-  readonly run: (lab: CourseLab, check: BehaviourCheck) => Promise<ExperimentEnd>
+  /** @param position its place among the experiments of the lab that are to run, from 1 */
+  readonly run: (
+    lab: CourseLab,
+    check: BehaviourCheck,
+    position: { readonly at: number; readonly of: number }
+  ) => Promise<ExperimentEnd>
+  /** Called as soon as an experiment has ended, or was skipped. */
+  readonly onVerdict?: (lab: CourseLab, result: CheckResult) => void
 }
 
 /** The behaviour checks to run, in the order of the lab. */
@@ -54,12 +62,13 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const wanted = { ...wantedFor(course, labs), fillIn: (text: string) => fill(text, localization.values) }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
     labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values))
-  const judgedIn = ({ judgements, facts, knownAfter }: Settled): readonly JudgedCheck[] => {
+  const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
     const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
     const ownWords = collectErrorOutput(judgements, facts)
     return judgements.map((judgement, index) => ({
       judgement,
       durationMs: knownAfter[index] ?? 0,
+      progress: progress[index],
       causes: causes.get(judgement) ?? [],
       ownWords: ownWords.get(judgement) ?? []
     }))
@@ -75,6 +84,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
     clock,
     signal,
     recovery: run.recovery,
+    extendLimits: run.extendLimits,
     ...(onWait === undefined
       ? {}
       : {
@@ -122,7 +132,7 @@ const fromSameProbes = (facts: readonly string[], checks: readonly FactCheck[]):
  * disturb the cluster only to fail for the same reason.
  */
 const runExperiments = async (
-  { experiments, clock }: CheckRun,
+  { experiments, clock, localization }: CheckRun,
   lab: CourseLab,
   ofFacts: readonly JudgedCheck[]
 ): Promise<readonly JudgedBehaviour[]> => {
@@ -134,15 +144,18 @@ const runExperiments = async (
   const judged: JudgedBehaviour[] = []
   /** An experiment that could not be undone blocks all others. */
   let notUndone: string | undefined
-  for (const check of selected(lab, experiments)) {
+  const all = selected(lab, experiments)
+  for (const [index, check] of all.entries()) {
     const started = clock.now()
     const judgement: BehaviourJudgement =
       notUndone === undefined
-        ? await judgeBehaviour(check, known, () => experiments.run(lab, check))
+        ? await judgeBehaviour(check, known, () => experiments.run(lab, check, { at: index + 1, of: all.length }))
         : { check, outcome: 'blocked', blockedBy: notUndone }
     if ('end' in judgement && judgement.end.kind === 'not-undone') notUndone = check.id
     known.set(check.id, judgement)
-    judged.push({ judgement, durationMs: clock.now() - started })
+    const one = { judgement, durationMs: clock.now() - started }
+    judged.push(one)
+    experiments.onVerdict?.(lab, reportBehaviour(lab, one, localization))
   }
   return judged
 }

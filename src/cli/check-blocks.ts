@@ -3,7 +3,7 @@
 import type { CheckResult, Difference, ErrorOutput, Evidence } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
 import { differenceTexts, optionTexts, splitDifferences } from '../compare/text.ts'
-import type { CourseLab } from '../course/course.ts'
+import { type CourseLab, isBehaviour } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import { widthOf } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
@@ -112,6 +112,11 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     return [block('title', title, warning), ...errorOutput]
   }
   const why = check.outcome === 'fail' ? find(check.id)?.why : undefined
+  const definition = find(check.id)
+  const steps =
+    definition && isBehaviour(definition) && check.stepsPassed !== undefined
+      ? { passed: check.stepsPassed, of: definition.experiment.length }
+      : undefined
   // A long script would push its own output off the screen.
   const hasScript = 'run' in (find(check.id) ?? {})
   const listCauses = (kind: 'cause' | 'guess'): readonly Block[] =>
@@ -129,6 +134,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     block('title', title),
     block(
       'values',
+      steps === undefined ? [] : [indent(paint('quiet', messages.check.experiment.stepsPassed(steps)), margin)],
       detail(words.expected, check.expected),
       detail(words.observed, check.observed, tones[check.outcome])
     ),

@@ -5,7 +5,7 @@ import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
 import { widthOf } from '../terminal/cells.ts'
 import { type Block, formatCheck, formatOutcome, type Page } from './check-blocks.ts'
-import { createPage, formatHeading, formatSummary, type TextContext } from './check-text.ts'
+import { createPage, formatHeading, formatSummary, type Progress, type TextContext } from './check-text.ts'
 
 const maxRows = 40
 
@@ -84,7 +84,8 @@ export const layOutScreen = (
   context: TextContext,
   report: CheckReport,
   labs: readonly CourseLab[],
-  values: Values
+  values: Values,
+  study?: Progress
 ): Screen => {
   const page = createPage(context, values)
   const all = report.labs.flatMap(({ checks }) => checks)
@@ -100,7 +101,7 @@ export const layOutScreen = (
   ]
   const hasFailed = urgent?.outcome === 'fail' || urgent?.outcome === 'error'
   const more = hasFailed ? [page.paint('quiet', context.messages.cli.check.everything(lab.id))] : []
-  const end = ['', formatSummary(shown, page), ...more]
+  const end = ['', ...formatSummary(shown, lab, page, study), ...more]
   const rows = maxRows - overview.flat().length - end.length - 1
   return { overview, detail: urgent ? fitBlocks(formatCheck(urgent, lab, page), rows, page.columns) : [], end }
 }

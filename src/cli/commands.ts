@@ -99,6 +99,7 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--all', help: 'checkAll' },
       { flags: '--watch', help: 'watch' },
       { flags: '--behaviour', help: 'behaviour', conflicts: ['watch'] },
+      { flags: '--only <check>', help: 'only', conflicts: ['all', 'watch'] },
       { flags: '--junit <file>', help: 'junit' }
     ],
     load: async () => (await import('./commands/check.ts')).run

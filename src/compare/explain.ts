@@ -13,7 +13,7 @@ export const probesOfCheck = (labs: readonly CourseLab[], id: string): readonly 
   return check === undefined || isBehaviour(check) ? [] : probesOf(factsOfCheck(check))
 }
 
-const hasCause = ({ diagnoses = [] }: CheckResult): boolean => diagnoses.some(({ fallback }) => !fallback)
+export const hasCause = ({ diagnoses = [] }: CheckResult): boolean => diagnoses.some(({ fallback }) => !fallback)
 
 /** Whether a failed check has a specific cause, or an error line of the system. */
 export const isExplained = (check: CheckResult): boolean => hasCause(check) || check.ownWords !== undefined

@@ -151,7 +151,7 @@ const factCheck = z.strictObject({
   within: duration
     .optional()
     .describe(
-      'How long the system may take after its last change, such as 30s; the check waits that long before it fails'
+      'How long the system may take after its last change, such as 30s. Grading waits that long before the check fails'
     )
 })
 

@@ -10,7 +10,8 @@ import type {
   OptionGroup,
   ProbeSection,
   ProbeWords,
-  SectionOutput
+  SectionOutput,
+  Transition
 } from './probe.ts'
 
 /** A probe without its own types, for code that treats all probes alike. */
@@ -20,6 +21,7 @@ export interface AnyProbe {
   readonly files?: readonly string[]
   readonly onSomeNodes?: { readonly dependencies: readonly string[] }
   readonly health?: HealthSign
+  readonly transitions?: readonly Transition[]
   readonly errorOutput?: readonly ErrorOutput[]
   readonly options?: readonly OptionGroup[]
   readonly live?: LiveSystem

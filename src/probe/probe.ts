@@ -26,6 +26,8 @@ export type Facts<T> =
       readonly kind: 'known'
       readonly facts: T
       readonly changedSecondsAgo?: number
+      /** Nothing tells when it changed. `changedSecondsAgo` is 0 then, so that grading waits for all of a check's `within`. */
+      readonly isUndated?: true
       /** Sections that were not understood, and single facts that depend on them. These facts are unknown, whatever their value. */
       readonly lost?: readonly string[]
     }
@@ -140,6 +142,15 @@ export interface ErrorOutput<Name extends string = string> {
   readonly always?: true
 }
 
+/** What a system does while it is on its way. The texts are in the catalogues (`check.progress`). */
+export type ProgressSign = 'start' | 'state-transfer' | 'election' | 'measurement'
+
+/** A state that a system leaves by itself, so a failed check waits for it. That of a unit which starts needs no entry. */
+export interface Transition<Name extends string = string> {
+  readonly sign: ProgressSign
+  readonly when: { readonly [fact in Name]?: FactValue }
+}
+
 /** Options in the files of a probe. Their lines are shown where one of the facts in `explains` failed. */
 export interface OptionGroup<Name extends string = string> {
   /** As a line begins, with the section where that matters: `bind-address`, `timeout client`, `[cache] enabled`. */
@@ -164,6 +175,7 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
   /** The system runs on only some controllers, so its files and the packages that come with it differ between them. */
   readonly onSomeNodes?: { readonly dependencies: readonly string[] }
   readonly health?: HealthSign<Extract<keyof Shape<G>, string>>
+  readonly transitions?: readonly Transition<Extract<keyof Shape<G>, string>>[]
   readonly errorOutput?: readonly ErrorOutput<Extract<keyof Shape<G>, string>>[]
   readonly options?: readonly OptionGroup<Extract<keyof Shape<G>, string>>[]
   readonly sections: Readonly<Record<S, ProbeSection>>

@@ -276,3 +276,66 @@ describe('a check that comes and goes', () => {
     expect((await settleOver('-', more)).judgements).toMatchObject([{ outcome: 'fail' }])
   })
 })
+
+describe('for a learner who waits', () => {
+  const running = check('running', { 'memcached.active': true }, { within: 120_000 })
+  const starting = given(stopped, 'controller1', { 'memcached.activeState': 'activating' })
+  const wait = async (factsAt: (milliseconds: number) => ClusterFacts, checks = [running], slowness = 1) => {
+    const clock = clockOf()
+    const { judgements, progress } = await settle({
+      collect: async () => {
+        clock.time += 50
+        const facts = factsAt(clock.time)
+        return { facts, explained: async () => facts }
+      },
+      evaluate: (facts) => evaluate(checks, facts, {}),
+      clock,
+      slowness,
+      patience: 30_000,
+      signal: new AbortController().signal
+    })
+    return { time: clock.time, outcome: judgements[0]?.outcome, progress: progress[0] }
+  }
+
+  it('a failure without a sign of progress is final five seconds after the change', async () => {
+    const result = await wait((time) => changed(stopped, time / 1000))
+    expect(result).toMatchObject({ outcome: 'fail', progress: { kind: 'time-left' } })
+    expect(result.time).toBeLessThan(6100)
+  })
+
+  it('a unit that starts is waited for', async () => {
+    const result = await wait((time) => changed(time < 20_000 ? starting : solved, time / 1000))
+    expect(result).toMatchObject({ outcome: 'pass', progress: undefined })
+  })
+
+  it.each([1, 20])('the waiting ends after 30 s with what still starts, at a slowness of %d', async (slowness) => {
+    const result = await wait((time) => changed(starting, time / 1000), [running], slowness)
+    expect(result.progress).toEqual({ kind: 'start', system: 'memcached', nodes: ['controller1'] })
+    expect(result.time).toBeGreaterThan(29_000)
+    expect(result.time).toBeLessThanOrEqual(30_000)
+  })
+
+  it('a unit that ends again and again is not starting', async () => {
+    const looping = given(starting, 'controller1', { 'memcached.restarts': 3 })
+    expect((await wait(() => changed(looping, 10))).time).toBe(50)
+  })
+
+  it('a state transfer on another controller is progress', async () => {
+    const synced = check('synced', { 'galera.localState': 'Synced' }, { within: 60_000, on: ['controller1'] })
+    const inState = (localState: string) => {
+      const facts = { kind: 'known', facts: { localState, desynced: false }, changedSecondsAgo: 10 } as const
+      return { galera: { facts, evidence: {} } }
+    }
+    const all = { controller1: inState('Initialized'), controller2: inState('Donor/Desynced'), controller3: {} }
+    expect((await wait(() => all, [synced])).progress).toMatchObject({ kind: 'state-transfer', nodes: ['controller2'] })
+  })
+
+  it('a thing whose last change is unknown is not waited for', async () => {
+    const port = check('port', { 'port(80).listening': true }, { within: 60_000 })
+    const facts = { kind: 'known', facts: { listening: false }, changedSecondsAgo: 0, isUndated: true } as const
+    const closed = { 'port(80)': { facts, evidence: {} } }
+    const all = { controller1: closed, controller2: closed, controller3: closed }
+    expect(await wait(() => all, [port])).toEqual({ time: 50, outcome: 'fail', progress: { kind: 'time-left' } })
+    expect((await run([port], () => all)).time).toBeGreaterThan(59_000)
+  })
+})

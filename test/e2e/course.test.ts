@@ -30,9 +30,15 @@ const commands = Object.entries(commandsSchema.parse(parse(readFileSync('labs/co
 
 const solvedState = 'course-solved'
 
+/** Where all should pass, it checks again as long as the report says that a check may still pass, as a learner would. */
 const check = async (args: readonly string[], expected: number): Promise<readonly CheckResult[]> => {
-  const report = (await json(['check', ...args], expected)) as unknown as CheckReport
-  return report.labs.flatMap(({ checks }) => checks)
+  for (;;) {
+    const { code, stdout, stderr } = await quorate(['check', ...args, '--json'])
+    const checks = (JSON.parse(stdout) as Partial<CheckReport>).labs?.flatMap((lab) => lab.checks) ?? []
+    if (expected === 0 && checks.some(({ underWay }) => underWay !== undefined)) continue
+    expect(code, stdout + stderr).toBe(expected)
+    return checks
+  }
 }
 
 const notPassed = (checks: readonly CheckResult[]) =>

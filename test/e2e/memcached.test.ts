@@ -50,7 +50,8 @@ describe('a learner of the lab memcached', () => {
   it('is told why it takes a while, where what he has just changed may still become right', async () => {
     await on('controller1', 'systemctl restart memcached')
     const ran = await quorate(['check', 'memcached'])
-    expect(ran.stderr).toContain('Checking again what has just changed')
+    expect(ran.stderr).toMatch(/Waiting for at most \d+ s: a service has changed a moment ago/)
+    expect(ran.stdout.match(/ points: /g)).toHaveLength(1)
   })
 
   it('sees a controller that is off as one that could not be checked, at once', async () => {
@@ -96,6 +97,18 @@ describe('a learner of the lab memcached', () => {
     expect(report).toMatchObject({ outcome: 'pass' })
     expect(report.labs[0]?.checks.find(({ id }) => id === 'memcached.loses-a-third')).toMatchObject({ outcome: 'pass' })
     await on('all', 'systemctl is-active memcached && [ ! -e /run/quorate-keys.py ]')
+  })
+
+  it('runs one experiment alone, and may enter the controllers meanwhile', async () => {
+    const trying = begin(['check', 'memcached', '--only', 'loses-a-third'])
+    await trying.saw('goes on without an error')
+    // Stopped, so that the experiment is sure to be under way.
+    trying.child.kill('SIGSTOP')
+    const entered = await quorate(['exec', 'controller1', '--', 'hostname']).finally(() => trying.child.kill('SIGCONT'))
+    expect(entered).toMatchObject({ code: 0, stdout: 'controller1\n' })
+    const { code, stdout, stderr } = await trying.done
+    expect([code, stdout.match(/^ {2}passed /gm)?.length]).toEqual([0, 1])
+    expect(stderr).toMatch(/Experiment 1 of 1: loses-a-third\n {2}step 1 of .*\n {2}passed /s)
   })
 
   it.each(['SIGKILL', 'SIGINT'] as const)(

@@ -1,22 +1,23 @@
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport } from '../../check/outcome.ts'
+import { narrowReport } from '../../check/report.ts'
 import type { ExperimentOptions } from '../../check/run.ts'
-import { type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
+import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
-import type { LocalizedText } from '../../i18n/messages.ts'
-import { runExperimentAlone } from '../../lab/experiment/experiment.ts'
+import { callError } from '../../errors.ts'
 import { type LabHandle, withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
-import { slownessOf } from '../../lab/store/open-lab.ts'
-import { type Checker, openChecker } from '../../lab/study/checker.ts'
+import { type Checker, forLearner, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
+import { nearest } from '../../text/nearest.ts'
+import { runAndTell } from '../check-experiments.ts'
 import { formatScreen, layOutScreen, type Screen } from '../check-screen.ts'
-import { checkText } from '../check-text.ts'
+import { checkText, formatUnderWay, formatWaiting } from '../check-text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnExam } from '../exam-text.ts'
 import { remarkOnInterruption } from '../interruptions.ts'
@@ -27,6 +28,7 @@ interface Options {
   readonly all?: boolean
   readonly watch?: boolean
   readonly behaviour?: boolean
+  readonly only?: string
   readonly junit?: string
 }
 
@@ -38,6 +40,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const study = await openStudy(context.home, context.courseFolder)
   const chosenLabs = chosen(study, labIds, options.all === true)
   const labs = chosenLabs.filter((lab) => !isOfQuestions(lab))
+  const single = options.only === undefined ? undefined : findCheck(chosenLabs, options.only)
   const standings = chosenLabs.filter(isOfQuestions).map((lab) => standingText(context, study, lab))
   // An empty line separates it from the report that follows, like the labs in a report.
   if (!context.json && standings.length > 0) context.print(standings.join('\n\n') + (labs.length > 0 ? '\n' : ''))
@@ -59,7 +62,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   return withLab(context.lab, 'to-read', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const checker = openChecker(open, study, context.locale)
-    const session: CheckSession = { context, open, study, checker, labs }
+    const session: CheckSession = { context, open, study, checker, labs, single }
     try {
       return await conclude(await (options.watch === true ? watch(session) : checkOnce(session, options)))
     } finally {
@@ -75,6 +78,41 @@ interface CheckSession {
   readonly study: Study
   readonly checker: Checker
   readonly labs: readonly CourseLab[]
+  /** The check of `--only`. */
+  readonly single: SingleCheck | undefined
+}
+
+interface SingleCheck {
+  readonly lab: CourseLab
+  readonly check: CourseLab['checks'][number]
+}
+
+/** A check by its name, with or without its lab. @throws call errors `only-one-lab` and `check-unknown` */
+const findCheck = ([lab, ...others]: readonly CourseLab[], name: string): SingleCheck => {
+  if (lab === undefined || others.length > 0) throw callError('only-one-lab', {})
+  const check = lab.checks.find(({ id }) => id === name || `${lab.id}.${id}` === name)
+  if (check !== undefined) return { lab, check }
+  const known = lab.checks.map(({ id }) => id)
+  throw callError('check-unknown', {
+    lab: lab.id,
+    id: name.slice(0, 80),
+    nearest: nearest(name, known),
+    known: known.join(', ')
+  })
+}
+
+const narrow = ({ single }: CheckSession, report: CheckReport): CheckReport =>
+  single === undefined ? report : narrowReport(report, `${single.lab.id}.${single.check.id}`)
+
+/** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
+const experimentsOf = (
+  { context, open, study, single }: CheckSession,
+  behaviour: boolean
+): ExperimentOptions | undefined => {
+  if (single === undefined) return behaviour ? runAndTell(context, open, study) : undefined
+  const last = study.progress.get(single.lab.id)?.checks ?? {}
+  const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last[id] === 'pass' ? id : []))
+  return { ...runAndTell(context, open, study), only: [single.check.id], passed }
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
@@ -102,60 +140,48 @@ const record = async ({ context, open, study }: CheckSession, report: CheckRepor
   }
 }
 
-const experimentRunner =
-  ({ context, open, study }: CheckSession): ExperimentOptions['run'] =>
-  async (_lab, check) => {
-    const { home, messages, locale, job } = context
-    const [{ controllers }, slowness] = [open, slownessOf(open)]
-    const onStep = (says: LocalizedText): void =>
-      context.remark(messages.check.experiment.running({ check: check.id, says: says[locale] }))
-    const laboratory = { home, controllers, values: study.values, slowness, signal: job.signal, onStep }
-    const end = await runExperimentAlone(context.lab.command, laboratory, check)
-    const { running, measured } = messages.check.experiment
-    if (end.kind === 'held' && end.measured) context.remark(running({ check: check.id, says: measured(end.measured) }))
-    return end
-  }
+/** The total of a lab would not fit the report of one check. */
+const layOut = ({ context, labs, study, single }: CheckSession, report: CheckReport): Screen =>
+  layOutScreen(context, report, labs, study.values, single ? undefined : study)
 
-/** Formats one report after another; the text is empty where nothing has changed. */
-const createFormatter = ({ context, labs, study }: CheckSession): ((report: CheckReport) => string) => {
-  let lastScreen: Screen | undefined
-  let lastText: string | undefined
-  return (report) => {
-    const [earlierScreen, earlierText] = [lastScreen, lastText]
-    if (context.brief) {
-      lastScreen = layOutScreen(context, report, labs, study.values)
-      return formatScreen(lastScreen, earlierScreen)
-    }
-    lastText = checkText(context, report, labs, study.values)
-    return lastText === earlierText ? '' : lastText
-  }
+const formatReport = (session: CheckSession, report: CheckReport): string => {
+  const { context, labs, study, single } = session
+  return context.brief
+    ? formatScreen(layOut(session, report))
+    : checkText(context, report, labs, study.values, single ? undefined : study)
 }
 
 const checkOnce = async (session: CheckSession, { behaviour = false }: Options): Promise<CheckReport> => {
   const { context, open, study, checker, labs } = session
   const texts = context.messages.cli.check
-  const experiments = behaviour ? { run: experimentRunner(session) } : undefined
-  const format = createFormatter(session)
-  let hasWaited = false
+  const experiments = experimentsOf(session, behaviour)
   const { explain } = openDifferenceFinder(open, study)
+  /** In a terminal, the result is shown before the waiting, and only what is new after it. */
+  let shown: Screen | undefined
   const onWait = async (sofar: CheckReport): Promise<void> => {
-    if (context.json) return
-    hasWaited = true
-    context.print(`${format(await explain(sofar))}\n\n${context.paint('accent', texts.lookingAgain)}`)
+    if (context.brief && !context.json && shown === undefined) {
+      shown = layOut(session, narrow(session, await explain(sofar)))
+      context.print(`${formatScreen(shown)}\n`)
+    }
+    const waiting = formatWaiting(context, sofar, forLearner.patience)
+    if (waiting !== undefined) context.remark(context.paint('accent', waiting))
   }
-  const checked = await checker.check(labs, { settle: true, ...context.job, experiments, onWait })
+  const checked = await checker.check(labs, { settle: forLearner, ...context.job, experiments, onWait })
   await requireRunning(open, checked)
-  const report = await explain(checked)
+  const whole = await explain(checked)
+  const report = narrow(session, whole)
   if (!context.json) {
-    const text = format(report)
-    context.print(text === '' ? texts.unchanged : `${hasWaited ? '\n' : ''}${text}`)
+    const text = shown === undefined ? formatReport(session, report) : formatScreen(layOut(session, report), shown)
+    context.print(text === '' ? texts.unchanged : `${shown === undefined ? '' : '\n'}${text}`)
+    const underWay = formatUnderWay(context, report)
+    if (underWay !== undefined) context.print(context.paint('accent', underWay))
   }
   if (report.outcome !== 'pass' && isHostOverloaded()) context.remark(context.messages.lab.overloaded)
   for (const lab of labs) {
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
     if (lab.defects !== undefined && isNotBegun) context.remark(texts.otherCluster(lab.id))
   }
-  await record(session, report)
+  await record(session, whole)
   return report
 }
 
@@ -175,7 +201,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
     const changed = checks.filter(({ id, outcome }) => before.get(id) !== outcome)
     if (!context.json && before.size === 0) {
       await requireRunning(open, report)
-      context.print(createFormatter(session)(report))
+      context.print(formatReport(session, report))
       if (report.outcome !== 'pass') context.print(paint('quiet', messages.cli.check.watching))
     } else if (!context.json) {
       for (const { title, outcome, diagnoses } of changed) {

@@ -32,10 +32,10 @@ const valuesOf = async (
         .filter(({ id }) => !before.includes(id))
         .map(({ id, title }) => ({ value: id, description: title[locale] }))
     case 'task':
-      return ((await course()).labs.find(({ id }) => id === before[0])?.tasks ?? []).map(({ id, title }) => ({
-        value: id,
-        description: title[locale]
-      }))
+    case 'check': {
+      const lab = (await course()).labs.find(({ id }) => id === before[0])
+      return (lab?.[`${name}s`] ?? []).map(({ id, title }) => ({ value: id, description: title[locale] }))
+    }
     case 'drill':
       return undescribed((await course()).file.drills ?? [])
     case 'node':

@@ -30,6 +30,18 @@ export const check = {
   seen: (p: { value: string; nodes: readonly string[] }) => `${p.value} (${p.nodes.join(', ')})`,
   /** For a check that passes only now and then. */
   tally: (p: { failed: number; runs: number }) => `it failed in ${p.failed} of ${p.runs} tries`,
+  /** Why a check may still pass by itself. */
+  progress: {
+    start: (p: { system: string; nodes: string }) => `${p.system} is starting on ${p.nodes}`,
+    'state-transfer': (p: { system: string; nodes: string }) => `${p.system} is in a state transfer on ${p.nodes}`,
+    election: (p: { system: string; nodes: string }) => `${p.system} is electing a coordinator on ${p.nodes}`,
+    measurement: (p: { system: string; nodes: string }) => `${p.system} is measuring its sources on ${p.nodes}`,
+    change: () => 'a service has changed a moment ago',
+    'time-left': (seconds: number) => `After a change, this can take up to ${seconds} s.`,
+    waiting: (p: { reasons: string; seconds: number }) => `Waiting for at most ${p.seconds} s: ${p.reasons}.`,
+    still: (reasons: string) => `Still starting: ${reasons}.`,
+    longer: (labs: string) => `To wait longer: quorate check ${labs} --watch`
+  },
   nearMiss: {
     case: (p: { found: string; wanted: string }) =>
       `"${p.found}" differs from "${p.wanted}" only in upper and lower case.`,
@@ -45,6 +57,9 @@ export const check = {
     undone: 'the changes of the experiment are undone',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `The client had an outage of ${(p.outageMs / 1000).toFixed(1)} s, and lost ${p.lost} of ${p.acknowledged} writes`,
+    begins: (p: { at: number; of: number; check: string }) => `Experiment ${p.at} of ${p.of}: ${p.check}`,
+    step: (p: { at: number; of: number; says: string }) => `step ${p.at} of ${p.of}: ${p.says}`,
+    stepsPassed: (p: { passed: number; of: number }) => `${p.passed} of ${p.of} steps passed`,
     running: (p: { check: string; says: string }) => `${p.check}: ${p.says}`
   },
   absent: 'not there yet',
@@ -99,6 +114,11 @@ export const check = {
     notYet: 'You have not reached this yet.',
     summary: (p: { points: number; possible: number; counts: readonly string[] }) =>
       `${p.points} of ${p.possible} points: ${p.counts.join(', ')}`,
+    left: {
+      experiments: (p: { points: number; lab: string }) =>
+        `Experiments give ${p.points} more: quorate check ${p.lab} --behaviour`,
+      questions: (p: { points: number; lab: string }) => `Questions give ${p.points} more: quorate quiz ${p.lab}`
+    },
     counts: {
       pass: (n: number) => `${n} passed`,
       fail: (n: number) => `${n} failed`,

@@ -139,6 +139,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     clearPages: 'forget all pages, also open ones',
     destroyAll: 'also image, template, package archive, pool and project, which all labs share',
     checkAll: 'all labs of the course',
+    only: 'show one check, or run one experiment',
     behaviour: 'run the experiments too: they disturb the cluster, and put it back',
     watch: 'check again whenever something changes, until all checks pass',
     junit: 'also write the result as JUnit XML',
@@ -251,8 +252,6 @@ It completes the command quorate; in a clone, npm link creates that command.`
     otherCluster: (lab: string) => `${lab} needs a prepared cluster. Build it with: quorate goto ${lab}`,
     owesExperiments: (lab: string) => `To pass ${lab}, run its experiments: quorate check ${lab} --behaviour`,
     passedAndKept: (lab: string) => `${lab} is passed. The controllers are kept as they are now: snapshot ${lab}/done.`,
-    lookingAgain:
-      'That is what is known now. Something has changed a moment ago and may still be starting, so the checks run again until it has settled.',
     everything: (lab: string) => `Every check with all its evidence: quorate check ${lab} --verbose`,
     unchanged: 'Nothing has changed since.',
     watching: 'Watching; Ctrl-C ends it.'

@@ -155,6 +155,14 @@ export const labErrors = {
     // `quorate WORD` opens a lab, so a mistyped command ends up here too.
     fix: p.nearest === undefined ? 'List them: quorate labs. All commands: quorate --help' : 'List them: quorate labs'
   }),
+  'check-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
+    message: `The lab ${p.lab} has no check «${p.id}».${meant(p.nearest)}`,
+    fix: p.known === '' ? `It has only questions: quorate quiz ${p.lab}` : `Its checks are: ${p.known}.`
+  }),
+  'only-one-lab': (_: object) => ({
+    message: '--only names a check of one lab, but several labs were given.',
+    fix: 'Name one lab: quorate check LAB --only CHECK'
+  }),
   'task-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
     message: `The lab ${p.lab} has no task «${p.id}».${meant(p.nearest)}`,
     fix: `Its tasks are: ${p.known}.`

@@ -23,6 +23,17 @@ export const check = {
   },
   seen: (p: { value: string; nodes: readonly string[] }) => `${p.value}（${p.nodes.join('、')}）`,
   tally: (p: { failed: number; runs: number }) => `${p.runs} 次尝试中有 ${p.failed} 次失败`,
+  progress: {
+    start: (p: { system: string; nodes: string }) => `${p.nodes} 上的 ${p.system} 正在启动`,
+    'state-transfer': (p: { system: string; nodes: string }) => `${p.nodes} 上的 ${p.system} 正在进行状态传输`,
+    election: (p: { system: string; nodes: string }) => `${p.nodes} 上的 ${p.system} 正在选举协调者`,
+    measurement: (p: { system: string; nodes: string }) => `${p.nodes} 上的 ${p.system} 正在测量时间源`,
+    change: () => '有服务刚刚发生了变化',
+    'time-left': (seconds: number) => `改动之后，最多可能需要 ${seconds} 秒才会生效。`,
+    waiting: (p: { reasons: string; seconds: number }) => `最多再等 ${p.seconds} 秒：${p.reasons}。`,
+    still: (reasons: string) => `仍在启动：${reasons}。`,
+    longer: (labs: string) => `要继续等待：quorate check ${labs} --watch`
+  },
   nearMiss: {
     case: (p: { found: string; wanted: string }) => `“${p.found}”与“${p.wanted}”只是大小写不同。`,
     'stray-character': (p: { found: string; wanted: string }) => `“${p.found}”与“${p.wanted}”只是标点或空格不同。`
@@ -34,6 +45,9 @@ export const check = {
     undone: '演练改动过的地方已恢复原状',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `客户端的服务中断了 ${(p.outageMs / 1000).toFixed(1)} 秒，${p.acknowledged} 次写入中丢失了 ${p.lost} 次`,
+    begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项演练（共 ${p.of} 项）：${p.check}`,
+    step: (p: { at: number; of: number; says: string }) => `第 ${p.at} 步（共 ${p.of} 步）：${p.says}`,
+    stepsPassed: (p: { passed: number; of: number }) => `${p.of} 步中通过了 ${p.passed} 步`,
     running: (p: { check: string; says: string }) => `${p.check}：${p.says}`
   },
   absent: '还没有',
@@ -78,6 +92,11 @@ export const check = {
     notYet: '你还没有做到这一步。',
     summary: (p: { points: number; possible: number; counts: readonly string[] }) =>
       `得分 ${p.points}，满分 ${p.possible}：${p.counts.join('，')}`,
+    left: {
+      experiments: (p: { points: number; lab: string }) =>
+        `演练还可得 ${p.points} 分：quorate check ${p.lab} --behaviour`,
+      questions: (p: { points: number; lab: string }) => `答题还可得 ${p.points} 分：quorate quiz ${p.lab}`
+    },
     counts: {
       pass: (n: number) => `${n} 项通过`,
       fail: (n: number) => `${n} 项未通过`,

@@ -137,6 +137,7 @@ export const cli = {
     clearPages: '清除所有告警，包括未恢复的',
     destroyAll: '同时删除所有实验环境共用的镜像、模板、离线软件包、存储池和项目',
     checkAll: '课程中的所有实验',
+    only: '只显示一项检查，或只进行一项演练',
     behaviour: '同时进行演练：先在集群上制造故障，再恢复原状',
     watch: '有变化就重新检查，直到全部通过',
     junit: '同时把结果写成 JUnit XML 文件',
@@ -244,7 +245,6 @@ export const cli = {
     otherCluster: (lab: string) => `${lab} 需要一个预先搭好的集群。搭建命令：quorate goto ${lab}`,
     owesExperiments: (lab: string) => `要通过 ${lab}，还需运行它的演练：quorate check ${lab} --behaviour`,
     passedAndKept: (lab: string) => `${lab} 已通过。控制节点现在的状态已保存为快照 ${lab}/done。`,
-    lookingAgain: '以上是目前的结果。刚才有变化，有的服务可能还在启动，所以会继续检查，直到稳定下来。',
     everything: (lab: string) => `查看每项检查及其全部证据：quorate check ${lab} --verbose`,
     unchanged: '之后没有变化。',
     watching: '正在持续检查；按 Ctrl-C 结束。'

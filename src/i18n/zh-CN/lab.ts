@@ -151,6 +151,14 @@ export const labErrors = {
         ? '列出所有实验：quorate labs。查看所有命令：quorate --help'
         : '列出所有实验：quorate labs'
   }),
+  'check-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
+    message: `实验 ${p.lab} 中没有检查“${p.id}”。${meant(p.nearest)}`,
+    fix: p.known === '' ? `它只有题目：quorate quiz ${p.lab}` : `它的检查有：${p.known}。`
+  }),
+  'only-one-lab': (_: object) => ({
+    message: '--only 指定的是一个实验中的一项检查，但你给出了多个实验。',
+    fix: '请只指定一个实验：quorate check 实验 --only 检查'
+  }),
   'task-unknown': (p: { lab: string; id: string; nearest: string | undefined; known: string }) => ({
     message: `实验 ${p.lab} 中没有任务“${p.id}”。${meant(p.nearest)}`,
     fix: `它的任务有：${p.known}。`

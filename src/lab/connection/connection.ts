@@ -16,7 +16,7 @@ import { refuseDuringDrill } from '../store/drill.ts'
 import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { needsStartSnapshot, openCourseLab } from '../study/catch-up.ts'
-import { type Checker, openChecker } from '../study/checker.ts'
+import { type Checker, forLearner, openChecker } from '../study/checker.ts'
 import { openDifferenceFinder } from '../study/differences.ts'
 import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
@@ -132,7 +132,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         passed,
         run: (_lab, check) => runExperimentAlone(context.command, { ...laboratory, onStep: () => onStep(check) }, check)
       }
-      const running = inTurn(() => checkerIn(locale).check([lab], { settle: true, signal, experiments }))
+      const running = inTurn(() => checkerIn(locale).check([lab], { settle: forLearner, signal, experiments }))
       experiment = running.catch(() => undefined)
       return running
     },

@@ -171,7 +171,13 @@ export const runExperiment = async (context: ExperimentContext, check: Behaviour
     step: ExperimentStep,
     script: string,
     results: readonly StepResult[]
-  ): ExperimentEnd => ({ kind, says: fillText(step.says, values), script, results })
+  ): ExperimentEnd => ({
+    kind,
+    says: fillText(step.says, values),
+    script,
+    stepsPassed: check.experiment.indexOf(step),
+    results
+  })
   let client: RunningClient | undefined
   let clientEnd = new AbortController()
   let measured: Measured | undefined

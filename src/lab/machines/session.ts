@@ -11,7 +11,7 @@ import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
 import { ensureLearner } from '../store/learner.ts'
-import { acquire, type Lock } from '../store/lock.ts'
+import { acquire, findHolder, type Lock } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
@@ -54,7 +54,7 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
  * How a command uses the lab. `exclusively` takes the lock. `to-replace` does so, too, and tells that the command will restore
  * another state of the machines, so that their present state need not be repaired first. `beside-drill`
  * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-read` takes no lock. Nor does `to-enter`, which
- * also works where an experiment cannot be undone.
+ * also works while an experiment runs, and where one cannot be undone.
  */
 export type LabAccess = 'exclusively' | 'to-read' | 'to-enter' | 'to-replace' | 'beside-drill'
 
@@ -86,7 +86,10 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
     })
     // They may have ended with a reboot, or belong to an older version.
     await ensureHostServices(home, record.id, program)
-    if ((await readPending(home)) !== undefined || (await mustRollBack())) {
+    const begun = await readPending(home)
+    // A learner may look around while an experiment runs. Not during a grade, whose rollback is due.
+    const mayWatch = how === 'to-enter' && begun?.action === 'experiment' && (await findHolder(home.lock)) !== undefined
+    if ((begun !== undefined && !mayWatch) || (await mustRollBack())) {
       lock ??= await acquire(home.lock, command)
       // Read again with the lock: another command may have finished it meanwhile.
       const pending = await readPending(home)

@@ -1,13 +1,16 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import { type Clock, hasTimeOut, type SettleOptions } from '../../check/retry.ts'
+import type { Clock, SettleOptions } from '../../check/retry.ts'
 import { type ExperimentOptions, runChecks } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
+import { hostSlowness } from '../../engine/host-slowness.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Report } from '../../job.ts'
 import { pause } from '../../runtime/pause.ts'
 import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
+import { createLimitExtender } from '../inspect/longer-limits.ts'
+import { measureSpeed } from '../inspect/speed.ts'
 import { readJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { findRecovery } from './recovery.ts'
@@ -22,7 +25,7 @@ export interface Checker {
   check(
     labs: readonly CourseLab[],
     options: {
-      readonly settle: boolean | Pick<SettleOptions, 'isEnough'>
+      readonly settle: boolean | Pick<SettleOptions, 'isEnough' | 'patience'>
       readonly signal: AbortSignal
       /** Reports that the checks run again. */
       readonly report?: Report
@@ -42,8 +45,8 @@ export const clock: Clock = {
   sleep: pause
 }
 
-/** The probes of several labs run at once and slow each other down. After a time-out, they get up to this many times as long. */
-const maxExtension = 4
+/** How to wait while a learner looks on. `check --watch` is the way to wait longer. */
+export const forLearner = { patience: 30_000 } as const
 
 /** Opens a checker on a lab. Its reports are in the given language. */
 export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
@@ -61,10 +64,13 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
           if (hasProbed) report?.({ step: 'check-again' })
           hasProbed = true
           const probeRun = await reader.probe(wanted)
-          if (hasTimeOut(probeRun.facts)) reader.slowness = slowness * Math.min(labs.length, maxExtension)
           onProbeRun?.(probeRun.recorded)
           return probeRun
         },
+        extendLimits: createLimitExtender(reader, labs.length, {
+          ofHost: hostSlowness,
+          ofControllers: async () => (await measureSpeed(lab))?.slowness
+        }),
         clock,
         signal,
         onWait,

@@ -47,8 +47,9 @@ export const makeGeneralProbe = (id: GeneralId, fillIn: (text: string) => string
     absenceShownBy: 'main',
     parse: ({ main }, context) => {
       const found = main && read(main, context)
-      // Nothing tells when such a thing has changed, so a check that fails is tried again for all of its `within`.
-      return found === undefined ? notUnderstood : { kind: 'known', facts: found, changedSecondsAgo: 0 }
+      return found === undefined
+        ? notUnderstood
+        : { kind: 'known', facts: found, changedSecondsAgo: 0, isUndated: true }
     }
   }
 }

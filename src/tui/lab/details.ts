@@ -40,11 +40,11 @@ const evidenceRows = (
   ...seen.split('\n').flatMap((row) => cut(row.replaceAll('\t', '    '), columns))
 ]
 
-/** The steps of an experiment. Those of a running one are ticked when they are over, and all of them after it has passed. */
+/** The steps of an experiment. Those of a running one are ticked when they are over, and afterwards those that have passed. */
 const stepRows = (
   { experiment }: BehaviourCheck,
   running: RunningExperiment | undefined,
-  hasPassed: boolean,
+  passed: number,
   values: Values,
   { locale, messages }: Language,
   { columns, paint }: MarkdownPage
@@ -52,11 +52,11 @@ const stepRows = (
   experiment.flatMap(({ says }, stepIndex) => {
     const at = stepIndex + 1
     const begun = running?.begun ?? 0
-    const how = at < begun || (running === undefined && hasPassed) ? 'done' : at === begun ? 'now' : 'later'
+    const how = at < begun || (running === undefined && at <= passed) ? 'done' : at === begun ? 'now' : 'later'
     const step = fillIn(says[locale], values)
     if (paint.spoken)
       return wrapText(
-        running === undefined && !hasPassed ? step : messages.tui.spoken.list([step, messages.tui.spoken.steps[how]]),
+        running === undefined && passed === 0 ? step : messages.tui.spoken.list([step, messages.tui.spoken.steps[how]]),
         columns
       )
     const { sign, tone } = stepIcons[how]
@@ -81,7 +81,18 @@ export const checkRows = (
   /** The experiment that shows its steps: while another one that it needs runs first, that one. */
   const shown = own?.now ?? definition
   const steps = isBehaviour(shown)
-    ? titled(words.steps, stepRows(shown, own, outcome === 'pass', values, language, page), page)
+    ? titled(
+        words.steps,
+        stepRows(
+          shown,
+          own,
+          outcome === 'pass' ? shown.experiment.length : (result?.stepsPassed ?? 0),
+          values,
+          language,
+          page
+        ),
+        page
+      )
     : []
   if (own !== undefined) {
     const first = shown === definition ? [] : wrapText(words.before(fillIn(shown.title[locale], values)), columns)

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Channel, Controllers } from '../../../src/engine/engine.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
@@ -6,16 +6,18 @@ import { openChecker } from '../../../src/lab/study/checker.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 
+vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, maxSlowness: 100 }))
+
 it.each([
-  [['recovery'], 1],
+  [['recovery'], 2],
   [['keystone', 'recovery'], 2],
   [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 4]
 ])('after a time-out, the probes of %j get %d times as long', async (ids, factor) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   const [study, record] = [await openStudy(home, 'labs'), newRecord('lxd', '10.77')]
   const limits: number[] = []
-  const ask: Channel['ask'] = async (_script, { milliseconds }) => {
-    limits.push(milliseconds)
+  const ask: Channel['ask'] = async (script, { milliseconds }) => {
+    if (!script.includes('TIMEFORMAT')) limits.push(milliseconds)
     return { kind: 'silent', reason: 'time-out' }
   }
   const controllers = {

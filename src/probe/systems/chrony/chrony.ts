@@ -39,6 +39,7 @@ export const chrony = defineProbe({
     '/etc/systemd/system/chrony.service.d/*.conf'
   ],
   health: { service: 'chrony', sign: ['reference', 'time-source'], same: [] },
+  transitions: [{ sign: 'measurement', when: { sourceState: 'unusable' } }],
   errorOutput: [
     {
       fact: 'firstError',

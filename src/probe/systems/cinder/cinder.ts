@@ -26,6 +26,7 @@ export const cinder = defineProbe({
   id: 'cinder',
   words: { en, 'zh-CN': zhCN },
   files: serviceFiles(service),
+  transitions: [{ sign: 'start', when: { active: true, reporting: [] } }],
   errorOutput: [{ fact: 'brokerErrors', explains: ['brokerErrors'] }, ...explainService('active', 'reporting')],
   options: [
     { names: ['[database] connection'], explains: ['database'] },

@@ -35,6 +35,11 @@ export const galera = defineProbe({
     '/etc/systemd/system/mariadb.service.d/*.conf'
   ],
   health: { service: 'mariadb', sign: ['ready', true], same: ['clusterSize'] },
+  transitions: [
+    { sign: 'state-transfer', when: { localState: 'Joining' } },
+    { sign: 'state-transfer', when: { localState: 'Joined' } },
+    { sign: 'state-transfer', when: { localState: 'Donor/Desynced', desynced: false } }
+  ],
   sections: galeraSections,
   errorOutput: [
     {

@@ -5,6 +5,7 @@ import {
   apiFacts,
   apiOptions,
   apiSections,
+  apiTransitions,
   controllers,
   findStrayEndpoints,
   readApi
@@ -55,6 +56,7 @@ export const keystone = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: [...serviceFiles(service), '/etc/haproxy/haproxy.cfg'],
   health: { service: service.unit, sign: ['answers', true], same: [] },
+  transitions: apiTransitions,
   errorOutput: [
     { fact: 'brokerErrors', explains: ['brokerErrors'] },
     { fact: 'cacheErrors', explains: ['cacheErrors'] },

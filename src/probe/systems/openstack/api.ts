@@ -97,6 +97,11 @@ export const apiFacts = {
   validity: { balancerErrors: z.array(z.string()) }
 } as const
 
+/** uWSGI listens before it has loaded the application. */
+export const apiTransitions = [
+  { sign: 'start', when: { active: true, bound: 'management', strangerStatus: 0 } }
+] as const
+
 /** Undefined if ss failed. */
 export const readApi = (
   { port }: Api,

@@ -58,6 +58,7 @@ export const pacemaker = defineProbe({
     { fact: 'verifyErrors', explains: ['hasCoordinator', 'started', 'fenceReady', 'fenceFailed', 'reaching'] }
   ],
   health: { service: 'pacemaker', sign: ['quorate', true], same: ['online', 'started', 'fenceReady'] },
+  transitions: [{ sign: 'election', when: { active: true, hasCoordinator: false } }],
   sections: {
     package: packageSection('pacemaker'),
     unit: unitSection('pacemaker'),

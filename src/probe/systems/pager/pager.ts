@@ -41,6 +41,7 @@ export const pager = defineProbe({
       kind: 'known',
       // The next heartbeat may come at any moment.
       changedSecondsAgo: 0,
+      isUndated: true,
       facts: {
         answers: true,
         contacted: heartbeat !== undefined || refusal !== undefined,

@@ -5,6 +5,7 @@ import {
   apiFacts,
   apiOptions,
   apiSections,
+  apiTransitions,
   controllers,
   findStrayEndpoints,
   readApi
@@ -48,6 +49,7 @@ export const placement = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: [...serviceFiles(service), '/etc/haproxy/haproxy.cfg'],
   health: { service: service.unit, sign: ['answers', true], same: [] },
+  transitions: apiTransitions,
   errorOutput: [
     { fact: 'balancerErrors', explains: ['balancerErrors'] },
     ...explainService('active', 'answers', 'strangerStatus')

@@ -89,6 +89,7 @@ export const prometheus = defineProbe({
       kind: 'known',
       // A reload or the next scrape may change all of it.
       changedSecondsAgo: 0,
+      isUndated: true,
       facts: {
         ...readProblems(sections.problems, rules),
         installed,

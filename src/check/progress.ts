@@ -1,0 +1,64 @@
+// Finds signs that a system is still on its way to what a check expects.
+
+import type { Facts, ProgressSign, Transition } from '../probe/probe.ts'
+import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
+import { type NodeName, nodeNames } from '../topology.ts'
+import { type ClusterFacts, hasGivenUp, type Judgement, sinceChange } from './evaluate.ts'
+
+/** Why a check that does not pass may still pass by itself. */
+export type Progress =
+  | { readonly kind: ProgressSign; readonly system: ProbeId; readonly nodes: readonly NodeName[] }
+  /** `change`: it has changed a moment ago. `time-left`: nothing shows progress, but the check's `within` is not over. */
+  | { readonly kind: 'change' | 'time-left' }
+
+/** How long a change counts as progress, ms, times the slowness. A service that was started needs a moment to listen. */
+const afterChange = 5000
+
+/** On an overloaded machine, every mistake would otherwise be waited for until the end. */
+const maxAfterChange = 15_000
+
+type Known = Extract<Facts<Readonly<Record<string, unknown>>>, { kind: 'known' }>
+
+const knownOf = (facts: ClusterFacts, node: NodeName, system: ProbeId): readonly Known[] => {
+  const observed = facts[node][system]?.facts
+  return observed?.kind === 'known' ? [observed] : []
+}
+
+const signOf = ({ facts }: Known, transitions: readonly Transition[]): ProgressSign | undefined =>
+  transitions.find(({ when }) =>
+    Object.entries(when).every(([name, value]) => JSON.stringify(facts[name]) === JSON.stringify(value))
+  )?.sign ??
+  // A unit that ends again and again is `activating`, too.
+  (facts['activeState'] === 'activating' && !facts['restarts'] ? 'start' : undefined)
+
+/** A check of something that the learner has not begun does not pass by itself. */
+export const mayStillPass = ({ check, outcome }: Judgement): boolean =>
+  outcome === 'fail' || (outcome === 'not-yet' && check.underWay !== undefined)
+
+/** @returns undefined where the outcome of the check is final */
+export const findProgress = (judgement: Judgement, facts: ClusterFacts, slowness: number): Progress | undefined => {
+  const { check, outcome, nodes: judged } = judgement
+  const hasTime = sinceChange(check, facts) < (check.within ?? 0) * slowness
+  if (!mayStillPass(judgement) || !hasTime || hasGivenUp(judgement, facts)) return undefined
+  const systems = probesOf(Object.keys(check.expect))
+  const signs = systems.flatMap((system) =>
+    nodeNames.flatMap((node) =>
+      knownOf(facts, node, system).flatMap((known) => {
+        const kind = signOf(known, probeOf(system).transitions ?? [])
+        return kind === undefined ? [] : [{ kind, system, node }]
+      })
+    )
+  )
+  const [first] = signs
+  if (first !== undefined) {
+    const same = signs.filter(({ kind, system }) => kind === first.kind && system === first.system)
+    return { kind: first.kind, system: first.system, nodes: same.map(({ node }) => node) }
+  }
+  const moment = Math.min(afterChange * slowness, maxAfterChange)
+  const hasChanged = systems
+    .flatMap((system) => nodeNames.flatMap((node) => knownOf(facts, node, system)))
+    .some(({ changedSecondsAgo: ago, isUndated }) => !isUndated && ago !== undefined && ago * 1000 < moment)
+  // The lab's own `underWay` holds.
+  const isExcused = outcome === 'not-yet' && judged.some((one) => one.outcome === 'fail')
+  return { kind: hasChanged || isExcused ? 'change' : 'time-left' }
+}

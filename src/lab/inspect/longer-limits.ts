@@ -1,0 +1,41 @@
+// Decides whether controllers that were late are asked again, with longer time limits.
+
+import type { SettleOptions } from '../../check/retry.ts'
+
+/** How slow the machine is at this moment. */
+export interface Gauges {
+  readonly ofHost: () => number
+  /** Undefined where they do not answer. */
+  readonly ofControllers: () => Promise<number | undefined>
+}
+
+/** A command that hangs must not hold a check for ever. */
+const maxExtensions = 3
+
+/** The probes of several labs run at once and slow each other down, by up to this factor. */
+const maxCrowding = 4
+
+/** The shortest time limit of a command in a probe, ms. In a faster probe run, no command was cut off. */
+const shortestLimit = 1000
+
+/**
+ * For one run of the checks. The limits grow as long as the machine is too slow for them: a controller that is late although
+ * they are ample does not answer. What a controller says about its speed never sets a limit, because a learner is root there.
+ */
+export const createLimitExtender = (
+  reader: { slowness: number },
+  labs: number,
+  { ofHost, ofControllers }: Gauges
+): NonNullable<SettleOptions['extendLimits']> => {
+  let extensions = 0
+  return async ({ isLate, took }) => {
+    const used = reader.slowness
+    if (extensions >= maxExtensions || (!isLate && took < shortestLimit * used)) return false
+    const present = async (): Promise<number> => Math.max(ofHost(), (await ofControllers()) ?? 1)
+    const mayHelp = isLate ? extensions === 0 || used < 2 * (await present()) : 2 * used <= (await present())
+    if (!mayHelp) return false
+    reader.slowness = Math.max(used * (extensions === 0 ? Math.min(Math.max(2, labs), maxCrowding) : 2), ofHost())
+    extensions += 1
+    return true
+  }
+}

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { isBehaviour } from '../../../src/course/course.ts'
+import { loadCourse } from '../../../src/course/loader.ts'
+import type { JournalLine } from '../../../src/lab/store/journal.ts'
+import { computeProgress } from '../../../src/lab/study/progress.ts'
+import { findStanding } from '../../../src/lab/study/standing.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
+
+const course = await loadCourse('labs')
+const lab = requireCourseLab(course, 'memcached')
+const ofFacts = lab.checks.reduce((sum, check) => sum + (isBehaviour(check) ? 0 : check.points), 0)
+const result = { id: lab.id, outcome: 'pass', points: ofFacts, possible: ofFacts, checks: [] } as const
+const standingAfter = (journal: readonly JournalLine[], of = course) =>
+  findStanding({ course: of, progress: computeProgress(course.labs, journal) }, lab, result)
+const at = '2026-01-01T00:00:00Z'
+const answers = lab.quiz.map(
+  ({ id }) => ({ at, event: 'answered', lab: lab.id, question: id, right: true }) as JournalLine
+)
+
+it('checks, experiments and questions add up to the total of the lab', () => {
+  const { points, possible, left } = standingAfter([])
+  expect([points, possible]).toEqual([ofFacts, lab.points])
+  expect(Math.min(left.experiments, left.questions)).toBeGreaterThan(0)
+  expect(points + left.experiments + left.questions).toBe(possible)
+})
+
+it('an experiment that passed earlier and right answers count', () => {
+  const checks = Object.fromEntries(lab.checks.map(({ id }) => [id, 'pass' as const]))
+  const checked = { ...result, at, previous: '', event: 'checked', lab: lab.id, checks } as JournalLine
+  expect(standingAfter([checked, ...answers])).toMatchObject({
+    points: lab.points,
+    left: { experiments: 0, questions: 0 }
+  })
+})
+
+it('the points do not tell which answers of an exam are right', () => {
+  const grading = { hintCost: 0, exam: { labs: [lab.id], minutes: 60 } }
+  expect(standingAfter(answers, { ...course, file: { ...course.file, grading } }).points).toBe(ofFacts)
+})
