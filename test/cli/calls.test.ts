@@ -133,6 +133,7 @@ describe('a home that cannot be written', () => {
     expect(ran.stderr.trim().split('\n')).toHaveLength(1)
   })
 
+  // `lint` also shows that the course of this repository has no mistakes.
   it.each([[['labs']], [['read', 'ntp']], [['lint']], [['--help']], [['status']]])('is enough for %j', async (args) => {
     expect(await quorate(args, noHome)).toMatchObject({ code: 0, stderr: '' })
   })
@@ -211,12 +212,6 @@ describe('a broken lab.yaml', () => {
     const yaml = await quorate(['lint', course], emptyHome)
     expect(yaml.code).toBe(2)
     expect(yaml.stdout + yaml.stderr).toMatch(/04-memcached\/lab\.yaml:\d+:\d+/)
-  })
-})
-
-describe('the course of this repository', () => {
-  it('has nothing that lint finds', async () => {
-    expect(await quorate(['lint'], emptyHome)).toMatchObject({ code: 0 })
   })
 })
 

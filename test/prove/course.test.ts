@@ -7,13 +7,28 @@ import { loadCourse } from '../../src/course/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { nameOfRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
-import { replayLab } from '../../src/prove/recording/replay-lab.ts'
-import { recordedTargets, select } from '../../src/prove/targets.ts'
+import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.ts'
+import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
 import { plainPage } from './copy.ts'
 
 const course = await loadCourse('labs')
 const targets = await recordedTargets(course, select(course, []))
 const rehearsals = (await loadDrills(course)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
+
+const replays = new Map<Target, Promise<LabReplay>>()
+
+/** Each lab is replayed once for all tests, because that takes most of their time. */
+const replayOf = (target: Target): Promise<LabReplay> => {
+  const replay = replays.get(target) ?? replayLab(course, target.lab, { ...target, locale: 'en' })
+  replays.set(target, replay)
+  return replay
+}
+
+/**
+ * A container has neither a clock nor a disk of its own, so no proof can make these two states. `test/check` shows them with
+ * real output in which one line is changed.
+ */
+const notRecorded = ['chrony.clock-neglected', 'host.disk-full']
 
 describe('the recordings of the course', () => {
   it('cover on Debian 12 all labs that README promises there', () => {
@@ -31,13 +46,21 @@ describe('the recordings of the course', () => {
   it.each(targets.map((target) => [target.lab.id, target.release, target] as const))(
     'prove the lab %s on Debian %i',
     async (id, _release, target) => {
-      const { proof, unrecorded } = await replayLab(course, target.lab, { ...target, locale: 'en' })
+      const { proof, unrecorded } = await replayOf(target)
       const faults = unrecorded.map((one) => `${one.state}: ${en.recordings.fault(one)}`)
       expect(faults, `Record it again: npm run prove -- ${id}`).toEqual([])
       const lines = proofText(plainPage, proof).split('\n')
       expect(proof.ok, lines.filter((line) => !line.startsWith('  ok')).join('\n')).toBe(true)
     }
   )
+
+  it('show every diagnosis that a container can have', { timeout: 300_000 }, async () => {
+    const checks = (await Promise.all(targets.map(replayOf))).flatMap(({ replayed }) =>
+      replayed.flatMap(({ result }) => result.checks)
+    )
+    const shown = new Set(checks.flatMap(({ diagnoses = [] }) => diagnoses.map(({ code }) => code)))
+    expect(course.diagnoses.flatMap(({ code }) => (shown.has(code) ? [] : code)).sort()).toEqual(notRecorded)
+  })
 
   it.each(rehearsals.map((rehearsal) => [nameOfRehearsal(rehearsal), rehearsal] as const))(
     'prove the repair %s',
