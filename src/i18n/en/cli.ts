@@ -113,7 +113,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     verbose: 'show the causes of errors, and the whole report of check',
     fix: 'install and start what is missing',
     user: 'as root, with --fix: let this user use the engine',
-    boxSource: 'file or URL of the box for virtual machines, in place of a public one',
+    boxSource: 'file or URL of the box for virtual machines, in place of one that is built here',
     boxProvider: 'the provider of Vagrant; a box for virtualbox is written to a file that you can hand out',
     adjustments: 'a file with extensions, extra time, excused labs and corrected grades',
     brightspace: 'fill in grades that Brightspace has exported',

@@ -111,7 +111,7 @@ export const cli = {
     verbose: '显示错误的底层原因，以及 check 的完整报告',
     fix: '安装并启动缺少的部分',
     user: '以 root 身份与 --fix 一起使用：允许这个用户使用引擎',
-    boxSource: '虚拟机所用 box 的文件或网址，代替公共 box',
+    boxSource: '虚拟机所用 box 的文件或网址，代替在本机制作的 box',
     boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
     adjustments: '记录延期、加时、免做的实验和成绩更正的文件',
     brightspace: '填写从 Brightspace 导出的成绩表',
