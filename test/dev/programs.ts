@@ -16,6 +16,7 @@ declare module 'vitest' {
 const packageOf = {
   chromium: 'chromium',
   curl: 'curl',
+  less: 'less',
   'nc.openbsd': 'netcat-openbsd',
   openssl: 'openssl',
   perl: 'perl',

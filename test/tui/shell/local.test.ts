@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { widthOf } from '../../../src/terminal/cells.ts'
+import { needs } from '../../dev/programs.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 
 const timeout = { timeout: 10_000, interval: 5 }
@@ -24,7 +25,7 @@ describe('a shell in a pane', () => {
     await vi.waitFor(() => expect(shell.getSnapshot().rows.join('\n')).toContain('\u001b[1;34m/usr\u001b[0m'), timeout)
   })
 
-  it('has room for a pager, which takes keys and gives the screen back', async () => {
+  it('has room for a pager, which takes keys and gives the screen back', needs('less'), async () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'seq 1 500 | less\r')
@@ -40,7 +41,7 @@ describe('a shell in a pane', () => {
     expect(shell.isFullScreen).toBe(false)
   })
 
-  it('has room for an editor, which asks the terminal who it is', async () => {
+  it('has room for an editor, which asks the terminal who it is', needs('less'), async () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     type(shell, 'vim -u NONE -N +"set noswapfile" 2>/dev/null || less /etc/hosts\r')
