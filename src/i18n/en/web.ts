@@ -30,7 +30,7 @@ export const web = {
     needsScript: 'This terminal needs JavaScript.',
     advice: [
       'F6 moves from the terminal to these buttons.',
-      'To select text inside Quorate, hold Shift (on a Mac: Option) and drag. Ctrl-C copies a selection, and Ctrl-V pastes. Without a selection, Ctrl-C stops the running command.',
+      'To select text inside Quorate, hold Shift (on a Mac: Option) and drag. Ctrl-C copies a selection, and Ctrl-V pastes (on a Mac: Cmd-V). Without a selection, Ctrl-C stops the running command.',
       'Your browser keeps Ctrl-W, Ctrl-T and Ctrl-N for itself. Press the button Ctrl, and then the letter. In full screen, Chrome and Edge pass these keys on.',
       'You can reload or close this page. Your desk keeps its screen for an hour.',
       'Your link is a password. Do not share it, and log out on a computer that others use.'
@@ -59,7 +59,9 @@ export const web = {
       'This request comes from another address than that of the class. Open the link that your instructor gave you.',
     absent: 'There is no such page or file, or the file is larger than 16 MB.',
     'logged-out': 'You are logged out. Open your link to go on.',
-    'no-clipboard': 'The browser does not let this page use the clipboard. Use Ctrl-V or the menu of the browser.',
+    'no-clipboard':
+      'The browser does not let this page use the clipboard. Use Ctrl-V (on a Mac: Cmd-V) or the menu of the browser.',
+    'press-copy': 'To copy what you have selected, press the button Copy.',
     spoken: 'If Quorate is open already, leave it with q, and start it again with: quorate --screen-reader'
   }
 } as const

@@ -30,7 +30,7 @@ export const web: Messages['web'] = {
     needsScript: '这个终端需要 JavaScript。',
     advice: [
       '按 F6 可以从终端移到这些按钮上。',
-      '要在 Quorate 里选择文字，请按住 Shift（Mac 上是 Option）再拖动。Ctrl-C 复制选中的文字，Ctrl-V 粘贴。没有选中文字时，Ctrl-C 会中断正在运行的命令。',
+      '要在 Quorate 里选择文字，请按住 Shift（Mac 上是 Option）再拖动。Ctrl-C 复制选中的文字，Ctrl-V 粘贴（Mac 上是 Cmd-V）。没有选中文字时，Ctrl-C 会中断正在运行的命令。',
       '浏览器会占用 Ctrl-W、Ctrl-T 和 Ctrl-N。请先点 Ctrl 按钮，再按字母键。在全屏模式下，Chrome 和 Edge 会把这些按键交给终端。',
       '你可以刷新或关闭这个页面，课桌会把屏幕内容保留一小时。',
       '你的链接相当于密码。不要分享给别人；在公用电脑上用完后请退出登录。'
@@ -53,7 +53,8 @@ export const web: Messages['web'] = {
     'other-origin': '这个请求不是来自班级的地址。请打开教师发给你的链接。',
     absent: '没有这个页面或文件，或者文件大于 16 MB。',
     'logged-out': '你已退出登录。打开你的链接即可继续。',
-    'no-clipboard': '浏览器不允许这个页面使用剪贴板。请用 Ctrl-V 或浏览器的菜单。',
+    'no-clipboard': '浏览器不允许这个页面使用剪贴板。请用 Ctrl-V（Mac 上是 Cmd-V）或浏览器的菜单。',
+    'press-copy': '要复制选中的文字，请按“复制”按钮。',
     spoken: '如果 Quorate 已经打开，请按 q 退出，再这样启动：quorate --screen-reader'
   }
 }

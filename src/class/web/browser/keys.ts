@@ -16,10 +16,22 @@ const arrows: Readonly<Record<string, string>> = { '↑': 'A', '↓': 'B', '→'
 const { keyboard } = navigator as { keyboard?: { lock(): Promise<void> } }
 
 const setUpClipboard = (terminal: Terminal): void => {
-  const write = (text: string): unknown =>
-    navigator.clipboard.writeText(text).catch(() => tell(translate('no-clipboard')))
+  /** What a shell has selected, where the browser did not take it. Safari takes text only while it handles a click or a key. */
+  let waiting: string | undefined
+  const write = (text: string, refusal: 'no-clipboard' | 'press-copy'): unknown =>
+    navigator.clipboard.writeText(text).then(
+      () => {
+        if (waiting !== undefined) tell('')
+        waiting = undefined
+      },
+      () => {
+        waiting = text
+        tell(translate(refusal))
+      }
+    )
   const copy = (): void => {
-    if (terminal.hasSelection()) write(terminal.getSelection())
+    const text = terminal.hasSelection() ? terminal.getSelection() : waiting
+    if (text !== undefined) write(text, 'no-clipboard')
     terminal.clearSelection()
   }
   onClick('copy', copy)
@@ -33,14 +45,14 @@ const setUpClipboard = (terminal: Terminal): void => {
   terminal.parser.registerOscHandler(52, (data) => {
     const encoded = /^\w*;([\w+/]+=*)$/.exec(data)?.[1]
     if (encoded !== undefined && encoded.length % 4 === 0 && navigator.userActivation.isActive) {
-      write(new TextDecoder().decode(Uint8Array.from(atob(encoded), (one) => one.charCodeAt(0))))
+      write(new TextDecoder().decode(Uint8Array.from(atob(encoded), (one) => one.charCodeAt(0))), 'press-copy')
     }
     return true
   })
   terminal.attachCustomKeyEventHandler((event) => {
     const key = event.ctrlKey && !event.altKey ? event.key.toLowerCase() : ''
-    // The browser pastes by itself.
-    if (key === 'v') return false
+    // The browser pastes by itself. On a Mac it does so with Cmd-V, and Ctrl-V belongs to vim or nano.
+    if (key === 'v') return /^(?:Mac|iP)/.test(navigator.platform)
     const isCopy = key === 'c' && (event.shiftKey || terminal.hasSelection())
     // Tab belongs to the terminal, so another key has to lead out of it.
     const isLeaving = event.key === 'F6'
