@@ -91,7 +91,7 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/exec.ts')).run
   },
   { syntax: 'labs', help: 'labs', load: async () => (await import('./commands/labs.ts')).run },
-  { syntax: 'read <lab>', help: 'read', load: async () => (await import('./commands/read.ts')).run },
+  { syntax: 'read [lab]', help: 'read', load: async () => (await import('./commands/read.ts')).run },
   {
     syntax: 'check [lab...]',
     help: 'check',
@@ -104,9 +104,9 @@ export const commands: readonly CommandDefinition[] = [
     ],
     load: async () => (await import('./commands/check.ts')).run
   },
-  { syntax: 'hint <lab> [task]', help: 'hint', load: async () => (await import('./commands/hint.ts')).run },
+  { syntax: 'hint [lab] [task]', help: 'hint', load: async () => (await import('./commands/hint.ts')).run },
   {
-    syntax: 'quiz <lab> [task]',
+    syntax: 'quiz [lab] [task]',
     help: 'quiz',
     options: [{ flags: '--answer <id=value...>', help: 'answer' }],
     load: async () => (await import('./commands/quiz.ts')).run

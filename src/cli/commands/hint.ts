@@ -9,11 +9,11 @@ import type { LabProgress } from '../../lab/study/progress.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate hint LAB [TASK]`: gives the next hint; without a task, for the first one that is not done. */
-export const run: CommandHandler<[string, string | undefined]> = async (context, labId, taskId) => {
+/** `quorate hint [LAB] [TASK]`: gives the next hint; without a task, for the first one that is not done. */
+export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, labId, taskId) => {
   const { messages, locale, paint } = context
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(study, labId)
+  const lab = labToWorkOn(study, labId ?? study.current.id)
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   const at = study.progress.get(lab.id)
   const task = requireTask(lab, taskId ?? firstOpen(lab, at))

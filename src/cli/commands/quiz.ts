@@ -11,17 +11,17 @@ import { askLine } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /**
- * `quorate quiz LAB [TASK] [--answer ID=VALUE…]`: asks the questions of a lab or of one task, or takes the answers from the
+ * `quorate quiz [LAB] [TASK] [--answer ID=VALUE…]`: asks the questions of a lab or of one task, or takes the answers from the
  * call. Without a terminal it lists the questions.
  */
-export const run: CommandHandler<[string, string | undefined, { answer?: string[] }]> = async (
+export const run: CommandHandler<[string | undefined, string | undefined, { answer?: string[] }]> = async (
   context,
   labId,
   taskId,
   { answer }
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(study, labId)
+  const lab = labToWorkOn(study, labId ?? study.current.id)
   const questions = askedOf(lab, taskId)
   if (answer === undefined && (context.json || !context.interactive)) {
     return listQuestions(context, study, lab, questions)

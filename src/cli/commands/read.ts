@@ -10,11 +10,11 @@ import { loadHighlight } from '../../markdown/code-colors.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../study.ts'
 
-/** `quorate read LAB`: prints the lesson, laid out for a terminal, or as Markdown for a file or a pipe. */
-export const run: CommandHandler<[string]> = async (context, labId) => {
+/** `quorate read [LAB]`: prints the lesson, laid out for a terminal, or as Markdown for a file or a pipe. */
+export const run: CommandHandler<[string | undefined]> = async (context, labId) => {
   const { locale, columns, paint } = context
   const study = await openStudyToRead(context)
-  const [lab, { values }] = [labToWorkOn(study, labId), study]
+  const [lab, { values }] = [labToWorkOn(study, labId ?? study.current.id), study]
   if (existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const sections = (await readLesson(lab, locale)).map((section) => ({
     ...section,

@@ -8,6 +8,7 @@ import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
 import { exam, examErrors } from './exam.ts'
 import { grade, gradeErrors } from './grade.ts'
+import { help } from './help.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
@@ -26,6 +27,7 @@ export const zhCN = {
   engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
   exam,
   grade,
+  help,
   lab,
   live,
   recordings,

@@ -1,0 +1,36 @@
+import type { Messages } from '../i18n/messages.ts'
+import type { CommandDefinition } from './definition.ts'
+
+type Group = keyof Messages['help']
+
+/** By the name of the command above them. The last group also gets every command that is not named here. */
+const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = {
+  quorate: [
+    ['learning', 'learn labs read check hint quiz drill solve goto reset'],
+    ['handingIn', 'grade submit exam ask messages'],
+    ['controllers', 'up down status shell exec snapshot rebuild pager packages destroy'],
+    ['teaching', 'gradebook regrade class lint verify'],
+    ['computer', 'doctor vm box completion']
+  ],
+  class: [
+    ['classSetup', 'create add list web link password assistant'],
+    ['classLesson', 'open look say history close'],
+    ['classGrades', 'fetch exam grade'],
+    ['classEnd', 'recover remove']
+  ]
+}
+
+/** The subcommands of a command in the order of its help, each with its group if the help has groups. */
+export const inGroups = (
+  parent: string,
+  definitions: readonly CommandDefinition[]
+): readonly (readonly [CommandDefinition, Group | undefined])[] => {
+  const places = (groups[parent] ?? []).flatMap(([group, names]) => names.split(' ').map((name) => ({ name, group })))
+  const placeOf = ({ syntax }: CommandDefinition): number => {
+    const index = places.findIndex(({ name }) => name === syntax.split(' ')[0])
+    return index === -1 ? places.length - 1 : index
+  }
+  return definitions
+    .toSorted((one, other) => placeOf(one) - placeOf(other))
+    .map((one) => [one, places[placeOf(one)]?.group])
+}

@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest'
+import { folderWith } from '../dev/folder.ts'
+import { quorate } from '../dev/program.ts'
+
+describe('the help', () => {
+  it.each([
+    [['--help'], /\nLearning:\n {2}learn .*\nThe controllers:\n {2}up .*\nThis computer:\n/s],
+    [['class', '--help'], /\nSetting up:\n {2}create .*\nIn a lesson:\n {2}open /s]
+  ])('of %j has the commands in groups', async (args, groups) => {
+    const { stdout } = await quorate(args)
+    expect(stdout).toMatch(groups)
+    expect(stdout).not.toContain('Commands:')
+  })
+})
+
+describe('a command that names no lab', { timeout: 120_000 }, () => {
+  it('is for the lab that was opened last', async () => {
+    const opened = { at: '2026-01-01T00:00:00.000Z', event: 'opened', lab: 'ntp' }
+    const home = { QUORATE_HOME: folderWith({ 'journal.jsonl': `${JSON.stringify(opened)}\n` }) }
+    for (const command of ['read', 'quiz', 'hint'])
+      expect(JSON.parse((await quorate([command, '--json'], home)).stdout), command).toMatchObject({ lab: 'ntp' })
+  })
+})
