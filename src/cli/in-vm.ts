@@ -1,10 +1,10 @@
-// On Windows and macOS: passes a call on to the Quorate in the virtual machine.
+// Passes a call on to the Quorate in the virtual machine.
 
-import { existsSync } from 'node:fs'
-import { exitCodeOf, QuorateError } from '../errors.ts'
+import { environmentError, exitCodeOf, QuorateError } from '../errors.ts'
+import { readRecord } from '../lab/store/record.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { Launcher } from '../vm/launcher.ts'
-import { changeOptions, redirectOutputs, routeCommand } from '../vm/route.ts'
+import { changeOptions, hasApt, redirectOutputs, routeCommand } from '../vm/route.ts'
 import type { VmManager } from '../vm/vm.ts'
 import { confirm } from './confirm.ts'
 import type { CliContext } from './context.ts'
@@ -35,7 +35,7 @@ export const quorateInside = ({ locale }: CliContext, args: readonly string[]): 
 /** `quorate doctor` before there is a machine. */
 const examine = async (context: CliContext, launcher: Launcher): Promise<number> => {
   const { kind } = launcher.manager
-  const finding = await launcher.requireManager().then(
+  const finding = await launcher.requireComputer().then(
     (version) => ({ level: 'warn', ...context.messages.vm.absent({ kind, version }) }),
     (error: unknown) => {
       if (!(error instanceof QuorateError)) throw error
@@ -47,10 +47,20 @@ const examine = async (context: CliContext, launcher: Launcher): Promise<number>
   return finding.level === 'error' ? exitCodeOf.environment : 0
 }
 
+const reasonForVm = (): 'no-linux' | 'no-apt' | 'asked' =>
+  process.platform !== 'linux' ? 'no-linux' : hasApt(process.env) ? 'asked' : 'no-apt'
+
+/** Containers that never came up do not count: they have not even the snapshot of a new lab. A damaged record does. */
+const hasLabHere = ({ home }: CliContext): Promise<boolean> =>
+  readRecord(home).then(
+    (record) => record !== undefined && (record.engine === 'vagrant' || record.snapshots.length > 0),
+    () => true
+  )
+
 const agree = async (context: CliContext, launcher: Launcher, command: string): Promise<boolean> => {
   const texts = context.messages.vm
-  await launcher.requireManager()
-  context.remark(texts.plan(launcher.manager.kind))
+  await launcher.requireComputer()
+  context.remark(texts.plan(launcher.manager.kind, reasonForVm()))
   // As on Linux, `npm start` and `up` do not ask where there is no terminal.
   if ((!context.interactive && command !== 'doctor') || (await confirm(context, texts.question))) return true
   context.remark(texts.declined)
@@ -64,15 +74,24 @@ export const runInVm = async (
   { command, globals, rest }: TypedCall
 ): Promise<number | undefined> => {
   const place = routeCommand(command, rest)
-  // A lab on this computer is one of Vagrant.
-  if (place === 'here' || context.engine === 'vagrant' || existsSync(context.home.record)) return undefined
+  if (command === 'class' && rest[1] === 'create' && !hasApt(process.env)) throw environmentError('class-needs-apt', {})
+  if (place === 'here' || context.engine === 'vagrant') return undefined
+  const isAsked = Boolean(process.env['QUORATE_VM'])
+  if (await hasLabHere(context)) {
+    if (isAsked && place === 'needs-vm') context.remark(context.messages.vm.labIsHere)
+    return undefined
+  }
   const launcher = createLauncher(context, manager)
   const state = await launcher.state()
   if (state === 'absent') {
+    // On Linux, the machine was removed by hand, or the call asks for containers.
+    if (process.platform === 'linux' && !isAsked && (hasApt(process.env) || context.engine)) return undefined
     const onlyPrints = command === 'learn' && !context.interactive
     if (place === 'prefers-vm' || onlyPrints) return command === 'doctor' ? examine(context, launcher) : undefined
     if (!(await agree(context, launcher, command))) return 1
   }
+  const lowDisk = await launcher.lowDisk()
+  if (lowDisk) context.remark(context.paint('warning', context.messages.vm.lowDisk(lowDisk)))
   await launcher.ensure(state)
   const hasCourse = globals.some((arg) => arg.split('=')[0] === '--course')
   const course = hasCourse ? await launcher.provideCourse(context.courseFolder) : ''

@@ -18,9 +18,14 @@ const isExecutable = (path: string): boolean => {
   }
 }
 
+export const isInPath = (name: string, environment: NodeJS.ProcessEnv): boolean =>
+  (environment['PATH'] ?? environment['Path'] ?? '')
+    .split(delimiter)
+    .some((folder) => folder !== '' && isExecutable(join(folder, name)))
+
 /**
  * The command that runs Quorate here:
- * - in the virtual machine of Windows and macOS, what its launcher names
+ * - in the virtual machine, what its launcher names
  * - `quorate` if the shell finds it, which in a clone takes `npm link`
  * - `npm start --` in the clone
  * - `node …/dist/bin.js` elsewhere: npm would change to the clone, where relative paths mean other files
@@ -28,11 +33,11 @@ const isExecutable = (path: string): boolean => {
 export const invocationFor = ({ environment, folder, platform }: Caller, root = rootFolder): string => {
   const outside = environment['QUORATE_LAUNCHER']
   if (outside) return outside
-  const name = platform === 'win32' ? 'quorate.cmd' : 'quorate'
-  const folders = (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter)
-  if (folders.some((one) => one !== '' && isExecutable(join(one, name)))) return 'quorate'
+  // Without the ending, PowerShell takes the script `.ps1`, and Windows forbids such scripts by default.
+  const ending = platform === 'win32' ? '.cmd' : ''
+  if (isInPath(`quorate${ending}`, environment)) return `quorate${ending}`
   // npm has changed the folder already; INIT_CWD is the one before.
-  if (join(environment['INIT_CWD'] ?? folder, '.') === join(root, '.')) return 'npm start --'
+  if (join(environment['INIT_CWD'] ?? folder, '.') === join(root, '.')) return `npm${ending} start --`
   const program = join(root, 'dist', 'bin.js')
   return `node ${/^[\w./:\\+-]+$/.test(program) ? program : `"${program}"`}`
 }

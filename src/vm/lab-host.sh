@@ -5,6 +5,8 @@
 #
 # `npm pack` makes that file. USER is by default the one who called sudo. A user who does not exist is created.
 set -eu
+# WSL appends the PATH of Windows, whose npm cannot install anything here.
+export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
 fail() {
   echo "lab-host.sh: $1" >&2

@@ -2,9 +2,9 @@
 
 import { createHash } from 'node:crypto'
 import { existsSync, globSync, statSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
-import { basename, join } from 'node:path'
+import { join, posix } from 'node:path'
 import * as z from 'zod'
 import { environmentError, Interrupted } from '../errors.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
@@ -13,6 +13,7 @@ import { startInBackground } from '../process/background.ts'
 import { commandLine, type ForegroundOptions, runInForeground } from '../process/foreground.ts'
 import { runProgram } from '../process/run.ts'
 import { rootFolder } from '../root.ts'
+import { printClasses, printProgress, readProgress, takeProgress, writeProgress } from './progress.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
 /** The digests of the program and the course that were last copied into the machine. */
@@ -30,8 +31,22 @@ const stampOf = (...folders: readonly string[]): string => {
   return digest.digest('hex').slice(0, 12)
 }
 
-/** The home of Quorate in the machine, for `sh`. */
-const homeInside = '"$HOME/.local/share/quorate"'
+const manifestSchema = z.looseObject({ files: z.array(z.string()) })
+
+/** Copies the package without its scripts. npm 10 runs `prepare` in spite of `--ignore-scripts`, and only a clone has its files. */
+const copyPackage = async (to: string): Promise<void> => {
+  const manifest = manifestSchema.parse(JSON.parse(await readFile(join(rootFolder, 'package.json'), 'utf8')))
+  const find = (patterns: string[]) => globSync(patterns, { cwd: rootFolder })
+  const leftOut = find(manifest.files.flatMap((one) => (one.startsWith('!') ? one.slice(1) : [])))
+  const paths = new Set(leftOut.map((name) => join(rootFolder, name)))
+  const filter = (path: string): boolean => !paths.has(path)
+  for (const name of find(['LICENSE', 'README*', ...manifest.files.filter((one) => !one.startsWith('!'))]))
+    await cp(join(rootFolder, name), join(to, name), { recursive: true, filter })
+  await writeFile(join(to, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2))
+}
+
+/** In GB: for a new machine with the whole course, and so little that it may soon be full. */
+const diskLimits = { needed: 12, low: 3 } as const
 
 const courseInside = '/srv/quorate-course'
 
@@ -55,24 +70,47 @@ export class Launcher {
     return runInForeground(program, args, { ...options, environment: { WSL_UTF8: '1' } })
   }
 
-  /** @throws environment error `vm-call-failed` */
-  async demand(call: Call, options: ForegroundOptions = {}): Promise<void> {
+  /** @throws the failure, by default environment error `vm-call-failed` */
+  async demand(call: Call, options: ForegroundOptions = {}, failure?: Error): Promise<void> {
     const exitCode = await this.run(call, { isAside: true, ...options })
     if (exitCode === 130) throw new Interrupted()
-    if (exitCode !== 0) throw environmentError('vm-call-failed', { call: commandLine(call) })
+    if (exitCode !== 0) throw failure ?? environmentError('vm-call-failed', { call: commandLine(call) })
   }
 
-  /** The version of Lima or WSL. @throws environment error `vm-manager-missing` */
-  async requireManager(): Promise<string> {
+  /** The machine's disk is a sparse file, so the machine does not know how much room it really has. */
+  async #disk(): Promise<{ readonly folder: string; readonly free: number }> {
+    const folder = this.manager.diskFolder(process.env)
+    const found = await statfs(folder).catch(() => undefined)
+    return { folder, free: found ? Math.floor((found.bavail * found.bsize * 10) / 2 ** 30) / 10 : Infinity }
+  }
+
+  /** The disk of this computer, if it is nearly full. */
+  async lowDisk(): Promise<{ readonly folder: string; readonly free: number } | undefined> {
+    const disk = await this.#disk()
+    return disk.free < diskLimits.low ? disk : undefined
+  }
+
+  /**
+   * Checks that this computer can get a machine.
+   * @returns the version of Lima or WSL @throws environment error `vm-manager-missing` or `vm-disk-small`
+   */
+  async requireComputer(): Promise<string> {
     const { kind, leastVersion } = this.manager
     const version = await this.manager.version(runProgram)
-    if (version !== undefined && isAtLeast(version, leastVersion)) return version
-    throw environmentError('vm-manager-missing', { kind, leastVersion, version })
+    if (version === undefined || !isAtLeast(version, leastVersion))
+      throw environmentError('vm-manager-missing', { kind, leastVersion, version, platform: process.platform })
+    const disk = await this.#disk()
+    if (disk.free < diskLimits.needed) throw environmentError('vm-disk-small', { ...disk, needed: diskLimits.needed })
+    return version
   }
 
-  /** Without a call where Quorate has never made a machine. */
+  /** Without a call where Quorate has never made a machine. @throws environment error `vm-manager-gone` */
   async state(): Promise<VmState> {
-    return existsSync(this.#home.vm) ? this.manager.state(runProgram) : 'absent'
+    if (!existsSync(this.#home.vm)) return 'absent'
+    return this.manager.state(runProgram).catch(async (error: unknown) => {
+      if ((await this.manager.version(runProgram)) !== undefined) throw error
+      throw environmentError('vm-manager-gone', { kind: this.manager.kind, file: this.#home.vm })
+    })
   }
 
   async #inTemporaryFolder<T>(use: (folder: string) => Promise<T>): Promise<T> {
@@ -94,39 +132,42 @@ export class Launcher {
     })
   }
 
-  /** A learner's values, progress and key. They go into a new machine, and come out of one that is removed. */
-  get #progress(): readonly string[] {
-    return [this.#home.learner, this.#home.journal, this.#home.key]
-  }
-
   async #install(isFirst: boolean): Promise<void> {
     const { manager } = this
     if (isFirst) for (const call of manager.prepare) await this.demand(call)
     await this.#inTemporaryFolder(async (folder) => {
-      await this.demand(['npm', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder, rootFolder])
-      await this.#send('root', join(folder, (await readdir(folder))[0] ?? ''), 'cat >/root/quorate.tgz')
+      const [copy, progress] = [join(folder, 'package'), join(folder, 'progress')]
+      await copyPackage(copy)
+      await this.demand(['npm', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder, copy])
+      const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz')) ?? ''
+      await this.#send('root', join(folder, packed), 'cat >/root/quorate.tgz')
+      await this.#send('root', join(rootFolder, 'src', 'vm', 'lab-host.sh'), 'cat >/root/lab-host.sh')
+      await this.demand(manager.inside('root', ['sh', '/root/lab-host.sh', '/root/quorate.tgz', ...manager.user]))
+      const lines = isFirst ? await readProgress(this.#home) : ''
+      if (lines === '') return
+      await writeFile(progress, lines)
+      await this.#send('user', progress, takeProgress)
     })
-    await this.#send('root', join(rootFolder, 'src', 'vm', 'lab-host.sh'), 'cat >/root/lab-host.sh')
-    await this.demand(manager.inside('root', ['sh', '/root/lab-host.sh', '/root/quorate.tgz', ...manager.user]))
-    for (const file of this.#progress.filter((one) => isFirst && existsSync(one))) {
-      const path = `${homeInside}/${basename(file)}`
-      await this.#send('user', file, `umask 077; mkdir -p ${homeInside}; [ -e ${path} ] || cat >${path}`)
+  }
+
+  /** Takes over a machine of that name, which a person may have made by hand. */
+  async #create(): Promise<VmState> {
+    const { manager } = this
+    if ((await manager.state(runProgram)) === 'absent') {
+      const call = manager.create({ memoryBytes: totalmem(), processors: availableParallelism() })
+      await this.demand(call, {}, environmentError('vm-not-created', { kind: manager.kind, call: commandLine(call) }))
     }
+    const state = await manager.state(runProgram)
+    // WSL reports success where it has only installed itself.
+    if (state === 'absent') throw environmentError('vm-not-made', {})
+    await writeJson(this.#home.vm, {})
+    return state
   }
 
   /** Creates, starts and updates the machine, as far as that is needed. It can be interrupted and repeated. */
   async ensure(known: VmState): Promise<void> {
-    const { manager } = this
-    let state = known
-    if (state === 'absent') {
-      await writeJson(this.#home.vm, {})
-      if ((await this.state()) === 'absent')
-        await this.demand(manager.create({ memoryBytes: totalmem(), processors: availableParallelism() }))
-      state = await this.state()
-      // WSL reports success where it has only installed itself.
-      if (state === 'absent') throw environmentError('vm-not-made', {})
-    }
-    for (const call of manager.start(state)) await this.demand(call)
+    const state = known === 'absent' ? await this.#create() : known
+    for (const call of this.manager.start(state)) await this.demand(call)
     const copied = await readJson(this.#home.vm, copiedSchema)
     const program = stampOf(join(rootFolder, 'dist'), join(rootFolder, 'labs'))
     if (copied?.program === program) return
@@ -140,7 +181,8 @@ export class Launcher {
     if (copied?.course === course) return courseInside
     await this.#inTemporaryFolder(async (aside) => {
       const file = join(aside, 'course.tar')
-      await this.demand(['tar', '-cf', file, '--exclude', '.git', '--exclude', '._*', '-C', folder, '.'])
+      // The tar of Git for Windows would take the C: of a file's name for another host.
+      await this.demand(['tar', '-cf', '-', '--exclude', '.git', '--exclude', '._*', '-C', folder, '.'], { to: file })
       await this.#send(
         'root',
         file,
@@ -153,7 +195,7 @@ export class Launcher {
 
   /** Runs a command in the machine, in this terminal. @returns its exit code */
   runInside(command: readonly string[]): Promise<number> {
-    const { keepRunning } = this.manager
+    const keepRunning = this.manager.keepRunning?.(process.env)
     if (keepRunning !== undefined) {
       const [file, ...args] = keepRunning
       this.#show(`${commandLine(keepRunning)} &`)
@@ -162,15 +204,25 @@ export class Launcher {
     return this.run(this.manager.inside('user', command))
   }
 
-  /** Removes the machine. @param keep gets each file of the learner's progress before that, with its path on this computer */
-  async remove(state: VmState, keep: (file: string, content: Buffer) => Promise<void>): Promise<void> {
+  /** @throws environment error `vm-progress-kept` */
+  async #fetchBeforeRemoval(script: string): Promise<string> {
+    const printed = await this.fetch(script)
+    if (printed === undefined) throw environmentError('vm-progress-kept', { call: commandLine(this.manager.remove) })
+    return printed.toString()
+  }
+
+  /** Starts the machine to look into it. @throws environment error `vm-holds-class` */
+  async requireNoClass(state: VmState): Promise<void> {
     for (const call of this.manager.start(state)) await this.demand(call)
-    for (const file of this.#progress) {
-      const content = await this.fetch(`[ ! -e ${homeInside}/"$1" ] || cat ${homeInside}/"$1"`, basename(file))
-      if (content === undefined) throw environmentError('vm-progress-kept', { call: commandLine(this.manager.remove) })
-      if (content.length > 0) await keep(file, content)
-    }
+    const [record] = (await this.#fetchBeforeRemoval(printClasses)).split('\n')
+    if (record) throw environmentError('vm-holds-class', { kind: this.manager.kind, folder: posix.dirname(record) })
+  }
+
+  /** Copies the progress out of the running machine, and removes it. @returns the files of this computer that were set aside */
+  async remove(): Promise<readonly string[]> {
+    const copies = await writeProgress(this.#home, await this.#fetchBeforeRemoval(printProgress(this.#home)))
     await this.demand(this.manager.remove)
     await removeFile(this.#home.vm)
+    return copies
   }
 }

@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { join } from 'node:path'
 import { environmentError } from '../errors.ts'
 import { type Call, type VmManager, type VmState, versionIn, vmName } from './vm.ts'
 
@@ -5,7 +8,7 @@ const states: Readonly<Record<string, VmState>> = { Running: 'running', Stopped:
 
 const start: Call = ['limactl', 'start', '--tty=false', vmName]
 
-/** Lima, for macOS. No folder of the Mac is mounted: a learner is root in there. */
+/** Lima, for macOS and Linux. No folder of the computer is mounted: a learner is root in there. */
 export const lima: VmManager = {
   kind: 'lima',
   leastVersion: '2.0.0',
@@ -16,10 +19,14 @@ export const lima: VmManager = {
   state: async (run) => {
     const result = await run('limactl', ['list', '--format', '{{.Name}} {{.Status}}'])
     if (result.kind !== 'ended' || result.exitCode !== 0)
-      throw environmentError('vm-call-failed', { call: 'limactl list' })
+      throw environmentError('vm-call-failed', {
+        call: 'limactl list',
+        reason: 'stderr' in result ? result.stderr.trim() : ''
+      })
     const status = new RegExp(`^${vmName} (.*)$`, 'm').exec(result.stdout)?.[1]
     return status === undefined ? 'absent' : (states[status] ?? 'broken')
   },
+  diskFolder: ({ LIMA_HOME = '' }) => [LIMA_HOME, join(homedir(), '.lima')].find(existsSync) ?? homedir(),
   create: ({ memoryBytes, processors }) => [
     'limactl',
     'create',
@@ -33,7 +40,7 @@ export const lima: VmManager = {
     'template:debian-13'
   ],
   prepare: [],
-  // After a crash of the Mac, Lima finds the remains of its processes.
+  // After a crash of the computer, Lima finds the remains of its processes.
   start: (state) =>
     state === 'running' ? [] : state === 'broken' ? [['limactl', 'stop', '--force', vmName], start] : [start],
   inside: (as, command) => [

@@ -2,13 +2,20 @@
 
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
+import { homeOf } from '../lab/store/home.ts'
+import { isInPath } from '../runtime/invocation.ts'
 import { lima } from './lima.ts'
 import type { VmManager } from './vm.ts'
 import { wsl } from './wsl.ts'
 
-/** None on Linux, unless `QUORATE_VM` names one. */
+/** The controllers' image is built with apt. openSUSE can have an `apt-get` that only calls zypper. */
+export const hasApt = (environment: NodeJS.ProcessEnv): boolean =>
+  ['apt-get', 'apt-config'].every((name) => isInPath(name, environment))
+
+/** None on a Linux with apt, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
 export const managerFor = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
   const name = environment['QUORATE_VM'] || platform
+  if (name === 'linux') return hasApt(environment) && !existsSync(homeOf(environment).vm) ? undefined : lima
   return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined
 }
 

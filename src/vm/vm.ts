@@ -1,4 +1,4 @@
-// On Windows and macOS, Quorate runs in one Linux virtual machine, with the three controllers as containers in it.
+// On Windows, macOS and a Linux without apt, Quorate runs in one virtual machine with Debian, and the controllers are containers in it.
 
 import type { RunProgram } from '../process/run.ts'
 
@@ -18,6 +18,8 @@ export interface VmManager {
   /** Undefined where it is not installed. */
   version(run: RunProgram): Promise<string | undefined>
   state(run: RunProgram): Promise<VmState>
+  /** A folder on the disk of this computer that gets the machine's own. */
+  diskFolder(environment: NodeJS.ProcessEnv): string
   create(computer: { readonly memoryBytes: number; readonly processors: number }): Call
   /** Done once, in the running machine, before it becomes a lab host. */
   readonly prepare: readonly Call[]
@@ -27,7 +29,7 @@ export interface VmManager {
   /** The last arguments of lab-host.sh. */
   readonly user: readonly string[]
   /** Started in the background before each command, where the machine would otherwise stop by itself. */
-  readonly keepRunning?: Call
+  keepRunning?(environment: NodeJS.ProcessEnv): Call
   readonly stop: Call
   readonly remove: Call
 }

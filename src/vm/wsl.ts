@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { join } from 'node:path'
 import type { RunProgram } from '../process/run.ts'
 import { type VmManager, versionIn, vmName } from './vm.ts'
 
@@ -23,6 +26,20 @@ const stop = ['wsl.exe', '--terminate', vmName] as const
 /** `quorate serve` runs for as long as the controllers do. */
 const whileQuorateRuns = 'while sleep 20; pgrep -f "node .*quorat[e]" >/dev/null; do :; done'
 
+/**
+ * WSL stops a distribution 15 seconds after the last program that Windows has started in it. The wsl.exe in the PATH only starts
+ * the one in Program Files. In the background that would open a window, and closing the window would stop the controllers.
+ */
+const keepRunning: VmManager['keepRunning'] = ({ ProgramFiles = '' }) => {
+  const keeper = ['flock', '--nonblock', '/run/quorate-keeper', 'sh', '-c', whileQuorateRuns]
+  const [starter, ...args] = inside('root', keeper)
+  const program = join(ProgramFiles, 'WSL', 'wsl.exe')
+  return [ProgramFiles !== '' && existsSync(program) ? program : starter, ...args]
+}
+
+/** Programs of Windows are of no use in the machine, and each look into their folders is slow. */
+const settings = '[boot]\\nsystemd=true\\n[interop]\\nappendWindowsPath=false\\n'
+
 /** WSL 2, for Windows: a copy of Debian's own distribution, beside those that the user has. */
 export const wsl: VmManager = {
   kind: 'wsl',
@@ -30,13 +47,13 @@ export const wsl: VmManager = {
   version: async (run) => versionIn((await ask(run, '--version')) ?? ''),
   // Without any distribution, the list fails. One that is stopped starts with its first command.
   state: async (run) => ((await ask(run, '--list', '--quiet'))?.split(/\s+/).includes(vmName) ? 'running' : 'absent'),
+  diskFolder: ({ LOCALAPPDATA }) => LOCALAPPDATA || homedir(),
   create: () => ['wsl.exe', '--install', 'Debian', '--name', vmName, '--version', '2', '--no-launch'],
-  prepare: [inside('root', ['sh', '-c', 'printf "[boot]\\nsystemd=true\\n" >/etc/wsl.conf']), stop],
+  prepare: [inside('root', ['sh', '-c', `printf "${settings}" >/etc/wsl.conf`]), stop],
   start: () => [],
   inside,
   user: [user],
-  // WSL stops a distribution 15 seconds after the last program that Windows has started in it.
-  keepRunning: inside('root', ['flock', '--nonblock', '/run/quorate-keeper', 'sh', '-c', whileQuorateRuns]),
+  keepRunning,
   stop,
   remove: ['wsl.exe', '--unregister', vmName]
 }

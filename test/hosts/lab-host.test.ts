@@ -1,10 +1,11 @@
 // The launcher with a stand-in for WSL, whose commands run in a real Debian 13 that takes itself for a container, as WSL does.
+// That machine has Node already; launcher.test.ts has one without.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { debianCache } from '../dev/debian.ts'
-import { computerWith } from '../vm/computer.ts'
+import { addWindowsNpm, computerWith } from '../vm/computer.ts'
 import { newHost, type TestHost } from './host.ts'
 
 let host: TestHost
@@ -12,6 +13,7 @@ let computer: ReturnType<typeof computerWith>
 
 const likeWsl = `echo 'student ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/without-password
 printf "%s\\n" offline=true cache=/home/student/npm-cache >/root/.npmrc
+${addWindowsNpm}
 mkdir -p /run/host; echo wsl >/run/host/container-manager; systemctl daemon-reexec`
 
 beforeAll(async () => {

@@ -25,6 +25,14 @@ describe('how Quorate is called', () => {
     expect(from('/srv/clone', { PATH: `/nowhere:${join(folder, 'bin')}` })).toBe('quorate')
   })
 
+  it('is with .cmd on Windows, where PowerShell would take a script that it may not run', async () => {
+    const onWindows = () =>
+      invocationFor({ environment: { Path: folder }, folder: '/srv/clone', platform: 'win32' }, '/srv/clone')
+    expect(onWindows()).toBe('npm.cmd start --')
+    await writeFile(join(folder, 'quorate.cmd'), '', { mode: 0o755 })
+    expect(onWindows()).toBe('quorate.cmd')
+  })
+
   it('is by npm in the clone, and by its file from elsewhere', () => {
     expect(from('/srv/clone', { PATH: '/nowhere' })).toBe('npm start --')
     expect(from('/home/a', { PATH: '' })).toBe('node /srv/clone/dist/bin.js')

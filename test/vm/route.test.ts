@@ -1,9 +1,15 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { managerFor, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
+import { folderWith } from '../dev/folder.ts'
 
 describe('the virtual machine', () => {
-  it('is one of Lima on macOS and of WSL on Windows, and there is none on Linux', () => {
-    const kinds = (['darwin', 'win32', 'linux'] as const).map((platform) => managerFor(platform, {})?.kind)
+  it('is one of Lima on macOS and of WSL on Windows, and there is none on a Linux with apt', () => {
+    const folder = folderWith({})
+    for (const name of ['apt-get', 'apt-config']) writeFileSync(join(folder, name), '', { mode: 0o755 })
+    const environment = { PATH: folder, QUORATE_HOME: folder }
+    const kinds = (['darwin', 'win32', 'linux'] as const).map((platform) => managerFor(platform, environment)?.kind)
     expect(kinds).toEqual(['lima', 'wsl', undefined])
   })
 

@@ -5,7 +5,6 @@ import type { VmState } from '../../vm/vm.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { createLauncher, quorateInside } from '../in-vm.ts'
-import { writeOut } from '../out.ts'
 
 /** @throws call error `vm-on-linux`, or environment error `vm-absent` */
 const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {
@@ -27,6 +26,7 @@ const conclude = (context: CliContext, state: 'stopped' | 'absent'): number => {
 export const shell: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
   await launcher.ensure(state)
+  context.remark(context.messages.vm.notForClasses)
   return launcher.runInside(['sh', '-c', 'cd; exec bash --login'])
 }
 
@@ -44,7 +44,8 @@ export const stop: CommandHandler<[]> = async (context) => {
 /** `quorate vm remove`: removes the machine with its controllers, and keeps the learner's progress. */
 export const remove: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
+  await launcher.requireNoClass(state)
   if (!(await confirm(context, context.messages.vm.removeQuestion))) return 1
-  await launcher.remove(state, (file, content) => writeOut(file, content, 0o600))
+  for (const copy of await launcher.remove()) context.remark(context.messages.vm.setAside(copy))
   return conclude(context, 'absent')
 }

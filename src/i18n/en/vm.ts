@@ -2,12 +2,21 @@ type Kind = 'lima' | 'wsl'
 
 const names = { lima: 'Lima', wsl: 'WSL' } as const
 
+const reasons = {
+  'no-linux': 'The controllers need Linux, so Quorate runs',
+  'no-apt': 'The controllers are built with the tools of Debian, and this Linux has no apt. So Quorate runs',
+  asked: 'As QUORATE_VM asks, Quorate runs'
+} as const
+
 /** Adds the virtual machine to the advice of an error or finding, as the way out where containers cannot work. */
 export const orInVm = (fix: string): string =>
   `${fix.replace(/\.$/, '')}. Or let Quorate run in one virtual machine with Debian 13: QUORATE_VM=lima quorate up`
 
 export const vm = {
-  plan: (kind: Kind) => `The controllers need Linux, so Quorate runs in one virtual machine on this computer. It will:
+  plan: (
+    kind: Kind,
+    reason: 'no-linux' | 'no-apt' | 'asked'
+  ) => `${reasons[reason]} in one virtual machine on this computer. It will:
   1 Make a machine named quorate. It has Debian 13, which ${names[kind]} downloads.
   2 Install Node, Quorate and the engine Incus in it.
   3 Build the image of a controller, and start three controllers as containers in that machine.
@@ -19,8 +28,15 @@ That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Eac
     message: `${names[p.kind]} ${p.version} is installed. The virtual machine for the controllers is not made yet.`,
     fix: 'Run: quorate up'
   }),
+  labIsHere:
+    'This computer has a lab of its own, so the command runs here. To move into the virtual machine, first run: quorate destroy. Your progress is kept.',
+  lowDisk: (p: { folder: string; free: number }) =>
+    `Only ${p.free} GB are free on the disk of ${p.folder}. Free some space now: if it gets full, the virtual machine may not start again, and your progress is in there.`,
+  notForClasses: 'Other computers cannot reach this machine. For a class, run Quorate on one of its servers.',
   removeQuestion:
-    'Remove the virtual machine, with the controllers, their snapshots and the recordings of drills? Your progress is copied out first.',
+    'Remove the virtual machine, with all files in it, the controllers and their snapshots? Your progress and the recordings of drills are copied out first. Labs and exams are graded on the controllers, so hand them in before.',
+  setAside: (copy: string) =>
+    `A file had changed on this computer, too. The one of the machine has replaced it, and it is kept as ${copy}`,
   done: {
     stopped: 'The virtual machine is stopped. To go on: quorate up',
     absent: 'The virtual machine is removed. Your progress is kept, and goes into the next one.'
@@ -28,16 +44,43 @@ That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Eac
 } as const
 
 export const vmErrors = {
-  'vm-manager-missing': (p: { kind: Kind; leastVersion: string; version: string | undefined }) => ({
-    message: `The controllers run in a Linux virtual machine, which needs ${names[p.kind]} ${p.leastVersion} or newer. This computer has ${p.version ?? 'none'}.`,
+  'vm-manager-missing': (p: { kind: Kind; leastVersion: string; version: string | undefined; platform: string }) => ({
+    message: `The controllers run in a virtual machine with Debian, which needs ${names[p.kind]} ${p.leastVersion} or newer. This computer has ${p.version ?? 'none'}.`,
     fix: `${
-      p.kind === 'lima'
-        ? 'Run: brew install lima (or see https://lima-vm.io).'
-        : `In PowerShell as administrator, run: ${p.version ? 'wsl --update' : 'wsl --install --no-distribution'}. Restart Windows if it asks for that.`
+      p.kind === 'wsl'
+        ? `In PowerShell as administrator, run: ${p.version ? 'wsl --update' : 'wsl --install --no-distribution'}. Restart Windows if it asks for that.`
+        : p.platform === 'linux'
+          ? 'Install QEMU (Fedora: sudo dnf install qemu-kvm qemu-img; Arch: sudo pacman -S qemu-base; openSUSE: sudo zypper install qemu qemu-tools; Debian and Ubuntu: sudo apt install qemu-system qemu-utils). Get Lima from your distribution, or unpack its release as https://lima-vm.io/docs/installation/ shows.'
+          : 'Run: brew install lima (or see https://lima-vm.io).'
     } Then repeat the command. If you have Vagrant: quorate --engine vagrant`
   }),
-  'vm-call-failed': (p: { call: string }) => ({
-    message: `This call failed, for the reason that it has printed above: ${p.call}`,
+  'vm-manager-gone': (p: { kind: Kind; file: string }) => ({
+    message: `Your lab and your progress are in a virtual machine of ${names[p.kind]}, which is not found on this computer.`,
+    fix: `Install ${names[p.kind]} again, or add its folder to PATH. If you have removed that machine yourself, delete ${p.file}`
+  }),
+  'vm-disk-small': (p: { folder: string; free: number; needed: number }) => ({
+    message: `Only ${p.free} GB are free on the disk of ${p.folder}, and the virtual machine needs up to ${p.needed} GB there.`,
+    fix: 'Free some space, then repeat the command.'
+  }),
+  'vm-not-created': (p: { kind: Kind; call: string }) => ({
+    message: `The virtual machine was not made, for the reason that this call has printed above: ${p.call}`,
+    fix:
+      p.kind === 'lima'
+        ? 'Lima needs cloud.debian.org, and on Linux also QEMU and access to /dev/kvm. Check these, then repeat the command.'
+        : 'WSL needs raw.githubusercontent.com and salsa.debian.org. If your network blocks one of them, get the file of Debian for WSL from https://salsa.debian.org/debian/WSL, or from somebody who reaches it, and run: wsl --install --from-file FILE.wsl --no-launch --name quorate. Then repeat the command.'
+  }),
+  'vm-holds-class': (p: { kind: Kind; folder: string }) => ({
+    message: `The virtual machine was not removed, because it holds a class in ${p.folder}, with the key to the servers and the work of the learners.`,
+    fix: `Copy that folder out: ${p.kind === 'lima' ? `limactl copy --recursive "quorate:${p.folder}" .` : `the Explorer shows the machine as \\\\wsl.localhost\\quorate.`} Then delete it in quorate vm shell, and repeat the command.`
+  }),
+  'class-needs-apt': (_: object) => ({
+    message: 'A class is made on Debian or a relative of it, which builds the image for the servers.',
+    fix: 'Install Quorate on one of the servers, and run the commands of the class there, over ssh.'
+  }),
+  'vm-call-failed': (p: { call: string; reason?: string }) => ({
+    message: p.reason
+      ? `The call ${p.call} failed: ${p.reason}`
+      : `This call failed, for the reason that it has printed above: ${p.call}`,
     fix: 'Check the network and the free disk, then repeat the command: it continues where it stopped. You can also make the call by hand.'
   }),
   'vm-not-made': (_: object) => ({
@@ -50,7 +93,7 @@ export const vmErrors = {
   }),
   'vm-absent': (_: object) => ({ message: 'There is no virtual machine yet.', fix: 'Run: quorate up' }),
   'vm-on-linux': (_: object) => ({
-    message: 'On Linux, Quorate runs in no virtual machine of its own.',
+    message: 'On this computer, Quorate runs in no virtual machine of its own.',
     fix: 'To stop the controllers: quorate down. To remove them: quorate destroy'
   })
 } as const
