@@ -36,7 +36,7 @@ export const cli = {
     rebuild: 'replace one controller with a new one that has the same name, addresses and BMC',
     snapshot: 'save, list, restore and delete snapshots of all three controllers',
     box: 'boxes for virtual machines',
-    vm: 'on Windows and macOS: the Linux virtual machine in which Quorate runs',
+    vm: 'the virtual machine in which Quorate runs on Windows, macOS and a Linux without apt',
     vmShell: 'open a shell in it',
     vmStop: 'stop the controllers and the machine; the next command starts the machine again',
     vmRemove: 'remove it with its controllers; your progress is kept',

@@ -35,7 +35,7 @@ export const cli = {
     rebuild: '把一个控制节点换成全新的，名称、地址和 BMC 不变',
     snapshot: '保存、列出、恢复和删除三个控制节点的快照',
     box: '虚拟机的 box',
-    vm: '在 Windows 和 macOS 上：运行 Quorate 的 Linux 虚拟机',
+    vm: '在 Windows、macOS 和没有 apt 的 Linux 上运行 Quorate 的虚拟机',
     vmShell: '在其中打开 shell',
     vmStop: '停止控制节点和虚拟机；下一条命令会重新启动虚拟机',
     vmRemove: '删除虚拟机及其中的控制节点；你的进度会保留',
