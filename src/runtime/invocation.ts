@@ -18,10 +18,11 @@ const isExecutable = (path: string): boolean => {
   }
 }
 
+export const foldersOfPath = (environment: NodeJS.ProcessEnv): readonly string[] =>
+  (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter).filter(Boolean)
+
 export const isInPath = (name: string, environment: NodeJS.ProcessEnv): boolean =>
-  (environment['PATH'] ?? environment['Path'] ?? '')
-    .split(delimiter)
-    .some((folder) => folder !== '' && isExecutable(join(folder, name)))
+  foldersOfPath(environment).some((folder) => isExecutable(join(folder, name)))
 
 /**
  * The command that runs Quorate here:

@@ -13,6 +13,7 @@ import { startInBackground } from '../process/background.ts'
 import { commandLine, type ForegroundOptions, runInForeground } from '../process/foreground.ts'
 import { runProgram } from '../process/run.ts'
 import { rootFolder } from '../root.ts'
+import { foldersOfPath } from '../runtime/invocation.ts'
 import { printClasses, printProgress, readProgress, takeProgress, writeProgress } from './progress.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
@@ -43,6 +44,13 @@ const copyPackage = async (to: string): Promise<void> => {
   for (const name of find(['LICENSE', 'README*', ...manifest.files.filter((one) => !one.startsWith('!'))]))
     await cp(join(rootFolder, name), join(to, name), { recursive: true, filter })
   await writeFile(join(to, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2))
+}
+
+/** On Windows npm is a batch file, and cmd.exe would read the paths once more. So Node runs the script behind it. */
+const npm = (): Call => {
+  const folders = process.platform === 'win32' ? foldersOfPath(process.env) : []
+  const script = folders.map((folder) => join(folder, 'node_modules/npm/bin/npm-cli.js')).find(existsSync)
+  return script === undefined ? ['npm'] : [process.execPath, script]
 }
 
 /** In GB: for a new machine with the whole course, and so little that it may soon be full. */
@@ -138,7 +146,7 @@ export class Launcher {
     await this.#inTemporaryFolder(async (folder) => {
       const [copy, progress] = [join(folder, 'package'), join(folder, 'progress')]
       await copyPackage(copy)
-      await this.demand(['npm', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder, copy])
+      await this.demand([...npm(), 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder, copy])
       const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz')) ?? ''
       await this.#send('root', join(folder, packed), 'cat >/root/quorate.tgz')
       await this.#send('root', join(rootFolder, 'src', 'vm', 'lab-host.sh'), 'cat >/root/lab-host.sh')

@@ -14,7 +14,6 @@ import { cached, debianRoot, npmPackage } from './parts.ts'
 const computer = join(debianCache, 'windows')
 const onC = (...names: readonly string[]): string => join(computer, 'prefix/drive_c', ...names)
 const clone = 'Ada 王/my quorate'
-const submissions = 'test/fixtures/released'
 
 /** Wine takes the language from the name of a locale, which has to exist. */
 const inWine = `root=$1; mount -t proc proc "$root/proc"; mount --rbind /dev "$root/dev"; mount --bind "$2" "$root/mnt"
@@ -95,7 +94,7 @@ describe.runIf(process.arch === 'x64')('a clone on Windows, in a folder with spa
     cpSync('test/vm/stand-in.js', onC('stand-in/stand-in.mjs'))
     writeFileSync(onC('stand-in/machine.cjs'), machine)
     writeFileSync(onC('stand-in/inside.json'), JSON.stringify(['node', 'C:/stand-in/machine.cjs']))
-    for (const name of ['src', 'labs', submissions, 'package.json', 'package-lock.json', '.npmrc', 'tsconfig.json']) {
+    for (const name of ['src', 'labs', 'package.json', 'package-lock.json', '.npmrc', 'tsconfig.json']) {
       rmSync(onC(clone, name), { recursive: true, force: true })
       cpSync(join(rootFolder, name), onC(clone, name), { recursive: true })
     }
@@ -122,9 +121,11 @@ describe.runIf(process.arch === 'x64')('a clone on Windows, in a folder with spa
   })
 
   it('writes the same gradebook as on Linux', async () => {
-    await type(`npm.cmd start -- gradebook ${submissions.replaceAll('/', '\\')} --out "out\\成绩 1.csv"`)
+    for (const name of ['submission-1.quorate', 'submission-1-solved.quorate'])
+      cpSync(join('test/fixtures/released', name), onC(clone, 'out/handed in', name))
+    await type('npm.cmd start -- gradebook "out\\handed in" --out "out\\成绩 1.csv"')
     const expected = onC(clone, 'out/linux.csv')
-    await quorate(['gradebook', submissions, '--out', expected])
+    await quorate(['gradebook', onC(clone, 'out/handed in'), '--out', expected])
     expect(readFileSync(onC(clone, 'out/成绩 1.csv'), 'utf8')).toBe(readFileSync(expected, 'utf8'))
   })
 
