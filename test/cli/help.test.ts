@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal } from '../../src/lab/store/journal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
@@ -15,8 +17,8 @@ describe('the help', () => {
 
 describe('a command that names no lab', { timeout: 120_000 }, () => {
   it('is for the lab that was opened last', async () => {
-    const opened = { at: '2026-01-01T00:00:00.000Z', event: 'opened', lab: 'ntp' }
-    const home = { QUORATE_HOME: folderWith({ 'journal.jsonl': `${JSON.stringify(opened)}\n` }) }
+    const home = { QUORATE_HOME: folderWith({}) }
+    await appendJournal(homeOf(home), { event: 'opened', lab: 'ntp' })
     for (const command of ['read', 'quiz', 'hint'])
       expect(JSON.parse((await quorate([command, '--json'], home)).stdout), command).toMatchObject({ lab: 'ntp' })
   })
