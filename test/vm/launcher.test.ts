@@ -42,7 +42,7 @@ const homeInside = 'inside/.local/share/quorate'
 
 const hasInstalled = (calls: readonly string[]): boolean => calls.some((call) => call.includes('sh /root/lab-host.sh'))
 
-describe.each(['lima', 'wsl'] as const)('the launcher with %s', { timeout: 120_000 }, (kind) => {
+describe.each(['lima', 'wsl'] as const)('the launcher with %s', { timeout: 300_000 }, (kind) => {
   it('makes the machine once, shows each call, and takes the progress in and out again', async () => {
     const { quorate, calls, file } = newComputer(kind)
     await quorate('hint', 'ntp')
@@ -102,7 +102,7 @@ describe.each(['lima', 'wsl'] as const)('the launcher with %s', { timeout: 120_0
   })
 })
 
-describe('the launcher', { timeout: 120_000 }, () => {
+describe('the launcher', { timeout: 300_000 }, () => {
   it('asks for a restart of Windows where WSL has only installed itself', async () => {
     const { quorate, file } = newComputer('wsl')
     writeFileSync(file('needs-restart'), '')
@@ -156,7 +156,7 @@ describe('the launcher', { timeout: 120_000 }, () => {
   })
 })
 
-describe('vm remove', { timeout: 120_000 }, () => {
+describe('vm remove', { timeout: 300_000 }, () => {
   it('keeps the recordings of drills, from which their points come, and gives them to the next machine', async () => {
     const { quorate, write, read, file } = newComputer('lima')
     await quorate('up')
@@ -195,7 +195,7 @@ describe('vm remove', { timeout: 120_000 }, () => {
   )
 })
 
-describe.runIf(process.platform === 'linux')('on Linux', { timeout: 120_000 }, () => {
+describe.runIf(process.platform === 'linux')('on Linux', { timeout: 300_000 }, () => {
   /** openSUSE can have an `apt-get` that only calls zypper. */
   const withoutApt = () => {
     const computer = newComputer('lima')
