@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
-/** The longest that one step takes where processors are emulated: three machines from nothing. */
-const limit = 40 * 60_000
+/** The longest that one step takes where processors are emulated and busy: a box and three machines from nothing. */
+const limit = 90 * 60_000
 
 /** `npm run test:vagrant`: the course on virtual machines, half an hour; no part of `npm test`. */
 export default defineConfig({

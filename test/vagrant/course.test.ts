@@ -6,6 +6,7 @@ import { drawValues } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
+import { readRecord } from '../../src/lab/store/record.ts'
 import { hostPorts, topologyOf } from '../../src/topology.ts'
 import { environment, json, quorate, testHome, withControllers } from '../dev/program.ts'
 
@@ -44,8 +45,12 @@ describe('the course on virtual machines', () => {
   beforeAll(async () => {
     // It brings virsh, which is asked next.
     await must('doctor', '--fix')
-    expect(left(), 'machines of another lab').toEqual([])
-    await must('up', '--prefix', prefix, ...(givenBox ? ['--box', givenBox] : []))
+    // An interrupted run leaves its lab, which would take long to create again.
+    const earlier = await readRecord(homeOf(environment))
+    const others = left().filter((name) => !name.startsWith(`q-${earlier?.id}-`))
+    expect(others, 'machines of another lab').toEqual([])
+    if (earlier?.snapshots.length) await must('snapshot', 'restore', 'untouched')
+    else await must('up', '--prefix', prefix, ...(givenBox ? ['--box', givenBox] : []))
   })
 
   afterAll(async () => {

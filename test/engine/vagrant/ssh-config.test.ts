@@ -94,7 +94,7 @@ describe('asRoot', () => {
     expect({ status, stderr }).toEqual({ status: 137, stderr: 'mine\n' })
   })
 
-  it('is not found by `pgrep -f`, nor are the processes above it', () => {
+  it('is not found by `pgrep -f`, nor are the processes above it', needs('ps'), () => {
     const word = `quorate-${process.pid}-nowhere`
     expect(asThere(asRoot('exec "$@"', ['pgrep', '-f', word]))).toEqual(
       expect.objectContaining({ status: 1, stdout: '' })
