@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { expandTyped } from '../../src/cli/completion/quoting.ts'
 import { newRecord } from '../../src/lab/store/record.ts'
-import { rootFolder } from '../../src/root.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
 import { program, quorate } from '../dev/program.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-calls-'))
@@ -84,7 +84,7 @@ describe('the release of the controllers', () => {
   const course = join(folder, 'course-of-12')
   const file = join(course, 'course.yaml')
   const onCourse = (...args: readonly string[]) => quorate(['--course', course, ...args], emptyHome)
-  cpSync(join(rootFolder, 'labs'), course, { recursive: true })
+  copyFirstLabs(course)
   const text = readFileSync(file, 'utf8')
 
   it('of a new lab is 13, unless its course fixes another', async () => {
@@ -117,6 +117,9 @@ describe('a home that cannot be written', () => {
   // Below a file nothing can be made, not even by root.
   const noHome = { QUORATE_HOME: join(folder, 'file', 'home') }
   writeFileSync(join(folder, 'file'), '')
+  // Without a home there is no cache, and each call reads its course anew.
+  const course = ['--course', join(folder, 'first-labs')] as const
+  copyFirstLabs(course[1])
 
   it.each([
     [['up']],
@@ -126,16 +129,19 @@ describe('a home that cannot be written', () => {
     [['goto', 'ntp', '--yes']],
     [['submit', '--student', 's', '--out', join(folder, 's.quorate')]]
   ])('is named by %j, with exit code 3', async (args) => {
-    const ran = await quorate(args, noHome)
+    const ran = await quorate([...course, ...args], noHome)
     expect(ran.code, ran.stderr).toBe(3)
     expect(ran.stderr).toContain(noHome.QUORATE_HOME)
     expect(ran.stderr).toContain('export QUORATE_HOME=')
     expect(ran.stderr.trim().split('\n')).toHaveLength(1)
   })
 
-  // `lint` also shows that the course of this repository has no mistakes.
-  it.each([[['labs']], [['read', 'ntp']], [['lint']], [['--help']], [['status']]])('is enough for %j', async (args) => {
-    expect(await quorate(args, noHome)).toMatchObject({ code: 0, stderr: '' })
+  it.each([[['labs']], [['read', 'ntp']], [['--help']], [['status']]])('is enough for %j', async (args) => {
+    expect(await quorate([...course, ...args], noHome)).toMatchObject({ code: 0, stderr: '' })
+  })
+
+  it('is enough for lint, which finds nothing in the course of this repository', async () => {
+    expect(await quorate(['lint'], noHome)).toMatchObject({ code: 0, stderr: '' })
   })
 })
 
@@ -200,7 +206,7 @@ describe('completion in bash', () => {
 describe('a broken lab.yaml', () => {
   it('is named with file, line and column, and what was expected', async () => {
     const course = join(folder, 'course')
-    cpSync(join(rootFolder, 'labs'), course, { recursive: true })
+    copyFirstLabs(course)
     const file = join(course, '04-memcached', 'lab.yaml')
     const text = readFileSync(file, 'utf8')
     writeFileSync(file, text.replace(/^minutes: .*$/m, 'minuts: many'))

@@ -3,12 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
 const learnerOf = (grading: string, environment = {}) => {
-  const [course, folder] = [courseWith(grading), folderWith({})]
+  const [course, folder] = [courseWith(grading, copyFirstLabs), folderWith({})]
   const run = (...args: readonly string[]) =>
     quorate(['--course', course, ...args], { QUORATE_HOME: folder, ...environment })
   const errorOf = async (...args: readonly string[]) => JSON.parse((await run('--json', ...args)).stdout).error?.code

@@ -2,10 +2,13 @@ import { appendFileSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { folderWith } from '../dev/folder.ts'
 
-/** A copy of the built-in course with these rules of grading. */
-export const courseWith = (grading: string): string => {
-  const folder = folderWith({})
+const copyAll = (folder: string): void =>
   cpSync('labs', folder, { recursive: true, filter: (path) => !path.endsWith('recordings') })
+
+/** A copy of the built-in course with these rules of grading. */
+export const courseWith = (grading: string, copy = copyAll): string => {
+  const folder = folderWith({})
+  copy(folder)
   appendFileSync(join(folder, 'course.yaml'), `grading: ${grading}\n`)
   return folder
 }

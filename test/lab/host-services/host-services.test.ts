@@ -40,7 +40,8 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   await stopHostServices(home)
-  await rm(home.folder, { recursive: true, force: true })
+  // A process that was started before the stop may still write its log.
+  await rm(home.folder, { recursive: true, force: true, maxRetries: 5 })
 })
 
 /** Quorate, run from a file that is built at this moment. */
