@@ -1,5 +1,6 @@
 // Whether the kernel of a server allows enough for its seats. The engine does not say, so a container is asked.
 
+import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { fileOf, judgeLimit, kernelLimits, raisingCommand } from '../../engine/lxd/kernel-limits.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
@@ -13,8 +14,9 @@ export const controllersPerSeat = 4
 /** Prints a line for each limit, an empty one where the kernel lacks it. */
 const script = kernelLimits.map((limit) => `cat ${fileOf(limit)} 2>/dev/null || echo`).join('\n')
 
-/** @param printed the output of `script` @throws environment error `class-kernel-limits` */
+/** @param printed the output of `script` and `signalTrial` @throws environment error `class-kernel-limits` or `apparmor-switch` */
 export const judgeKernel = (server: string, printed: string, seats: number): void => {
+  if (areSignalsDenied(printed)) throw environmentError('apparmor-switch', { server })
   const lines = printed.split('\n')
   const controllers = seats * controllersPerSeat
   const low = kernelLimits
@@ -44,7 +46,7 @@ export const checkKernel = async (
   const name = `limits-${site.members.indexOf(site.member ?? '') + 1}`
   await ensureContainer(client, { site, hash }, { name, config: {}, devices: {} }, signal)
   await switchTo(client, name, 'Running')
-  const printed = await runIn(client, name, script, { signal })
+  const printed = await runIn(client, name, `${script}\n${signalTrial}`, { signal })
   await removeInstance(client, name, signal)
   judgeKernel(site.name, printed, seats)
 }

@@ -48,5 +48,7 @@ export const findBuildObstacle = async (
   if (/unrecognized option/.test(tried.stderr)) return 'old-unshare'
   if (/\bsub[ug]id\b|don't exist/.test(tried.stderr)) return 'no-ids'
   const restricted = await run('cat', ['/proc/sys/kernel/apparmor_restrict_unprivileged_userns'])
-  return restricted.kind === 'ended' && restricted.stdout.trim() === '1' ? 'apparmor' : 'kernel'
+  if (restricted.kind === 'ended' && restricted.stdout.trim() === '1') return 'apparmor'
+  // The setup installs that program.
+  return /failed to execute new[ug]idmap/.test(tried.stderr) ? undefined : 'kernel'
 }

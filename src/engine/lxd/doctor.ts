@@ -28,7 +28,8 @@ import { findLimits, inotifyInstances, type LimitFound, raiseLimits } from './ke
 import { keys, poolName, projectName } from './names.ts'
 import { missingBuildPackages, missingEnginePackages } from './packages.ts'
 import { ensureProjectAndPool } from './prepare.ts'
-import { isTemplateReady } from './template.ts'
+import type { SelfTest } from './self-test/self-test.ts'
+import { isTemplateReady, lastSelfTest } from './template.ts'
 import { wslFindings } from './wsl.ts'
 
 /** An engine on a host, with the release of its controllers and the hash of the recipe that their template should have. */
@@ -58,6 +59,7 @@ interface Belongings {
   readonly hasProject: boolean
   readonly pool: { readonly driver: string; readonly free: number } | undefined
   readonly hasTemplate: boolean
+  readonly selfTest?: SelfTest | undefined
   /** Of all labs. */
   readonly controllers: number
 }
@@ -88,8 +90,12 @@ const belongingsOf = async (daemon: Daemon, hash: string): Promise<Belongings> =
       const [project, pool] = await Promise.all([client.find(`/1.0/projects/${projectName}`), askPool(client)])
       const hasProject = project !== undefined
       if (!hasProject) return { ...nothing, pool }
-      const [hasTemplate, controllers] = await Promise.all([isTemplateReady(client, hash), countControllers(client)])
-      return { hasProject, pool, hasTemplate, controllers }
+      const [hasTemplate, selfTest, controllers] = await Promise.all([
+        isTemplateReady(client, hash),
+        lastSelfTest(client, hash),
+        countControllers(client)
+      ])
+      return { hasProject, pool, hasTemplate, selfTest, controllers }
     })
   } finally {
     client.close()
@@ -110,10 +116,23 @@ const mirrorFinding = async ({ host, release }: Installation): Promise<readonly 
   }
 }
 
-/** Why this user cannot build the image. No finding where it is possible. */
+/** Why root has to build the image for this user. No finding where the user can. */
 const builderFinding = async ({ host }: Installation): Promise<readonly DoctorFinding[]> => {
   const detail = await findBuildObstacle(host.runProgram, host.user)
-  return detail === undefined ? [] : [{ id: 'lxd.builder', level: 'error', fixable: false, detail }]
+  return detail === undefined ? [] : [{ id: 'lxd.builder', level: 'warn', fixable: true, detail }]
+}
+
+/** A failure is only a warning, because the next `up` tries again. */
+const selfTestFindings = ({ switchedOff, failures, units, denials = [] }: SelfTest): readonly DoctorFinding[] => {
+  const seen = [...failures.map(({ part, detail }) => `${part}: ${detail}`), ...units, ...denials].join('; ')
+  const common = { fixable: false, detail: seen }
+  return [
+    { ...common, id: 'lxd.self-test', level: failures.length > 0 ? 'warn' : 'ok' },
+    ...(failures.length === 0 && units.length > 0 ? [{ ...common, id: 'lxd.units', level: 'warn' } as const] : []),
+    ...(switchedOff.length > 0
+      ? [{ ...common, id: 'lxd.sandbox', level: 'ok', detail: switchedOff.join(', ') } as const]
+      : [])
+  ]
 }
 
 /**
@@ -185,11 +204,12 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     lxcfs ? finding('lxd.lxcfs', 'ok') : finding('lxd.lxcfs', 'warn', undefined, true),
     ...kernelFindings(kernel),
     packages('lxd.image-tools', buildPackages, ours.hasTemplate ? 'warn' : 'error'),
-    ...(buildPackages.length === 0 && !ours.hasTemplate ? await builderFinding(installation) : []),
+    ...(ours.hasTemplate ? [] : await builderFinding(installation)),
     ...(hasApt && !ours.hasTemplate ? await mirrorFinding(installation) : [])
   )
   if (daemon.state === 'ready') findings.push(finding('lxd.image', ours.hasTemplate ? 'ok' : 'warn'))
   findings.push(
+    ...(ours.selfTest ? selfTestFindings(ours.selfTest) : []),
     finding('lxd.disk', levelOf(disk, limits.disk), amount(disk)),
     finding('lxd.memory', levelOf(memory, limits.memory), amount(memory))
   )

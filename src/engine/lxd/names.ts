@@ -16,6 +16,7 @@ export const keys = {
   lab: 'user.quorate.lab',
   node: 'user.quorate.node',
   configuration: 'user.quorate.configuration',
+  selfTest: 'user.quorate.self-test',
   hostname: 'user.quorate.hostname',
   hosts: 'user.quorate.hosts',
   management: 'user.quorate.management',

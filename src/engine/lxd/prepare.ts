@@ -10,6 +10,7 @@ import { EngineRefusal } from './errors.ts'
 import { translateErrors } from './failure.ts'
 import { madeBy, poolName, projectName } from './names.ts'
 import {
+  hasArchive,
   isArchiveName,
   isTemplateName,
   isTemplateReady,
@@ -121,8 +122,11 @@ const multipart = (boundary: string, parts: readonly { name: string; content: Bu
     Buffer.from(`--${boundary}--\r\n`)
   ])
 
+const hasImage = async (client: LxdClient, hash: string): Promise<boolean> =>
+  (await imagesOf(client)).some(({ recipe }) => recipe === hash)
+
 const importImage = async (client: LxdClient, hash: string, image: BuiltImage, job: Job): Promise<void> => {
-  if ((await imagesOf(client)).some(({ recipe }) => recipe === hash)) return
+  if (await hasImage(client, hash)) return
   job.report({ step: 'import-image' })
   const [metadata, root] = await Promise.all([readFile(image.metadata), readFile(image.root)])
   const boundary = `quorate-${hash}`
@@ -193,10 +197,12 @@ export const prepare = async (preparation: Preparation, job: Job): Promise<void>
   await translateErrors(async () => {
     await ensureProjectAndPool(preparation, job)
     if (!(await isTemplateReady(client, hash))) {
-      const image = await builtImage(build, hash, job)
+      const isArchiveKept = await hasArchive(client, hash)
+      const image = isArchiveKept && (await hasImage(client, hash)) ? undefined : await builtImage(build, hash, job)
       await settle(client)
-      await importImage(client, hash, image, job)
-      await makeTemplate(client, hash, image.archive, job)
+      if (image !== undefined) await importImage(client, hash, image, job)
+      const run = 'socketPath' in client.target ? build.runProgram : undefined
+      await makeTemplate(client, { hash, archiveFolder: isArchiveKept ? undefined : image?.archive, run }, job)
     }
     await removeOutdated(client, kept, job.signal)
     await removeOtherImages(build, kept)

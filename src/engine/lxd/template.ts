@@ -3,12 +3,17 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentError, Interrupted } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { pause } from '../../runtime/pause.ts'
+import type { RunProgram } from '../../process/run.ts'
+import type { ExecResult } from '../engine.ts'
+import { execOver } from '../exec.ts'
 import { hostSlowness } from '../host-slowness.ts'
 import { recipeProperty } from '../image/recipe.ts'
+import { readDenials } from '../unit-trouble.ts'
+import { stackedRules } from './apparmor.ts'
 import type { LxdClient } from './client.ts'
 import { inheritedFrom } from './copy.ts'
-import { madeBy, poolName } from './names.ts'
+import { keys, madeBy, poolName } from './names.ts'
+import { mendFor, parseSelfTest, runSelfTest, type SelfTest, type Subject } from './self-test/self-test.ts'
 
 /** The names on the engine of everything that is made from one recipe. */
 export interface TemplateNames {
@@ -79,18 +84,41 @@ export const controllerRecipe = (hash: string): ControllerRecipe => {
 /** The same, for a client that may read the template. */
 export const recipeOn = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
   const recipe = controllerRecipe(hash)
-  return { ...recipe, inherited: (await inheritedFrom(client, recipe.source)).config }
+  const { config } = await inheritedFrom(client, recipe.source)
+  return { ...recipe, inherited: { ...config, ...(parseSelfTest(config[keys.selfTest])?.isStacked && stackedRules) } }
 }
 
 const instancePath = (name: string): string => `/1.0/instances/${name}`
 const volumePath = (name: string): string => `/1.0/storage-pools/${poolName}/volumes/custom/${name}`
 
-/** Whether controllers can be created from a recipe. */
+const configSchema = z.object({ config: z.record(z.string(), z.string()) }).optional()
+const volumeSchema = z.object({ used_by: z.array(z.string()).nullish() }).optional()
+
+const snapshotPath = ({ instance, snapshot }: TemplateNames): string =>
+  `${instancePath(instance)}/snapshots/${snapshot}`
+
+const selfTestAt = async (client: LxdClient, path: string): Promise<SelfTest | undefined> =>
+  parseSelfTest(configSchema.parse(await client.find(path))?.config[keys.selfTest])
+
+/** The result of the last self-test of a recipe's template, passed or not. */
+export const lastSelfTest = (client: LxdClient, hash: string): Promise<SelfTest | undefined> =>
+  selfTestAt(client, instancePath(templateNames(hash).instance))
+
+/** Whether controllers can be created from a recipe. A template of an earlier version was not tested, and is made again. */
 export const isTemplateReady = async (client: LxdClient, hash: string): Promise<boolean> => {
   const names = templateNames(hash)
   // One after the other: daemons answer 500, not 404, for some parts of a pool that does not exist.
-  if ((await client.find(`${instancePath(names.instance)}/snapshots/${names.snapshot}`)) === undefined) return false
+  if ((await selfTestAt(client, snapshotPath(names))) === undefined) return false
   return (await client.find(volumePath(names.archive))) !== undefined
+}
+
+/** Whether the package archive of a recipe is complete: a template was finished with it. Controllers may have it mounted. */
+export const hasArchive = async (client: LxdClient, hash: string): Promise<boolean> => {
+  const names = templateNames(hash)
+  const volume = volumeSchema.parse(await client.find(volumePath(names.archive)))
+  if (volume === undefined) return false
+  const isOfController = (user: string): boolean => !user.includes(names.instance)
+  return volume.used_by?.some(isOfController) || (await client.find(snapshotPath(names))) !== undefined
 }
 
 const statusSchema = z.object({ status: z.string() })
@@ -110,31 +138,23 @@ export const removeVolume = async (client: LxdClient, name: string, signal: Abor
     await client.change('DELETE', volumePath(name), undefined, signal)
 }
 
+/** SIGKILL of POSIX. */
+const kill = 9
+
 const runIn = async (
   client: LxdClient,
   instance: string,
-  script: string
-): Promise<{ code: number; output: string }> => {
-  const session = await client.startSession(instance, ['sh', '-c', script])
-  const chunks: Buffer[] = []
-  session.onData((_stream, chunk) => chunks.push(chunk))
-  session.end()
-  const code = await session.ended
-  return { code, output: Buffer.concat(chunks).toString('utf8').trim() }
+  command: readonly string[],
+  signal: AbortSignal
+): Promise<ExecResult> => {
+  const session = await client.startSession(instance, command)
+  const result = await execOver(session, () => session.signal(kill), { signal })
+  if (signal.aborted) throw new Interrupted()
+  return result
 }
 
-/** Milliseconds for the template to boot. On an idle machine it takes one second. */
-const bootLimit = 120_000
-
-const waitForBoot = async (client: LxdClient, instance: string, signal: AbortSignal): Promise<void> => {
-  const until = Date.now() + bootLimit * hostSlowness()
-  for (;;) {
-    const { output } = await runIn(client, instance, 'systemctl is-system-running 2>/dev/null')
-    if (output === 'running' || output === 'degraded') return
-    if (Date.now() > until) throw environmentError('template-not-booting', { state: output })
-    await pause(100, signal)
-  }
-}
+/** Seconds for the template to boot. On an idle machine it takes one. */
+const bootLimit = 120
 
 /** Lets apt read the archive, and removes the traces of the template's own boot, so that copies do not have them. */
 const settleScript = `set -e
@@ -152,23 +172,35 @@ const fillArchive = async (client: LxdClient, instance: string, folder: string, 
   }
 }
 
+const createArchive = async (client: LxdClient, name: string, signal: AbortSignal): Promise<void> => {
+  await removeVolume(client, name, signal)
+  await client.change('POST', `/1.0/storage-pools/${poolName}/volumes/custom`, { name, description: madeBy }, signal)
+}
+
 /**
- * Creates the template from an image that the engine has; an unfinished template is removed first. It is started once, because
- * the engine then changes the owners of all its files to those of an unprivileged container. Copies are spared that.
+ * Creates the template from an image that the engine has; an unfinished template is removed first. It is started once, for its
+ * self-test, and because the engine then changes the owners of all its files to those of an unprivileged container. Copies are
+ * spared that.
+ * @param archiveFolder undefined to keep the archive that the engine has
+ * @param run starts programs on the engine's machine; undefined where that is another one
+ * @throws environment error `template-not-working`
  */
-export const makeTemplate = async (client: LxdClient, hash: string, archiveFolder: string, job: Job): Promise<void> => {
+export const makeTemplate = async (
+  client: LxdClient,
+  { hash, archiveFolder, run }: { hash: string; archiveFolder: string | undefined; run: RunProgram | undefined },
+  job: Job
+): Promise<void> => {
   const { signal } = job
   const names = templateNames(hash)
   const path = instancePath(names.instance)
+  const switchTo = (action: 'start' | 'stop'): Promise<unknown> =>
+    client.change('PUT', `${path}/state`, { action, force: action === 'stop', timeout: -1 }, signal)
+  const configure = (config: object): Promise<unknown> => client.change('PATCH', path, { config }, signal)
+  const bash = (script: string, ...args: readonly string[]): Promise<ExecResult> =>
+    runIn(client, names.instance, ['bash', '-c', script, 'bash', ...args], signal)
   job.report({ step: 'prepare-template', done: 0 })
   await removeInstance(client, names.instance, signal)
-  await removeVolume(client, names.archive, signal)
-  await client.change(
-    'POST',
-    `/1.0/storage-pools/${poolName}/volumes/custom`,
-    { name: names.archive, description: madeBy },
-    signal
-  )
+  if (archiveFolder !== undefined) await createArchive(client, names.archive, signal)
   await client.change(
     'POST',
     '/1.0/instances',
@@ -181,13 +213,30 @@ export const makeTemplate = async (client: LxdClient, hash: string, archiveFolde
     },
     signal
   )
-  await client.change('PUT', `${path}/state`, { action: 'start', timeout: -1 }, signal)
+  await switchTo('start')
   job.report({ step: 'prepare-template', done: 0.2 })
-  await waitForBoot(client, names.instance, signal)
-  await fillArchive(client, names.instance, archiveFolder, job)
-  const settled = await runIn(client, names.instance, settleScript)
-  if (settled.code !== 0) throw environmentError('template-not-settled', { detail: settled.output.slice(-300) })
-  await client.change('PUT', `${path}/state`, { action: 'stop', force: true, timeout: -1 }, signal)
+  const subject: Subject = {
+    run: async (...call) => (await bash(...call)).stdout,
+    restart: async (config) => {
+      await switchTo('stop')
+      if (config !== undefined) await configure(config)
+      await switchTo('start')
+    },
+    denials: async () => run && readDenials(run, names.instance)
+  }
+  const result = await runSelfTest(subject, bootLimit * hostSlowness())
+  await configure({ [keys.selfTest]: JSON.stringify(result) })
+  if (result.failures.length > 0) {
+    // It stays, for `doctor`.
+    await switchTo('stop')
+    throw environmentError('template-not-working', { ...result, mend: mendFor(result) })
+  }
+  if (archiveFolder !== undefined) await fillArchive(client, names.instance, archiveFolder, job)
+  const { exitCode, stdout, stderr } = await bash(settleScript)
+  if (exitCode !== 0) throw environmentError('template-not-settled', { detail: (stdout + stderr).trim().slice(-300) })
+  await switchTo('stop')
+  // Classes copy the template into restricted projects. `recipeOn` gives the rules to the other controllers.
+  if (result.isStacked) await configure({ 'raw.apparmor': '' })
   await client.change('POST', `${path}/snapshots`, { name: names.snapshot, stateful: false }, signal)
   job.report({ step: 'prepare-template', done: 1 })
 }

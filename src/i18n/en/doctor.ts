@@ -1,6 +1,7 @@
 import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
+import { apparmorSwitch, templateNotWorking } from './engines/self-test.ts'
 import { vagrant } from './engines/vagrant.ts'
 import { orInVm } from './vm.ts'
 
@@ -34,10 +35,8 @@ export const doctorErrors = {
     message: `The engine already has something named ${p.name} that Quorate did not make.`,
     fix: 'Nothing was changed. Rename or remove it on the engine, then repeat the command.'
   }),
-  'template-not-booting': (p: { state: string }) => ({
-    message: `The template of the controllers was started but did not come up in time (systemd says: ${p.state}).`,
-    fix: 'If the machine is very busy, wait and repeat the command: the template is made anew. Otherwise run: quorate doctor'
-  }),
+  'apparmor-switch': apparmorSwitch,
+  'template-not-working': templateNotWorking,
   'template-not-settled': (p: { detail: string }) => ({
     message: `The template of the controllers could not read its package archive: ${p.detail}`,
     fix: 'Repeat the command: the template is made anew.'

@@ -111,12 +111,12 @@ export const labErrors = {
     fix: 'Run: quorate up'
   }),
   'controllers-not-up-yet': (p: { nodes: string }) => ({
-    message: `These new controllers have not finished booting yet (state of the system in each): ${p.nodes}.`,
-    fix: 'On a slow or busy machine they go on booting. Try again: the setup continues where it stopped.'
+    message: `These new controllers have not finished booting, or lack an address. Their state, addresses and late units: ${p.nodes}.`,
+    fix: 'If no unit has failed, the machine is slow: try again, and the setup continues where it stopped. Otherwise make them anew: quorate destroy, then quorate up. If that does not help: quorate doctor --report'
   }),
   'controllers-not-up': (p: { nodes: string }) => ({
-    message: `These controllers did not come up in time (state of the system in each): ${p.nodes}.`,
-    fix: 'Look inside: quorate exec NODE -- systemctl list-units --failed. To roll the lab back: quorate reset'
+    message: `These controllers did not come up in time. Their state, addresses and late units: ${p.nodes}.`,
+    fix: 'Look inside: quorate exec NODE -- systemctl status UNIT. To roll the lab back: quorate reset. If this machine has had an upgrade: quorate doctor'
   }),
   'controller-silent': (p: { node: string }) => ({
     message: `${p.node} runs but does not answer.`,

@@ -1,6 +1,7 @@
 import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
+import { apparmorSwitch, templateNotWorking } from './engines/self-test.ts'
 import { vagrant } from './engines/vagrant.ts'
 import { orInVm } from './vm.ts'
 
@@ -34,10 +35,8 @@ export const doctorErrors = {
     message: `引擎中已经有一个名为 ${p.name} 的对象，但它不是 Quorate 创建的。`,
     fix: '没有做任何改动。请在引擎中将它改名或删除，然后重新运行同一条命令。'
   }),
-  'template-not-booting': (p: { state: string }) => ({
-    message: `控制节点模板已启动，但没有及时就绪（systemd 的状态：${p.state}）。`,
-    fix: '如果本机负载很高，请稍后重新运行同一条命令，模板会重新制作；否则请运行：quorate doctor'
-  }),
+  'apparmor-switch': apparmorSwitch,
+  'template-not-working': templateNotWorking,
   'template-not-settled': (p: { detail: string }) => ({
     message: `控制节点模板无法读取软件包仓库：${p.detail}`,
     fix: '请重新运行同一条命令，模板会重新制作。'

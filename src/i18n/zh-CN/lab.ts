@@ -105,12 +105,12 @@ export const labErrors = {
     fix: '请运行：quorate up'
   }),
   'controllers-not-up-yet': (p: { nodes: string }) => ({
-    message: `以下新建的控制节点还没有启动完（冒号后为各自的系统状态）：${p.nodes}。`,
-    fix: '机器较慢或较忙时，它们仍会继续启动。请重试：会从中断处继续。'
+    message: `以下新建的控制节点还没有启动完，或者缺少地址。它们的状态、地址和未就绪的单元：${p.nodes}。`,
+    fix: '如果没有单元失败，说明机器较慢：请重试，会从中断处继续。否则请重新创建：先运行 quorate destroy，再运行 quorate up。如果仍然不行：quorate doctor --report'
   }),
   'controllers-not-up': (p: { nodes: string }) => ({
-    message: `以下控制节点没有在限定时间内就绪（冒号后为各自的系统状态）：${p.nodes}。`,
-    fix: '请进去看看：quorate exec 节点 -- systemctl list-units --failed。要回滚整个实验环境：quorate reset'
+    message: `以下控制节点没有在限定时间内就绪。它们的状态、地址和未就绪的单元：${p.nodes}。`,
+    fix: '请进去看看：quorate exec 节点 -- systemctl status 单元。要回滚整个实验环境：quorate reset。如果本机刚升级过系统：quorate doctor'
   }),
   'controller-silent': (p: { node: string }) => ({
     message: `${p.node} 在运行，但没有回应。`,

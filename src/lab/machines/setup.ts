@@ -15,7 +15,9 @@ const stateOf = async (engine: Engine, record: LabRecord | undefined): Promise<S
   try {
     const controllers = await engine.controllers(identityOf(record))
     try {
-      return labState(await controllers.inspect())
+      const state = labState(await controllers.inspect())
+      // The first snapshot is the last step of the setup.
+      return state === 'running' && (record.homework ?? record.snapshots).length === 0 ? 'partial' : state
     } finally {
       controllers.close()
     }

@@ -1,4 +1,6 @@
 import { hostSlowness } from '../../engine/host-slowness.ts'
+import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
+import { shownLines, troubledUnits, unitStatusScript } from '../../engine/unit-trouble.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
@@ -98,6 +100,21 @@ export const waitUntilUp = (
   nodes: readonly NodeName[] = nodeNames
 ): Promise<ReadonlyMap<NodeName, Vitals>> => withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodes))
 
+/**
+ * The state of a controller that is not up, its addresses, and the units that hold it up.
+ * @throws environment error `apparmor-switch`
+ */
+const describeBoot = async (lab: OpenLab, node: NodeName, vitals: Vitals | undefined): Promise<string> => {
+  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
+  const limits = { milliseconds: 10_000 * slownessOf(lab), bytes: 64_000 }
+  const answer = await channel?.ask(`${signalTrial}\n${unitStatusScript}`, limits)
+  channel?.close()
+  const printed = answer?.kind === 'output' ? answer.text : ''
+  if (areSignalsDenied(printed)) throw environmentError('apparmor-switch', {})
+  const state = vitals === undefined ? ['-'] : shownLines(`${vitals.systemState} [${vitals.addresses.join(' ')}]`)
+  return `${node}: ${[...state, ...troubledUnits(printed).slice(0, 4)].join(', ')}`
+}
+
 const untilUp = async (
   lab: OpenLab,
   reader: VitalsReader,
@@ -126,9 +143,9 @@ const untilUp = async (
   )
   if (all === undefined) {
     const late = nodes.filter((node) => !up.has(node))
-    const states = late.map((node) => `${node}: ${seen.get(node)?.systemState ?? '-'}`)
+    const states = await Promise.all(late.map((node) => describeBoot(lab, node, seen.get(node))))
     const isNew = lab.record.snapshots.length === 0
-    throw environmentError(isNew ? 'controllers-not-up-yet' : 'controllers-not-up', { nodes: states.join(', ') })
+    throw environmentError(isNew ? 'controllers-not-up-yet' : 'controllers-not-up', { nodes: states.join('; ') })
   }
   return seen
 }

@@ -27,6 +27,12 @@ describe('the kernel of a server', () => {
     expect(await refusal(values.join('\n'), 200)).toBeUndefined()
   })
 
+  it('is refused where AppArmor denies signals in a container, with the switch and what it protects', async () => {
+    const { message, fix } = (await refusal(`${debian}signals denied\n`, 1)) ?? {}
+    expect(message).toContain('the server big1')
+    expect(fix).toMatch(/whole machine.*apparmor_restrict_unprivileged_unconfined=0/)
+  })
+
   it('keeps a limit that is high enough, and one that it does not have', async () => {
     expect((await refusal('1048576\n200\n\n', 30))?.fix).toMatch(/sysctl -w kernel\.keys\.maxkeys=\d+ \| /)
   })

@@ -69,6 +69,12 @@ describe('the obstacle to building as a user', () => {
     expect(await obstacle('unshare: unshare failed: No space left on device')).toBe('kernel')
   })
 
+  it("is not a missing newuidmap, which the setup installs, unless Ubuntu's switch is on", async () => {
+    const missing = 'unshare: failed to execute newuidmap: No such file or directory'
+    expect(await obstacle(missing)).toBeUndefined()
+    expect(await obstacle(missing, '1')).toBe('apparmor')
+  })
+
   it('does not exist for root', async () => {
     const never = async () => {
       throw new Error('asked')

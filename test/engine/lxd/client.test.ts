@@ -25,6 +25,7 @@ afterEach(async () => {
 
 it('a command returns its exit code and all its output, and no pong is sent', async () => {
   for (const printed of ['starting\n', 'running\n']) {
+    engine.outputs = { 'is-system-running': printed }
     const output: Buffer[] = []
     const session = await client.startSession('one', ['sh', '-c', 'systemctl is-system-running'])
     session.onData((_stream, chunk) => output.push(chunk))

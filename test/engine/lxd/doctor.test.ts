@@ -102,13 +102,14 @@ const failureOf = async (promise: Promise<unknown>): Promise<QuorateError> => {
 }
 
 /** A template that is ready: what prepare leaves. */
-const prepared = (): void => {
+const prepared = (selfTest = {}): void => {
+  const result = JSON.stringify({ isStacked: false, switchedOff: [], failures: [], units: [], ...selfTest })
   engine.projects.set('quorate', { config: { 'user.quorate': 'true' } })
   engine.pools.set('quorate', { driver: 'btrfs', config: { 'user.quorate': 'true' } })
   engine.volumes.set('quorate', new Map([[`archive-${hash}`, 1]]))
   engine.instances.set(`template-${hash}`, {
     status: 'Stopped',
-    config: {},
+    config: { 'user.quorate.self-test': result },
     devices: {},
     snapshots: new Set(['ready'])
   })
@@ -120,10 +121,26 @@ describe('examine', () => {
     const findings = await examine(patient)
     // The requirements of an image build are reported only as long as one has to be built.
     const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror']
+    const ofOtherHosts: readonly string[] = ['lxd.units', 'lxd.sandbox']
     expect(findings.map(({ id }) => id)).toEqual(
-      findingIds.filter((id) => id.startsWith('lxd.') && !ofBuilding.includes(id))
+      findingIds.filter((id) => id.startsWith('lxd.') && ![...ofBuilding, ...ofOtherHosts].includes(id))
     )
     expect(new Set(findings.map(({ level }) => level))).toEqual(new Set(['ok']))
+  })
+
+  it('names the units that fail in a template that works, and the options that it has switched off', async () => {
+    prepared({ units: ['a.mount failed'], switchedOff: ['ImportCredential'] })
+    expect(await found('lxd.self-test')).toMatchObject({ level: 'ok' })
+    expect(await found('lxd.units')).toMatchObject({ level: 'warn', detail: 'a.mount failed' })
+    expect(await found('lxd.sandbox')).toMatchObject({ level: 'ok', detail: 'ImportCredential' })
+  })
+
+  it('repeats a failed self-test as a warning, which does not keep the setup from another try', async () => {
+    prepared({ failures: [{ part: 'network', detail: 'failed' }], units: ['a.service failed'], denials: ['name="/x"'] })
+    expect(await found('lxd.self-test')).toMatchObject({
+      level: 'warn',
+      detail: 'network: failed; a.service failed; name="/x"'
+    })
   })
 
   it('only asks apt, and changes nothing on the engine', async () => {
@@ -186,7 +203,7 @@ describe('examine', () => {
       call.includes('unshare') ? ended(1, '', "unshare: unrecognized option '--map-auto'") : ended(0)
     expect(await found('lxd.builder')).toBeUndefined()
     machine.user = 'other'
-    expect(await found('lxd.builder')).toMatchObject({ level: 'error', detail: 'old-unshare', fixable: false })
+    expect(await found('lxd.builder')).toMatchObject({ level: 'warn', detail: 'old-unshare', needsRoot: true })
     prepared()
     expect(await found('lxd.builder')).toBeUndefined()
   })

@@ -46,8 +46,8 @@ export class FakeEngine {
   /** Those of other projects than `quorate` have the key `PROJECT/NAME`. */
   readonly instances = this.#store.all
   readonly version = this.#store.version
-  /** The answers of `systemctl is-system-running`, call by call; the last answer stays. */
-  bootStates = ['starting', 'running']
+  /** The output of the commands that contain one of these texts. */
+  outputs: Record<string, string> = { 'Usage: self-test.sh': 'end\n' }
   changes = 0
   /** How many changes are refused because something else is still under way. */
   busy = 0
@@ -287,7 +287,7 @@ export class FakeEngine {
       return own.map((name) => ({ name, type: 'custom', used_by: this.#usersOf(name, project) }))
     }
     if (!volumes.has(keyOf(volume))) throw new Refusal(404, 'no volume')
-    if (method === 'GET') return { name: volume }
+    if (method === 'GET') return { name: volume, used_by: this.#usersOf(volume, project) }
     if (this.#usersOf(volume, project).length > 0) throw new Refusal(400, 'the volume is in use')
     volumes.delete(keyOf(volume))
     return {}
@@ -305,6 +305,7 @@ export class FakeEngine {
       case 'GET ':
         return { name, ...instance }
       case 'PATCH ':
+        Object.assign(instance.config, (json() as { config?: object }).config)
         return {}
       case 'DELETE ':
         return this.#operation(() => store.remove(project, name))
@@ -335,7 +336,7 @@ export class FakeEngine {
         return {}
       }
       case 'POST exec':
-        return this.#exec(instance, (json() as { command: string[] }).command.at(-1) ?? '')
+        return this.#exec(instance, (json() as { command: string[] }).command.join(' '))
     }
     throw new Refusal(404, `nothing at ${method} ${part}`)
   }
@@ -365,10 +366,8 @@ export class FakeEngine {
     this.connected.push(secret)
     exec.sockets.set(secret, websocket)
     if (exec.sockets.size < 4) return
-    const isQuestion = exec.script.includes('is-system-running')
-    const state = this.bootStates.length > 1 ? this.bootStates.shift() : this.bootStates[0]
-    const output = exec.sockets.get('1')
-    if (isQuestion) output?.send(Buffer.from(`${state}\n`))
+    const output = Object.entries(this.outputs).find(([text]) => exec.script.includes(text))?.[1]
+    if (output) exec.sockets.get('1')?.send(Buffer.from(output))
     for (const fd of ['1', '2']) exec.sockets.get(fd)?.send('')
   }
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -5,8 +6,10 @@ import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { type Preparation, poolSize, prepare } from '../../../src/engine/lxd/prepare.ts'
-import { controllerRecipe, isTemplateReady } from '../../../src/engine/lxd/template.ts'
+import { controllerRecipe, isTemplateReady, recipeOn } from '../../../src/engine/lxd/template.ts'
 import { Interrupted, QuorateError } from '../../../src/errors.ts'
+import { en } from '../../../src/i18n/en/index.ts'
+import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { Job, ProgressEvent } from '../../../src/job.ts'
 import { FakeEngine } from './fake-engine.ts'
 
@@ -16,6 +19,10 @@ const ofOtherRelease = '111111111111'
 
 let engine: FakeEngine
 let imagesFolder: string
+let kernelLog = ''
+
+const recorded = (name: string): string =>
+  readFileSync(new URL(`../../fixtures/hosts/${name}`, import.meta.url), 'utf8')
 
 const finishedImage = async (name: string): Promise<void> => {
   const folder = join(imagesFolder, name)
@@ -46,7 +53,8 @@ const run = async (recipe: string = hash, how: Job = quiet(), on: FakeEngine = e
     kept: [recipe, ofOtherRelease],
     freeBytes: async () => 100 * 1024 ** 3,
     build: {
-      runProgram: async (file) => {
+      runProgram: async (file, args) => {
+        if (args.join().includes('dmesg')) return { kind: 'ended', exitCode: 0, stdout: kernelLog, stderr: '' }
         throw new Error(`${file} was started although the image is there`)
       },
       recipeFolder: imagesFolder,
@@ -202,6 +210,78 @@ describe('prepare', () => {
     const fractions = events.filter(({ step }) => step === 'prepare-template').map(({ done = 0 }) => done)
     expect(fractions).toEqual(fractions.toSorted((a, b) => a - b))
     expect(fractions.at(-1)).toBe(1)
+  })
+})
+
+describe('the self-test of the template', () => {
+  const failure = async (selfTest: string, status = ''): Promise<QuorateError> => {
+    engine.outputs = { 'Usage: self-test.sh': selfTest, 'systemctl status': status }
+    return run().then(
+      () => expect.unreachable(),
+      (error) => error
+    )
+  }
+  const template = () => engine.instances.get(`template-${hash}`)
+
+  it("refuses a degraded template without a network, and names unit, status and the kernel's denial", async () => {
+    kernelLog = recorded('credentials-denied.dmesg.txt').replaceAll('6fda99cde4ee', hash)
+    const error = await failure('network failed\nend\n', recorded('credentials-denied.status.txt'))
+    expect(error).toMatchObject({ kind: 'environment', code: 'template-not-working' })
+    for (const { message } of [error.render(en), error.render(zhCN)]) {
+      expect(message).toContain('systemd-sysctl.service failed (status=243/CREDENTIALS)')
+      expect(message).toContain('operation="mount" name="/dev/shm/" flags="ro, nosuid, nodev, noexec, remount, bind"')
+      expect(message).not.toContain('/run/systemd/namespace')
+    }
+    expect(await isReady(hash)).toBe(false)
+    expect(template()?.status).toBe('Stopped')
+  })
+
+  it("says how to read the denials where the kernel's log is closed", async () => {
+    kernelLog = ''
+    expect((await failure('journal failed\nend\n')).render(en).message).toContain('dmesg | grep DENIED')
+  })
+
+  it.each([
+    ['filter Error: Could not process rule: Operation not supported', 'sudo modprobe nf_tables'],
+    ['network Error: Unknown device type.', 'sudo modprobe veth'],
+    ['boot starting', 'may only be very busy'],
+    ['sandbox Job failed.', 'QUORATE_VM=lima']
+  ])('after "%s" advises: %s', async (line, advice) => {
+    expect((await failure(`${line}\nend\n`)).render(en).fix).toContain(advice)
+  })
+
+  it('gives controllers rules for the stacked label where signals are denied, and keeps them off the template', async () => {
+    engine.outputs = { 'signals denied': 'signals denied\n', 'Usage: self-test.sh': 'end\n' }
+    await run()
+    const client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
+    const { inherited } = await recipeOn(client, hash).finally(() => client.close())
+    expect(inherited?.['raw.apparmor']).toContain('signal peer="@{profile_name}//&**",')
+    expect(template()?.config['raw.apparmor']).toBe('')
+  })
+
+  it('does not take a script that printed nothing for a success', async () => {
+    expect((await failure('')).code).toBe('template-not-working')
+  })
+
+  it('is repeated by the next call', async () => {
+    await failure('filter no\nend\n')
+    engine.outputs = { 'Usage: self-test.sh': 'end\n' }
+    await run()
+    expectComplete()
+  })
+
+  it('is made up for a template of an earlier version, without a build, while controllers keep its archive', async () => {
+    await run()
+    delete template()?.config['user.quorate.self-test']
+    const devices = { archive: { source: `archive-${hash}` } }
+    engine.instances.set('q-1-g1-controller1', { status: 'Running', config: {}, devices, snapshots: new Set() })
+    await rm(join(imagesFolder, hash), { recursive: true })
+    expect(await isReady(hash)).toBe(false)
+    await failure('filter no\nend\n')
+    engine.outputs = { 'Usage: self-test.sh': 'end\n' }
+    await run()
+    expect(await isReady(hash)).toBe(true)
+    expect(engine.volumes.get('quorate')?.get(`archive-${hash}`)).toBe(3)
   })
 })
 

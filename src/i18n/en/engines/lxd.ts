@@ -1,6 +1,10 @@
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
 
+const switchedOff = ({ detail }: { detail: string }): { message: string } => ({
+  message: `This machine denies parts of systemd's sandbox in containers, so services in the controllers run without: ${detail}.`
+})
+
 export const lxd = {
   setup: {
     machines: 'containers',
@@ -110,6 +114,24 @@ export const lxd = {
         fix: 'Nothing to do: controllers that exist go on without it. For a new lab, `quorate up` builds it, which takes one to three minutes and a network.'
       })
     ),
+    'lxd.self-test': finding(
+      () => ({ message: 'The template has shown that its journal, network, sandboxed units and packet filter work.' }),
+      ({ detail }) => ({
+        message: `The template failed its last self-test: ${detail}`,
+        fix: '`quorate up` tests it again, and says what to do.'
+      })
+    ),
+    'lxd.units': finding(
+      () => ({ message: 'No unit of the template has failed.' }),
+      ({ detail }) => ({
+        message: `The template works, but some of its units fail on this machine: ${detail}`,
+        fix: 'Nothing to do while the labs work. If one does not, report it with the output of: quorate doctor --report'
+      })
+    ),
+    'lxd.sandbox': finding(switchedOff, (p) => ({
+      ...switchedOff(p),
+      fix: 'Nothing to do: the labs work without them.'
+    })),
     'lxd.disk': disk('8 GiB'),
     'lxd.memory': finding(
       ({ detail }) => ({ message: `${detail} of memory are free.` }),

@@ -1,6 +1,10 @@
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
 
+const switchedOff = ({ detail }: { detail: string }): { message: string } => ({
+  message: `本机不允许容器使用 systemd 沙箱的部分功能，因此控制节点中的服务不使用这些选项：${detail}。`
+})
+
 export const lxd = {
   setup: {
     machines: '容器',
@@ -110,6 +114,24 @@ export const lxd = {
         fix: '无需处理：已有的控制节点用不到它；新建实验环境时，`quorate up` 会构建它，需要联网，用时一到三分钟。'
       })
     ),
+    'lxd.self-test': finding(
+      () => ({ message: '模板已通过自检：日志、网络、带沙箱的单元和包过滤都能正常工作。' }),
+      ({ detail }) => ({
+        message: `模板没有通过上一次自检：${detail}`,
+        fix: '`quorate up` 会重新自检，并说明该怎么做。'
+      })
+    ),
+    'lxd.units': finding(
+      () => ({ message: '模板中没有失败的单元。' }),
+      ({ detail }) => ({
+        message: `模板可以使用，但其中有单元在本机上启动失败：${detail}`,
+        fix: '只要实验正常就无需处理。如果某个实验不正常，请在报告问题时附上这条命令的输出：quorate doctor --report'
+      })
+    ),
+    'lxd.sandbox': finding(switchedOff, (p) => ({
+      ...switchedOff(p),
+      fix: '无需处理：没有这些选项，实验也能正常进行。'
+    })),
     'lxd.disk': disk('8 GiB'),
     'lxd.memory': finding(
       ({ detail }) => ({ message: `可用内存 ${detail}。` }),
