@@ -59,7 +59,9 @@ export const commands: readonly CommandDefinition[] = [
     help: 'doctor',
     options: [
       { flags: '--fix', help: 'fix' },
-      { flags: '--user <name>', help: 'user' }
+      { flags: '--user <name>', help: 'user' },
+      { flags: '--image <release>', help: 'image', choices: releaseNames },
+      { flags: '--report', help: 'report' }
     ],
     load: async () => (await import('./commands/doctor.ts')).run
   },

@@ -98,7 +98,7 @@ describe('the first run', () => {
       'Install packages: lxd lxcfs mmdebstrap squashfs-tools. Up to 30 MB',
       /Build the image of a controller.*190 MB/,
       'Create and start three controllers',
-      '✖ Programs that the engine needs are missing',
+      '○ Programs that the engine needs are missing',
       'Enter does all this.'
     )
   })

@@ -1,34 +1,51 @@
+import { rm } from 'node:fs/promises'
+import { homedir, hostname, userInfo } from 'node:os'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
+import { thisHost } from '../../engine/host.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
-import { callError } from '../../errors.ts'
+import { callError, messageOf, QuorateError } from '../../errors.ts'
 import { fixAsRoot } from '../../lab/machines/as-root.ts'
 import { examineNetwork } from '../../lab/machines/network.ts'
+import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { needsFix } from '../../lab/machines/setup-plan.ts'
 import { readRecord } from '../../lab/store/record.ts'
+import { runProgram } from '../../process/run.ts'
+import { type Release, releaseOf } from '../../release.ts'
+import { rootFolder } from '../../root.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { hostReport } from '../host-report.ts'
+
+interface Options {
+  readonly fix?: boolean
+  readonly user?: string
+  readonly image?: `${Release}`
+  readonly report?: boolean
+}
 
 /** `quorate doctor [--fix]`: what this machine has and lacks for the engine; `--fix` installs and starts it. */
-export const run: CommandHandler<[{ fix?: boolean; user?: string }]> = async (context, { fix, user }) => {
+export const run: CommandHandler<[Options]> = async (context, { fix, user, image, report }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
-  const release = await releaseOfLab(context)
+  const release = image === undefined ? await releaseOfLab(context) : releaseOf(image)
   if (user !== undefined && !fix) throw callError('user-without-fix', {})
+  if (report && !fix) return printReport(context, kind, engine.examine(release))
   let findings = await engine.examine(release)
-  if (fix && findings.some(needsFix)) {
-    for (const line of findings.filter(needsFix).map((finding) => findingText(context, finding))) context.remark(line)
+  const isFixing = fix && findings.some(needsFix)
+  if (isFixing) {
+    for (const finding of findings.filter(needsFix)) context.remark(plannedText(context, finding))
     if (!(await confirm(context, context.messages.cli.doctor.question))) return 1
     if (findings.some(({ needsRoot }) => needsRoot)) await askForRoot(context, kind, findings)
     await engine.fix(release, context.job)
-    findings = await engine.examine(release)
   }
-  if (user !== undefined) {
-    await engine.admit(user, context.job)
-    // The user runs the remaining steps, because an image or a box in root's home is of no use to them.
-    if (!context.json) return 0
-  }
+  if (user !== undefined) await engine.admit(user, context.job)
+  if (image !== undefined) await buildForOthers(context, kind, release)
+  // The user runs the remaining steps, because an image or a box in root's home is of no use to them.
+  if (user !== undefined && !context.json) return 0
+  if (report) return printReport(context, kind, engine.examine(release))
+  if (isFixing || image !== undefined) findings = await engine.examine(release)
   findings = [...findings, ...(await examineNetwork(context.lab))]
   if (context.json) {
     const texts = context.messages.doctor.findings
@@ -44,13 +61,42 @@ export const run: CommandHandler<[{ fix?: boolean; user?: string }]> = async (co
   return findings.some(({ level }) => level === 'error') ? 3 : 0
 }
 
+/** Root's image is needed only until the engine has it. After an interruption, the next call goes on with it. */
+const rootCache = '/var/cache/quorate'
+
+const buildForOthers = async ({ home, job }: CliContext, kind: EngineKind, release: Release): Promise<void> => {
+  await prepareInTurn(await openEngine(kind, { ...home, cache: rootCache }), release, job)
+  await rm(rootCache, { recursive: true, force: true })
+}
+
+/** An engine that cannot be examined is worth a report, too. */
+const printReport = async (
+  context: CliContext,
+  kind: EngineKind,
+  examining: Promise<readonly DoctorFinding[]>
+): Promise<number> => {
+  const found = await examining.then(
+    async (findings) => [...findings, ...(await examineNetwork(context.lab))],
+    (error: unknown) => (error instanceof QuorateError ? error.render(context.messages).message : messageOf(error))
+  )
+  const personal = {
+    folders: [context.home.folder, rootFolder, homedir()],
+    user: userInfo().username,
+    machine: hostname()
+  }
+  const report = await hostReport(thisHost(runProgram), kind, found, personal)
+  if (context.json) context.printJson({ report })
+  else context.print(report)
+  return 0
+}
+
 /** Where sudo refuses, the command goes on if only warnings need root. */
 const askForRoot = async (
   context: CliContext,
   engine: EngineKind,
   findings: readonly DoctorFinding[]
 ): Promise<void> => {
-  const request = { program: context.lab.program, engine, locale: context.locale, canAsk: context.interactive }
+  const request = { ...context.lab, engine, findings, locale: context.locale, canAsk: context.interactive }
   await fixAsRoot(request, (call) => context.remark(context.paint('quiet', `$ ${call}`))).catch((error: unknown) => {
     if (context.job.signal.aborted || findings.some(({ needsRoot, level }) => needsRoot && level === 'error'))
       throw error
@@ -60,6 +106,10 @@ const askForRoot = async (
 /** The engine of the existing lab, if any. Commands that need the lab report a broken record. */
 const recordedEngine = async ({ home }: CliContext): Promise<EngineKind | undefined> =>
   (await readRecord(home).catch(() => undefined))?.engine
+
+/** It is about to be mended, so it is no error and needs no advice. */
+const plannedText = ({ messages, paint }: CliContext, { id, level, detail }: DoctorFinding): string =>
+  `${paint('accent', '○')} ${messages.doctor.findings[id][level]({ detail: detail ?? '' }).message}`
 
 const findingText = ({ messages, paint }: CliContext, { id, level, detail }: DoctorFinding): string => {
   const text: { message: string; fix?: string } = messages.doctor.findings[id][level]({ detail: detail ?? '' })

@@ -69,9 +69,9 @@ const showOnce = async (
       (await import('../../lab/machines/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
     setup: {
       survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
-      asRoot: async ({ engine }, shown, show) =>
+      asRoot: async ({ engine, findings }, shown, show) =>
         (await import('../../lab/machines/as-root.ts')).fixAsRoot(
-          { ...context.lab, engine, locale: shown, canAsk: true },
+          { ...context.lab, engine, findings, locale: shown, canAsk: true },
           show
         ),
       perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).setUp(context.lab, survey, job)

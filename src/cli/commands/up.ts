@@ -17,11 +17,11 @@ const isEngineDown = (error: unknown): boolean =>
 /** Starts an engine that has stopped. @returns false where it has to be installed first, for which `doctor --fix` asks */
 const startEngine = async (context: CliContext, asked: EngineKind | undefined): Promise<boolean> => {
   const { lab, locale, interactive } = context
-  const { engine, plan } = await survey({ ...lab, engine: asked })
+  const { engine, findings, plan } = await survey({ ...lab, engine: asked })
   const steps = plan.map(({ kind }) => kind)
   if (!steps.includes('engine') || steps.includes('packages')) return false
   if (steps.includes('root')) {
-    const request = { program: lab.program, engine, locale, canAsk: interactive }
+    const request = { ...lab, engine, findings, locale, canAsk: interactive }
     await fixAsRoot(request, (call) => context.remark(context.paint('quiet', `$ ${call}`)))
   } else await (await lab.connect(engine)).fix(await releaseOfLab(context), context.job)
   return true

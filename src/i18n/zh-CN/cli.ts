@@ -111,6 +111,8 @@ export const cli = {
     verbose: '显示错误的底层原因，以及 check 的完整报告',
     fix: '安装并启动缺少的部分',
     user: '以 root 身份与 --fix 一起使用：允许这个用户使用引擎',
+    image: '以 root 身份使用：为无权构建镜像的用户构建这个 Debian 版本的镜像',
+    report: '输出本机的说明，供粘贴到问题报告中',
     boxSource: '虚拟机所用 box 的文件或网址，代替在本机制作的 box',
     boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
     adjustments: '记录延期、加时、免做的实验和成绩更正的文件',

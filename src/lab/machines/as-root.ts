@@ -1,17 +1,19 @@
 // The part of the setup that needs root, for a user who is not root: one call of sudo, so one question for the password.
 
 import { userInfo } from 'node:os'
+import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { thisHost } from '../../engine/host.ts'
 import { environmentError, Interrupted } from '../../errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { commandLine, runInForeground } from '../../process/foreground.ts'
 import { runProgram } from '../../process/run.ts'
+import { releaseOfLab } from './release.ts'
+import type { LabContext } from './session.ts'
 
-export interface RootRequest {
-  /** The file that starts Quorate. */
-  readonly program: string
+export interface RootRequest extends Pick<LabContext, 'program' | 'home' | 'courseFolder'> {
   readonly engine: EngineKind
+  readonly findings: readonly DoctorFinding[]
   readonly locale: Locale
   /** Whether there is a terminal at which to ask for a password. */
   readonly canAsk: boolean
@@ -23,11 +25,13 @@ export interface RootRequest {
  * @throws environment error `root-needed`, with the call for an administrator
  */
 export const fixAsRoot = async (request: RootRequest, show: (call: string) => void): Promise<void> => {
-  const { program, engine, locale, canAsk } = request
+  const { program, engine, findings, locale, canAsk } = request
   // Root would leave files in the clone that the user cannot remove.
   const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', process.execPath]
   const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
-  const words = [...fix, '--user', userInfo().username]
+  const mayNotBuild = findings.some(({ id }) => id === 'lxd.builder')
+  const image = mayNotBuild ? ['--image', String(await releaseOfLab(request))] : []
+  const words = [...fix, '--user', userInfo().username, ...image]
   const command = commandLine(words)
   // Debian installs no sudo where root was given a password.
   const hasSudo = (await thisHost(runProgram).findProgram('sudo')) !== undefined

@@ -55,7 +55,8 @@ export const milestoneIcons = {
 } as const satisfies Readonly<Record<string, Icon>>
 
 /** Findings about this machine. */
-export const findingIcons: Readonly<Record<'ok' | 'warn' | 'error', Icon>> = {
+export const findingIcons: Readonly<Record<'ok' | 'planned' | 'warn' | 'error', Icon>> = {
+  planned: { sign: '○', tone: 'accent' },
   ok: { sign: '✔', tone: 'good' },
   warn: { sign: '!', tone: 'warning' },
   error: { sign: '✖', tone: 'bad' }

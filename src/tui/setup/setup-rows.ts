@@ -55,10 +55,10 @@ const findingRows = (
   const text: { readonly message: string; readonly fix?: string } = messages.doctor.findings[id][level]({
     detail: detail ?? ''
   })
-  const { sign, tone } = findingIcons[level]
   const { spoken } = messages.tui
   // The plan says what will be done about it.
   const isPlanned = id === engines[engine].findings.image
+  const { sign, tone } = findingIcons[level !== 'ok' && (fixable || isPlanned) ? 'planned' : level]
   const fix = level === 'ok' || isPlanned ? undefined : fixable ? messages.tui.setup.byQuorate : text.fix
   const rows = (message: string, room: number): readonly string[] => [
     ...wrapText(message, room),
