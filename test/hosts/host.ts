@@ -1,19 +1,21 @@
-// A stock Debian 13 under QEMU, without a network: only ssh from this machine's loopback address reaches it.
+// A stock Debian under QEMU, without a network: only ssh from this machine's loopback address reaches it.
 
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { vi } from 'vitest'
-import { architectureOf } from '../../src/engine/image/recipe.ts'
+import { architectureOf, type Target } from '../../src/engine/image/recipe.ts'
+import { fetchPackages } from '../../src/engine/packages/fetch.ts'
 import { kvmWorks } from '../../src/engine/vagrant/hardware.ts'
 import { digestOf, packages } from '../../src/launch/fresh.js'
 import { nodePackageFor } from '../../src/launch/node-version.js'
 import { runProgram } from '../../src/process/run.ts'
+import { codeNames, type Release } from '../../src/release.ts'
 import { rootFolder } from '../../src/root.ts'
-import { controllerImage, debianCache, need, runScript, sourcesOf } from '../dev/debian.ts'
+import { controllerImage, debianCache, need, runScript, silentJob, sourcesOf } from '../dev/debian.ts'
 
 /** Node's name of the processor: `HOST_ARCH=arm64 npm run test:hosts` emulates that of Apple silicon. */
 const processor = process.env['HOST_ARCH'] || process.arch
@@ -30,9 +32,17 @@ const emulators = {
 
 const shell = (script: string, ...args: readonly string[]) => execa('sh', ['-ec', script, 'sh', ...args])
 
+/** Writes an archive of the services that labs fetch when they are opened. @param image the controllers' root file system */
+const fetchServices = async (image: string, target: Target, file: string): Promise<void> => {
+  const { stdout: installed } = await execa('unsquashfs', ['-cat', image, 'var/lib/dpkg/status'])
+  const packages = ['keystone', 'prometheus', 'prometheus-alertmanager']
+  const folder = join(debianCache, `packages-${target.architecture.debian}`)
+  renameSync(await fetchPackages({ target, packages, installed, folder }, silentJob), file)
+}
+
 /**
- * The student's home. Without a network and with an emulated processor, three downloads and builds are done beforehand: the
- * packages and the build of the clone, the newer Node, and the controllers' image.
+ * The student's home. Without a network and with an emulated processor, four downloads and builds are done beforehand: the
+ * packages and the build of the clone, the newer Node, the controllers' image, and the services that labs fetch.
  */
 const makeHome = async (folder: string): Promise<void> => {
   const home = join(folder, 'home', 'student')
@@ -41,6 +51,7 @@ const makeHome = async (folder: string): Promise<void> => {
   const { build, hash } = await controllerImage(architecture)
   for (const path of [clone, images, join(home, '.ssh')]) mkdirSync(path, { recursive: true })
   await shell('cp -a "$1" "$2"', join(build.imagesFolder, hash), images)
+  await fetchServices(join(images, hash, 'rootfs.squashfs'), build.target, join(home, 'services.tar'))
   await shell('tar -c -C "$1" --anchored --exclude=./.cache --exclude=./.git . | tar -x -C "$2"', rootFolder, clone)
   writeFileSync(join(clone, packages.stampFile), digestOf(clone, { ...packages, madeFor: `linux-${processor}` }))
   const fetching = ['--force', '--no-save', '--no-package-lock', '--prefix', join(clone, '.cache/node', node.version)]
@@ -65,7 +76,7 @@ const freePort = async (): Promise<number> => {
 }
 
 /** A new machine that is off. Its user is `student`, with that word as the password for sudo. */
-export const newHost = async () => {
+export const newHost = async (release: Release = 13) => {
   const qemu = `qemu-system-${architecture.engine}`
   const emulator = emulators[architecture.debian]
   const isForeign = processor !== process.arch
@@ -80,10 +91,16 @@ export const newHost = async () => {
     await need({ [`${user}-static`]: 'qemu-user-static', 'update-binfmts': 'binfmt-support', 'arch-test': 'arch-test' })
     await execa('update-binfmts', ['--enable', user], { reject: false })
   }
-  const stock = join(debianCache, `host-${architecture.debian}`)
+  const stock = join(debianCache, `host-${release}-${architecture.debian}`)
   mkdirSync(stock, { recursive: true })
   if (!existsSync(join(stock, 'root.raw')))
-    await runScript('hosts/stock-debian.sh', architecture.debian, stock, ...(await sourcesOf(13)))
+    await runScript(
+      'hosts/stock-debian.sh',
+      codeNames[release],
+      architecture.debian,
+      stock,
+      ...(await sourcesOf(release))
+    )
   const folder = mkdtempSync(join(debianCache, 'run-'))
   const file = (name: string): string => join(folder, name)
   await execa('qemu-img', ['create', '-f', 'qcow2', '-F', 'raw', '-b', join(stock, 'root.raw'), file('root.qcow2')])

@@ -1,15 +1,17 @@
 #!/bin/sh
-# Builds the disk of a Debian 13 as a student has it: stock-debian.sh ARCHITECTURE FOLDER SOURCE...
+# Builds the disk of a Debian as a student has it: stock-debian.sh SUITE ARCHITECTURE FOLDER SOURCE...
 # It has Node and npm, as README asks, and no engine. A folder on the disk stands for Debian's mirror, because the machine
 # gets no network. Needs root.
 set -eu
-architecture=$1
-folder=$2
-shift 2
+suite=$1
+architecture=$2
+folder=$3
+shift 3
 
 installed=systemd-sysv,udev,dbus,libpam-systemd,apparmor,linux-image-cloud-$architecture,sudo,openssh-server,e2fsprogs,nodejs,npm
-# Both engines, so that Quorate has to choose.
-export OFFERED='incus-base lxd dnsmasq-base btrfs-progs lxcfs mmdebstrap squashfs-tools uidmap'
+export OFFERED='lxd dnsmasq-base btrfs-progs lxcfs mmdebstrap squashfs-tools uidmap'
+# Both engines where the release has both, so that Quorate has to choose.
+[ "$suite" = bookworm ] || OFFERED="$OFFERED incus-base"
 
 rm -rf "$folder/root"
 # shellcheck disable=SC2016 # the hook has variables of its own
@@ -18,7 +20,7 @@ mmdebstrap --mode=unshare --variant=important --architectures="$architecture" --
   --customize-hook='rm -f "$1"/var/cache/apt/archives/*.deb
     APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get install --yes --download-only $OFFERED
     mkdir -p "$1/srv/mirror"; mv "$1"/var/cache/apt/archives/*.deb "$1/srv/mirror"' \
-  trixie "$folder/root" "$@"
+  "$suite" "$folder/root" "$@"
 
 cd "$folder/root"
 (cd srv/mirror && apt-ftparchive packages . >Packages)
@@ -38,6 +40,8 @@ printf '%s\n' 'LABEL=root / ext4 defaults 0 1' 'LABEL=home /home ext4 defaults,x
 printf '%s\n' '[Match]' 'Name=en*' '[Network]' 'Address=10.0.2.15/24' >etc/systemd/network/card.network
 chroot . systemctl enable systemd-networkd
 
+# The machine boots from the copies below, and a new initrd would take an emulated processor six minutes.
+echo update_initramfs=no >etc/initramfs-tools/update-initramfs.conf
 cp boot/vmlinuz-* ../vmlinuz
 cp boot/initrd.img-* ../initrd
 cd ..
