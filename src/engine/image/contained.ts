@@ -42,13 +42,17 @@ export const findBuildObstacle = async (
   user: 'root' | 'other'
 ): Promise<BuildObstacle | undefined> => {
   if (user === 'root') return undefined
-  const [program, ...args] = contained(['true'], user)
-  const tried = await run(program, args, { environment: { LC_ALL: 'C.UTF-8' } })
-  if (tried.kind !== 'ended' || tried.exitCode === 0) return undefined
-  if (/unrecognized option/.test(tried.stderr)) return 'old-unshare'
-  if (/\bsub[ug]id\b|don't exist/.test(tried.stderr)) return 'no-ids'
+  const complaintOf = async ([program, ...args]: CommandLine): Promise<string | undefined> => {
+    const tried = await run(program, args, { environment: { LC_ALL: 'C.UTF-8' } })
+    return tried.kind === 'ended' && tried.exitCode !== 0 ? tried.stderr : undefined
+  }
+  // Without subordinate ids first: where the namespace is refused, the helper process of `--map-auto` waits for ever.
+  const complaint =
+    (await complaintOf(['unshare', '--map-root-user', 'true'])) ?? (await complaintOf(contained(['true'], user)))
+  // The setup installs newuidmap.
+  if (complaint === undefined || /failed to execute new[ug]idmap/.test(complaint)) return undefined
+  if (/unrecognized option/.test(complaint)) return 'old-unshare'
+  if (/\bsub[ug]id\b|don't exist/.test(complaint)) return 'no-ids'
   const restricted = await run('cat', ['/proc/sys/kernel/apparmor_restrict_unprivileged_userns'])
-  if (restricted.kind === 'ended' && restricted.stdout.trim() === '1') return 'apparmor'
-  // The setup installs that program.
-  return /failed to execute new[ug]idmap/.test(tried.stderr) ? undefined : 'kernel'
+  return restricted.kind === 'ended' && restricted.stdout.trim() === '1' ? 'apparmor' : 'kernel'
 }

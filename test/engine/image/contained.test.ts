@@ -69,10 +69,16 @@ describe('the obstacle to building as a user', () => {
     expect(await obstacle('unshare: unshare failed: No space left on device')).toBe('kernel')
   })
 
-  it("is not a missing newuidmap, which the setup installs, unless Ubuntu's switch is on", async () => {
-    const missing = 'unshare: failed to execute newuidmap: No such file or directory'
-    expect(await obstacle(missing)).toBeUndefined()
-    expect(await obstacle(missing, '1')).toBe('apparmor')
+  it('is not a missing newuidmap, which the setup installs', async () => {
+    expect(await obstacle('unshare: failed to execute newuidmap: No such file or directory')).toBeUndefined()
+  })
+
+  it('is found without --map-auto, which never ends where the kernel refuses the namespace', async () => {
+    const refusing = async (_program: string, args: readonly string[]) => {
+      if (args.includes('--map-auto')) throw new Error('waits for ever')
+      return { kind: 'ended', exitCode: 1, stdout: '', stderr: 'unshare failed: Operation not permitted' } as const
+    }
+    expect(await findBuildObstacle(refusing, 'other')).toBe('kernel')
   })
 
   it('does not exist for root', async () => {
