@@ -35,6 +35,7 @@ describe('the package', () => {
       manifest.bin.quorate,
       ...filesBelow('labs').filter((path) => !path.startsWith('labs/recordings/')),
       ...filesBelow('src/engine/vagrant/box'),
+      ...filesBelow('src/engine/lxd/self-test').filter((path) => path.endsWith('.sh')),
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/experiment/relay.py',
       'src/lab/inspect/slow-machine.bash',

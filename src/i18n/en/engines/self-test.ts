@@ -45,10 +45,10 @@ export const templateNotWorking = ({
 }: FailedSelfTest): { message: string; fix: string } => ({
   message: [
     'The template of the controllers does not work on this machine.',
-    ...failures.map(({ part, detail }) => `${parts[part]}${detail && ` (${detail})`}.`),
+    failures.map(({ part, detail }) => `${parts[part]}${detail && ` (${detail})`}.`).join(' '),
     ...(units.length > 0 ? [`Units: ${units.join(', ')}.`] : []),
     ...(denials?.length ? [`AppArmor denied: ${denials.join('; ')}.`] : []),
     ...(denials ? [] : ["Root on the engine's machine sees what AppArmor denied with `dmesg | grep DENIED`."])
   ].join(' '),
-  fix: mends[mend]
+  fix: mends[mend] ?? mends.unknown
 })

@@ -35,10 +35,10 @@ export const templateNotWorking = ({
 }: FailedSelfTest): { message: string; fix: string } => ({
   message: [
     '控制节点模板在本机上不能正常工作。',
-    ...failures.map(({ part, detail }) => `${parts[part]}${detail && `（${detail}）`}。`),
+    failures.map(({ part, detail }) => `${parts[part]}${detail && `（${detail}）`}。`).join(''),
     ...(units.length > 0 ? [`单元：${units.join('、')}。`] : []),
     ...(denials?.length ? [`AppArmor 拒绝了：${denials.join('；')}。`] : []),
     ...(denials ? [] : ['在引擎所在的机器上，root 可以用 `dmesg | grep DENIED` 查看 AppArmor 拒绝了什么。'])
   ].join(''),
-  fix: mends[mend]
+  fix: mends[mend] ?? mends.unknown
 })
