@@ -87,7 +87,8 @@ export const runInVm = async (
     // On Linux, the machine was removed by hand, or the call asks for containers.
     if (process.platform === 'linux' && !isAsked && (hasApt(process.env) || context.engine)) return undefined
     const onlyPrints = command === 'learn' && !context.interactive
-    if (place === 'prefers-vm' || onlyPrints) return command === 'doctor' ? examine(context, launcher) : undefined
+    const examines = command === 'doctor' && !rest.includes('--report')
+    if (place === 'prefers-vm' || onlyPrints) return examines ? examine(context, launcher) : undefined
     if (!(await agree(context, launcher, command))) return 1
   }
   const lowDisk = await launcher.lowDisk()
