@@ -1372,7 +1372,7 @@ mistakes:
     diagnosis: galera.wsrep-not-restarted
     alone: true
   - { name: provider-of-red-hat, on: [controller3], fails: [running], diagnosis: galera.provider-missing }
-  - { name: foreign-address, on: [controller2], fails: [client-address], diagnosis: galera.clients-elsewhere }
+  - { name: foreign-address, on: [controller2], fails: [client-address], shows: '.0.99' }
   - { name: bootstrap-again, on: [controller3], fails: [running], diagnosis: galera.unsafe-bootstrap }
   - { name: members-by-name, on: [controller3], fails: [running], diagnosis: galera.address-on-management }
   - { name: node-on-management, on: [controller2], fails: [network], diagnosis: galera.node-address-elsewhere }

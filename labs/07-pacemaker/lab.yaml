@@ -1418,9 +1418,9 @@ quiz:
 mistakes:
   - { name: stopped-pacemaker, on: [controller3], fails: [running], diagnosis: pacemaker.stopped }
   - { name: missing-key, on: [controller2], fails: [running, same-key], diagnosis: corosync.key-missing }
-  - { name: no-names-restarted, on: [controller2], fails: [running, node-list], diagnosis: corosync.fails-to-start }
-  - { name: node-id-zero, on: [controller2], fails: [running, node-list], diagnosis: corosync.fails-to-start }
-  - { name: same-node-id, on: [controller2], fails: [running, node-list], diagnosis: corosync.fails-to-start }
+  - { name: no-names-restarted, on: [controller2], fails: [running, node-list], shows: all nodes must have }
+  - { name: node-id-zero, on: [controller2], fails: [running, node-list], shows: requires an explicit nodeid }
+  - { name: same-node-id, on: [controller2], fails: [running, node-list], shows: Nodeid 1 appears twice }
   - { name: not-at-boot, on: [controller2], fails: [starts-at-boot], diagnosis: pacemaker.not-enabled }
   - { name: stock-file, on: [controller3], fails: [node-list], diagnosis: corosync.stock }
   - { name: one-network, on: [controller1, controller2, controller3], fails: [node-list], diagnosis: corosync.one-network }
@@ -1497,7 +1497,7 @@ mistakes:
   - { name: unmanaged-address, on: [controller1], fails: [lost-vote, minority-stops] }
   - { name: harmless-fencing, on: [controller1], fails: [fenced] }
   - { name: open-brace, on: [controller2], fails: [node-list], diagnosis: corosync.broken-file, alone: true }
-  - { name: corosync-not-at-boot, on: [controller1], fails: [starts-at-boot], diagnosis: corosync.not-enabled }
+  - { name: corosync-not-at-boot, on: [controller1], fails: [starts-at-boot], shows: corosync.service enabled }
   - name: cluster-network-only
     on: [controller1, controller2, controller3]
     fails: [node-list]

@@ -1039,7 +1039,7 @@ mistakes:
     diagnosis: keystone.three-clouds
   - { name: one-database, on: [controller2], fails: [database], diagnosis: keystone.one-database }
   - { name: indented, on: [controller3], fails: [database], diagnosis: keystone.broken-line }
-  - { name: not-at-boot, on: [controller3], fails: [on-three], diagnosis: keystone.not-enabled }
+  - { name: not-at-boot, on: [controller3], fails: [on-three], shows: keystone.service enabled }
   - { name: own-cache, on: [controller1, controller2, controller3], fails: [cache], diagnosis: keystone.cache-incomplete }
   - { name: no-driver, on: [controller2], fails: [notifications], diagnosis: keystone.no-notifications }
   - { name: not-restarted, on: [controller2], fails: [loaded], diagnosis: keystone.not-loaded }

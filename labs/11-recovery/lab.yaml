@@ -153,6 +153,9 @@ checks:
       en: Without the log, you lose everything that was written after the last backup.
       zh-CN: 没有日志，最后一次备份之后写入的数据就会全部丢失。
     tier: service
+    finds:
+      en: the settings of the binary log
+      zh-CN: 二进制日志的设置
     run: mariadb -NBe "show variables where variable_name in ('log_bin', 'log_slave_updates')" | xargs
     expect: { galera.active: true, run.output: log_bin ON log_slave_updates ON }
     notBegun: { run.output: { not: { matches: ' ON|ERROR' } } }
@@ -168,6 +171,9 @@ checks:
       zh-CN: 日志必须覆盖所用备份之后的全部时间。但日志如果从不清理，就会写满磁盘。
     tier: service
     needs: [binlog]
+    finds:
+      en: days for which the log is kept
+      zh-CN: 日志保留的天数
     run: mariadb -NBe 'select @@binlog_expire_logs_seconds / 86400'
     expect: { run.number: '{{binlogDays}}' }
     points: 1
@@ -182,6 +188,9 @@ checks:
       zh-CN: 存储接受任何文件。文件名对了，不一定就是备份。
     tier: service
     on: [controller2]
+    finds:
+      en: the newest backup in the store
+      zh-CN: 存储中最新的备份
     run: |
       [ "$(hostname)" = controller2 ] || exit 0
       set -o pipefail
@@ -328,6 +337,9 @@ checks:
       en: Without these files you cannot rebuild a controller, and nobody can read the credentials in the database.
       zh-CN: 没有这些文件，就无法重建控制节点，也无法解密数据库里的凭据。
     tier: service
+    finds:
+      en: the archive of this controller in the store
+      zh-CN: 存储中该控制节点的归档
     run: |
       url=http://{{labHost}}:{{storePort}}/files-$(hostname).tar.gz
       curl -sfI "$url" >/dev/null || { echo 'no archive'; exit; }
@@ -352,6 +364,9 @@ checks:
       zh-CN: 其他服务只通过 ID 识别项目。
     tier: cluster
     on: [controller2]
+    finds:
+      en: the project accounting
+      zh-CN: 项目 accounting
     run: |
       [ "$(hostname)" = controller2 ] || exit 0
       id=$(curl -sf http://{{labHost}}:{{storePort}}/deleted-project | grep -m 1 -xE '[0-9a-f]{32}') || { echo 'no accident'; exit; }
@@ -379,6 +394,9 @@ checks:
       en: If you restore only the backup, you lose all later changes. The log brings them back.
       zh-CN: 只恢复备份，会丢失备份之后的所有变更。日志能找回这些变更。
     tier: cluster
+    finds:
+      en: the data after the restore
+      zh-CN: 恢复之后的数据
     run: |
       read -r before _ < <(curl -sf http://{{labHost}}:{{storePort}}/dropped-database | tr -cd '0-9 \n') || { echo 'no accident'; exit; }
       mariadb -NBe "select case
@@ -400,6 +418,9 @@ checks:
     tier: cluster
     on: [controller2]
     needs: [turned-back]
+    finds:
+      en: the file lost-rows
+      zh-CN: 文件 lost-rows
     run: |
       store=http://{{labHost}}:{{storePort}}
       said=$(curl -sf $store/lost-rows) || { echo 'no report'; exit; }
@@ -423,6 +444,9 @@ checks:
       zh-CN: 缺少软件包，往往要到这个控制节点接管服务时才被发现。软件包列表在旧 controller3 的归档里。如果没有保存归档，请恢复重建之前的快照（第一次重建时是 `before-rebuild-1`），备份文件，再重建一次。
     tier: foundation
     on: [controller3]
+    finds:
+      en: the new machine and its packages
+      zh-CN: 新机器及其软件包
     run: |
       [ -e /var/lib/quorate/rebuilt ] || { echo 'not rebuilt'; exit; }
       old=$(curl -sSf http://{{labHost}}:{{storePort}}/files-controller3.tar.gz | tar -xzO root/packages) || exit

@@ -272,6 +272,9 @@ checks:
       en: A changed file has no effect until the server has been restarted.
       zh-CN: 修改文件之后，要重启服务器才会生效。
     tier: service
+    finds:
+      en: back_log in effect
+      zh-CN: 生效的 back_log
     run: mariadb -NBe 'select @@back_log'
     expect: { galera.active: true, run.number: '{{backLog}}' }
     notBegun: { file(/etc/mysql/mariadb.conf.d/99-tuning.cnf).exists: false }
@@ -382,6 +385,9 @@ checks:
       en: The old account can be removed only when no client needs it.
       zh-CN: 所有客户端都不再需要旧账号，才能删除它。
     tier: service
+    finds:
+      en: accounts in Keystone's connection and transport_url
+      zh-CN: Keystone 的 connection 和 transport_url 中的账户
     run: |
       for option in connection transport_url; do
         cat /etc/keystone/keystone.conf /etc/keystone/keystone.conf.d/*.conf | grep "^$option *=" | tail -n 1
@@ -405,6 +411,9 @@ checks:
       zh-CN: 泄露的密码只要还能用，就一直有危险。
     tier: service
     needs: [new-accounts]
+    finds:
+      en: number of database accounts named keystone
+      zh-CN: 名为 keystone 的数据库账户数
     run: mariadb -NBe "select count(*) from mysql.user where user = 'keystone'"
     expect: { run.number: 0 }
     points: 1
@@ -445,6 +454,9 @@ checks:
       en: A client refuses a certificate that does not contain the address to which the client has connected.
       zh-CN: 证书里没有客户端所连接的地址，客户端就会拒绝这张证书。
     tier: foundation
+    finds:
+      en: verification of /etc/cloud-tls/cert.pem
+      zh-CN: 对 /etc/cloud-tls/cert.pem 的验证
     run: |
       openssl verify -x509_strict -CAfile /etc/ssl/certs/cloud-ca.pem -no-CApath -no-CAstore \
         -verify_ip {{vip}} -verify_hostname "$(hostname)" /etc/cloud-tls/cert.pem 2>&1 | sed -n 's/.*lookup: //p; s/.*: OK$/ok/p; /^Error\|^Could/p'
@@ -464,6 +476,9 @@ checks:
       zh-CN: 客户端会访问这些链接。如果链接是 http，客户端要么失败，要么以明文发送令牌。
     tier: cluster
     needs: [certificates]
+    finds:
+      en: the link in Keystone's answer over HTTPS
+      zh-CN: Keystone 通过 HTTPS 返回的链接
     run: curl -sSf -m 3 https://{{vip}}:{{httpsPort}}/v3 | jq -r '.version.links[0].href'
     expect:
       'port({{httpsPort}}).listening': true
@@ -483,6 +498,9 @@ checks:
       zh-CN: 三个节点都可能成为写节点。不验证证书的客户端会把密码交给任何服务器。
     tier: cluster
     needs: [new-accounts, certificates]
+    finds:
+      en: the database's certificate, and the account keystone2
+      zh-CN: 数据库的证书和账户 keystone2
     run: |
       timeout 3 openssl s_client -brief -starttls mysql -verify_ip {{vip}} -CAfile /etc/ssl/certs/cloud-ca.pem \
         "$(hostname):3306" </dev/null 2>&1 | grep ^Verification
@@ -505,6 +523,9 @@ checks:
       zh-CN: 消息和 broker 的密码，与数据库连接走的是同一个网络。
     tier: cluster
     needs: [new-accounts, certificates]
+    finds:
+      en: the broker's certificate, as Keystone sees it
+      zh-CN: Keystone 所见的 broker 证书
     run: |
       file=$(cat /etc/keystone/keystone.conf /etc/keystone/keystone.conf.d/*.conf |
         awk -F ' *= *' '/^\[/ { section = $0 } section ~ /oslo_messaging_rabbit/ { value[$1] = $2 }
@@ -625,6 +646,9 @@ checks:
       zh-CN: 只要有节点接受非 TLS 连接，同一网络里的任何机器就都能加入集群，拿到全部数据。
     tier: cluster
     needs: [database-tls]
+    finds:
+      en: the option wsrep_provider_options
+      zh-CN: 选项 wsrep_provider_options
     run: mariadb -NBe 'select @@wsrep_provider_options' | grep -oiE 'socket.dynamic = (true|yes|on|1)' || echo ok
     expect: { run.output: ok, galera.clusterSize: 3 }
     points: 0

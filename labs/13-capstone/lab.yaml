@@ -157,6 +157,9 @@ checks:
       en: Each controller needs a full copy, so that any of them can fail.
       zh-CN: 每个控制节点都要有完整的副本，才经得起任意一个节点出故障。
     tier: cluster
+    finds:
+      en: the customer's login to a primary component of three nodes
+      zh-CN: 客户登录到三节点的主组件
     run: |
       status=$(timeout 3 mariadb -h "$(hostname)" -u {{customer}} -p{{customerPassword}} {{customer}} -NBe "show status like 'wsrep_cluster_s%'") || exit 1
       grep -E 'size|status' <<< "$status"
@@ -176,6 +179,9 @@ checks:
       zh-CN: 客户的程序只知道这个地址。
     tier: cluster
     needs: [copies]
+    finds:
+      en: the customer's login at the VIP
+      zh-CN: 客户通过 VIP 登录
     run: timeout 3 mariadb -h {{vip}} -P {{customerDbPort}} -u {{customer}} -p{{customerPassword}} {{customer}} -NBe 'show tables' >/dev/null || exit 1
     expect: { run.exitCode: 0 }
     within: 30s
@@ -190,6 +196,9 @@ checks:
       en: The customer's programs connect to any broker that answers.
       zh-CN: 客户的程序会连接任意一个有应答的 broker。
     tier: cluster
+    finds:
+      en: the customer's access to the queue orders
+      zh-CN: 客户访问队列 orders
     run: &has-queue |
       timeout 3 python3 - <<PY 2>&1 | tail -n 1; [ "${PIPESTATUS[0]}" = 0 ]
       import pika

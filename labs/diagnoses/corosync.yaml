@@ -27,21 +27,6 @@
   look: cat -n /etc/corosync/corosync.conf
   rank: 126
 
-- code: corosync.fails-to-start
-  when:
-    corosync.active: false
-    corosync.activeState: { oneOf: [failed, activating] }
-    corosync.keyPresent: true
-    corosync.wellFormed: true
-    corosync.startError: { not: { matches: 'Could only read \d+ bits' } }
-  message:
-    en: >-
-      corosync on {{node}} exits immediately after it starts. Its error message is «{{corosync.startError}}».
-    zh-CN: >-
-      {{node}} 上的 corosync 一启动就退出。它的报错是：“{{corosync.startError}}”。
-  look: journalctl -u corosync -n 20 --no-pager
-  rank: 110
-
 - code: corosync.stopped
   when: { corosync.active: false, corosync.activeState: inactive }
   message:
@@ -52,16 +37,6 @@
       {{node}} 上的 corosync 是停止状态：有人让 systemd 停掉了它，或者从未启动，并不是它自己出错。没有它，Pacemaker 无法运行。
   look: systemctl status corosync
   rank: 108
-
-- code: corosync.not-enabled
-  when: { corosync.enabled: false }
-  message:
-    en: >-
-      corosync on {{node}} is {{corosync.enabledState}}. It will not start at the next boot, even if it is running now.
-    zh-CN: >-
-      {{node}} 上的 corosync 是 {{corosync.enabledState}} 状态：不管现在是否在运行，这个控制节点下次开机后它都不会运行。
-  look: systemctl is-enabled corosync pacemaker
-  rank: 100
 
 # The file
 

@@ -368,14 +368,6 @@
   look: ip -4 -brief address
   rank: 61
 
-- code: galera.clients-elsewhere
-  when: { galera.bound: elsewhere }
-  message:
-    en: MariaDB on {{node}} listens on {{galera.listeners}}, which is neither of this controller's two addresses.
-    zh-CN: '{{node}} 上的 MariaDB 监听 {{galera.listeners}}，这不是本节点两个地址中的任何一个。'
-  look: ip -4 -brief address
-  rank: 60
-
 # Replication off
 
 - code: galera.configuration-error

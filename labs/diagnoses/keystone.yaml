@@ -30,14 +30,6 @@
   look: grep -r ^connection /etc/keystone
   rank: 68
 
-- code: keystone.not-enabled
-  when: { keystone.enabled: false }
-  message:
-    en: Keystone on {{node}} does not start at boot.
-    zh-CN: '{{node}} 上的 Keystone 不会开机自启。'
-  look: systemctl is-enabled keystone
-  rank: 20
-
 - code: keystone.not-loaded
   when: { keystone.notLoaded: { not: [] } }
   explains: [keystone.bound, keystone.strangerStatus]

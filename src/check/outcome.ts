@@ -67,6 +67,15 @@ export interface OptionLines {
   readonly absent?: string
 }
 
+/** A fact of a controller that no setup which is known to be right has. */
+export interface Unusual {
+  readonly node: NodeName
+  /** Such as `galera.restartNeeded`. */
+  readonly fact: string
+  /** Its name and its value, in the language of the report. */
+  readonly text: string
+}
+
 /** The result of one check. `check --json` prints it like this. */
 export interface CheckResult {
   /** `<lab>.<name>` */
@@ -91,6 +100,7 @@ export interface CheckResult {
   readonly failedFacts?: readonly string[]
   readonly differences?: readonly Difference[]
   readonly options?: readonly OptionLines[]
+  readonly unusual?: readonly Unusual[]
   /** Why it may still pass by itself. With `time-left`, nothing shows progress, but its time after a change is not over. */
   readonly underWay?: { readonly kind: ProgressSign | 'change' | 'time-left'; readonly message: string }
 }

@@ -13,13 +13,16 @@ import { comparisonOf } from './matcher.ts'
 import { findNearMiss } from './near-miss.ts'
 import type { CheckReport, CheckResult, Diagnosis, ErrorOutput, Evidence, LabResult, Outcome } from './outcome.ts'
 import type { Progress } from './progress.ts'
+import { type Wording, withScriptWords } from './script-words.ts'
 import { makeExcerpt, makeFocusedExcerpt, oneLine } from './text.ts'
+import type { UnusualFact } from './unusual.ts'
 
 /** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
   readonly judgement: Judgement
   readonly durationMs: number
   readonly progress?: Progress | undefined
+  readonly unusual?: readonly UnusualFact[]
   readonly causes: readonly Cause[]
   readonly ownWords: readonly ErrorOutput[]
 }
@@ -105,7 +108,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
   const answers = end.results.map(({ node, exitCode, printed }) => {
     const said = oneLine(lastLineOf(printed) ?? '', 400)
     const value = said === '' ? words.silent : said
-    return messages.check.seen({ value: exitCode === undefined ? words.unanswered({ value }) : value, nodes: [node] })
+    return words.printed({ node, value: exitCode === undefined ? words.unanswered({ value }) : value })
   })
   return {
     ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
@@ -113,7 +116,8 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
     observed: answers.length === 0 ? words.nobody : messages.check.statements(answers),
     evidence: end.results.map(({ node, printed }) => ({
       node,
-      command: oneLine(end.script),
+      // A longer script needs what earlier steps have kept, so nobody could paste it.
+      command: /[\n$]/.test(end.script) ? `# ${end.says[locale]}` : end.script,
       excerpt: makeExcerpt(lastLinesOf(printed))
     }))
   }
@@ -121,11 +125,12 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
 
 const reportCheck = (
   lab: CourseLab,
-  { judgement, durationMs, progress, causes, ownWords }: JudgedCheck,
+  { judgement, durationMs, progress, unusual = [], causes, ownWords }: JudgedCheck,
   localization: Localization
 ): CheckResult => {
   const format = factFormatter(localization.messages, localization.locale, localization.values)
   const shown = factsToShow(judgement)
+  const wording = withScriptWords(format, judgement.check, localization)
   const evidence = evidenceOf(shown)
   const known = causes.map((cause) => diagnosisOf(cause, format, localization))
   const diagnoses = [
@@ -137,14 +142,21 @@ const reportCheck = (
   const tally = judgement.tally === undefined ? [] : [words.tally(judgement.tally)]
   return {
     ...commonResult(lab, judgement, durationMs, localization),
-    ...(shown.length === 0 ? {} : { expected: expected(judgement, shown, format, localization) }),
-    ...(shown.length === 0 ? {} : { observed: words.statements([observed(shown, format, localization), ...tally]) }),
+    ...(shown.length === 0 ? {} : { expected: expected(judgement, shown, wording, localization) }),
+    ...(shown.length === 0 ? {} : { observed: words.statements([observed(shown, wording, localization), ...tally]) }),
     ...(evidence.length === 0 ? {} : { evidence }),
     ...(judgement.outcome === 'fail'
       ? { failedOn: failedOn(judgement), failedFacts: shown.map(({ fact }) => fact) }
       : {}),
     ...(diagnoses.length === 0 ? {} : { diagnoses }),
     ...(ownWords.length === 0 ? {} : { ownWords }),
+    ...(unusual.length > 0 && {
+      unusual: unusual.map(({ node, fact, value }) => ({
+        node,
+        fact,
+        text: words.fact({ fact: format.name(fact), value: format.value(fact, value) })
+      }))
+    }),
     ...(progress && { underWay: { kind: progress.kind, message: describeProgress(progress, judgement, localization) } })
   }
 }
@@ -187,7 +199,7 @@ const factsToShow = ({ outcome, nodes, check }: Judgement): readonly ShownFact[]
 const expected = (
   { check }: Judgement,
   shown: readonly ShownFact[],
-  format: FactFormatter,
+  format: Wording,
   { messages }: Localization
 ): string => {
   const statements = shown.flatMap(({ fact, judgements }) => {
@@ -202,12 +214,12 @@ const expected = (
 }
 
 /** The values of the facts. Controllers with the same value are named together. */
-const observed = (shown: readonly ShownFact[], format: FactFormatter, { messages }: Localization): string =>
+const observed = (shown: readonly ShownFact[], format: Wording, { messages }: Localization): string =>
   messages.check.statements(
     shown.map(({ fact, judgements }) => {
       const byValue = new Map<string, NodeName[]>()
       for (const { node, judged } of judgements) {
-        const value = format.state(fact, judged.state)
+        const value = format.found(judged)
         byValue.set(value, [...(byValue.get(value) ?? []), node])
       }
       const seen = [...byValue].map(([value, nodes]) => messages.check.seen({ value, nodes }))

@@ -1,4 +1,5 @@
 import { type Course, type CourseLab, factChecksOf, factsOfCheck, isBehaviour } from '../course/course.ts'
+import { isInExam } from '../course/exam.ts'
 import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, FactCheck } from '../course/schema.ts'
 import { fill } from '../course/variables.ts'
@@ -10,6 +11,7 @@ import { type BehaviourJudgement, type ExperimentEnd, outcomeOf } from './experi
 import type { CheckReport, CheckResult, LabResult, Outcome } from './outcome.ts'
 import { type JudgedBehaviour, type JudgedCheck, reportBehaviour, reportLab, reportLabs } from './report.ts'
 import { type Clock, type Settled, type SettleOptions, settle } from './retry.ts'
+import { findUnusual } from './unusual.ts'
 
 export interface CheckRun {
   readonly course: Course
@@ -62,6 +64,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const wanted = { ...wantedFor(course, labs), fillIn: (text: string) => fill(text, localization.values) }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
     labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values))
+  const inExam = labs.filter(({ id }) => isInExam(course, id)).flatMap(factChecksOf)
   const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
     const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
     const ownWords = collectErrorOutput(judgements, facts)
@@ -69,6 +72,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
       judgement,
       durationMs: knownAfter[index] ?? 0,
       progress: progress[index],
+      unusual: inExam.includes(judgement.check) ? [] : findUnusual(judgement, facts),
       causes: causes.get(judgement) ?? [],
       ownWords: ownWords.get(judgement) ?? []
     }))

@@ -1,23 +1,24 @@
 // The result of one check as blocks of lines for a terminal.
 
-import type { CheckResult, Difference, ErrorOutput, Evidence } from '../check/outcome.ts'
-import { oneLine } from '../check/text.ts'
-import { differenceTexts, optionTexts, splitDifferences } from '../compare/text.ts'
+import type { CheckResult } from '../check/outcome.ts'
+import { type Candidate, dropRepeatedEvidence, rankCandidates } from '../compare/candidates.ts'
+import { type EvidenceText, evidenceTexts } from '../compare/text.ts'
 import { type CourseLab, isBehaviour } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import { widthOf } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
 import { wrapText } from '../terminal/wrap.ts'
-import type { NodeName } from '../topology.ts'
 
 export interface Page {
   readonly localization: Localization
   readonly columns: number
   readonly paint: Paint
+  /** Show everything that may explain a failure, and whole scripts. */
+  readonly verbose?: boolean | undefined
 }
 
 export interface Block {
-  readonly kind: 'title' | 'values' | 'why' | 'cause' | 'error-output' | 'difference' | 'options' | 'guess' | 'evidence'
+  readonly kind: 'title' | 'values' | 'why' | 'cause' | 'quotation' | 'evidence'
   readonly lines: readonly string[]
 }
 
@@ -30,9 +31,6 @@ export const tones = {
 } as const satisfies Record<CheckResult['outcome'], Tone>
 
 const indent = (text: string, by: number): string => ' '.repeat(by) + text
-
-/** A command without its filters: the quoted lines matter more. */
-const shorten = (command: string): string => oneLine(command.replace(/ \| (?:grep|sh|cut|head|tail) .*/s, ''), 90)
 
 /** The column in which the text behind an outcome begins. */
 const measureMargin = ({ localization }: Page): number =>
@@ -56,14 +54,8 @@ export const formatOutcome = (
   ]
 }
 
-/** Puts together the controllers whose entries are the same. */
-const groupByNodes = <T extends ErrorOutput | Evidence>(entries: readonly T[]): readonly (readonly [T, NodeName[]])[] =>
-  [...Map.groupBy(entries, ({ node: _, ...rest }) => JSON.stringify(rest)).values()].flatMap(([first, ...others]) =>
-    first === undefined ? [] : [[first, [first, ...others].map(({ node }) => node)] as const]
-  )
-
 export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): readonly Block[] => {
-  const { localization, paint, columns } = page
+  const { localization, paint, columns, verbose } = page
   const { messages } = localization
   const words = messages.check.report
   const margin = measureMargin(page)
@@ -79,17 +71,13 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     words.file
   ]
   const labelWidth = Math.max(...labels.map(widthOf)) + 2
-  const detail = (label: string, text: string | undefined, tone?: Tone): readonly string[] =>
-    (text === undefined ? [] : wrapText(text, Math.max(10, room - labelWidth))).map((line, at) => {
+  const labelled = (label: string, rows: readonly string[], tone?: Tone): readonly string[] =>
+    rows.map((line, at) => {
       const start = at === 0 ? paint('quiet', label) + ' '.repeat(labelWidth - widthOf(label)) : ' '.repeat(labelWidth)
       return indent(start + (tone === undefined ? line : paint(tone, line)), margin)
     })
-  const quote = (label: string, title: string, quoted: readonly string[]): readonly string[] => [
-    ...detail(label, title),
-    ...quoted
-      .flatMap((line) => wrapText(line, room - labelWidth))
-      .map((row) => indent(paint('accent', row), margin + labelWidth))
-  ]
+  const detail = (label: string, text: string | undefined, tone?: Tone): readonly string[] =>
+    labelled(label, text === undefined ? [] : wrapText(text, Math.max(10, room - labelWidth)), tone)
   const find = (id: string | undefined) => lab.checks.find((one) => `${lab.id}.${one.id}` === id)
   const title = formatOutcome(check, page)
   if (check.outcome === 'blocked') {
@@ -101,60 +89,53 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
     kind,
     lines: parts.flat()
   })
-  const errorOutput = groupByNodes(check.ownWords ?? []).map(([{ command, lines }, nodes]) =>
-    block(
-      'error-output',
-      quote(words.says, words.saidBy({ node: messages.check.list(nodes), command: shorten(command) }), lines)
-    )
-  )
-  if (check.outcome !== 'fail' && check.outcome !== 'error') {
-    const warning = errorOutput.length === 0 ? [] : [indent(paint('warning', words.keepsLogging), margin)]
-    return [block('title', title, warning), ...errorOutput]
+  const quoteLabels = {
+    'error-output': words.says,
+    difference: words.differs,
+    unusual: words.differs,
+    options: words.file
   }
-  const why = check.outcome === 'fail' ? find(check.id)?.why : undefined
+  // Commands are not wrapped, so that they can be pasted.
+  const formatCandidate = ({ kind, title: text, lines, look }: Candidate): Block =>
+    kind === 'cause'
+      ? block(kind, detail(words.cause, text, 'strong'), labelled(words.look, look?.split('\n') ?? [], 'accent'))
+      : block('quotation', detail(quoteLabels[kind], text), ...lines.map((line) => detail('', line, 'accent')))
+  const formatEvidence = ({ nodes, command, excerpt }: EvidenceText): Block => {
+    // A long script would push its own output off the screen.
+    const [first, ...script] = command !== undefined && (verbose || !command.includes('\n')) ? command.split('\n') : []
+    const heading = first === undefined ? words.readOn(nodes) : `${nodes}$ ${first}`
+    const output = excerpt === '' ? [] : excerpt.split('\n').map((line) => indent(paint('quiet', line), margin + 2))
+    if (first === undefined && output.length === 0) return block('evidence')
+    return block(
+      'evidence',
+      [indent(paint('accent', heading), margin)],
+      script.map((line) => paint('accent', line)),
+      output
+    )
+  }
+  const { best, others } = rankCandidates(check, localization)
+  if (check.outcome !== 'fail' && check.outcome !== 'error') {
+    const errors = best.filter(({ kind }) => kind === 'error-output').map(formatCandidate)
+    const warning = errors.length === 0 ? [] : [indent(paint('warning', words.keepsLogging), margin)]
+    return [block('title', title, warning), ...errors]
+  }
   const definition = find(check.id)
+  const why = check.outcome === 'fail' ? definition?.why : undefined
   const steps =
     definition && isBehaviour(definition) && check.stepsPassed !== undefined
-      ? { passed: check.stepsPassed, of: definition.experiment.length }
-      : undefined
-  // A long script would push its own output off the screen.
-  const hasScript = 'run' in (find(check.id) ?? {})
-  const listCauses = (kind: 'cause' | 'guess'): readonly Block[] =>
-    (check.diagnoses ?? [])
-      .filter(({ fallback = false }) => fallback === (kind === 'guess'))
-      .map(({ message, look }) =>
-        block(kind, detail(words.cause, message, 'strong'), detail(words.look, look, 'accent'))
-      )
-  const { drops, others } = splitDifferences(check.differences)
-  const listDifferences = (some: readonly Difference[] = []): readonly Block[] =>
-    differenceTexts(some, messages, localization.locale).map((one) =>
-      block('difference', quote(words.differs, one.title, one.lines))
-    )
+      ? [messages.check.experiment.stepsPassed({ passed: check.stepsPassed, of: definition.experiment.length })]
+      : []
+  const evidence = verbose ? (check.evidence ?? []) : dropRepeatedEvidence(check, best)
   return [
     block('title', title),
     block(
       'values',
-      steps === undefined ? [] : [indent(paint('quiet', messages.check.experiment.stepsPassed(steps)), margin)],
+      steps.map((line) => indent(paint('quiet', line), margin)),
       detail(words.expected, check.expected),
       detail(words.observed, check.observed, tones[check.outcome])
     ),
     block('why', detail(words.why, why && localization.text(why))),
-    ...listCauses('cause'),
-    ...listDifferences(drops),
-    ...errorOutput,
-    ...listDifferences(others),
-    ...optionTexts(check.options ?? [], messages).map((one) =>
-      block('options', quote(words.file, one.title, one.lines))
-    ),
-    ...listCauses('guess'),
-    ...groupByNodes(check.evidence ?? []).map(([{ command, excerpt }, nodes]) =>
-      block(
-        'evidence',
-        wrapText(`${messages.check.list(nodes)}$ ${hasScript ? oneLine(command, 120) : command}`, room).map((line) =>
-          indent(paint('accent', line), margin)
-        ),
-        excerpt.split('\n').map((line) => indent(paint('quiet', line), margin + 2))
-      )
-    )
+    ...[...best, ...(verbose ? others : [])].map(formatCandidate),
+    ...evidenceTexts(evidence, messages).map(formatEvidence)
   ].filter(({ lines }) => lines.length > 0)
 }

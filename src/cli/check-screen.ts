@@ -22,27 +22,22 @@ const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined 
       outcome === 'fail' && (diagnoses ?? ownWords ?? differences ?? options) !== undefined
   )
 
-/** The order in which blocks get room. The first block of each kind comes before all second ones. */
-const byImportance: readonly Block['kind'][] = [
-  'title',
-  'cause',
-  'values',
-  'error-output',
-  'difference',
-  'options',
-  'guess',
-  'why',
-  'evidence'
-]
+/** The order in which blocks get room, after the title, the best candidate and the first cause. */
+const byImportance: readonly (readonly Block['kind'][])[] = [['values'], ['cause', 'quotation'], ['why'], ['evidence']]
 
 /** A quotation may lose its end, if this much of it is left. */
 const minQuotedRows = 4
 
 /** Keeps the most important blocks that fit, in their order. A line of evidence is not wrapped, and may take several rows. */
 const fitBlocks = (blocks: readonly Block[], rows: number, columns: number): readonly Block[] => {
+  const firstCause = blocks.find(({ kind }) => kind === 'cause')
+  const best = blocks.find(({ kind }) => kind === 'cause' || kind === 'quotation')
   const rank = (block: Block): number =>
-    byImportance.indexOf(block.kind) +
-    (blocks.find(({ kind }) => kind === block.kind) === block ? 0 : byImportance.length)
+    block.kind === 'title' || block === firstCause
+      ? -2
+      : block === best
+        ? -1
+        : byImportance.findIndex((kinds) => kinds.includes(block.kind))
   const kept = new Map<Block, readonly string[]>()
   let left = rows
   for (const block of blocks.toSorted((one, other) => rank(one) - rank(other))) {
@@ -51,8 +46,8 @@ const fitBlocks = (blocks: readonly Block[], rows: number, columns: number): rea
       free -= Math.max(1, Math.ceil(widthOf(line) / columns))
       return free >= 0
     })
-    const isNeeded = rank(block) <= byImportance.indexOf('cause')
-    const isQuoted = ['error-output', 'difference', 'options', 'evidence'].includes(block.kind)
+    const isNeeded = rank(block) === -2
+    const isQuoted = block.kind === 'quotation' || block.kind === 'evidence'
     if (free < 0 && !isNeeded && !(isQuoted && fitting.length >= minQuotedRows)) continue
     kept.set(block, isNeeded ? block.lines : fitting)
     left = Math.max(0, free)

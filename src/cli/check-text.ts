@@ -8,14 +8,15 @@ import type { Study } from '../lab/study/study.ts'
 import { formatCheck, type Page, tones } from './check-blocks.ts'
 import type { CliContext } from './context.ts'
 
-export type TextContext = Pick<CliContext, 'messages' | 'locale' | 'columns' | 'paint'>
+export type TextContext = Pick<CliContext, 'messages' | 'locale' | 'columns' | 'paint' | 'verbose'>
 
 export type Progress = Pick<Study, 'course' | 'progress'>
 
 export const createPage = (context: TextContext, values: Values): Page => ({
   localization: new Localization({ ...context, values }),
   columns: context.columns,
-  paint: context.paint
+  paint: context.paint,
+  verbose: context.verbose
 })
 
 export const formatHeading = (lab: CourseLab, { paint, localization }: Page): string =>

@@ -19,6 +19,8 @@ export interface CliContext {
   readonly yes: boolean
   /** Whether a long report is cut to one screen: in a terminal, without `--verbose`. */
   readonly brief?: boolean
+  /** `--verbose` */
+  readonly verbose?: boolean
   /** Whether standard input and output are a terminal. */
   readonly interactive: boolean
   readonly paint: Paint

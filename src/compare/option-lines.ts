@@ -3,7 +3,7 @@
 import { distance } from 'fastest-levenshtein'
 import type { OptionLines } from '../check/outcome.ts'
 import type { OptionGroup } from '../probe/probe.ts'
-import { probeOf, probesOf } from '../probe/registry.ts'
+import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { NodeName } from '../topology.ts'
@@ -73,6 +73,16 @@ const groupByFile = (node: NodeName, lines: readonly Line[], absent?: string): r
     ...(absent === undefined ? {} : { absent })
   }))
 
+const groupsDeciding = (id: ProbeId, facts: readonly string[]): readonly OptionGroup[] =>
+  (probeOf(id).options ?? []).filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
+
+/** Whether a line of a difference, which begins with its headings, sets an option that decides one of some facts. */
+export const decidesFact = (line: string, facts: readonly string[]): boolean =>
+  probesOf(facts)
+    .flatMap((id) => groupsDeciding(id, facts))
+    .flatMap(({ names }) => names)
+    .some((name) => ` ${normalize(line)}`.includes(` ${splitName(name).key}`))
+
 /**
  * The lines on a controller that set the options behind some facts. For an option that no line sets, the lines with a similar
  * name come first.
@@ -85,7 +95,7 @@ export const findOptionLines = (
 ): readonly OptionLines[] =>
   probesOf(facts).flatMap((id) => {
     const all: readonly OptionGroup[] = probeOf(id).options ?? []
-    const groups = all.filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
+    const groups = groupsDeciding(id, facts)
     const lines = groups.length === 0 ? [] : files.filter(({ path }) => isFileOf([id], path)).flatMap(readLines)
     const belongsTo = (line: Line, { names, block }: OptionGroup): boolean =>
       names.some((name) => isSetBy(name, line)) && (block === undefined || line.block.some((one) => block.test(one)))

@@ -1,9 +1,10 @@
-import type { Difference, OptionLines } from '../check/outcome.ts'
+import type { Difference, ErrorOutput, Evidence, OptionLines, Unusual } from '../check/outcome.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { stripControl } from '../text/control.ts'
-import { dropsPackets, isPlace } from './description.ts'
+import { isPlace } from './description.ts'
 
-export interface DifferenceText {
+/** Lines from a controller, with a title that says where they are from. */
+export interface Quotation {
   readonly title: string
   readonly lines: readonly string[]
 }
@@ -14,7 +15,7 @@ const differenceText = (
   node: string,
   { check: { differences: words } }: Messages,
   locale: Locale
-): DifferenceText => {
+): Quotation => {
   const where = isPlace(place) ? words.places[place] : stripControl(place)
   const time = (): string =>
     new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(since))
@@ -25,16 +26,8 @@ const differenceText = (
   }
 }
 
-/** Rules that drop packets are shown before error lines: a service behind them reports only the consequences. */
-export const splitDifferences = (all: readonly Difference[] = []) =>
-  Object.groupBy(all, ({ place, here }) => (place === 'firewall' && here.some(dropsPackets) ? 'drops' : 'others'))
-
 /** Differences in words. The same one on several controllers is told once. */
-export const differenceTexts = (
-  all: readonly Difference[],
-  messages: Messages,
-  locale: Locale
-): readonly DifferenceText[] =>
+export const differenceTexts = (all: readonly Difference[], messages: Messages, locale: Locale): readonly Quotation[] =>
   [...Map.groupBy(all, (one) => JSON.stringify({ ...one, node: undefined })).values()].flatMap((same) =>
     same
       .slice(0, 1)
@@ -42,7 +35,7 @@ export const differenceTexts = (
   )
 
 /** Lines of files with a title each. The same ones on several controllers are told once. */
-export const optionTexts = (all: readonly OptionLines[], { check: words }: Messages): readonly DifferenceText[] =>
+export const optionTexts = (all: readonly OptionLines[], { check: words }: Messages): readonly Quotation[] =>
   [...Map.groupBy(all, (one) => JSON.stringify({ ...one, node: undefined })).values()].flatMap((same) =>
     same.slice(0, 1).map(({ file, lines, absent }) => {
       const place = { node: words.list(same.map(({ node }) => node)), file: stripControl(file) }
@@ -52,3 +45,53 @@ export const optionTexts = (all: readonly OptionLines[], { check: words }: Messa
       }
     })
   )
+
+/** Not the name of a section, and no call of a script that only Quorate has. */
+const canBePasted = (command: string): boolean =>
+  !/^(?:#|$)|\b(?:sh|perl|python3) [\w-]+\.(?:sh|pl|py)\b|\$\(cat [\w. ]+\.(?:sql|erl)\)/.test(command)
+
+/** Most characters of a command in a title. A longer one is left out, because it must not be cut. */
+const maxTitleCommand = 90
+
+/** Error output with a title each. The same lines on several controllers are told once. */
+export const errorOutputTexts = (all: readonly ErrorOutput[], { check: words }: Messages): readonly Quotation[] =>
+  [...Map.groupBy(all, ({ lines }) => lines.join('\n')).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ command: whole, lines }) => {
+      const node = words.list([...new Set(same.map((one) => one.node))])
+      const command = whole.replace(/ \| (?:grep|sh|cut|head|tail) .*/s, '')
+      const isShown = canBePasted(command) && command.length <= maxTitleCommand && !command.includes('\n')
+      return { title: isShown ? words.report.saidBy({ node, command }) : words.report.saidOn(node), lines }
+    })
+  )
+
+/** The output that a check was judged by. `command` is missing where the learner could not run it. */
+export interface EvidenceText {
+  readonly nodes: string
+  readonly command: string | undefined
+  readonly excerpt: string
+}
+
+/** Evidence that is the same on several controllers is told once. A script runs in a subshell, so that `exit` ends no login. */
+export const evidenceTexts = (all: readonly Evidence[], { check: words }: Messages): readonly EvidenceText[] =>
+  [...Map.groupBy(all, ({ command, excerpt }) => JSON.stringify([command, excerpt])).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ command, excerpt }) => {
+      const whole = command.includes('\n') ? `(\n${command}\n)` : /\bexit\b/.test(command) ? `(${command})` : command
+      return {
+        nodes: words.list(same.map(({ node }) => node)),
+        command: canBePasted(command) ? whole : undefined,
+        excerpt
+      }
+    })
+  )
+
+/** The same facts on several controllers are told once. */
+export const unusualTexts = (all: readonly Unusual[], { check: words }: Messages): readonly Quotation[] => {
+  const ofNodes = [...Map.groupBy(all, ({ node }) => node)].map(([node, own]) => ({
+    node,
+    lines: own.map(({ text }) => text)
+  }))
+  return [...Map.groupBy(ofNodes, ({ lines }) => lines.join('\n')).values()].map((same) => ({
+    title: words.differences.right(words.list(same.map(({ node }) => node))),
+    lines: same[0]?.lines ?? []
+  }))
+}

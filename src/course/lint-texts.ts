@@ -120,6 +120,7 @@ const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report
   for (const [index, one] of lab.checks.entries()) {
     check(one.title, 'checks', index, 'title')
     check(one.why, 'checks', index, 'why')
+    if ('finds' in one && one.finds !== undefined) check(one.finds, 'checks', index, 'finds')
     if (isBehaviour(one)) {
       for (const [at, step] of one.experiment.entries()) {
         check(step.says, 'checks', index, 'experiment', at, 'says')

@@ -104,6 +104,9 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
         refer('kept', name, kept, ['checks', index, 'experiment', at, 'on'])
       }
     }
+    if (!isBehaviour(check) && check.run !== undefined && check.finds === undefined) {
+      report(places.of(['checks', index, 'id']), { code: 'unnamed-script', check: check.id })
+    }
     const circle = circleOf(check.id, lab.checks)
     if (circle !== undefined) report(places.of(['checks', index, 'needs']), { code: 'circular', ids: circle })
     if (!lab.mistakes.some(({ fails }) => fails.includes(check.id))) {

@@ -119,6 +119,7 @@ export type ProblemDetail =
   | { readonly code: 'fact-value'; readonly fact: string; readonly found: string; readonly values: readonly string[] }
   | { readonly code: 'unproved-check'; readonly check: string }
   | { readonly code: 'few-hints'; readonly task: string }
+  | { readonly code: 'unnamed-script'; readonly check: string }
   | { readonly code: 'no-client' }
   | { readonly code: 'no-route'; readonly lab: string }
   | { readonly code: 'unchecked-task'; readonly task: string }
@@ -128,7 +129,8 @@ export type ProblemCode = ProblemDetail['code']
 export type Problem = ProblemDetail & { readonly place: SourceLocation }
 
 /** A draft works without these parts. */
-export const isWarning = ({ code }: Problem): boolean => ['few-hints', 'no-route', 'unproved-check'].includes(code)
+export const isWarning = ({ code }: Problem): boolean =>
+  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script'].includes(code)
 
 /** Removes control characters, which names and values from a foreign file may contain. */
 const sanitized = (problem: Problem): Problem => {

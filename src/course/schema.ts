@@ -137,6 +137,9 @@ const factCheck = z.strictObject({
     .describe(
       'A bash script that only reads. Its results are the facts run.exitCode, run.output, run.lines and run.number'
     ),
+  finds: text
+    .optional()
+    .describe('What the script of `run` finds, such as "the newest backup". Reports call its result so'),
   expect: expectation.describe('Facts, each with the value that it must have; all must hold'),
   notBegun: expectation
     .optional()

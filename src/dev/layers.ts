@@ -22,7 +22,7 @@ const shared: readonly (string | undefined)[] = [common, 'i18n', 'text', 'runtim
 /** The rules by folder. A line for an inner folder replaces that of the outer one. */
 export const layers: Readonly<Record<string, Layer>> = {
   'bin.ts': { job: 'starts the program', imports: ['launch', 'cli', 'lab/store'] },
-  dev: { job: 'has the tools of developers', imports: ['launch', 'prove', 'course', 'process'] },
+  dev: { job: 'has the tools of developers', imports: ['launch', 'prove', 'compare', 'course', 'process'] },
   cli: {
     job: 'has the commands',
     imports: [

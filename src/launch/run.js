@@ -167,6 +167,7 @@ const tasks = {
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
   bench: { needs: [packagesStep, buildStep], argv: [...typescript, 'test/bench/bench.ts'] },
   prove: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/prove.ts'] },
+  causes: { needs: [packagesStep], argv: [...typescript, 'src/dev/causes.ts'] },
   captures: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/captures.ts'] }
 }
 

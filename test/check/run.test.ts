@@ -134,8 +134,8 @@ describe('behaviour checks', () => {
     expect(checks[2]).toMatchObject({
       outcome: 'fail',
       expected: 'A row is read',
-      observed: 'ERROR 1047 (08S01) (controller2)',
-      evidence: [{ node: 'controller2', command: 'mariadb -e "select 1"', excerpt: 'connecting\nERROR 1047 (08S01)' }]
+      observed: 'on controller2: ERROR 1047 (08S01)',
+      evidence: [{ node: 'controller2', command: '# A row is read', excerpt: 'connecting\nERROR 1047 (08S01)' }]
     })
   })
 

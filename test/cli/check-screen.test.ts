@@ -64,18 +64,31 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect(text).not.toContain(consequence.title)
   })
 
-  it('shows a rule that drops packets before error lines, and other differences after them', async () => {
+  it('shows the best three candidates, and all of them with --verbose', async () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     const failed = red?.result.checks.find(({ outcome }) => outcome === 'fail')
     if (red === undefined || failed === undefined) throw new Error('the recordings lack a failure')
-    const where = { from: 'others', node: 'controller3', there: [] } as const
-    const differences = [
-      { ...where, place: '/etc/hosts', here: ['another line'] },
-      { ...where, place: 'firewall', here: ['dport 4369 reject'] }
-    ]
-    const ownWords = [{ node: where.node, command: 'journalctl', lines: ['nodistribution'] }]
-    const report = asReport({ ...red.result, checks: [{ ...failed, differences, ownWords }] })
-    expect(checkText(context, report, course.labs, red.values)).toMatch(/4369 reject.*nodistribution.*another line/s)
+    const differences = ['a', 'b', 'c', 'd'].map(
+      (name) =>
+        ({ from: 'others', node: 'controller3', place: `/etc/${name}`, here: ['a new line'], there: [] }) as const
+    )
+    const { id, task, title, outcome, points, possible, durationMs } = failed
+    const checks = [{ id, task, title, outcome, points, possible, durationMs, differences }]
+    const count = (verbose: boolean) =>
+      checkText({ ...context, verbose }, asReport({ ...red.result, checks }), course.labs, red.values).match(
+        /a new line/g
+      )
+    expect([count(false)?.length, count(true)?.length]).toEqual([3, 4])
+  })
+
+  it('says in words what the scripts of checks have found, and shows no script cut off', async () => {
+    const texts = [...(await replay('capstone')), ...(await replay('recovery'))].map(({ result, values }) =>
+      checkText({ ...context, columns: 400 }, asReport(result), course.labs, values)
+    )
+    const all = texts.join('\n')
+    expect(all).toMatch(/observed {2}the customer's login at the VIP: fails with «ERROR \d+/)
+    expect(all).toContain('expected  the newest backup in the store: ok')
+    expect(all).not.toMatch(/the script of the check|exit code: |\$ .*…$/m)
   })
 
   it('shows the same error output of three controllers once', async () => {

@@ -32,14 +32,14 @@ describe('a report for a terminal', () => {
                            (controller2)
                  why       It is small.
                  cause     controller1 has 64 MB, not 160.
-                 controller1$ # memcached.statistics
+                 Read on controller1:
                    STAT maxbytes 167772160
                    STAT maxconns 2048
                    STAT inter 10.99.0.11
                    STAT evictions on
                    STAT curr_items 1110
                    STAT evictions 0
-                 controller2$ # memcached.statistics
+                 Read on controller2:
                    STAT maxbytes 167772160
                    STAT maxconns 2048
                    STAT inter 10.99.0.12
@@ -62,7 +62,7 @@ describe('a report for a terminal', () => {
                 说明  必须运行。
                 原因  controller2 上的 memcached 停止了。
                 查看  systemctl status memcached
-                controller2$ # memcached.unit
+                在 controller2 上读到：
                   now 1799 (sh) R 1783 1782 0 0 -1 4194368 24 0 0 0 0 0 0 0 20 0 1 0 292467 2654208 114 18446744073709551615 93825547169792 93825547246521 140727691007456 0 0 0 0 0 65538 0 0 0 17 1 0 0 0 0 0 938255472…
                   Result=success
                   NRestarts=0

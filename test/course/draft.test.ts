@@ -18,9 +18,11 @@ const errorsAfter = async (file: string, from: string, to: string) => {
 }
 
 describe('a first draft in English only', () => {
-  it('has only warnings, for the hints, mistakes and route that it lacks', async () => {
+  it('has only warnings, for the hints, mistakes, route and words that it lacks', async () => {
     const problems = await lintCourse(draft)
-    expect(new Set(problems.map(({ code }) => code))).toEqual(new Set(['few-hints', 'no-route', 'unproved-check']))
+    expect(new Set(problems.map(({ code }) => code))).toEqual(
+      new Set(['few-hints', 'no-route', 'unnamed-script', 'unproved-check'])
+    )
     expect(problems.every(isWarning)).toBe(true)
   })
 

@@ -1,5 +1,5 @@
-import type { Evidence } from '../../check/outcome.ts'
-import { type DifferenceText, differenceTexts } from '../../compare/text.ts'
+import { type Candidate, rankCandidates } from '../../compare/candidates.ts'
+import { type EvidenceText, evidenceTexts } from '../../compare/text.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../score.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
@@ -47,22 +47,19 @@ const itemOf = (item: GradedItem, messages: Messages, locale: Locale): Markup =>
 ${whyLess(messages, item).map((text) => html`<p class="less">${text}</p>`)}${detailsOf(item, messages, locale)}</li>
 `
 
-const detailsOf = (
-  { expected, observed, diagnoses = [], ownWords = [], differences = [], evidence = [] }: GradedItem,
-  messages: Messages,
-  locale: Locale
-): Markup => {
+const detailsOf = (item: GradedItem, messages: Messages, locale: Locale): Markup => {
+  const { expected, observed, evidence = [] } = item
   const words = messages.grade
   if (expected === undefined && observed === undefined) return html``
-  return html`<details><summary>${words.observed}: ${observed ?? '-'}</summary>
-<dl>${expected === undefined ? undefined : html`<dt>${words.expected}</dt><dd>${expected}</dd>`}${diagnoses.map(
-    ({ message }) => html`<dt>${words.cause}</dt><dd>${message}</dd>`
-  )}</dl>
-${ownWords.map(({ lines, ...by }) => renderEvidence({ ...by, excerpt: lines.join('\n') }))}${differenceTexts(differences, messages, locale).map(differenceOf)}${evidence.map(renderEvidence)}</details>`
-}
-
-const differenceOf = ({ title, lines }: DifferenceText): Markup => html`<pre>${title}
-${lines.join('\n')}</pre>`
-
-const renderEvidence = ({ node, command, excerpt }: Evidence): Markup => html`<pre>${node}$ ${command}
+  const { best, others } = rankCandidates(item, { messages, locale })
+  const renderCandidate = ({ kind, title, lines }: Candidate): Markup =>
+    kind === 'cause'
+      ? html`<dl><dt>${words.cause}</dt><dd>${title}</dd></dl>`
+      : html`<pre>${[title, ...lines].join('\n')}</pre>`
+  const renderEvidence = ({ nodes, command, excerpt }: EvidenceText): Markup =>
+    html`<pre>${command === undefined ? messages.check.report.readOn(nodes) : `${nodes}$ ${command}`}
 ${excerpt}</pre>`
+  return html`<details><summary>${words.observed}: ${observed ?? '-'}</summary>
+${expected === undefined ? undefined : html`<dl><dt>${words.expected}</dt><dd>${expected}</dd></dl>`}
+${[...best, ...others].map(renderCandidate)}${evidenceTexts(evidence, messages).map(renderEvidence)}</details>`
+}

@@ -53,6 +53,7 @@ export const check = {
     /** A script that printed nothing, or did not answer in time. */
     silent: 'nothing was printed',
     unanswered: (p: { value: string }) => `no answer in time: ${p.value}`,
+    printed: (p: { node: string; value: string }) => `on ${p.node}: ${p.value}`,
     nobody: 'no controller was found for this step',
     undone: 'the changes of the experiment are undone',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
@@ -61,6 +62,13 @@ export const check = {
     step: (p: { at: number; of: number; says: string }) => `step ${p.at} of ${p.of}: ${p.says}`,
     stepsPassed: (p: { passed: number; of: number }) => `${p.passed} of ${p.of} steps passed`,
     running: (p: { check: string; says: string }) => `${p.check}: ${p.says}`
+  },
+  /** For a script that has to end with the exit code 0. */
+  script: {
+    unnamed: 'the script of this check',
+    succeeds: 'succeeds',
+    fails: (said: string) => `fails with «${said}»`,
+    failsSilently: (exitCode: string) => `fails without a message (exit code ${exitCode})`
   },
   absent: 'not there yet',
   /** Why a fact is unknown. */
@@ -83,6 +91,7 @@ export const check = {
       `Changed on ${p.node} since this check passed last (${p.since}), in ${p.place}`,
     start: (p: { node: string; place: string; since: string }) =>
       `Changed on ${p.node} since this check first ran (${p.since}), in ${p.place}`,
+    right: (node: string) => `On ${node}, unlike in the setups that are known to be right:`,
     places: {
       firewall: 'the rules of its firewall',
       units: 'the units that start at boot',
@@ -106,6 +115,9 @@ export const check = {
     says: 'says',
     /** A system's own message about a failure. */
     saidBy: (p: { node: string; command: string }) => `${p.command} on ${p.node}:`,
+    saidOn: (node: string) => `On ${node}:`,
+    /** Above output whose command the learner cannot paste. */
+    readOn: (node: string) => `Read on ${node}:`,
     differs: 'differs',
     file: 'file',
     /** For a check that passes while its service logs errors. */

@@ -137,6 +137,8 @@ const problems = {
   'fact-type': (p) => `The matcher «${p.matcher}» cannot apply to ${p.fact}, which is ${p.type}.`,
   'fact-value': (p) => `${p.fact} is never «${p.found}»; it is one of ${p.values.join(', ')}.`,
   'few-hints': (p) => `The task «${p.task}» has fewer than three hints.`,
+  'unnamed-script': (p) =>
+    `The check «${p.check}» has a script, but no key finds. Say there in words what the script finds: learners read it when the check fails.`,
   'no-client': () => 'No client runs here. Start one with at least one service, and stop it in a later step.',
   'no-route': (p) =>
     `The lab ${p.lab} has no route: nothing proves that its checks accept another legitimate way than the solution's.`,

@@ -41,6 +41,7 @@ export const check = {
   experiment: {
     silent: '没有任何输出',
     unanswered: (p: { value: string }) => `没有及时应答：${p.value}`,
+    printed: (p: { node: string; value: string }) => `在 ${p.node} 上：${p.value}`,
     nobody: '没有找到执行这一步的控制节点',
     undone: '演练改动过的地方已恢复原状',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
@@ -49,6 +50,12 @@ export const check = {
     step: (p: { at: number; of: number; says: string }) => `第 ${p.at} 步（共 ${p.of} 步）：${p.says}`,
     stepsPassed: (p: { passed: number; of: number }) => `${p.of} 步中通过了 ${p.passed} 步`,
     running: (p: { check: string; says: string }) => `${p.check}：${p.says}`
+  },
+  script: {
+    unnamed: '这项检查的脚本',
+    succeeds: '成功',
+    fails: (said: string) => `失败，提示“${said}”`,
+    failsSilently: (exitCode: string) => `失败，没有任何提示（退出码 ${exitCode}）`
   },
   absent: '还没有',
   unknown: {
@@ -68,6 +75,7 @@ export const check = {
       `${p.node} 自这项检查上次通过（${p.since}）以来有改动：${p.place}`,
     start: (p: { node: string; place: string; since: string }) =>
       `${p.node} 自这项检查首次运行（${p.since}）以来有改动：${p.place}`,
+    right: (node: string) => `${node} 与已知正确的配置不同：`,
     places: { firewall: '防火墙规则', units: '开机启动的单元', sockets: '程序监听的端口', packages: '已安装的软件包' }
   },
   options: {
@@ -85,6 +93,8 @@ export const check = {
     look: '查看',
     says: '自述',
     saidBy: ({ node, command }: { node: string; command: string }) => `${node} 上的 ${command}：`,
+    saidOn: (node: string) => `${node} 上：`,
+    readOn: (node: string) => `在 ${node} 上读到：`,
     differs: '差异',
     file: '文件',
     keepsLogging: '检查通过，但服务一直在记录错误。',

@@ -136,6 +136,8 @@ const problems = {
   'fact-type': (p) => `匹配方式“${p.matcher}”不能用于 ${p.fact}：它的类型是 ${p.type}。`,
   'fact-value': (p) => `${p.fact} 不会取值“${p.found}”，它只能是 ${p.values.join('、')} 之一。`,
   'few-hints': (p) => `任务“${p.task}”的提示不足三条。`,
+  'unnamed-script': (p) =>
+    `检查“${p.check}”有脚本，但没有 finds 键。请在其中用文字说明脚本查的是什么：检查未通过时，学习者会看到这句话。`,
   'no-client': () => '这里没有正在运行的客户端。请先启动客户端并至少指定一个服务，再在后面的步骤中停止它。',
   'no-route': (p) => `实验 ${p.lab} 没有第二种做法（routes）：无法证明检查接受参考解答以外的正当做法。`,
   'unproved-check': (p) => `没有任何错误示例会让检查“${p.check}”失败，无法证明它会变红。`,

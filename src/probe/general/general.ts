@@ -38,12 +38,13 @@ const wordsOf = (id: GeneralId, words: typeof en | typeof zhCN): ProbeWords => {
 /** @param fillIn puts the learner's values into the subject */
 export const makeGeneralProbe = (id: GeneralId, fillIn: (text: string) => string = String): AnyProbe => {
   const { kind, subject } = split(id)
-  const { section, facts, read }: Kind = kinds[kind]
+  const { section, facts, errorOutput = [], read }: Kind = kinds[kind]
   return {
     id,
     words: { en: wordsOf(id, en), 'zh-CN': wordsOf(id, zhCN) },
     sections: { main: section(fillIn(subject)) },
     facts: { main: facts },
+    errorOutput,
     absenceShownBy: 'main',
     parse: ({ main }, context) => {
       const found = main && read(main, context)

@@ -1,11 +1,12 @@
 import type * as z from 'zod'
 import type { ProbeContext } from '../context.ts'
-import type { FactValue, ProbeSection, SectionOutput } from '../probe.ts'
+import type { ErrorOutput, FactValue, ProbeSection, SectionOutput } from '../probe.ts'
 
 /** How to find the facts of one kind of thing, such as a file. The subject says which one: its path. */
 export interface Kind<Shape extends z.ZodRawShape = z.ZodRawShape> {
   readonly section: (subject: string) => ProbeSection
   readonly facts: Shape
+  readonly errorOutput?: readonly ErrorOutput[]
   /** Undefined if the output is not understood. */
   readonly read: (output: SectionOutput, context: ProbeContext) => Readonly<Record<string, FactValue>> | undefined
 }

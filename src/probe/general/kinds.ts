@@ -97,6 +97,7 @@ const url = defineKind({
     waits: true
   }),
   facts: { status: number, headers: texts, body: text, error: text },
+  errorOutput: [{ fact: 'error', explains: ['status', 'headers', 'body'] }],
   read: (section) => {
     const { output, exitCode } = section
     if (hasTimedOut(section)) return undefined

@@ -1,5 +1,5 @@
-import type { Evidence } from '../../check/outcome.ts'
-import { type DifferenceText, differenceTexts, optionTexts, splitDifferences } from '../../compare/text.ts'
+import { type Candidate, rankCandidates } from '../../compare/candidates.ts'
+import { type EvidenceText, evidenceTexts } from '../../compare/text.ts'
 import type { Lesson } from '../../course/course.ts'
 import { isBehaviour } from '../../course/course.ts'
 import { nextHint } from '../../course/hints.ts'
@@ -31,14 +31,38 @@ const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage)
 const commandRows = (line: string, { columns, paint }: MarkdownPage): readonly string[] =>
   cut(line, columns).map((row) => paint('accent', row))
 
-/** The output of a command on a controller. */
+/** The output of a command on controllers. */
 const evidenceRows = (
-  { node, command: line, excerpt: seen }: Evidence,
-  { columns, paint }: MarkdownPage
+  { nodes, command, excerpt }: EvidenceText,
+  { check }: Messages,
+  page: MarkdownPage
 ): readonly string[] => [
-  ...cut(`${node}# ${line}`, columns).map((row) => paint('accent', row)),
-  ...seen.split('\n').flatMap((row) => cut(row.replaceAll('\t', '    '), columns))
+  ...(command === undefined ? check.report.readOn(nodes) : `${nodes}# ${command}`)
+    .split('\n')
+    .flatMap((line) => commandRows(line, page)),
+  ...excerpt.split('\n').flatMap((row) => cut(row.replaceAll('\t', '    '), page.columns))
 ]
+
+/** Candidates below a title for their kind. Neighbours of one kind share it. */
+const candidateRows = (all: readonly Candidate[], { check, tui }: Messages, page: MarkdownPage): readonly string[] => {
+  const titles = {
+    cause: tui.check.causes,
+    'error-output': check.ownWords,
+    difference: check.differences.title,
+    unusual: check.differences.title,
+    options: check.options.title
+  }
+  return all.flatMap(({ kind, title, lines, look }, at) => {
+    const rows = [
+      ...(kind === 'cause' ? renderMarkdown(title, page) : wrapText(title, page.columns)),
+      ...lines.flatMap((line) => commandRows(line.replaceAll('\t', '    '), page)),
+      ...(look === undefined ? [] : [page.paint('quiet', tui.check.look), ...commandRows(look, page)])
+    ]
+    return titles[all[at - 1]?.kind ?? kind] === titles[kind] && at > 0
+      ? ['', ...rows]
+      : titled(titles[kind], rows, page)
+  })
+}
 
 /** The steps of an experiment. Those of a running one are ticked when they are over, and afterwards those that have passed. */
 const stepRows = (
@@ -107,27 +131,8 @@ export const checkRows = (
   }
   const { sign, tone } = outcomeIcons[result.outcome]
   const plain = (value: string | undefined): readonly string[] => (value === undefined ? [] : wrapText(value, columns))
-  const causes = (areFallbacks: boolean): readonly string[] => {
-    const blocks = (result.diagnoses ?? [])
-      .filter(({ fallback = false }) => fallback === areFallbacks)
-      .map(({ message, look }) => [
-        ...renderMarkdown(message, page),
-        ...(look === undefined ? [] : [paint('quiet', words.look), ...commandRows(look, page)])
-      ])
-    return titled(words.causes, separated(blocks), page)
-  }
-  const ownWords = (result.ownWords ?? []).map(({ node, command, lines }) =>
-    evidenceRows({ node, command, excerpt: lines.join('\n') }, page)
-  )
-  const quoted = (title: string, texts: readonly DifferenceText[]): readonly string[] => {
-    const blocks = texts.map((one) => [
-      ...wrapText(one.title, columns),
-      ...one.lines.flatMap((line) => commandRows(line, page))
-    ])
-    return titled(title, separated(blocks), page)
-  }
-  const { drops = [], others = [] } = splitDifferences(result.differences)
-  const evidence = (result.evidence ?? []).map((seen) => evidenceRows(seen, page))
+  const { best, others } = rankCandidates(result, language)
+  const evidence = evidenceTexts(result.evidence ?? [], messages).map((seen) => evidenceRows(seen, messages, page))
   return [
     ...heading,
     paint.spoken
@@ -136,14 +141,11 @@ export const checkRows = (
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
     ...titled(words.expected, plain(result.expected), page),
     ...titled(words.observed, plain(result.observed), page),
-    ...causes(false),
-    ...quoted(messages.check.differences.title, differenceTexts(drops, messages, locale)),
-    ...titled(messages.check.ownWords, separated(ownWords), page),
-    ...quoted(messages.check.differences.title, differenceTexts(others, messages, locale)),
-    ...quoted(messages.check.options.title, optionTexts(result.options ?? [], messages)),
-    ...causes(true),
+    ...candidateRows(best, messages, page),
     ...titled(words.evidence, separated(evidence), page),
     ...why,
+    // The page scrolls, so it has room for the rest at its end.
+    ...candidateRows(others, messages, page),
     ...steps,
     ...(how.length > 0 ? ['', ...how] : [])
   ]

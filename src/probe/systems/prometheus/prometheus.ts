@@ -105,7 +105,12 @@ export const prometheus = defineProbe({
         sendsToOne: alertmanagers === 1,
         alertmanagerAnswers: resolves !== undefined,
         neverResolves: resolves === false,
-        errors: splitLines(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])
+        // promtool prints an error of a rule file twice.
+        errors: [
+          ...new Set(
+            splitLines(sections.validation.output).flatMap((line) => line.replace(/^.*FAILED:/, '').trim() || [])
+          )
+        ]
       }
     }
   }

@@ -1,0 +1,40 @@
+// Puts the result of a lab's own script into words: an exit code tells a learner nothing.
+
+import type { Localization } from '../course/localization.ts'
+import type { FactCheck } from '../course/schema.ts'
+import { fill } from '../course/variables.ts'
+import type { FactJudgement } from './evaluate.ts'
+import { lastLineOf } from './experiment.ts'
+import type { FactFormatter } from './fact-formatter.ts'
+import { oneLine } from './text.ts'
+
+/** The words for what one check expects, and for what was found. */
+export interface Wording extends Pick<FactFormatter, 'name' | 'matcher'> {
+  readonly found: (judged: FactJudgement) => string
+}
+
+/** A script of at most this many characters is its own name. */
+const maxName = 60
+
+/** Most characters of the line with which a script has failed. */
+const maxReason = 240
+
+export const withScriptWords = (format: FactFormatter, check: FactCheck, localization: Localization): Wording => {
+  const words = localization.messages.check.script
+  const hasToSucceed = (fact: string): boolean => /^command\(.*\)\.exitCode$/s.test(fact) && check.expect[fact] === 0
+  return {
+    name: (fact) => {
+      if (check.finds && fact.startsWith(`command(${check.run}).`)) return localization.text(check.finds)
+      if (!hasToSucceed(fact)) return format.name(fact)
+      const script = fill(fact.slice('command('.length, fact.lastIndexOf(')')), localization.values).trim()
+      return script === oneLine(script, maxName) ? script : words.unnamed
+    },
+    matcher: (fact, matcher) => (hasToSucceed(fact) ? words.succeeds : format.matcher(fact, matcher)),
+    found: ({ fact, state, evidence }) => {
+      if (!hasToSucceed(fact) || state.kind !== 'value') return format.state(fact, state)
+      if (state.value === 0) return words.succeeds
+      const said = oneLine(lastLineOf(evidence?.output ?? '') ?? '', maxReason)
+      return said === '' ? words.failsSilently(String(state.value)) : words.fails(said)
+    }
+  }
+}

@@ -1,0 +1,180 @@
+// Puts everything that may explain a failed check into one order, for the command line, the UI and the HTML report.
+
+import type { CheckResult, Diagnosis, Difference, ErrorOutput, Evidence, OptionLines } from '../check/outcome.ts'
+import type { Language } from '../i18n/messages.ts'
+import { dropsPackets, filterCommand, isPlace } from './description.ts'
+import { decidesFact } from './option-lines.ts'
+import { differenceTexts, errorOutputTexts, optionTexts, type Quotation, unusualTexts } from './text.ts'
+
+/** One thing that may explain a failure. The title of a cause is its whole message. */
+export interface Candidate extends Quotation {
+  readonly kind: 'cause' | 'error-output' | 'difference' | 'options' | 'unusual'
+  /** A command that shows more. */
+  readonly look?: string | undefined
+}
+
+export interface Ranking {
+  /** The best candidate, and at most two more that add something. */
+  readonly best: readonly Candidate[]
+  readonly others: readonly Candidate[]
+}
+
+type Findings = Pick<
+  CheckResult,
+  'observed' | 'failedFacts' | 'diagnoses' | 'ownWords' | 'differences' | 'options' | 'unusual'
+>
+
+/**
+ * From the best to the worst. A place is something that the learner can change, and it is confirmed if other evidence points to
+ * it, too. Other differences may be harmless, so a known cause stands before them.
+ */
+const levels = [
+  'cause-at-place',
+  'confirmed-place',
+  'cause',
+  'error-at-place',
+  'place',
+  'error',
+  'lines-in-effect',
+  'unusual',
+  'guess',
+  'side-issue'
+] as const
+type Level = (typeof levels)[number]
+
+/** A candidate of the first kind adds nothing where there is one of the second. */
+const givesWay: Partial<Record<Level, readonly Level[]>> = {
+  unusual: ['cause-at-place', 'cause'],
+  guess: ['cause-at-place', 'cause'],
+  'side-issue': levels.slice(0, levels.indexOf('lines-in-effect'))
+}
+
+const maxBest = 3
+
+/** The words that tell one line from another: names of options, paths and values, but no plain English. */
+const findNames = (text: string): readonly string[] =>
+  text
+    .toLowerCase()
+    .replaceAll('-', '_')
+    .match(/\b(?:[a-z]\w*[_./]\w[\w./]*|\d{4,}|\d+(?:\.\d+){3})\b/g) ?? []
+
+const sharesName = (lines: readonly string[], text: string): boolean => {
+  const names = new Set(findNames(text))
+  return lines.flatMap(findNames).some((name) => names.has(name))
+}
+
+const linesOf = ({ here, there }: Difference): readonly string[] => [...here, ...there]
+
+const levelOfDifference = (
+  difference: Difference,
+  { failedFacts = [], observed = '', ownWords = [] }: Findings
+): Level => {
+  const { from, place, here } = difference
+  if (place === 'firewall') return here.some(dropsPackets) ? 'confirmed-place' : 'place'
+  if (isPlace(place) || from === 'start') return 'side-issue'
+  const lines = linesOf(difference)
+  const said = [observed, ...ownWords.flatMap((one) => one.lines)].join('\n')
+  const decides = lines.some((line) => decidesFact(line, failedFacts))
+  return decides || sharesName([place, ...lines], said) ? 'confirmed-place' : 'place'
+}
+
+const levelOfOptions = ({ file, absent }: OptionLines): Level =>
+  file === filterCommand || absent !== undefined ? 'place' : 'lines-in-effect'
+
+const levelOfError = ({ lines }: ErrorOutput): Level =>
+  lines.some((line) => /(?:^|[\s'"[(])\/(?:etc|var|usr)\/\w|\bline \d/i.test(line)) ? 'error-at-place' : 'error'
+
+const levelOfCause = ({ message, fallback }: Diagnosis, places: readonly Difference[]): Level => {
+  if (fallback) return 'guess'
+  return places.some((one) => sharesName([one.place, ...linesOf(one)], message)) ? 'cause-at-place' : 'cause'
+}
+
+const withoutSpace = (text: string): string => text.replace(/\s+/g, '')
+
+/** Times and process ids differ between two copies of one message. */
+const withoutTimes = (text: string): string => text.replace(/\d\d:\d\d:\d\d[.,\d]*(?: \d+)?|\[\d+\]|\(\d+\) :/g, '')
+
+/** Leaves out the lines of error output that `observed`, a cause or an earlier line has already. */
+const dropRepeats = (
+  said: readonly ErrorOutput[],
+  { observed = '', diagnoses = [] }: Findings
+): readonly ErrorOutput[] => {
+  const shown = withoutSpace(
+    [observed, ...diagnoses.flatMap(({ message, fallback }) => (fallback ? [] : message))].join()
+  )
+  const firstCopies = new Map<string, readonly string[]>()
+  return said.flatMap((one) => {
+    const fresh = one.lines.filter((line) => !shown.includes(withoutSpace(line)))
+    const key = withoutTimes(fresh.join())
+    const lines = firstCopies.get(key) ?? fresh
+    firstCopies.set(key, lines)
+    return lines.length === 0 ? [] : [{ ...one, lines }]
+  })
+}
+
+/** What names a place that the learner can change stands before what describes its effect. Each text is there once. */
+export const rankCandidates = (findings: Findings, { messages, locale }: Language): Ranking => {
+  const { diagnoses = [], differences = [], options = [], unusual = [] } = findings
+  const errors = dropRepeats(findings.ownWords ?? [], findings)
+  const differencesAt = (level: Level): readonly Difference[] =>
+    differences.filter((one) => levelOfDifference(one, findings) === level)
+  const confirmed = differencesAt('confirmed-place')
+  const listAt = (level: Level): readonly Candidate[] => {
+    const as = (kind: Candidate['kind'], all: readonly Quotation[]) => all.map((one): Candidate => ({ ...one, kind }))
+    return [
+      ...diagnoses
+        .filter((one) => levelOfCause(one, confirmed) === level)
+        .map(({ message, look }): Candidate => ({ kind: 'cause', title: message, lines: [], look })),
+      ...as('difference', differenceTexts(differencesAt(level), messages, locale)),
+      ...as(
+        'options',
+        optionTexts(
+          options.filter((one) => levelOfOptions(one) === level),
+          messages
+        )
+      ),
+      ...as(
+        'error-output',
+        errorOutputTexts(
+          errors.filter((one) => levelOfError(one) === level),
+          messages
+        )
+      ),
+      ...as('unusual', level === 'unusual' ? unusualTexts(unusual, messages) : [])
+    ]
+  }
+  const all = levels.flatMap((level) => listAt(level).map((candidate) => ({ level, candidate })))
+  const worthShowing = all.filter(({ level }) => !all.some((other) => givesWay[level]?.includes(other.level)))
+  // One of each kind first: a second line of the same log adds less than the file that it is about.
+  const isFirstOfKind = (one: (typeof all)[number]): boolean =>
+    worthShowing.find(({ candidate }) => candidate.kind === one.candidate.kind) === one
+  const chosen = worthShowing
+    .toSorted((one, other) => Number(isFirstOfKind(other)) - Number(isFirstOfKind(one)))
+    .slice(0, maxBest)
+  const pick = (isBest: boolean) =>
+    all.filter((one) => chosen.includes(one) === isBest).map(({ candidate }) => candidate)
+  return { best: pick(true), others: pick(false) }
+}
+
+/** Shorter lines, such as `ok`, are found in other texts by chance. */
+const minRepeat = 20
+
+/** The evidence of a check without the lines that stand above it. Where nothing is left, only the command remains. */
+export const dropRepeatedEvidence = (
+  { observed = '', evidence = [] }: Pick<CheckResult, 'observed' | 'evidence'>,
+  shown: readonly Candidate[]
+): readonly Evidence[] => {
+  const above = withoutSpace([observed, ...shown.flatMap(({ title, lines }) => [title, ...lines])].join())
+  const isRepeat = (line: string): boolean => {
+    // The parser may have left out the first word, and the excerpt the end.
+    const core = withoutSpace(line.trim().replace(/^\S+ (?=.{20})|…$/g, ''))
+    return core.length >= minRepeat && above.includes(core)
+  }
+  return evidence.map((one) => ({
+    ...one,
+    excerpt: one.excerpt
+      .split('\n')
+      .filter((line) => !isRepeat(line))
+      .join('\n')
+  }))
+}

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest'
+import type { Difference } from '../../src/check/outcome.ts'
+import { dropRepeatedEvidence, rankCandidates } from '../../src/compare/candidates.ts'
+import { evidenceTexts } from '../../src/compare/text.ts'
+import { en } from '../../src/i18n/en/index.ts'
+
+const node = 'controller3'
+const rank = (findings: Parameters<typeof rankCandidates>[0]) =>
+  rankCandidates(findings, { messages: en, locale: 'en' })
+const bestOf = (findings: Parameters<typeof rankCandidates>[0]) =>
+  rank(findings).best.map(({ title, lines }) => lines[0] ?? title)
+const differs = (place: string, line: string): Difference => ({ from: 'others', node, place, here: [line], there: [] })
+const says = (line: string) => ({ node, command: 'journalctl', lines: [line] }) as const
+const cause = (message: string) => ({ code: 'some.cause', message })
+
+describe('the order of candidates', () => {
+  const address = differs('/etc/mysql/my.cnf', '[mysqld] bind-address = 10.0.0.9')
+  const failedFacts = ['galera.bound']
+
+  it('has a line that decides the failed fact before a cause that describes its effect', () => {
+    expect(bestOf({ failedFacts, differences: [address], diagnoses: [cause('It is not reached.')] })).toEqual([
+      '+ [mysqld] bind-address = 10.0.0.9',
+      'It is not reached.'
+    ])
+  })
+
+  it('has a cause first that names this line itself', () => {
+    const [first] = bestOf({ failedFacts, differences: [address], diagnoses: [cause('bind-address is wrong.')] })
+    expect(first).toBe('bind-address is wrong.')
+  })
+
+  it('has a cause before a difference that nothing else points to', () => {
+    const differences = [differs('/etc/mysql/my.cnf', '[mysqld] slow_query_log = 1')]
+    expect(bestOf({ failedFacts, differences, diagnoses: [cause('It is stopped.')] })[0]).toBe('It is stopped.')
+  })
+
+  it('has a rule that drops packets before error lines', () => {
+    const differences = [differs('firewall', 'dport 4369 reject')]
+    expect(bestOf({ differences, ownWords: [says('nodistribution')] })).toEqual([
+      '+ dport 4369 reject',
+      'nodistribution'
+    ])
+  })
+
+  it('has an error that names a file before a difference elsewhere, and any other error after it', () => {
+    const differences = [differs('/etc/hosts', 'another line')]
+    expect(bestOf({ differences, ownWords: [says('cannot read /etc/key')] })[0]).toBe('cannot read /etc/key')
+    expect(bestOf({ differences, ownWords: [says('timed out')] })[0]).toBe('+ another line')
+  })
+
+  it('has packages among the best only where nothing else explains the failure', () => {
+    const differences = [differs('packages', 'vim 9')]
+    expect(bestOf({ differences })).toEqual(['+ vim 9'])
+    expect(rank({ differences, ownWords: [says('timed out')] }).others).toMatchObject([{ lines: ['+ vim 9'] }])
+  })
+})
+
+describe('a text', () => {
+  const line = 'down.yml: line 7: did not find expected key'
+
+  it('is not quoted again after the observed value, or after a cause', () => {
+    expect(bestOf({ observed: `errors: ${line}`, ownWords: [says(line)] })).toEqual([])
+    expect(bestOf({ diagnoses: [cause(`Invalid: ${line}`)], ownWords: [says(line)] })).toHaveLength(1)
+  })
+
+  it('is left out of the evidence below it', () => {
+    const evidence = [{ node, command: 'promtool', excerpt: `FAILED:\n${line}` }] as const
+    expect(dropRepeatedEvidence({ observed: line, evidence }, [])).toMatchObject([{ excerpt: 'FAILED:' }])
+  })
+
+  it('of several controllers is shown once, although its times differ', () => {
+    const ownWords = [says('23:44:06.900 no route'), { ...says('23:44:11.538 no route'), node: 'controller1' } as const]
+    expect(rank({ ownWords }).best).toMatchObject([{ title: 'journalctl on controller3, controller1:' }])
+  })
+})
+
+it.each([
+  ['ss -Hltunp', 'ss -Hltunp'],
+  ['test -e /a || exit 1', '(test -e /a || exit 1)'],
+  ['a=1\necho $a', '(\na=1\necho $a\n)'],
+  ['sh find-problems.sh 2>/dev/null', undefined],
+  ['mariadb -e "$(cat status.sql)"', undefined],
+  ['# memcached.unit', undefined]
+])('the command %j is offered for pasting as %j', (command, offered) => {
+  expect(evidenceTexts([{ node, command, excerpt: '' }], en)[0]?.command).toBe(offered)
+})
