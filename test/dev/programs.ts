@@ -25,7 +25,8 @@ const packageOf = {
   python3: 'python3',
   socat: 'socat',
   ss: 'iproute2',
-  ssh: 'openssh-client'
+  ssh: 'openssh-client',
+  vim: 'vim'
 } as const
 
 type Program = keyof typeof packageOf

@@ -41,15 +41,15 @@ describe('a shell in a pane', () => {
     expect(shell.isFullScreen).toBe(false)
   })
 
-  it('has room for an editor, which asks the terminal who it is', needs('less'), async () => {
+  it('has room for an editor, which asks the terminal who it is', needs('vim'), async () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
-    type(shell, 'vim -u NONE -N +"set noswapfile" 2>/dev/null || less /etc/hosts\r')
+    type(shell, 'vim -u NONE -N +"set noswapfile"\r')
     await vi.waitFor(() => expect(shell.isFullScreen).toBe(true), timeout)
     type(shell, 'i仲裁\u001b')
-    await vi.waitFor(() => expect(shell.getSnapshot().rows[0]).toMatch(/仲裁|127/), timeout)
+    await vi.waitFor(() => expect(shell.getSnapshot().rows[0]).toContain('仲裁'), timeout)
     expect(shell.getSnapshot().rows.map(widthOf)).toEqual(Array.from({ length: 24 }, () => 80))
-    type(shell, ':q!\rq')
+    type(shell, ':q!\r')
     await vi.waitFor(() => expect(shell.isFullScreen).toBe(false), timeout)
   })
 
