@@ -8,6 +8,8 @@ export interface ProgressEvent {
   readonly done?: number
   /** The size of a download. */
   readonly megabytes?: number
+  /** The services that the step still waits for. */
+  readonly awaited?: readonly string[]
 }
 
 /** Steps that take time. The catalogues have their words (`engine.steps`). */
@@ -58,8 +60,16 @@ export type ProgressStep = (typeof progressSteps)[number]
 
 export type Report = (event: ProgressEvent) => void
 
+/** A service that ran when the controllers were saved or stopped, and that their boot has not brought back. */
+export interface StartedAgain {
+  readonly node: NodeName
+  readonly service: string
+  readonly why: 'not-enabled' | 'stopped'
+}
+
 /** Progress and interruption of a long operation: it reports its steps, and stops when the signal aborts. */
 export interface Job {
   readonly report: Report
   readonly signal: AbortSignal
+  readonly onStartedAgain?: ((started: StartedAgain) => void) | undefined
 }

@@ -9,6 +9,7 @@ import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { computeProgress } from '../lab/study/progress.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
+import { findUnsaved, refuseWhileFrozen } from './exam/attempt.ts'
 import { deskHome } from './names.ts'
 import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
@@ -52,7 +53,8 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Lear
   try {
     if ((await seat.deskState()) !== 'running') return
     // It freezes the controllers first, from which clusters recover best. It fails without a lab, or during a command.
-    await seat.run('quorate down || true; sync')
+    const isFrozen = (await findUnsaved(work.open.home, learner))?.stoppedAt !== undefined
+    await seat.run(isFrozen ? 'sync' : 'quorate down || true; sync')
     await fetchWork(work, seat, learner)
   } finally {
     await seat.stop()
@@ -137,6 +139,7 @@ export const recoverSeat = async (
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
   const copy = fetchedHome(work.open.home, learner)
+  await refuseWhileFrozen(work.open.home, learner)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
   await buildDesk(work, seat, learner, building)

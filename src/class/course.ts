@@ -51,8 +51,8 @@ export interface CourseChange {
   /** Labs that have other points. */
   readonly reweighted: readonly string[]
   readonly exam: 'begins' | 'ends' | 'changes' | undefined
-  /** Those of `grading.exams`. */
-  readonly hasOtherExams: boolean
+  /** Of `grading.exams`, by their ids. */
+  readonly exams: readonly { readonly id: string; readonly is: 'new' | 'removed' | 'changed' }[]
   /** Deadlines, or the cost of hints. */
   readonly hasOtherRules: boolean
 }
@@ -62,7 +62,7 @@ export const compareCourses = (before: Course, after: Course): CourseChange | un
   const pointsIn = ({ labs }: Course) => new Map(labs.map(({ id, points }) => [id, points]))
   const [old, now] = [pointsIn(before), pointsIn(after)]
   const rulesOf = ({ file }: Course) => {
-    const { exam, exams, timeZone: _, ...rules } = { hintCost: 0, ...file.grading }
+    const { exam, exams = [], timeZone: _, ...rules } = { hintCost: 0, ...file.grading }
     return [exam, exams, rules] as const
   }
   const [[oldExam, oldExams, oldRules], [newExam, newExams, newRules]] = [rulesOf(before), rulesOf(after)]
@@ -71,11 +71,18 @@ export const compareCourses = (before: Course, after: Course): CourseChange | un
     removed: [...old.keys()].filter((id) => !now.has(id)),
     reweighted: [...now].flatMap(([id, points]) => (old.has(id) && old.get(id) !== points ? id : [])),
     exam: isDeepStrictEqual(oldExam, newExam) ? undefined : !oldExam ? 'begins' : !newExam ? 'ends' : 'changes',
-    hasOtherExams: !isDeepStrictEqual(oldExams, newExams),
+    exams: [...new Set([...oldExams, ...newExams].map(({ id }) => id))].flatMap((id) => {
+      const [was, is] = [oldExams, newExams].map((all) => all.find((one) => one.id === id))
+      return isDeepStrictEqual(was, is) ? [] : { id, is: !was ? 'new' : !is ? 'removed' : 'changed' }
+    }),
     hasOtherRules: !isDeepStrictEqual(oldRules, newRules)
   }
-  const { added, removed, reweighted, exam, hasOtherExams, hasOtherRules } = change
-  return [...added, ...removed, ...reweighted].length > 0 || exam !== undefined || hasOtherExams || hasOtherRules
+  const { added, removed, reweighted, exam, exams, hasOtherRules } = change
+  return [...added, ...removed, ...reweighted, ...exams].length > 0 || exam !== undefined || hasOtherRules
     ? change
     : undefined
 }
+
+/** Whether a change leaves all that learners have, and only gives them more labs or exams. */
+export const onlyAdds = ({ removed, reweighted, exam, exams, hasOtherRules }: CourseChange): boolean =>
+  removed.length + reweighted.length === 0 && !exam && !hasOtherRules && exams.every(({ is }) => is === 'new')

@@ -1,70 +1,133 @@
-// Grades a seat from the instructor's machine, so that nothing in the desk has a say.
+// Grades a copy of a learner's lab from the instructor's machine. Nothing in the desk has a say, and the learner works on.
 
-import { join } from 'node:path'
-import { fileFor } from '../grade/file-for.ts'
-import type { Messages } from '../i18n/messages.ts'
-import type { LabContext } from '../lab/machines/session.ts'
-import { closeSeat, fetchWork, openSeat } from './acts.ts'
-import { putSavedAttempt, readClassAttempt } from './exam/attempt.ts'
-import { sendMessage } from './seats/briefing.ts'
+import { copyFile } from 'node:fs/promises'
+import { environmentError, explained, type QuorateError } from '../errors.ts'
+import { loadSigningKey } from '../grade/key.ts'
+import type { Home } from '../lab/store/home.ts'
+import { writeLearner } from '../lab/store/learner.ts'
+import type { OpenLab } from '../lab/store/open-lab.ts'
+import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { fetchWork, withDesk } from './acts.ts'
+import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
+import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
+import { GradingPlace } from './copies/place.ts'
+import { type ClassAttempt, errorOfAttempt, keptHome, writeClassAttempt } from './exam/attempt.ts'
+import { adoptAttempt, savedOriginal } from './exam/save.ts'
+import { maxSlowness } from './limits.ts'
+import { copyHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import type { Learner } from './store.ts'
-import { handOverUnfinished, holdingLab, visit } from './visit.ts'
-import type { ClassWork } from './work.ts'
+import { fetchCapacity } from './servers/capacity.ts'
+import { onServer } from './servers/reach.ts'
+import { fetchedHome, type Learner, type Seat } from './store.ts'
+import { Turns } from './turns.ts'
+import { holdingLab } from './visit.ts'
+import { atOnce, type ClassWork, machineOf } from './work.ts'
 
-interface Grading {
-  readonly work: ClassWork
-  /** The instructor's own. */
-  readonly context: LabContext
-  /** For the submissions. */
-  readonly folder: string
-  readonly labs: readonly string[]
-  readonly exam: string | undefined
-  /** The learner gets the feedback as a message. */
-  readonly feedback: boolean | undefined
-  readonly messages: Messages
-}
+/** Grades the copy in a home, and writes the submission. `boot` starts its controllers, for labs that need them. */
+export type Examine<T> = (home: Home, boot: <R>(use: (lab: OpenLab) => Promise<R>) => Promise<R>) => Promise<T>
 
-export interface SeatGrade {
-  /** For the instructor. */
-  readonly line: string
-  readonly feedback: string
-}
+/** What the copies in a place are, and how they are to be booted. */
+type Copied = Omit<Parameters<GradingPlace['boot']>[0], 'seed'>
 
-/**
- * Opens the seat if it is closed, holds its lab while `examine` writes a submission, and leaves the seat as it was.
- * @returns the line for the instructor
- */
-export const gradeSeat = async (
-  { work, context, folder, labs, exam, feedback, messages }: Grading,
-  seat: SeatOnSite,
-  learner: Learner,
-  examine: (lab: LabContext, file: string) => Promise<SeatGrade>
-): Promise<string> => {
-  const { home } = context
-  const { desk: texts } = messages.class
-  if (exam !== undefined && !(await readClassAttempt(home, learner, exam))?.savedAt) return messages.class.exam.notTaken
-  const wasClosed = (await seat.deskState()) !== 'running'
-  const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-  const file = await fileFor(join(folder, `${name}-${learner.id}`), labs)
-  try {
-    await openSeat(seat)
-    const gradedAt = new Date().toISOString()
-    const grade = await holdingLab(seat, () =>
-      visit({ seat, learner, context, announcement: texts.graded }, async (lab) => {
-        if (exam !== undefined) await putSavedAttempt(home, learner, exam, lab.home)
+/** Gets errors that do not stop a grade. `isLeft`: the copy could not be removed. */
+type OnTrouble = (learner: Learner, error: QuorateError, isLeft: boolean) => void
+
+export class Grader {
+  readonly #work: ClassWork
+  readonly #needsControllers: boolean
+  readonly #onTrouble: OnTrouble
+  readonly #turns = new Turns()
+
+  constructor(work: ClassWork, needsControllers: boolean, onTrouble: OnTrouble) {
+    this.#work = work
+    this.#needsControllers = needsControllers
+    this.#onTrouble = onTrouble
+  }
+
+  /** Grades the lab as it is now. Its lock is held only while it is copied. */
+  homework<T>(seat: SeatOnSite, learner: Learner, examine: Examine<T>): Promise<T> {
+    const work = this.#work
+    return this.#inPlace(learner.seat, learner, examine, async (place) => {
+      const copy = this.#needsControllers ? await place.build(learner.seat.id) : undefined
+      if ((await seat.deskState()) !== 'running') await place.note(learner.seat.id)
+      const copied = await withDesk(seat, () =>
+        holdingLab(seat, async () => {
+          await fetchWork(work, seat, learner)
+          await copyHome(fetchedHome(work.open.home, learner), place.home)
+          const record = await findLab(seat, place.home, work.open.record.release)
+          if (record === undefined) throw environmentError('class-no-lab', {})
+          if (copy === undefined) return { record, running: {}, stopsOthers: true }
+          const running: Running = await readRunning(seat, place.home, record)
+          await fetchHostFiles(seat, place.home)
+          await copy(originalOf(seat, record), record)
+          return { record, running, stopsOthers: true }
+        })
+      )
+      await place.note()
+      return copied
+    })
+  }
+
+  /** Grades an exam as it was saved. @throws environment errors `class-exam-…` for one that was not */
+  async exam<T>(
+    seat: SeatOnSite,
+    learner: Learner,
+    exam: string,
+    found: ClassAttempt,
+    examine: Examine<T>
+  ): Promise<T> {
+    const work = this.#work
+    const error = errorOfAttempt(exam, found)
+    if (error !== undefined) throw error
+    const attempt = await adoptAttempt({ work, seat, learner, exam }, found)
+    const { seat: where = learner.seat, running = {} } = attempt
+    const kept = keptHome(work.open.home, learner, exam)
+    const result = await this.#inPlace(where, learner, examine, async (place) => {
+      const saved = await readRecord(kept)
+      if (saved === undefined) throw environmentError('class-exam-lost', { exam })
+      const record = { ...saved, snapshots: [], homework: undefined, slowness: Math.min(saved.slowness, maxSlowness) }
+      await copyHome(kept, place.home)
+      await copyHostFiles(kept, place.home)
+      if (this.#needsControllers) await (await place.build(where.id))(savedOriginal(work, learner, exam), record)
+      // A service that the learner was restarting in the last second must not cost everything.
+      return { record, running, stopsOthers: false }
+    })
+    await writeClassAttempt(work.open.home, learner, exam, { ...attempt, gradedAt: new Date().toISOString() })
+    return result
+  }
+
+  #inPlace<T>(
+    where: Pick<Seat, 'server' | 'member'>,
+    learner: Learner,
+    examine: Examine<T>,
+    fill: (place: GradingPlace) => Promise<Copied>
+  ): Promise<T> {
+    const work = this.#work
+    const { open, serverPool } = work
+    return serverPool.at(where, async (site) => {
+      // Learners are at work on the same machine, and keep their memory.
+      const { available } = await fetchCapacity(serverPool, site, open.record)
+      const places = Math.max(1, Math.min(atOnce, Math.floor(available / open.record.memory)))
+      return this.#turns.take(machineOf(where), places, async (turn) => {
+        const place = new GradingPlace(work, site, turn)
+        const warn = (isLeft: boolean) => (error: unknown) =>
+          this.#onTrouble(learner, explained(error, open.home.folder), isLeft)
+        // A copy that is left there has the same addresses as the next one.
+        await place.remove()
         try {
-          return await examine(lab, file)
+          await place.note()
+          const copied = await fill(place)
+          if (this.#needsControllers) await place.checkKernel().catch(warn(false))
+          await writeRecord(place.home, copied.record)
+          await writeLearner(place.home, { version: 1, seed: learner.seed })
+          // All submissions of a learner have the same key.
+          await loadSigningKey(fetchedHome(open.home, learner))
+          await copyFile(fetchedHome(open.home, learner).key, place.home.key)
+          return await examine(place.home, (use) => place.boot({ ...copied, seed: learner.seed }, use))
         } finally {
-          await handOverUnfinished(seat, lab.home)
+          await onServer(site.name, () => place.remove()).catch(warn(true))
         }
       })
-    )
-    if (feedback) await sendMessage(work.open, seat, learner, grade.feedback, texts.unread)
-    await work.open.changeLearner(learner, () => ({ gradedAt }))
-    await fetchWork(work, seat, learner)
-    return grade.line
-  } finally {
-    if (wasClosed && !work.job.signal.aborted) await closeSeat(work, seat, learner)
+    })
   }
 }

@@ -1,5 +1,6 @@
 // The names of what a class has on its servers.
 
+import { hash } from 'node:crypto'
 import { projectName } from '../engine/lxd/names.ts'
 import { homeOf } from '../lab/store/home.ts'
 
@@ -22,6 +23,16 @@ export const seatNames = (id: string) =>
     /** The volume with the gate's socket. */
     volume: `gate-${id}`
   }) as const
+
+/** Eight hexadecimal digits that follow from some texts. */
+export const idFrom = (...texts: readonly unknown[]): string => hash('sha256', JSON.stringify(texts)).slice(0, 8)
+
+/** Names the two bridges on which copies are graded. A cluster has them on all members, and each member uses its own. */
+export const gradingNetworks = (classId: string, turn: number): string => idFrom(classId, turn)
+
+/** A controller of a saved exam, in the project of the class. */
+export const savedName = (learner: string, exam: string, node: string): string =>
+  `exam-${learner}-${idFrom(exam)}-${node}`
 
 /** Keys of a learner's project. The server knows its seats by them, also those of other classes. */
 export const seatKeys = {

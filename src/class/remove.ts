@@ -1,18 +1,21 @@
 // Removes seats, and at last the class.
 
 import { rename } from 'node:fs/promises'
+import { networkNames } from '../engine/lxd/names.ts'
 import { fingerprintOf } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
 import { QuorateError } from '../errors.ts'
 import { removeFile } from '../lab/store/files.ts'
 import { readJournal } from '../lab/store/journal.ts'
-import { classFilter, classProject, programVolume } from './names.ts'
+import { listClassAttempts } from './exam/attempt.ts'
+import { removeSaved } from './exam/save.ts'
+import { classFilter, classProject, gradingNetworks, programVolume } from './names.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
 import { onServer } from './servers/reach.ts'
 import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
 import { webFiles } from './web/logins.ts'
-import { atSeat, type ClassWork } from './work.ts'
+import { atOnce, atSeat, type ClassWork } from './work.ts'
 
 /** Whether the fetched journal has work on a lab or a drill from after the last grade. */
 export const hasUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<boolean> =>
@@ -28,7 +31,14 @@ const allSeats = ({ record }: OpenClass): readonly Seat[] => [
 const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
   allSeats(open).some(({ id, networks }) => id !== seat.id && networks === seat.networks)
 
-export const removeLearner = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+/** The exams of a learner that could still be graded, and are not. */
+export const ungradedExams = async ({ home }: OpenClass, learner: Learner): Promise<readonly string[]> =>
+  (await listClassAttempts(home, learner)).flatMap(({ exam, gradedAt, isLost }) => (gradedAt || isLost ? [] : exam))
+
+export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+  const { open } = work
+  // Those on a machine that the learner has left go with the class.
+  await removeSaved(work, seat.site, learner)
   await seat.remove(sharesBridges(open, learner.seat))
   await open.change({ learners: open.record.learners.filter(({ id }) => id !== learner.id) })
 }
@@ -62,6 +72,9 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
       }
       if (site !== sites.at(-1)) return
       await drop(shared, `/1.0/projects/${name}`, signal)
+      for (let turn = 0; turn < atOnce; turn += 1)
+        for (const bridge of Object.values(networkNames({ id: gradingNetworks(open.record.id, turn) })))
+          await drop(shared, `/1.0/networks/${bridge}`, signal)
       await drop(shared, `/1.0/network-acls/${classFilter(open.record.id)}`, signal)
       await drop(shared, `/1.0/certificates/${fingerprintOf(open.record.certificate)}`, signal)
     })

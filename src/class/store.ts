@@ -59,7 +59,9 @@ const learnerSchema = z.object({
   link: linkSchema.optional(),
   seat: seatSchema,
   fetchedAt: z.string().optional(),
-  gradedAt: z.string().optional()
+  gradedAt: z.string().optional(),
+  /** Why the last `class grade` wrote no file, by the labs that it was for. */
+  ungraded: z.record(z.string(), z.string()).optional()
 })
 export type Learner = z.infer<typeof learnerSchema>
 

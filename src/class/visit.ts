@@ -1,21 +1,19 @@
-// The instructor works on a learner's controllers with the instructor's own program: nothing in the desk judges them.
+// The instructor looks at a learner's controllers with the instructor's own program: nothing in the desk judges them.
 
-import { cp, mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { deskPrefix } from '../desk.ts'
 import { ClassEngine } from '../engine/lxd/class-engine.ts'
 import { environmentError } from '../errors.ts'
-import { loadSigningKey } from '../grade/key.ts'
 import type { LabContext } from '../lab/machines/session.ts'
-import { isRollbackDue } from '../lab/snapshots/rollback.ts'
-import { backupsScript } from '../lab/store/backups.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
+import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord, writeRecord } from '../lab/store/record.ts'
 import { maxSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
-import { fetchHome, putFiles } from './seats/home-copy.ts'
+import { copyHome, fetchHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { fetchedHome, type Learner } from './store.ts'
 
@@ -50,10 +48,8 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
   try {
     leave = await announce(visiting)
     const home: Home = { ...homeOf({ QUORATE_HOME: folder }), cache: context.home.cache }
-    const fetched = fetchedHome(context.home, learner)
-    // All submissions of a learner have the same key.
-    await loadSigningKey(fetched)
-    await cp(fetched.folder, folder, { recursive: true })
+    await copyHome(fetchedHome(context.home, learner), home)
+    await writeLearner(home, { version: 1, seed: learner.seed })
     await fetchHome(seat, home)
     const record = await readRecord(home)
     if (record === undefined) throw environmentError('class-no-lab', {})
@@ -62,9 +58,6 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
       ...context,
       home,
       engine: undefined,
-      maxSlowness,
-      remoteBackups: (act, key) =>
-        seat.run(backupsScript(deskHome, act, key), { signal: new AbortController().signal }),
       connect: async () => new ClassEngine(seat.target)
     })
   } finally {
@@ -89,11 +82,4 @@ export const holdingLab = async <T>(seat: SeatOnSite, use: () => Promise<T>): Pr
     session.end()
     session.close()
   }
-}
-
-/** Leaves a rollback that could not be completed to the desk: its next command finishes it. */
-export const handOverUnfinished = async (seat: SeatOnSite, home: Home): Promise<void> => {
-  const record = await readRecord(home)
-  if (record === undefined || !isRollbackDue(record)) return
-  await putFiles(seat, [[deskHome.record, await readFile(home.record)]])
 }

@@ -1,6 +1,6 @@
 // Work on the seats of a class: a few at a time on each machine, and a failure of one stops no other.
 
-import { Interrupted, QuorateError } from '../errors.ts'
+import { explained, Interrupted, type QuorateError } from '../errors.ts'
 import type { Job } from '../job.ts'
 import { SeatOnSite } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
@@ -24,7 +24,10 @@ export type Done<T> =
   | { readonly learner: Learner; readonly error: QuorateError }
 
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
-const atOnce = 3
+export const atOnce = 3
+
+/** Tells the machines of a class apart. */
+export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
 
 /** @param onDone called as soon as one learner is done @returns the results in the order of the learners */
 export const forLearners = async <T>(
@@ -40,15 +43,16 @@ export const forLearners = async <T>(
       const done = await atSeat(work, learner.seat, (seat) => task(seat, learner)).then(
         (result): Done<T> => ({ learner, result }),
         (error: unknown): Done<T> => {
-          if (error instanceof QuorateError) return { learner, error }
-          throw error
+          if (error instanceof Interrupted) throw error
+          // Also a defect: what one learner's desk brings about must not stop the others.
+          return { learner, error: explained(error, work.open.home.folder) }
         }
       )
       results.set(learner, done)
       onDone(done)
     }
   }
-  const queues = [...Map.groupBy(learners, ({ seat }) => `${seat.server} ${seat.member}`).values()]
+  const queues = [...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()]
   // All have ended before an error is thrown: the caller then closes their connections.
   const ended = await Promise.allSettled(
     queues.flatMap((queue) => Array.from({ length: atOnce }, () => takeFrom(queue)))

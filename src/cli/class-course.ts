@@ -1,6 +1,7 @@
-import { compareCourses, keepCourse, keptCourse } from '../class/course.ts'
+import { compareCourses, keepCourse, keptCourse, onlyAdds } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
-import { findExam } from '../course/exam.ts'
+import { loadDrills } from '../course/drills/read.ts'
+import { examsOf, findExam } from '../course/exam.ts'
 import { loadCourse } from '../course/loader.ts'
 import { callError } from '../errors.ts'
 import { confirm } from './confirm.ts'
@@ -26,11 +27,13 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
   const { exam } = open.record
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
+  // A mistake in the drills of an exam must show now, not when learners begin it.
+  if (examsOf(course).some(({ drills }) => drills?.length)) await loadDrills(course)
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
   const change = kept !== undefined && open.record.learners.length > 0 && compareCourses(await loadCourse(kept), course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
-    if (context.interactive && !(await confirm(context, texts.question))) return false
+    if ((context.interactive || !onlyAdds(change)) && !(await confirm(context, texts.question))) return false
   }
   await keepCourse(context.home, course)
   if (context.isCourseNamed) await open.change({ course: source })

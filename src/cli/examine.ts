@@ -1,26 +1,46 @@
-import type { CourseLab } from '../course/course.ts'
-import { isBehaviour } from '../course/course.ts'
-import { type Examined, examine, needsControllers, unexamined } from '../grade/examine.ts'
+import type { CheckReport } from '../check/outcome.ts'
+import { type CourseLab, isBehaviour } from '../course/course.ts'
+import type { QuorateError } from '../errors.ts'
+import { type Examined, type ExamineOptions, examine, needsControllers, unexamined } from '../grade/examine.ts'
+import { uncheckedIn } from '../grade/finding.ts'
 import { withLab } from '../lab/machines/session.ts'
-import { requireRunning } from '../lab/study/require-running.ts'
 import type { Study } from '../lab/study/study.ts'
+import { stripControl } from '../text/control.ts'
 import type { CliContext } from './context.ts'
 
-/** Runs all checks of some labs, experiments included, while no other command may change the lab. */
-export const examineLabs = async (context: CliContext, study: Study, labs: readonly CourseLab[]): Promise<Examined> => {
+/** The warning for a grade with checks that could not look. */
+export const incompleteText = ({ messages }: CliContext, report: CheckReport): readonly string[] => {
+  const checks = uncheckedIn(report)
+  return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
+}
+
+/**
+ * Runs all checks of some labs, experiments included, while no other command may change the lab.
+ * @param keep writes and shows the result, before the controllers are restored
+ */
+export const examineLabs = async <T>(
+  context: CliContext,
+  study: Study,
+  labs: readonly CourseLab[],
+  keep: (examined: Examined) => Promise<T>
+): Promise<T> => {
   const { messages, locale, job } = context
-  if (!needsControllers(labs)) return unexamined()
+  if (!needsControllers(labs)) return keep(unexamined())
+  const warn = (text: string): void => context.remark(context.paint('warning', stripControl(text)))
+  const onTrouble = (error: QuorateError): void => {
+    const { message, fix } = error.render(messages)
+    warn(messages.cli.sentences([messages.grade.notRolledBack, message, fix]))
+  }
   return withLab(context.lab, 'exclusively', job, async (open) => {
     context.remark(messages.grade.grading({ labs: labs.length }))
     if (labs.some(({ checks }) => checks.some(isBehaviour))) context.remark(messages.grade.keeping)
-    const examined = await examine(open, {
-      study,
-      labs,
-      locale,
-      job,
-      onStep: (check, says) => context.remark(messages.check.experiment.running({ check, says: says[locale] }))
-    })
-    await requireRunning(open, examined.report)
-    return examined
+    const onStep: ExamineOptions['onStep'] = (check, says) =>
+      context.remark(messages.check.experiment.running({ check, says: says[locale] }))
+    const keepAndWarn = async (examined: Examined): Promise<T> => {
+      const kept = await keep(examined)
+      for (const text of incompleteText(context, examined.report)) warn(text)
+      return kept
+    }
+    return examine(open, { study, labs, locale, job, onStep }, keepAndWarn, onTrouble)
   })
 }

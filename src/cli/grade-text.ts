@@ -28,7 +28,7 @@ const labText = (screen: Screen, lab: GradedLab): string => {
   const { messages, paint } = screen
   const outcomeWidth = Math.max(...Object.values(messages.grade.outcomes).map(widthOf)) + 2
   return [
-    `${paint('strong', lab.id)}  ${lab.title}`,
+    paint('strong', lab.id) + (lab.title === lab.id ? '' : `  ${lab.title}`),
     '',
     ...lab.items.flatMap((item) => itemRows(screen, item, outcomeWidth)),
     '',

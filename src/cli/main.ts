@@ -144,7 +144,7 @@ const contextFor = (surroundings: Surroundings): CliContext => {
       background: backgroundFrom(env['COLORFGBG'])
     }),
     columns: windowSizeOf(stdout).columns,
-    job: { report: progress.report, signal },
+    job: { report: progress.report, signal, onStartedAgain: (one) => output.remark(messages.grade.startedAgain(one)) },
     lab: {
       ...caller,
       home,

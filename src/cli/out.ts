@@ -1,4 +1,5 @@
-import { lstat, writeFile } from 'node:fs/promises'
+import { access, constants, lstat, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { callError, messageOf } from '../errors.ts'
 
@@ -15,6 +16,15 @@ const isSpecialFile = async (path: string): Promise<boolean> => {
 export const writeOut = async (file: string, content: string | Buffer, mode?: number): Promise<void> => {
   try {
     await ((await isSpecialFile(file)) ? writeFile(file, content) : writeFileAtomic(file, content, { mode }))
+  } catch (error) {
+    throw callError('file-unwritable', { path: file, detail: messageOf(error) }, error)
+  }
+}
+
+/** For work that takes minutes: its result must not be lost to a mistyped folder. @throws call error `file-unwritable` */
+export const requireWritable = async (file: string): Promise<void> => {
+  try {
+    await access((await isSpecialFile(file)) ? file : dirname(file), constants.W_OK)
   } catch (error) {
     throw callError('file-unwritable', { path: file, detail: messageOf(error) }, error)
   }

@@ -2,7 +2,7 @@ import { stepText } from '../engine/amounts.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { ProgressEvent, Report } from '../job.ts'
 import { drawBar } from '../terminal/bar.ts'
-import { widthOf } from '../terminal/cells.ts'
+import { fit, widthOf } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'
 
 /** The stream that shows progress. */
@@ -32,7 +32,7 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
     const texts = stepText(event, messages) + (event.node === undefined ? '' : ` ${event.node}`)
     const bar = event.done === undefined ? '' : ` ${drawBar(event.done, paint)}`
     const text = `${texts}${bar}${seconds > 0 ? paint('quiet', ` ${seconds} s`) : ''}`
-    return widthOf(text) < target.columns ? text : texts
+    return widthOf(text) < target.columns ? text : fit(texts, target.columns - 1)
   }
   const clear = (): void => {
     if (drawn) target.write(startOver)
@@ -47,13 +47,14 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
     report: (event) => {
       const isNew = event.step !== last?.step
       if (isNew) began = Date.now()
+      const hasFirstNames = Boolean(event.awaited?.length) && last?.awaited === undefined
       last = event
       if (target.live) {
         draw(event)
         // The seconds go on while a long step reports nothing.
         clearInterval(timer)
         timer = setInterval(() => draw(event), 1000).unref()
-      } else if (isNew) {
+      } else if (isNew || hasFirstNames) {
         target.write(`${stepText(event, messages)}\n`)
       }
     },

@@ -1,3 +1,4 @@
+import { withOwnFiles } from '../class/results.ts'
 import { callError } from '../errors.ts'
 import { type ComparedSubmission, compare } from '../grade/compare.ts'
 import { heaviest, weightOf } from '../grade/finding.ts'
@@ -29,10 +30,8 @@ export const gradeFiles = async (
   const { report, signal } = context.job
   const { courseFolder, locale, lab } = context
   const onDone = (done: number): void => report({ step: 'regrade', done: done / files.length })
-  return compare(
-    await gradeInPool(files, { program: lab.program, courseFolder, locale, isBrief }, signal, onDone),
-    find
-  )
+  const graded = await gradeInPool(files, { program: lab.program, courseFolder, locale, isBrief }, signal, onDone)
+  return withOwnFiles(context.home, compare(graded, find))
 }
 
 /** The remarks on a submission, one line each, beginning with the name of the file. */

@@ -22,6 +22,8 @@ export interface Course {
   readonly folder: string
   readonly file: CourseFile
   readonly labs: readonly CourseLab[]
+  /** During an exam, `labs` has only its own. Its drills also need the checks of others. */
+  readonly allLabs?: readonly CourseLab[]
   readonly diagnoses: readonly DiagnosisDefinition[]
   /** The time zone of this machine, if a date of the course had to be read in it. */
   readonly assumedZone?: string

@@ -11,22 +11,38 @@ export const findExam = (course: Pick<Course, 'file'>, id: string | undefined): 
 const labsOf = ({ labs }: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] =>
   labs.filter(({ id }) => exam.labs.includes(id))
 
-/** The labs that are solved at the start of an exam. */
-export const startingLabs = (course: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] => {
-  const needed = new Set(labsOf(course, exam).flatMap((lab) => neededFor(course, lab)))
+type Needing = readonly { readonly needs: readonly string[] }[]
+
+/** The labs that are solved at the start of an exam. @param drills those of the exam */
+export const startingLabs = (
+  course: Pick<Course, 'labs'>,
+  exam: ScheduledExam,
+  drills: Needing = []
+): readonly CourseLab[] => {
+  const ofDrills = course.labs.filter(({ id }) => drills.some(({ needs }) => needs.includes(id)))
+  const needed = new Set([...labsOf(course, exam), ...ofDrills].flatMap((lab) => [lab, ...neededFor(course, lab)]))
   return course.labs.filter((lab) => needed.has(lab) && !exam.labs.includes(lab.id))
 }
 
-/** The course as a learner has it during an exam: only its labs, all of them open, without help and without drills. */
+/** The labs that would have to be solved at the start of an exam, and cannot be, because they need one of its labs. */
+export const gapsOf = (course: Pick<Course, 'labs'>, exam: ScheduledExam, drills: Needing = []): readonly CourseLab[] =>
+  startingLabs(course, exam, drills).filter((lab) => neededFor(course, lab).some(({ id }) => exam.labs.includes(id)))
+
+/** The course as a learner has it during an exam: only its labs and drills, all of them open, and without help. */
 export const courseInExam = (course: Course, exam: ScheduledExam): Course => {
-  const { labs, minutes } = exam
-  const grading = { hintCost: 0, timeZone: course.file.grading?.timeZone, exams: [exam], exam: { labs, minutes } }
+  const { labs, drills = [], minutes } = exam
+  const { timeZone, drillPoints } = course.file.grading ?? {}
+  const grading = { hintCost: 0, timeZone, drillPoints, exams: [exam], exam: { labs, drills, minutes } }
   return {
     ...course,
-    file: { ...course.file, drills: [], grading },
-    labs: labsOf(course, exam).map((lab) => ({ ...lab, needs: [] }))
+    file: { ...course.file, drills, grading },
+    labs: labsOf(course, exam).map((lab) => ({ ...lab, needs: [] })),
+    allLabs: course.labs
   }
 }
+
+/** In an exam, drills draw their causes independently of the homework. */
+export const drillSeed = (seed: string, exam: ScheduledExam | undefined): string => (exam ? `${seed}:${exam.id}` : seed)
 
 /** An exam as one lab, which grades and gradebooks treat like any other. Each name in it begins with its lab: `galera-running`. */
 export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
@@ -45,7 +61,7 @@ export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
     title,
     summary: title,
     minutes: exam.minutes,
-    points: labs.reduce((sum, { points }) => sum + points, 0),
+    points: labs.reduce((sum, { points }) => sum + points, (exam.drills?.length ?? 0) * pointsOfDrill(course)),
     tasks: all(({ tasks }) => tasks),
     checks: all(({ checks }, named) =>
       checks.map((one) => ({ ...one, task: named(one.task), needs: one.needs.map(named) }))

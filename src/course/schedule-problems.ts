@@ -1,6 +1,6 @@
-import { type CourseLab, neededFor } from './course.ts'
+import type { CourseLab } from './course.ts'
 import { withOffsets } from './due.ts'
-import { startingLabs } from './exam.ts'
+import { gapsOf } from './exam.ts'
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import type { CourseFile } from './schema.ts'
@@ -28,9 +28,10 @@ export const scheduleProblems = (
     for (const [at, id] of exam.labs.entries())
       if (!file.labs.includes(id))
         problems.push({ ...describeUnknown('lab', id, file.labs), place: placeOf('labs', at) })
-    for (const lab of startingLabs({ labs }, exam))
-      if (neededFor({ labs }, lab).some(({ id }) => exam.labs.includes(id)))
-        problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
+    for (const [at, id] of (exam.drills ?? []).entries())
+      if (!file.drills?.includes(id))
+        problems.push({ ...describeUnknown('drill', id, file.drills ?? []), place: placeOf('drills', at) })
+    for (const lab of gapsOf({ labs }, exam)) problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
   }
   return problems
 }

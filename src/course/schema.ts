@@ -386,16 +386,22 @@ const moment = z
   .refine((typed) => parseMoment(typed) !== undefined, form('moment'))
   .describe('A date with the year first, such as 2026-03-01, 2026-03-01 14:30 or 2026-03-01T14:30:00+01:00')
 
-const scheduledExam = z.strictObject({
-  id: id.describe('Names the exam in commands, and its column in gradebooks'),
-  title: text.optional(),
-  labs: z.array(id).min(1).describe('The labs to do in it. Labs that they need are solved at its start'),
-  opens: moment,
-  closes: moment,
-  minutes: z.int().min(1).describe('The time of each learner from their start, at most until the exam closes'),
-  taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework'),
-  withheld: z.literal(true).optional().describe('Quorate sets this in the copy for desks that has no right answers')
-})
+const scheduledExam = z
+  .strictObject({
+    id: id.describe('Names the exam in commands, and its column in gradebooks'),
+    title: text.optional(),
+    labs: z.array(id).default([]).describe('The labs to do in it. Labs that they need are solved at its start'),
+    drills: z
+      .array(id)
+      .optional()
+      .describe('The drills to do in it, each with its first run. Their labs are solved, too'),
+    opens: moment,
+    closes: moment,
+    minutes: z.int().min(1).describe('The time of each learner from their start, at most until the exam closes'),
+    taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework'),
+    withheld: z.literal(true).optional().describe('Quorate sets this in the copy for desks that has no right answers')
+  })
+  .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
 
 const percent = z.number().min(0).max(100)
 

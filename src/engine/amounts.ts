@@ -11,6 +11,8 @@ export const amount = (bytes: number): string => `${(bytes / gibibyte).toFixed(1
 export const levelOf = (bytes: number, { error, warn }: { error: number; warn: number }): DoctorFinding['level'] =>
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
-/** The name of a step, with the size of its download. */
-export const stepText = ({ step, megabytes }: ProgressEvent, messages: Messages): string =>
-  messages.engine.steps[step] + (megabytes === undefined ? '' : ` (${megabytes} MB)`)
+/** The name of a step, with the size of its download or the services that it waits for. */
+export const stepText = ({ step, megabytes, awaited = [] }: ProgressEvent, messages: Messages): string =>
+  messages.engine.steps[step] +
+  (megabytes === undefined ? '' : ` (${megabytes} MB)`) +
+  (awaited.length === 0 ? '' : ` (${awaited.join(', ')})`)

@@ -1,10 +1,12 @@
 import type { Course } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
-import { gradedDrills, pointsOfDrill } from '../course/exam.ts'
+import { courseInExam, drillSeed, gradedDrills, pointsOfDrill } from '../course/exam.ts'
+import type { ScheduledExam } from '../course/schema.ts'
 import { drawCause } from '../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
 import { countedRun, listRuns } from '../drill/judge/runs.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
+import { drillInExam } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal.ts'
 import type { Finding } from './finding.ts'
 
@@ -33,6 +35,19 @@ export interface DrillWork {
   readonly seed: string
   readonly journal: readonly JournalLine[]
   readonly recordings: readonly DrillRecording[]
+}
+
+/** The drills of an exam, as if they were the only ones of the course. Without an exam, those of the homework. */
+export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal'>>(
+  work: Work,
+  exam: ScheduledExam | undefined
+): Work => {
+  if (exam === undefined) return work
+  const journal = work.journal.flatMap((line) => {
+    const drill = exam.drills?.find((id) => 'drill' in line && line.drill === drillInExam(exam.id, id))
+    return drill === undefined ? [] : [{ ...line, drill }]
+  })
+  return { ...work, course: courseInExam(work.course, exam), seed: drillSeed(work.seed, exam), journal }
 }
 
 /** The recordings of the runs that count: the evidence of a submission. */

@@ -28,6 +28,9 @@ const isOf = (probe: string) => (section: string) => section.startsWith(prefixOf
 const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): RecordedProbeRun | undefined =>
   looks.findLast(({ sections }) => sections.some(isOf(probe)))
 
+export const wasAsked = (probe: string, looks: readonly RecordedProbeRun[]): boolean =>
+  findLastRun(probe, looks) !== undefined
+
 /**
  * Whether the probe runs asked a probe for the same sections as these labs do. Other sections give other facts, although
  * nobody changed anything.

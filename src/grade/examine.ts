@@ -1,13 +1,15 @@
+import type { ExperimentEnd } from '../check/experiment.ts'
 import type { CheckReport } from '../check/outcome.ts'
 import { reportLabs } from '../check/report.ts'
 import { type CourseLab, isBehaviour, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam, gradedDrills, gradedLabs } from '../course/exam.ts'
+import type { BehaviourCheck } from '../course/schema.ts'
 import { drawValues } from '../course/variables.ts'
 import { isInDesk } from '../desk.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
-import { callError } from '../errors.ts'
+import { callError, type QuorateError } from '../errors.ts'
 import type { Locale, LocalizedText } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
@@ -22,13 +24,16 @@ import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
+import { requireRunning } from '../lab/study/require-running.ts'
 import { noteChecked } from '../lab/study/results.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
 import { examRunning, requireCourseLab, type Study } from '../lab/study/study.ts'
 import { probesOf } from '../probe/registry.ts'
+import { pause } from '../runtime/pause.ts'
 import { defaultPrefix, forEachNode, topologyOf } from '../topology.ts'
-import { drillsPart, gradeDrills } from './drills.ts'
+import { drillsPart, gradeDrills, ofExam } from './drills.ts'
 import { factsToGrade, machineFacts } from './evidence.ts'
+import { uncheckedIn } from './finding.ts'
 import { type Allowance, computeGrade, type Grade } from './score.ts'
 import type { Submission } from './submission.ts'
 
@@ -89,9 +94,11 @@ export const studyToGrade = async (home: Home, study: Study, ids: readonly strin
   return { ...study, values: drawValues(course.file.variables, seed, topology, exam) }
 }
 
-/** The drills of the course if they are to be graded: without names, or where `drills` is named. */
+/** The drills of the course if they are to be graded: without names, or where `drills` or an exam with drills is named. */
 export const drillsToGrade = async ({ course }: Study, ids: readonly string[]): Promise<readonly Drill[]> =>
-  ids.length === 0 || ids.includes(drillsPart) ? (await loadDrills(course)).all : []
+  ids.length === 0 || ids.some((id) => id === drillsPart || findExam(course, id)?.drills?.length)
+    ? (await loadDrills(course)).all
+    : []
 
 /** Whether controllers are needed to grade labs: questions alone need none. */
 export const needsControllers = (labs: readonly CourseLab[]): boolean => labs.some((lab) => !isOfQuestions(lab))
@@ -106,68 +113,108 @@ export const unexamined = (): Examined => ({
 /**
  * Runs all checks of labs, with experiments. Because these disturb the cluster, the state of the controllers is saved
  * before and restored afterwards, also after an interruption. An exam is graded in the state that was saved at its end.
+ * @param keep stores the result. It is called before the controllers are restored, so no trouble with that can lose it
+ * @param onTrouble gets such trouble
  */
-export const examine = async (open: OpenLab, options: ExamineOptions): Promise<Examined> => {
-  const labs = options.labs.filter((lab) => !isOfQuestions(lab))
-  const examineOn = (lab: OpenLab): Promise<Examined> => examineNow(lab, { ...options, labs })
-  const exam = findExam(options.study.course, labs[0]?.id)
-  if (exam !== undefined) {
-    const saved = findSnapshot(open.record, endSnapshotName(exam))
-    return withRollback(open, options.job, async (lab) =>
-      examineOn((await restoreSnapshot(lab, saved, options.job)).lab)
-    )
-  }
-  return labs.some(({ checks }) => checks.some(isBehaviour))
-    ? withRollback(open, options.job, examineOn)
-    : examineOn(open)
+export const examine = async <T>(
+  open: OpenLab,
+  options: ExamineOptions,
+  keep: (examined: Examined) => Promise<T>,
+  onTrouble: (error: QuorateError) => void
+): Promise<T> => {
+  const { study, labs, job } = options
+  const exam = findExam(study.course, labs[0]?.id)
+  const saved = exam && findSnapshot(open.record, endSnapshotName(exam))
+  const work = async (lab: OpenLab): Promise<T> =>
+    keep(await examineNow(saved === undefined ? lab : (await restoreSnapshot(lab, saved, job)).lab, options))
+  const disturbs = saved !== undefined || labs.some(({ checks }) => checks.some(isBehaviour))
+  return disturbs ? withRollback(open, job, work, onTrouble) : work(open)
 }
 
-const examineNow = async (lab: OpenLab, { study, labs, locale, job, onStep }: ExamineOptions): Promise<Examined> => {
-  const { home, controllers } = lab
-  const slowness = slownessOf(lab)
-  const experiments: Submission['experiments'] = []
-  let looks: readonly RecordedProbeRun[] = []
-  const keepProbeRun = (seen: RecordedProbeRun): void => {
-    looks = [...looks.filter(({ sections }) => !sections.every((name) => seen.sections.includes(name))), seen]
+/** Milliseconds before each further try of checks that could not look. */
+const pauses = [3000, 10_000] as const
+
+/** Runs checks again while some could not look. The try with the most points counts, and of equal ones the most complete. */
+export const untilComplete = async <T extends { readonly report: CheckReport }>(
+  attempt: () => Promise<T>,
+  wait: (milliseconds: number) => Promise<void>
+): Promise<T> => {
+  let best = await attempt()
+  for (const milliseconds of pauses) {
+    if (uncheckedIn(best.report).length === 0) break
+    await wait(milliseconds)
+    const next = await attempt()
+    const gain = next.report.points - best.report.points
+    if (gain > 0 || (gain === 0 && uncheckedIn(next.report).length < uncheckedIn(best.report).length)) best = next
   }
-  const reader = new FactsReader(controllers, slowness)
+  return best
+}
+
+/** An experiment with its evidence. */
+interface Performed {
+  readonly end: ExperimentEnd
+  readonly evidence: Submission['experiments'][number]
+}
+
+const perform = async (
+  lab: OpenLab,
+  { study, job, onStep }: ExamineOptions,
+  id: string,
+  check: BehaviourCheck
+): Promise<Performed> => {
+  const steps: Performed['evidence']['steps'] = []
+  const end = await runExperiment(
+    {
+      home: lab.home,
+      controllers: lab.controllers,
+      values: study.values,
+      slowness: slownessOf(lab),
+      signal: job.signal,
+      onStep: (says) => onStep(id, says),
+      onResults: (results) =>
+        steps.push(results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed })))
+    },
+    check
+  )
+  return { end, evidence: { check: id, steps, undone: end.kind !== 'not-undone' } }
+}
+
+/** Runs all checks on controllers as they are, and leaves them as the experiments leave them. */
+export const examineNow = async (lab: OpenLab, options: ExamineOptions): Promise<Examined> => {
+  const { study, locale, job } = options
+  const labs = options.labs.filter((one) => !isOfQuestions(one))
+  const reader = new FactsReader(lab.controllers, slownessOf(lab))
   const checker = openChecker(lab, study, locale)
-  try {
-    const machines = await reader.probe({ facts: machineFacts, toExplain: [] })
-    keepProbeRun(machines.recorded)
+  /** Another try repeats only the experiments that could not look. */
+  const judged = new Map<string, Performed>()
+  const attempt = async () => {
+    const experiments: Submission['experiments'] = []
+    let looks: readonly RecordedProbeRun[] = []
+    const onProbeRun = (seen: RecordedProbeRun): void => {
+      looks = [...looks.filter(({ sections }) => !sections.every((name) => seen.sections.includes(name))), seen]
+    }
+    const run = async (of: CourseLab, check: BehaviourCheck): Promise<ExperimentEnd> => {
+      const id = `${of.id}.${check.id}`
+      const performed = judged.get(id) ?? (await perform(lab, options, id, check))
+      if (performed.end.kind !== 'not-looked') judged.set(id, performed)
+      experiments.push(performed.evidence)
+      return performed.end
+    }
+    onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
     const at = new Date().toISOString()
-    const checked = await checker.check(labs, {
-      settle: true,
-      ...job,
-      onProbeRun: keepProbeRun,
-      experiments: {
-        run: async (of, check) => {
-          const id = `${of.id}.${check.id}`
-          const steps: Submission['experiments'][number]['steps'] = []
-          const end = await runExperiment(
-            {
-              home,
-              controllers,
-              values: study.values,
-              slowness,
-              signal: job.signal,
-              onStep: (says) => onStep(id, says),
-              onResults: (results) =>
-                steps.push(
-                  results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed }))
-                )
-            },
-            check
-          )
-          experiments.push({ check: id, steps, undone: end.kind !== 'not-undone' })
-          return end
-        }
-      }
+    const report = await checker.check(labs, { settle: true, ...job, onProbeRun, experiments: { run } })
+    await requireRunning(lab, report)
+    return { report, at, looks, experiments }
+  }
+  try {
+    const { at, looks, experiments, ...checked } = await untilComplete(attempt, (milliseconds) => {
+      job.report({ step: 'check-again' })
+      return pause(milliseconds, job.signal)
     })
-    const report = await openDifferenceFinder(lab, study).explain(checked)
+    const report = await openDifferenceFinder(lab, study).explain(checked.report)
     const probes = probesOf(factsToGrade(labs))
-    const files = await forEachNode(async (node) => [...(await fetchConfiguration(controllers, node, probes))])
-    await noteChecked(home, report)
+    const files = await forEachNode(async (node) => [...(await fetchConfiguration(lab.controllers, node, probes))])
+    await noteChecked(lab.home, report)
     return { report, at, evidence: { looks: looks.map(writable), experiments, files } }
   } finally {
     reader.close()
@@ -193,6 +240,9 @@ export const gradeExamined = async (
   const { course, seed, values } = study
   const journal = await readJournal(open.home)
   const recordings = (await readRecordings(open.home)).filter(isOfDrill)
-  const graded = drills.length === 0 ? [] : gradeDrills({ course, drills, seed, journal, recordings }).graded
-  return computeGrade({ labs, drills: graded, grading: course.file.grading, values, journal, report, at, allowance })
+  const exam = findExam(course, labs[0]?.id)
+  const graded =
+    drills.length === 0 ? [] : gradeDrills(ofExam({ course, drills, seed, journal, recordings }, exam)).graded
+  const counted = exam ? { examDrills: new Map([[exam.id, graded]]) } : { drills: graded }
+  return computeGrade({ labs, ...counted, grading: course.file.grading, values, journal, report, at, allowance })
 }

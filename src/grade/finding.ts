@@ -1,4 +1,4 @@
-import type { Outcome } from '../check/outcome.ts'
+import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { NodeName } from '../topology.ts'
 
 /** An exception for one student, with the instructor's reason. */
@@ -42,6 +42,12 @@ export type Finding =
   | { readonly code: 'experiment'; readonly check: string }
   | { readonly code: 'drill'; readonly drill: string }
   | { readonly code: 'labs-missing'; readonly labs: readonly string[] }
+  /** These checks could not look, so their points are open. */
+  | { readonly code: 'incomplete'; readonly checks: readonly string[] }
+  /** The learner got new controllers between the start and the end of the exam. */
+  | { readonly code: 'other-controllers'; readonly exam: string }
+  /** In a class: why the instructor's machine has no file with this lab. */
+  | { readonly code: 'no-result'; readonly student: string; readonly labs: readonly string[]; readonly why: string }
   /** A submission of another student has the same. */
   | {
       readonly code: 'shared'
@@ -72,6 +78,7 @@ export const weightOf = (finding: Finding): Weight => {
     case 'other-content':
     case 'other-version':
     case 'labs-missing':
+    case 'no-result':
     case 'adjusted':
       return 'note'
     case 'shared':
@@ -89,3 +96,7 @@ const order: readonly Weight[] = ['refused', 'withheld', 'note']
 /** The weight of the most serious finding. */
 export const heaviest = (findings: readonly Finding[]): Weight | undefined =>
   order.find((weight) => findings.some((finding) => weightOf(finding) === weight))
+
+/** The ids of the checks that could not look. */
+export const uncheckedIn = ({ labs }: CheckReport): readonly string[] =>
+  labs.flatMap(({ checks }) => checks.flatMap(({ id, outcome }) => (outcome === 'error' ? id : [])))

@@ -1,5 +1,5 @@
 import type { Course } from '../course/course.ts'
-import { gradedDrills, gradedLabs, pointsOfDrill } from '../course/exam.ts'
+import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../course/exam.ts'
 import type { Language } from '../i18n/messages.ts'
 import { drillsPart } from './drills.ts'
 
@@ -17,7 +17,7 @@ export const gradedParts = (course: Course, { locale, messages }: Language): rea
     id,
     title: title[locale],
     points,
-    items: [...checks, ...quiz].map((item) => item.id)
+    items: [...[...checks, ...quiz].map((item) => item.id), ...(findExam(course, id)?.drills ?? [])]
   }))
   const items = gradedDrills(course)
   const drills = { id: drillsPart, title: messages.drill.title, points: items.length * pointsOfDrill(course), items }

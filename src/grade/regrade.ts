@@ -7,20 +7,22 @@ import { concerns, type Description } from '../compare/description.ts'
 import { fromOthers } from '../compare/differences.ts'
 import { probesOfCheck, withDifferences } from '../compare/explain.ts'
 import { normalizeLines } from '../compare/lines.ts'
-import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
+import { type Course, type CourseLab, factsOfCheck, isBehaviour, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
-import { findExam, gradedLabs } from '../course/exam.ts'
+import { examsOf, findExam, gradedLabs } from '../course/exam.ts'
 import { Localization } from '../course/localization.ts'
+import type { ScheduledExam } from '../course/schema.ts'
 import { drawValues, type Values } from '../course/variables.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import { withExamsAsLabs } from '../lab/store/attempts.ts'
+import { hasOtherControllers, withExamsAsLabs } from '../lab/store/attempts.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../lab/store/journal.ts'
+import { probesOf } from '../probe/registry.ts'
 import { type NodeName, nodeNames, type Topology, topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
-import { drillsPart, gradeDrills } from './drills.ts'
+import { drillsPart, gradeDrills, ofExam } from './drills.ts'
 import { withWitnesses } from './error-output.ts'
-import { hasSameSections, parseRecordedFacts } from './evidence.ts'
-import type { Finding } from './finding.ts'
+import { hasSameSections, parseRecordedFacts, wasAsked } from './evidence.ts'
+import { type Finding, uncheckedIn } from './finding.ts'
 import { type Allowance, computeGrade, type Grade } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
@@ -95,16 +97,19 @@ export const regrade = async (
   )
   const report = withWitnesses(compared, submission.witnesses)
   const at = submission.looks.at(-1)?.at ?? submission.createdAt
-  const drills = gradeDrills({
-    course,
-    drills: grading.drills,
-    seed: submission.seed,
-    journal: submission.labs.includes(drillsPart) ? chained.lines : [],
-    recordings: submission.drills ?? []
-  })
+  const drillsOf = (of: ScheduledExam | undefined) => {
+    const isHandedIn = of ? of === exam : submission.labs.includes(drillsPart)
+    const { seed, drills: recordings = [] } = submission
+    return gradeDrills(
+      ofExam({ course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings }, of)
+    )
+  }
+  const drills = drillsOf(undefined)
+  const examDrills = examsOf(course).map((one) => ({ id: one.id, ...drillsOf(one) }))
   const grade = computeGrade({
     labs,
     drills: drills.graded,
+    examDrills: new Map(examDrills.map(({ id, graded }) => [id, graded])),
     grading: course.file.grading,
     values,
     // The journal has the answers of all labs.
@@ -113,8 +118,11 @@ export const regrade = async (
     report,
     at
   })
+  const unchecked = uncheckedIn(report).filter((id) => wasTried(submission, submitted, id))
+  if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
+  if (exam && hasOtherControllers(chained.lines, exam.id)) findings.push({ code: 'other-controllers', exam: exam.id })
   findings.push(
-    ...drills.findings,
+    ...[drills, ...examDrills].flatMap((one) => one.findings),
     ...aboutCourse(submission, grade.labs, grading),
     ...aboutMachines(machines, topology),
     ...aboutTimes(submission, chained.lines, grading.now),
@@ -129,6 +137,13 @@ export const regrade = async (
     journal: JSON.stringify(chained.lines[0] ?? '')
   }
   return { student, createdAt, handedIn, at, values, fingerprints, report, grade, findings }
+}
+
+/** A check without any evidence was not in the learner's version of the course, which has a finding of its own. */
+const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[], id: string): boolean => {
+  const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
+  if (check === undefined || isBehaviour(check)) return experiments.some((one) => one.check === id)
+  return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
 }
 
 /** The configuration files that were handed in. */

@@ -75,6 +75,8 @@ export interface GradeInput {
   readonly labs: readonly CourseLab[]
   /** The drills that count. */
   readonly drills?: readonly GradedDrill[]
+  /** The drills of exams, by the id of the exam. */
+  readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
   readonly grading: Grading | undefined
   readonly allowance?: Allowance | undefined
   readonly values: Values
@@ -91,13 +93,13 @@ export const computeGrade = (work: GradeInput): Grade => {
   return { ...addSums(labs), labs }
 }
 
-const gradeDrillsPart = (work: GradeInput): LabGrade => {
-  const items = (work.drills ?? []).map(({ id: name, possible, run }): Credit => {
-    const item = { id: `${drillsPart}.${name}`, kind: 'drill', possible } as const
+/** @param part `drills`, or the exam that the drills belong to */
+const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
+  drills.map(({ id: name, possible, run }): Credit => {
+    const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
     if (run === undefined) return { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
     const points = hundredths((possible * run.result.score) / 100)
-    const reductions =
-      points === 0 ? [] : reductionsOf(work, { id: drillsPart }, { at: run.at, hints: 0, isSolved: false })
+    const reductions = points === 0 ? [] : reductionsOf(work, { id: part }, { at: run.at, hints: 0, isSolved: false })
     return {
       ...item,
       outcome: run.isAccepted ? 'pass' : 'fail',
@@ -107,6 +109,9 @@ const gradeDrillsPart = (work: GradeInput): LabGrade => {
       drill: run.result
     }
   })
+
+const gradeDrillsPart = (work: GradeInput): LabGrade => {
+  const items = drillItems(work, drillsPart, work.drills ?? [])
   return { id: drillsPart, ...addSums(items), solved: [], hints: {}, items }
 }
 
@@ -139,6 +144,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
       reductions
     }
   })
+  items.push(...drillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
   const openedAt = own.find(({ event }) => event === 'opened')?.at
   const reachedAt = reached
     .flatMap(({ at, points }) => (points > 0 ? [at] : []))

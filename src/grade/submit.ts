@@ -1,4 +1,5 @@
 import type { Course, CourseLab } from '../course/course.ts'
+import { findExam } from '../course/exam.ts'
 import { courseDigest } from '../course/loader.ts'
 import type { Values } from '../course/variables.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
@@ -11,7 +12,7 @@ import type { NodeFacts } from '../probe/registry.ts'
 import { redact } from '../secrets/redact.ts'
 import { topologyOf } from '../topology.ts'
 import { version } from '../version.ts'
-import { countedRecordings, drillsPart } from './drills.ts'
+import { countedRecordings, ofExam } from './drills.ts'
 import { collectErrorEntries } from './error-output.ts'
 import { parseRecordedFacts } from './evidence.ts'
 import type { Examined } from './examine.ts'
@@ -50,10 +51,9 @@ export const collectSubmission = async ({
     of.map(({ path, text }) => ({ path, text: redact(text, course.file.variables, values) }))
   const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(record.prefix))
   const witnesses = collectErrorEntries(report, (text) => redact(text, course.file.variables, values))
-  const drills = grade.labs.some(({ id }) => id === drillsPart)
+  const drills = grade.labs.some(({ items }) => items.some(({ kind }) => kind === 'drill'))
     ? countedRecordings({
-        course,
-        journal: await readJournal(home),
+        ...ofExam({ course, seed: learner.seed, journal: await readJournal(home) }, findExam(course, labs[0]?.id)),
         recordings: (await readRecordings(home)).filter(isOfDrill)
       })
     : []

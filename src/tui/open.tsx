@@ -54,6 +54,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
   const machines = accessTo(options.openMachines)
+  const closing = new AbortController()
   const keyboard = openKeyboard(stdin)
   const places = createKeeper(home)
   const takeMouse = (): void => {
@@ -84,7 +85,9 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     recheck: newTrigger(),
     pause: options.pause ?? pause,
     signal,
-    actOnSnapshot: options.actOnSnapshot,
+    // The end of a restore goes on behind the screens. The next command takes it up.
+    actOnSnapshot: (act, job) =>
+      options.actOnSnapshot(act, { ...job, signal: AbortSignal.any([job.signal, closing.signal]) }),
     setup: options.setup,
     drills: options.drills,
     stop: (suspend) => handOver(suspend, terminal.stop),
@@ -146,6 +149,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     const code = await instance.waitUntilExit()
     return typeof code === 'number' ? code : 0
   } finally {
+    closing.abort()
     stdout.off('resize', onResize)
     process.off('exit', leaveMouse)
     leaveMouse()

@@ -5,6 +5,7 @@
 import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved, startEngine } from './bench-commands.ts'
+import { examRows } from './bench-exam.ts'
 import { liveRows } from './bench-live.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
 import { uiRows } from './bench-ui.ts'
@@ -14,7 +15,15 @@ import { measure, tableFor } from './measure.ts'
 preventDeadlockAtExit()
 
 const words = process.argv.slice(2)
-const rows = [...uiRows, ...commandRows, ...probeRunRows(openSolved), ...liveRows(openSolved), ...classRows, ...webRows]
+const rows = [
+  ...uiRows,
+  ...commandRows,
+  ...probeRunRows(openSolved),
+  ...liveRows(openSolved),
+  ...classRows,
+  ...examRows,
+  ...webRows
+]
 const wanted = rows.filter(({ what, isOnlyByName }) =>
   words.length === 0 ? !isOnlyByName : words.some((word) => what.includes(word))
 )

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
+import { compareCourses, keepCourse, keptCourse, onlyAdds } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { courseWith } from '../course/with-grading.ts'
@@ -26,6 +26,23 @@ describe('the course of a class', () => {
     expect((await loadCourse(keptCourse(home) ?? '')).file.grading?.opens).toEqual({ ntp: '2027-03-01T00:00:00+08:00' })
   })
 
+  it('names the exams that change, and needs no consent only for new ones', async () => {
+    const course = await loadCourse('labs')
+    const exam = { id: 'midterm', labs: ['ntp'], opens: 'a', closes: 'b', minutes: 60, taught: true }
+    const having = (...exams: (typeof exam)[]) => ({
+      ...course,
+      file: { ...course.file, grading: { hintCost: 0, exams } }
+    })
+    const changes = [having(exam, { ...exam, id: 'final' }), having({ ...exam, minutes: 5 }), having()].map((next) =>
+      compareCourses(having(exam), next)
+    )
+    expect(changes.map((change) => change && [change.exams, onlyAdds(change)])).toEqual([
+      [[{ id: 'final', is: 'new' }], true],
+      [[{ id: 'midterm', is: 'changed' }], false],
+      [[{ id: 'midterm', is: 'removed' }], false]
+    ])
+  })
+
   it('is compared with the next one by what learners would notice', async () => {
     const course = await loadCourse('labs')
     expect(compareCourses(course, course)).toBeUndefined()
@@ -41,7 +58,7 @@ describe('the course of a class', () => {
       removed: ['galera'],
       reweighted: ['ntp'],
       exam: 'begins',
-      hasOtherExams: false,
+      exams: [],
       hasOtherRules: false
     })
   })

@@ -25,8 +25,8 @@ export const lxc = async (args: readonly string[], environment: NodeJS.ProcessEn
   return (await running).stdout.trim()
 }
 
-export const newToken = async (environment: NodeJS.ProcessEnv = {}): Promise<string> =>
-  lxc(['config', 'trust', 'add', '--quiet', ...(kind === 'lxd' ? ['--name'] : []), 'quorate-test'], environment)
+export const newToken = async (environment: NodeJS.ProcessEnv = {}, name = 'quorate-test'): Promise<string> =>
+  lxc(['config', 'trust', 'add', '--quiet', ...(kind === 'lxd' ? ['--name'] : []), name], environment)
 
 /** Raises the limits of this kernel where they are too low for so many seats, as `class create` would ask for. */
 export const allowSeats = async (seats: number): Promise<void> => {
@@ -52,8 +52,8 @@ const demand = (ran: Ran): Ran => {
   return ran
 }
 
-/** @param isSmall a course of two labs, `first` and `second`, in each of which memcached has to run */
-export const newInstructor = async (name: string, isSmall = true) => {
+/** @param isSmall a course of two labs, `first` and `second`, in each of which memcached has to run; or what writes another */
+export const newInstructor = async (name: string, isSmall: boolean | ((folder: string) => void) = true) => {
   const folder = join(rootFolder, '.cache', name)
   const course = isSmall ? join(folder, 'course') : join(rootFolder, 'labs')
   const environment = { QUORATE_HOME: join(folder, 'home') }
@@ -67,7 +67,8 @@ export const newInstructor = async (name: string, isSmall = true) => {
   await remove()
   for (const old of ['course', 'submissions']) rmSync(join(folder, old), { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
-  for (const lab of isSmall ? ['first', 'second'] : [])
+  if (typeof isSmall === 'function') isSmall(course)
+  for (const lab of isSmall === true ? ['first', 'second'] : [])
     demand(await begin(['lint', course, '--new', lab], environment).done)
   const askPassword = join(folder, 'password.sh')
   writeFileSync(askPassword, '#!/bin/sh\necho "$PASSWORD"\n', { mode: 0o755 })
@@ -111,6 +112,9 @@ export const newInstructor = async (name: string, isSmall = true) => {
     course,
     environment,
     start,
+    /** @param how from `crashAt` */
+    crash: (how: NodeJS.ProcessEnv, ...args: readonly string[]) =>
+      begin(['--course', course, ...args], { ...environment, ...how }),
     run,
     remove,
     deskOf,

@@ -4,6 +4,8 @@ import { appendFileSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
+import { inventoryOf } from '../class/crash/in-class.ts'
 import {
   allowSeats,
   type Desk,
@@ -21,8 +23,8 @@ let desk: Desk
 let stopListening: () => Promise<unknown>
 
 beforeAll(async () => {
-  // The lab of the other tests runs beside the seat.
-  await allowSeats(2)
+  // The lab of the other tests runs beside the seat, and so does the copy that is graded.
+  await allowSeats(3)
   stopListening = await listenOnLoopback()
   instructor = await newInstructor('e2e-class')
   const small = ['--memory', '1', '--disk', '1', '--first-port', '22201']
@@ -130,7 +132,21 @@ describe('a learner of a class, with nothing but ssh', () => {
     await desk('quorate exec controller3 -- systemctl stop memcached')
     expect(await creditNow()).toMatch(/ada: 0 of 3/)
     await desk('quorate exec controller3 -- systemctl start memcached')
+    const boot = async () =>
+      (await desk('quorate exec all -- systemctl show -P UserspaceTimestamp')).stdout.split('\n').sort()
+    const before = [await inventoryOf(instructor), await boot()]
+    const killed = await instructor.crash(
+      crashAt(draw('class grade', 20)),
+      'class',
+      'grade',
+      '--lab',
+      'first',
+      '--out',
+      out
+    ).done
+    expect(crashOf(killed)).toBeDefined()
     expect(await creditNow()).toMatch(/ada: 2 of 3/)
+    expect([await inventoryOf(instructor), await boot()]).toEqual(before)
     expect((await instructor.run('gradebook', out)).stdout).toMatch(/ada +graded +2 of 6/)
   })
 
@@ -148,29 +164,30 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(await hostKey()).toBe(before)
   })
 
-  it('takes an exam on that lab without its solution, and is graded on the state at the end of the time', async () => {
+  it('takes an exam on that lab without its solution, and is graded as it ran at the end, whatever happens then', async () => {
     const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
     appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
     await instructor.succeed('class', 'add')
-    const holding = instructor.start('class', 'exam', 'midterm')
+    // The saving has ten calls, and begins with the first change of state in the seat or its gate.
+    const crash = crashAt(draw('class exam', 10), '^PUT /1.0/instances/(gate|q)-.*/state')
+    const holding = instructor.crash(crash, 'class', 'exam', 'midterm').done.then((ran) => {
+      expect(crashOf(ran)).toBeDefined()
+      return ran.code === 0 ? ran : instructor.run('class', 'exam', 'midterm')
+    })
     const until = (isSo: () => Promise<unknown>) => vi.waitFor(isSo, { timeout: 300_000, interval: 2000 })
     await until(async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running'))
     expect((await desk('ls -d /opt/quorate/*/labs/*first/solution')).stdout).toBe('')
     expect(await desk('quorate check first')).toMatchObject({ code: 1 })
-    await desk(installMemcached)
+    await desk(`${installMemcached}; quorate exec all -- systemctl disable memcached`)
     await until(async () =>
       expect((await instructor.json('class')).learners).toMatchObject([{ exam: { id: 'midterm' } }])
     )
     await desk('quorate exam end --yes')
-    expect(await holding.done).toMatchObject({ code: 0, stderr: expect.stringContaining('controllers are saved') })
-
-    const { id } = JSON.parse((await desk('cat .local/share/quorate/lab.json')).stdout)
-    const snapshots = `/1.0/instances/q-${id}-g1-controller1/snapshots`
-    const [saved] =
-      /Exam-\w+/.exec((await desk(`curl -s --unix-socket /srv/gate/socket http://engine${snapshots}`)).stdout) ?? []
-    expect([saved, await call('DELETE', `${snapshots}/${saved}`)]).toEqual([expect.any(String), '403'])
-    expect((await desk('quorate snapshot list')).stdout).toContain('good')
-    await desk('quorate exec all -- systemctl disable --now memcached')
+    expect(await holding).toMatchObject({ code: 0 })
+    expect((await desk('quorate snapshot list; quorate exam')).stdout).toMatch(/good.*ended the exam midterm/s)
+    expect((await instructor.json('class')).learners).toMatchObject([{ handedIn: { exam: 'midterm', state: 'saved' } }])
+    expect((await instructor.run('class', 'remove')).stderr).toContain('midterm of ada has no grade yet')
+    expect(await desk('quorate destroy --yes && quorate up')).toMatchObject({ code: 0 })
     const out = join(instructor.folder, 'submissions')
     await instructor.succeed('class', 'grade', '--lab', 'midterm', 'ada', '--out', out, '--feedback')
     expect((await instructor.json('gradebook', out)).students).toMatchObject([

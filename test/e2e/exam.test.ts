@@ -25,13 +25,21 @@ describe("an exam on a learner's own machine", () => {
     expect(await run('exec', 'all', '--', 'test', '-e', '/root/homework')).toMatchObject({ code: 1 })
     expect(await run('snapshot', 'restore', 'homework', '--yes')).toMatchObject({ code: 2 })
     expect(await succeed('read', 'memcached')).not.toBe(lesson)
-    const install = 'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached'
+    const install =
+      'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached; systemctl disable memcached'
     await succeed('exec', 'all', '--', 'sh', '-c', install)
 
     expect(await succeed('exam', 'end', '--yes')).toContain(`submit ${id}`)
     await succeed('exec', 'all', '--', 'sh', '-c', 'test -e /root/homework && ! command -v memcached')
     expect(await succeed('snapshot', 'list')).toMatch(/homework.*exam-\d+\/end/s)
-    await succeed('submit', id, '--student', 'ada', '--out', join(folder, 'ada.quorate'))
+    expect(await run('destroy')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('also removes your saved exam')
+    })
+    expect(await run('submit', id, '--student', 'ada', '--out', join(folder, 'ada.quorate'))).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('memcached ran on controller2, but is not enabled')
+    })
     const [ada] = JSON.parse(await succeed('gradebook', folder, '--lab', id, '--json')).students
     expect(ada).toMatchObject({ standing: 'graded', possible: 32 })
     expect(ada.credit).toBeGreaterThan(0)

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
+import { labsOfDrill } from '../../src/course/drills/drills.ts'
+import { loadDrills, readDrills } from '../../src/course/drills/read.ts'
+import { courseInExam, drillSeed, startingLabs } from '../../src/course/exam.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { countedRecordings } from '../../src/grade/drills.ts'
+import { regrade } from '../../src/grade/regrade.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { course, drillNamed, drills, recorded } from '../drill/recorded.ts'
-import { honest, journalOf, regraded } from './handed-in.ts'
+import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 
 const drill = drillNamed('database-errors')
 const recording = recorded('no-primary.newest-first', {
@@ -86,5 +90,71 @@ describe('a drill in a submission', () => {
     expect(page).toContain('Repaired: the service is back')
     expect(page).toContain('I compared the positions.')
     expect(page).not.toContain('<script>')
+  })
+})
+
+describe('a drill in a scheduled exam', () => {
+  const exam = {
+    id: 'midterm',
+    labs: [],
+    drills: [drill.id],
+    opens: '2020-01-01T00:00Z',
+    closes: '2099-01-01T00:00Z',
+    minutes: 60,
+    taught: true
+  }
+  const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams: [exam] } } }
+  const seed = ['a', 'b', 'c', 'd', 'e', 'f'].find(
+    (one) => drawCause(drill, { seed: drillSeed(one, exam), attempt: 0 }).id === recording.cause
+  )!
+  const run = (id: string): JournalEvent[] => [
+    { event: 'drill-begun', drill: drill.id, run: id, isPractice: false },
+    { event: 'drill-ended', drill: drill.id, run: id, score: 100, digest: hashRecording(recording) }
+  ]
+  const [begun, stopped, ended] = (['exam-begun', 'exam-stopped', 'exam-ended'] as const).map((event) => ({
+    event,
+    exam: exam.id
+  }))
+  const gradeOf = async (lab: string, events: readonly (JournalEvent | undefined)[]) => {
+    const submission = await honest('s-1', (bare) => {
+      const created: JournalEvent = { event: 'lab-created', id: bare.lab.id, engine: 'lxd', prefix: bare.lab.prefix }
+      const journal = journalOf([created, ...events.flatMap((event) => event ?? [])])
+      return { ...bare, quorate: '0.0.1', seed, labs: [lab], journal, drills: [recording] }
+    })
+    const context = { ...(await ownGradingContext()), course: withExam }
+    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    return { ...grade.labs.find(({ id }) => id === lab), findings: findings.map(({ code }) => code) }
+  }
+
+  it('counts for the exam with its first run there', async () => {
+    expect(await gradeOf('midterm', [...run('homework'), begun, ...run(recording.run), stopped, ended])).toMatchObject({
+      credit: 9.5,
+      possible: 10,
+      items: [{ id: 'midterm.database-errors', kind: 'drill' }]
+    })
+  })
+
+  it('is no run of the homework', async () => {
+    const graded = await gradeOf('drills', [...run('homework'), begun, ...run(recording.run), stopped, ended])
+    expect([graded.credit, graded.findings.includes('drill')]).toEqual([0, false])
+  })
+
+  it('has its labs solved at the start, and can be checked although they are not in the exam', async () => {
+    const inExam = courseInExam(withExam, exam)
+    const [loaded] = (await loadDrills(inExam)).all
+    expect(startingLabs(withExam, exam, [drill]).map(({ id }) => id)).toContain('haproxy')
+    expect(loaded && labsOfDrill(inExam, loaded)).toEqual(labsOfDrill(course, drill))
+  })
+
+  it('is a mistake where the learner has yet to build what its labs stand on', async () => {
+    const grading = { hintCost: 0, exams: [{ ...exam, labs: ['galera'] }] }
+    const { problems } = await readDrills({ ...course, file: { ...course.file, grading } })
+    expect(problems).toContainEqual(expect.objectContaining({ code: 'exam-gap', lab: 'haproxy' }))
+  })
+
+  it('says so where the learner got other controllers during the exam', async () => {
+    const other: JournalEvent = { event: 'lab-created', id: '12345678', engine: 'lxd', prefix: '10.77' }
+    expect((await gradeOf('midterm', [begun, other, stopped, ended])).findings).toContain('other-controllers')
+    expect((await gradeOf('midterm', [begun, stopped, ended, other])).findings).not.toContain('other-controllers')
   })
 })

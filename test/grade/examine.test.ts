@@ -2,8 +2,16 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import type { CheckReport } from '../../src/check/outcome.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
-import { examine, gradeExamined, labsToGrade, needsControllers, unexamined } from '../../src/grade/examine.ts'
+import {
+  examine,
+  gradeExamined,
+  labsToGrade,
+  needsControllers,
+  unexamined,
+  untilComplete
+} from '../../src/grade/examine.ts'
 import { loadSigningKey } from '../../src/grade/key.ts'
 import { seal, unseal } from '../../src/grade/seal.ts'
 import { collectSubmission } from '../../src/grade/submit.ts'
@@ -81,10 +89,55 @@ const options = (ids: readonly string[]) => ({
   onStep: () => undefined
 })
 
+describe('checks that could not look', () => {
+  const tryWith = (points: number, ...outcomes: readonly string[]) => ({
+    report: {
+      points,
+      labs: [{ checks: outcomes.map((outcome) => ({ id: 'lab.check', outcome })) }]
+    } as unknown as CheckReport
+  })
+  const outcomeOf = async (...tries: ReturnType<typeof tryWith>[]) => {
+    const left = [...tries]
+    const best = await untilComplete(
+      async () => left.shift() ?? expect.unreachable(),
+      async () => undefined
+    )
+    return { best: tries.indexOf(best), unused: left.length }
+  }
+
+  it('are asked again until they answer', async () => {
+    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 1 })
+  })
+
+  it('cost no points that an earlier try has seen', async () => {
+    expect(await outcomeOf(tryWith(3, 'error'), tryWith(1, 'fail'), tryWith(2, 'error'))).toEqual({
+      best: 0,
+      unused: 0
+    })
+  })
+
+  it('are the only ones that are', async () => {
+    expect(await outcomeOf(tryWith(0, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 0, unused: 1 })
+  })
+})
+
 describe('grading on the lab', () => {
+  it('keeps its result before the rollback, whose failure is only a warning', async () => {
+    machines.refuse = (call) => call.startsWith('restore')
+    const seen: string[] = []
+    const keep = async () => seen.push(`kept after ${machines.calls.filter(machines.refuse).length} restores`)
+    await examine(open(), options(['memcached']), keep, ({ code }) => seen.push(code))
+    expect(seen).toEqual(['kept after 0 restores', 'engine-refused'])
+  })
+
   it('looks before the state is put back, writes down what it saw, and what is handed in fits', async () => {
     const asked = options(['memcached'])
-    const examined = await examine(open(), asked)
+    const examined = await examine(
+      open(),
+      asked,
+      async (result) => result,
+      () => expect.unreachable()
+    )
     const checks = examined.report.labs[0]?.checks ?? []
     expect(checks.filter(({ outcome }) => outcome === 'pass').length).toBeGreaterThan(5)
     expect(machines.calls.filter((call) => call.startsWith('restore'))).toHaveLength(3)

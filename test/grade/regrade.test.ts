@@ -42,6 +42,17 @@ describe('a submission', () => {
     expect(lab?.points).toBeGreaterThan(15)
   })
 
+  it('is incomplete where a controller did not answer', async () => {
+    const looks = submission.looks.map((look) => ({
+      ...look,
+      nodes: { ...look.nodes, controller2: { reason: 'time-out' } as const }
+    }))
+    const silent = { ...submission, looks }
+    expect(await findingsOf({ ...silent, claimed: await claimsOf(silent) })).toEqual([
+      { code: 'incomplete', checks: expect.arrayContaining([expect.stringMatching(/^memcached\./)]) }
+    ])
+  })
+
   it('is the same after it was sealed and opened', async () => {
     expect(submissionSchema.parse(submission)).toEqual(submission)
     const opened = unseal(seal(submission, newKey()))

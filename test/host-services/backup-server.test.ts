@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync } from 'node:fs'
 import { request } from 'node:http'
@@ -6,7 +5,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { listenForBackups } from '../../src/host-services/backup-server.ts'
 import type { Listener } from '../../src/host-services/service.ts'
-import { type BackupAct, backupPaths, backupsScript, snapshotBackups } from '../../src/lab/store/backups.ts'
+import { backupPaths, snapshotBackups } from '../../src/lab/store/backups.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -64,10 +63,8 @@ describe('the backup store', () => {
     expect((await put(name, 'x')).status).toBe(400)
   })
 
-  it.each([
-    ['on this machine', (act: BackupAct, key: string) => snapshotBackups(home, act, key)],
-    ['in a desk', (act: BackupAct, key: string) => execFileSync('sh', ['-c', backupsScript(home, act, key)])]
-  ])('goes back and forth with snapshots %s', async (_where, snapshot) => {
+  it('goes back and forth with snapshots', async () => {
+    const snapshot = (act: Parameters<typeof snapshotBackups>[1], key: string) => snapshotBackups(home, act, key)
     await put('db', 'early')
     await snapshot('save', 's-1')
     await put('db', 'late')

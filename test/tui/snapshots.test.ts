@@ -204,6 +204,24 @@ describe('restoring', () => {
     await window.waitFor(() => window.machines.shells.length === 2)
   })
 
+  it('gives the shells back while services still start, and names those', async () => {
+    const window = await opened()
+    const held = heldWork()
+    window.actOnSnapshot = held.act
+    window.press(key.enter)
+    await window.shows('Restore it?')
+    window.press(key.enter)
+    await window.waitFor(() => held.job !== undefined)
+    for (const done of [0.1, 0.2, 0.3])
+      held.job?.report({ step: 'wait-for-services', done, awaited: ['mariadb', 'keystone'] })
+    await window.shows('Three nodes can lose one', 'healthy again (mariadb, keystone)')
+    held.job?.report({ step: 'wait-for-services', awaited: ['keystone'] })
+    await window.shows('healthy again (keystone)')
+    expect(held.job?.signal.aborted).toBe(false)
+    held.end()
+    await window.shows('Restored: quorum/start')
+  })
+
   it('is interrupted by Ctrl-C, says so, and is begun again by Enter', async () => {
     const window = await opened()
     const held = heldWork()
@@ -232,7 +250,7 @@ describe('restoring', () => {
     window.press(key.enter, key.enter)
     await window.shows(
       '✖ Waiting until the controllers are up',
-      'controller2: starting. To roll the lab back,',
+      'controller2: starting. To roll the lab',
       'press s, then'
     )
     window.press(key.escape)

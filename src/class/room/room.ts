@@ -12,7 +12,7 @@ import { type Hand, handSchema } from '../../lab/store/classroom.ts'
 import { type JournalLine, parseJournal, readJournal } from '../../lab/store/journal.ts'
 import { stripControl } from '../../text/control.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
-import { readClassAttempt } from '../exam/attempt.ts'
+import { listClassAttempts, readClassAttempt } from '../exam/attempt.ts'
 import { deskHome, inside } from '../names.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
@@ -20,6 +20,9 @@ import { type Standing, summarizeLearner } from './standing.ts'
 
 /** `silent`: the desk runs, and does not answer. `damaged`: files of Quorate are missing in it. `unreachable`: its machine does not. */
 export type DeskState = 'running' | 'stopped' | 'absent' | 'damaged' | 'silent' | 'unreachable'
+
+/** `lost`: the learner had no controllers at the end. */
+type HandedIn = 'saving' | 'saved' | 'unsaved' | 'lost'
 
 export interface RoomRow extends Standing {
   readonly student: string
@@ -29,6 +32,10 @@ export interface RoomRow extends Standing {
   readonly hand?: Hand | undefined
   /** From the start of an exam until the homework is back; by the instructor's clock. */
   readonly exam?: { readonly id: string; readonly endsAt: string; readonly isSaved: boolean } | undefined
+  /** The latest exam that has ended, until the learner is graded. `why` says what keeps it from being saved. */
+  readonly handedIn?: { readonly exam: string; readonly state: HandedIn; readonly why?: string | undefined } | undefined
+  /** Why the last `class grade` wrote no file, by lab. */
+  readonly ungraded?: Learner['ungraded']
 }
 
 /** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
@@ -112,7 +119,8 @@ export class Room {
         const now = desk === 'running' && { hand, drill }
         const standing = summarizeLearner(this.#course, currentView(journal))
         const exam = await this.#examOf(learner, journal)
-        return { student: learner.student, name: learner.name, desk, ...standing, ...now, exam }
+        const { student, name, ungraded } = learner
+        return { student, name, desk, ...standing, ...now, exam, handedIn: await this.#handedIn(learner), ungraded }
       })
     )
     if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.serverPool.forget()
@@ -130,6 +138,15 @@ export class Room {
     if (exam === undefined || attempt === undefined) return undefined
     const end = endOfExam(exam, Date.parse(attempt.begunAt), allowanceOf(this.adjustmentsOf(learner))?.extraMinutes)
     return { id: exam.id, endsAt: new Date(end).toISOString(), isSaved: attempt.savedAt !== undefined }
+  }
+
+  async #handedIn(learner: Learner): Promise<RoomRow['handedIn']> {
+    const [last] = await listClassAttempts(this.#work.open.home, learner)
+    if (last === undefined) return undefined
+    const { exam, savedAt, stoppedAt, isLost, trouble: why } = last
+    if (savedAt === undefined && !isLost)
+      return why === undefined && stoppedAt === undefined ? undefined : { exam, state: why ? 'unsaved' : 'saving', why }
+    return (learner.gradedAt ?? '') > last.begunAt ? undefined : { exam, state: isLost ? 'lost' : 'saved' }
   }
 
   async #fetched(learner: Learner): Promise<Heard> {

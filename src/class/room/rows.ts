@@ -23,13 +23,33 @@ export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomR
 type Cell = readonly [text: string, tone?: Tone]
 
 const cellsOf = (row: RoomRow, now: number, words: Messages['class']['room']): readonly Cell[] => {
-  const { student, name, desk, lab, task, isPassed, green, red, hints, drill, hand, exam } = row
+  const {
+    student,
+    name,
+    desk,
+    lab,
+    task,
+    isPassed,
+    green,
+    red,
+    hints,
+    drill,
+    hand,
+    exam,
+    handedIn,
+    ungraded = {}
+  } = row
   const ago = (at: string): string => words.minutes(minutesSince(at, now))
   const state = (): Cell => {
     const left = exam && Math.max(0, Math.ceil((Date.parse(exam.endsAt) - now) / 60_000))
-    const clock = left === undefined ? undefined : exam?.isSaved ? words.examSaved : words.exam(words.minutes(left))
+    const clock = handedIn
+      ? words.handedIn[handedIn.state](handedIn)
+      : left !== undefined && words.exam(words.minutes(left))
+    const [failure] = Object.values(ungraded)
     const withClock = (text: string): string => [clock, text].filter(Boolean).join(', ')
     if (hand !== undefined) return [withClock(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
+    if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withClock(''), 'bad']
+    if (failure !== undefined) return [withClock(words.ungraded(failure)), 'bad']
     if (desk !== 'running') return [withClock(words.desks[desk]), desk === 'stopped' ? 'quiet' : 'bad']
     return [withClock(drill === undefined ? '' : words.drill(drill)), 'accent']
   }

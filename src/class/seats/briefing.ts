@@ -7,7 +7,7 @@ import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { stripControl } from '../../text/control.ts'
-import { readClassAttempt } from '../exam/attempt.ts'
+import { findUnsaved, readClassAttempt } from '../exam/attempt.ts'
 import { deskHome } from '../names.ts'
 import { fetchedHome, type Learner, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
@@ -55,10 +55,10 @@ export const buildBriefing = async (
   own: readonly Adjustment[]
 ): Promise<Briefing> => {
   const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
-  const isSaved =
-    record.exam !== undefined && (await readClassAttempt(home, learner, record.exam))?.savedAt !== undefined
+  const attempt = record.exam === undefined ? undefined : await readClassAttempt(home, learner, record.exam)
   return {
-    exam: isSaved ? undefined : record.exam,
+    // Also after the others are done: going back to the homework would destroy an exam that is not saved.
+    exam: record.exam !== undefined && attempt === undefined ? record.exam : (await findUnsaved(home, learner))?.exam,
     extraMinutes,
     due: Object.fromEntries(due),
     excused: own.flatMap((one) => (one.kind === 'excused' ? one.lab : []))

@@ -1,6 +1,7 @@
 // Copies a learner's home between the desk and the instructor's machine. Data from a desk is untrusted.
 
-import { mkdir, readFile, stat } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { cp, mkdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { namesIn } from '../../course/sources.ts'
@@ -109,6 +110,15 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
     })
   }
   return now !== before
+}
+
+/** Copies the fetched files from one home of the instructor's machine to another. */
+export const copyHome = async (from: Home, to: Home): Promise<void> => {
+  await writingState(to.folder, async () => {
+    await mkdir(to.folder, { recursive: true, mode: 0o700 })
+    for (const name of [...singles, recordings].filter((one) => existsSync(join(from.folder, one))))
+      await cp(join(from.folder, name), join(to.folder, name), { recursive: true })
+  })
 }
 
 /** Writes files into the home of a desk, by their paths there. One that is the same keeps its time. */

@@ -6,7 +6,7 @@ import { classes as zhCN } from '../../i18n/zh-CN/class.ts'
 import { deskHome, deskPackages, inside } from '../names.ts'
 import { untilBooted } from '../servers/containers.ts'
 
-const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
+export const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
 
 /** Reads the settings of the gate from standard input. */
 export const gateScript = `(umask 077; cat >${inside.gateSettings}.new)
@@ -22,7 +22,7 @@ Restart=always
 WantedBy=multi-user.target
 UNIT
 ${untilBooted}
-chmod 755 ${inside.gateFolder}
+mkdir -p ${inside.gateFolder}; chmod 755 ${inside.gateFolder}
 systemctl enable --quiet quorate-gate
 if ! cmp -s ${inside.gateSettings}.new ${inside.gateSettings} || ! systemctl is-active --quiet quorate-gate; then
   mv ${inside.gateSettings}.new ${inside.gateSettings}

@@ -1,19 +1,18 @@
-import { X509Certificate } from 'node:crypto'
-import * as z from 'zod'
-import { deskPrefix } from '../../desk.ts'
 import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
-import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'
+import { keys, networkNames } from '../../engine/lxd/names.ts'
 import { fingerprintOf } from '../../engine/lxd/remote.ts'
 import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { environmentError } from '../../errors.ts'
-import { nodeNames, topologyOf } from '../../topology.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { nodeNames } from '../../topology.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
-import { classFilter, classProject, inside, programVolume, seatKeys, seatNames, templateProject } from '../names.ts'
+import { classProject, inside, seatKeys, seatNames, templateProject } from '../names.ts'
 import {
   type Container,
   copyTemplate,
   drop,
+  dropProject,
   ensure,
   ensureContainer,
   ensureProject,
@@ -22,22 +21,17 @@ import {
   type RunOptions,
   rootDisk,
   runIn,
+  setFrozen,
   switchTo,
   volumeDevice,
   volumesPath
 } from '../servers/containers.ts'
-import { ensureOnAll } from '../servers/prepare-site.ts'
-import { numericAddress, type Site } from '../servers/reach.ts'
+import type { Site } from '../servers/reach.ts'
 import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
 import { type ServerPool, targetOf } from '../servers/server-pool.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
+import { asLabHost, engineDevice, ensureBridges, programDevice as program, trustGate } from './parts.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
-
-/** All seats have the same addresses: their bridges are connected to nothing else, and the server has no address on them. */
-const topology = topologyOf(deskPrefix)
-const bridge = { 'ipv4.address': 'none', 'ipv6.address': 'none', 'dns.mode': 'none' }
-
-const program = volumeDevice(programVolume, inside.programs, 'read')
 
 /** A learner's seat on its machine. Each method can be repeated. */
 export class SeatOnSite {
@@ -141,9 +135,7 @@ export class SeatOnSite {
     const signal = this.#signal
     const { member, networks } = this.#seat
     const bridges = Object.values(networkNames({ id: networks }))
-    const config = { ...bridge, 'security.acls': classFilter(this.#record.id) }
-    for (const name of bridges)
-      await ensureOnAll(this.site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
+    await ensureBridges(this.site, this.#record.id, networks)
     await ensureProject(
       this.#server,
       this.#names.project,
@@ -170,20 +162,14 @@ export class SeatOnSite {
 
   async #trustGate(): Promise<void> {
     if ((await this.#server.find(this.#certificatePath)) !== undefined) return
-    await this.#server.change('POST', '/1.0/certificates', {
-      name: `quorate-${this.#names.gate}`,
-      type: 'client',
-      certificate: new X509Certificate(this.#seat.certificate).raw.toString('base64'),
-      restricted: true,
-      projects: [this.#names.project]
-    })
+    await trustGate(this.#server, this.#names.gate, this.#seat.certificate, this.#names.project)
   }
 
   async #gate(): Promise<Container> {
     return {
       name: this.#names.gate,
       config: {
-        ...this.#identity('gate'),
+        ...asLabHost('gate'),
         'limits.memory': '512MiB',
         'limits.processes': '200',
         'limits.cpu.allowance': '50ms/100ms'
@@ -191,12 +177,7 @@ export class SeatOnSite {
       devices: {
         program,
         socket: volumeDevice(this.#names.volume, inside.gateFolder, 'write'),
-        engine: {
-          type: 'proxy',
-          bind: 'instance',
-          listen: `tcp:${inside.engine}`,
-          connect: `tcp:${await numericAddress(this.site.ownAddress)}`
-        }
+        engine: await engineDevice(this.site)
       }
     }
   }
@@ -209,7 +190,7 @@ export class SeatOnSite {
     return {
       name: this.#names.desk,
       config: {
-        ...this.#identity('desk'),
+        ...asLabHost('desk'),
         'limits.memory': '1GiB',
         'limits.processes': '1000',
         ...learnerLimits
@@ -224,16 +205,29 @@ export class SeatOnSite {
     }
   }
 
-  /** The desk has the address of the lab host, at which controllers find time source, virtual BMC and pager. */
-  #identity(hostname: string): Record<string, string> {
-    return { ...templateKeys(topology, 'controller1'), [keys.hostname]: hostname, [keys.management]: topology.labHost }
-  }
-
   /** Starts gate and desk. @throws environment error `class-desk-gone` */
   async start(): Promise<void> {
     if ((await this.deskState()) === 'absent') throw environmentError('class-desk-gone', {})
     for (const name of [this.#names.gate, this.#names.desk]) await switchTo(this.#class, name, 'Running')
     await this.run(untilGateListens)
+  }
+
+  /** Stops all work on the controllers, and all calls of the desk, without losing their state. */
+  async freeze(): Promise<void> {
+    const controllers = async () =>
+      allOf((await this.controllers()).map(({ name }) => setFrozen(this.#own, name, true)))
+    await allOf([setFrozen(this.#class, this.#names.gate, true), controllers()])
+  }
+
+  async thawControllers(): Promise<void> {
+    await allOf((await this.controllers()).map(({ name }) => setFrozen(this.#own, name, false)))
+  }
+
+  /** Undoes `freeze`. Where the gate is not frozen, frozen controllers are the learner's own doing. */
+  async thaw(): Promise<void> {
+    if ((await fetchStatus(this.#class, this.#names.gate)) !== 'Frozen') return
+    await this.thawControllers()
+    await setFrozen(this.#class, this.#names.gate, false)
   }
 
   async stopDesk(): Promise<void> {
@@ -257,18 +251,13 @@ export class SeatOnSite {
   /** @param keepsBridges another seat of the same learner uses them */
   async remove(keepsBridges = false): Promise<void> {
     const signal = this.#signal
-    const { project, desk, gate, volume } = this.#names
+    const { desk, gate, volume } = this.#names
     if ((await this.#server.find(`/1.0/projects/${classProject(this.#record.id)}`)) !== undefined) {
       for (const name of [desk, gate]) await removeInstance(this.#class, name, signal)
       await drop(this.#class, `${volumesPath}/${volume}`, signal)
     }
     await drop(this.#server, this.#certificatePath, signal)
-    if ((await this.#server.find(`/1.0/projects/${project}`)) !== undefined) {
-      await Promise.all((await fetchInstances(this.#own)).map(({ name }) => removeInstance(this.#own, name, signal)))
-      const volumes = z.array(z.object({ name: z.string() })).parse(await this.#own.get(`${volumesPath}?recursion=1`))
-      for (const { name } of volumes) await drop(this.#own, `${volumesPath}/${name}`, signal)
-      await drop(this.#server, `/1.0/projects/${project}`, signal)
-    }
+    await dropProject(this.#server, this.#own, signal)
     for (const name of keepsBridges ? [] : Object.values(networkNames({ id: this.#seat.networks })))
       await drop(this.#server, `/1.0/networks/${name}`, signal)
   }

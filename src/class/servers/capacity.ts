@@ -4,16 +4,13 @@ import { poolSpace } from '../../engine/lxd/class-engine.ts'
 import { poolName } from '../../engine/lxd/names.ts'
 import { seatKeys, seatNames } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
+import { isCreated } from './containers.ts'
 import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
 const resourcesSchema = z.object({ memory: z.object({ total: z.number(), used: z.number() }) })
 const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))
-
-/** Whether the pool exists on all machines of the server. In a cluster it is pending until then. */
-export const isCreated = (found: unknown): boolean =>
-  z.object({ status: z.literal('Created') }).safeParse(found).success
 
 /** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
 export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<Capacity> =>

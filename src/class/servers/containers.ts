@@ -3,12 +3,14 @@
 import * as z from 'zod'
 import type { ExecOptions } from '../../engine/engine.ts'
 import { execOver } from '../../engine/exec.ts'
-import type { LxdClient } from '../../engine/lxd/client.ts'
+import { LxdClient } from '../../engine/lxd/client.ts'
 import { inheritedFrom } from '../../engine/lxd/copy.ts'
+import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { instanceSchema } from '../../engine/lxd/instance.ts'
 import { madeBy, poolName } from '../../engine/lxd/names.ts'
-import { templateNames } from '../../engine/lxd/template.ts'
+import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { environmentError, Interrupted } from '../../errors.ts'
+import { allOf } from '../../runtime/all-of.ts'
 import { stripControl } from '../../text/control.ts'
 import { templateProject } from '../names.ts'
 import type { Site } from './reach.ts'
@@ -24,6 +26,35 @@ export const ensure = async (
 ): Promise<void> => {
   if ((await client.find(`${collection}/${wanted.name}`)) !== undefined) return
   await client.change('POST', collection, { description: madeBy, ...wanted }, signal)
+}
+
+/** Whether a pool or a network exists on all machines of the server. In a cluster it is pending until then. */
+export const isCreated = (found: unknown): boolean =>
+  z.object({ status: z.literal('Created') }).safeParse(found).success
+
+/**
+ * Creates a pool or a network. A cluster wants it defined on each member first, with what differs between members.
+ * @param own the settings of one machine
+ */
+export const ensureOnAll = async (
+  site: Site,
+  collection: string,
+  wanted: { readonly name: string; readonly config: object; readonly [key: string]: unknown },
+  own: (member: string | undefined) => Promise<object>
+): Promise<void> => {
+  const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
+    const client = new LxdClient({ remote: site.remote, project: 'default', member })
+    return use(client).finally(() => client.close())
+  }
+  const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
+  if (isCreated(found)) return
+  const { locations } = z.object({ locations: z.array(z.string()).nullish() }).parse(found ?? {})
+  for (const member of site.members.filter((one) => !locations?.includes(one))) {
+    const config = await own(member)
+    await on(member, (client) => client.change('POST', collection, { ...wanted, config }))
+  }
+  const config = { ...wanted.config, ...(site.member === undefined && (await own(undefined))) }
+  await on(undefined, (client) => client.change('POST', collection, { description: madeBy, ...wanted, config }))
 }
 
 const features = { 'features.images': 'true', 'features.profiles': 'true', 'features.storage.volumes': 'true' }
@@ -65,15 +96,22 @@ export interface Container {
 
 export const rootDisk = { type: 'disk', pool: poolName, path: '/', size: '2GiB' } as const
 
+/** The template of a machine, or its copy in another project. */
+export interface Template {
+  readonly site: Site
+  readonly hash: string
+  readonly project?: string
+}
+
 /** A stopped copy of the controllers' template, without their package archive. */
 export const ensureContainer = async (
   client: LxdClient,
-  { site, hash }: { readonly site: Site; readonly hash: string },
+  { site, hash, project = templateProject(site.member) }: Template,
   { name, config, devices }: Container,
   signal: AbortSignal
 ): Promise<void> => {
   const { instance, snapshot } = templateNames(hash)
-  const source = { type: 'copy', source: `${instance}/${snapshot}`, project: templateProject(site.member) }
+  const source = { type: 'copy', source: `${instance}/${snapshot}`, project }
   const inherited = await client.inProject(source.project, (templates) => inheritedFrom(templates, source.source))
   return ensure(
     client,
@@ -109,10 +147,26 @@ export const switchTo = async (client: LxdClient, name: string, wanted: 'Running
   await client.change('PUT', `/1.0/instances/${name}/state`, { ...change, timeout: -1 })
 }
 
+/** Leaves an instance in any other state as it is, such as one that is switched off. */
+export const setFrozen = async (client: LxdClient, name: string, isFrozen: boolean): Promise<void> => {
+  const isDue = async (): Promise<boolean> => (await fetchStatus(client, name)) === (isFrozen ? 'Running' : 'Frozen')
+  if (!(await isDue())) return
+  try {
+    await client.change('PUT', `/1.0/instances/${name}/state`, {
+      action: isFrozen ? 'freeze' : 'unfreeze',
+      timeout: -1
+    })
+  } catch (error) {
+    if (!(error instanceof EngineRefusal) || (await isDue())) throw error
+  }
+}
+
 export interface RunOptions extends Pick<ExecOptions, 'stdin'> {
   readonly signal: AbortSignal
   readonly seconds?: number
   readonly bytes?: number
+  /** Gets the standard output, which is then not returned. */
+  readonly into?: (chunk: Buffer) => void
 }
 
 /** SIGKILL of POSIX. */
@@ -127,7 +181,7 @@ export const runIn = async (
   client: LxdClient,
   name: string,
   script: string,
-  { stdin = '', signal, seconds = 120, bytes = 4 * 1024 ** 2 }: RunOptions
+  { stdin = '', signal, seconds = 120, bytes = 4 * 1024 ** 2, into }: RunOptions
 ): Promise<string> => {
   const environment = { HOME: '/root', LANG: 'C.UTF-8' }
   const session = await client.startSession(name, ['sh', '-ec', script], { environment })
@@ -138,6 +192,7 @@ export const runIn = async (
   const onOutput: ExecOptions['onOutput'] = (stream, chunk) => {
     size += chunk.length
     if (size > bytes) tooMuch.abort()
+    else if (into && stream === 'stdout') into(chunk)
     else output[stream].push(chunk)
   }
   const givenUp = Promise.withResolvers<undefined>()
@@ -160,6 +215,22 @@ export const runIn = async (
 export const untilBooted =
   'until systemctl is-system-running 2>/dev/null | grep -qE "running|degraded"; do sleep 0.3; done'
 
+/** Copies the package archive of a template from its project into that of the client. */
+export const copyArchive = (client: LxdClient, project: string, hash: string, signal: AbortSignal): Promise<void> => {
+  const { archive: name } = templateNames(hash)
+  return ensure(client, volumesPath, { name, source: { type: 'copy', pool: poolName, name, project } }, signal)
+}
+
+/** Removes a project with its instances and volumes, if it exists. @param own a client for it */
+export const dropProject = async (server: LxdClient, own: LxdClient, signal: AbortSignal): Promise<void> => {
+  const path = `/1.0/projects/${own.target.project}`
+  if ((await server.find(path)) === undefined) return
+  await allOf((await fetchInstances(own)).map(({ name }) => removeInstance(own, name, signal)))
+  const volumes = z.array(z.object({ name: z.string() })).parse(await own.get(`${volumesPath}?recursion=1`))
+  for (const { name } of volumes) await drop(own, `${volumesPath}/${name}`, signal)
+  await drop(server, path, signal)
+}
+
 /** Copies the template and its package archive from their project into that of the client. */
 export const copyTemplate = async (
   client: LxdClient,
@@ -167,13 +238,8 @@ export const copyTemplate = async (
   hash: string,
   signal: AbortSignal
 ): Promise<void> => {
-  const { instance, archive } = templateNames(hash)
-  await ensure(
-    client,
-    volumesPath,
-    { name: archive, source: { type: 'copy', pool: poolName, name: archive, project } },
-    signal
-  )
+  const { instance } = templateNames(hash)
+  await copyArchive(client, project, hash, signal)
   const inherited = await client.inProject(project, (templates) => inheritedFrom(templates, instance))
   const source = { type: 'copy', source: instance, project }
   await ensure(client, '/1.0/instances', { name: instance, profiles: [], ...inherited, source }, signal)

@@ -12,9 +12,9 @@ import type { Site } from './reach.ts'
 export const controllersPerSeat = 4
 
 /** Prints a line for each limit, an empty one where the kernel lacks it. */
-const script = kernelLimits.map((limit) => `cat ${fileOf(limit)} 2>/dev/null || echo`).join('\n')
+export const limitsScript = kernelLimits.map((limit) => `cat ${fileOf(limit)} 2>/dev/null || echo`).join('\n')
 
-/** @param printed the output of `script` and `signalTrial` @throws environment error `class-kernel-limits` or `apparmor-switch` */
+/** @param printed the output of `limitsScript` and `signalTrial` @throws environment error `class-kernel-limits` or `apparmor-switch` */
 export const judgeKernel = (server: string, printed: string, seats: number): void => {
   if (areSignalsDenied(printed)) throw environmentError('apparmor-switch', { server })
   const lines = printed.split('\n')
@@ -46,7 +46,7 @@ export const checkKernel = async (
   const name = `limits-${site.members.indexOf(site.member ?? '') + 1}`
   await ensureContainer(client, { site, hash }, { name, config: {}, devices: {} }, signal)
   await switchTo(client, name, 'Running')
-  const printed = await runIn(client, name, `${script}\n${signalTrial}`, { signal })
+  const printed = await runIn(client, name, `${limitsScript}\n${signalTrial}`, { signal })
   await removeInstance(client, name, signal)
   judgeKernel(site.name, printed, seats)
 }

@@ -2,14 +2,12 @@
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import * as z from 'zod'
 import { loadCourse } from '../../course/loader.ts'
 import { deskPrefix } from '../../desk.ts'
 import { gibibyte } from '../../engine/amounts.ts'
 import { thisHost } from '../../engine/host.ts'
 import { architectureOf, recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
-import { LxdClient } from '../../engine/lxd/client.ts'
-import { madeBy, poolName } from '../../engine/lxd/names.ts'
+import { poolName } from '../../engine/lxd/names.ts'
 import { prepare } from '../../engine/lxd/prepare.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
@@ -18,10 +16,12 @@ import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
 import { releases } from '../../release.ts'
 import { courseForDesks } from '../exam/withheld.ts'
-import { classFilter, classProject, templateProject } from '../names.ts'
+import { classFilter, classProject, gradingNetworks, templateProject } from '../names.ts'
+import { ensureBridges } from '../seats/parts.ts'
 import type { ClassRecord } from '../store.ts'
-import { fetchCapacity, isCreated } from './capacity.ts'
-import { ensure, ensureProject } from './containers.ts'
+import { atOnce } from '../work.ts'
+import { fetchCapacity } from './capacity.ts'
+import { ensure, ensureOnAll, ensureProject } from './containers.ts'
 import { checkKernel } from './kernel.ts'
 import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
@@ -45,31 +45,6 @@ export const prepareShipment = async (
   const courseFolder = await courseForDesks(home, await loadCourse(source), exam)
   const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
   return { course, courseFolder, target, hash, cache: home.cache }
-}
-
-/**
- * Creates a pool or a network. A cluster wants it defined on each member first, with what differs between members.
- * @param own the settings of one machine
- */
-export const ensureOnAll = async (
-  site: Site,
-  collection: string,
-  wanted: { readonly name: string; readonly config: object; readonly [key: string]: unknown },
-  own: (member: string | undefined) => Promise<object>
-): Promise<void> => {
-  const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
-    const client = new LxdClient({ remote: site.remote, project: 'default', member })
-    return use(client).finally(() => client.close())
-  }
-  const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
-  if (isCreated(found)) return
-  const { locations } = z.object({ locations: z.array(z.string()).nullish() }).parse(found ?? {})
-  for (const member of site.members.filter((one) => !locations?.includes(one))) {
-    const config = await own(member)
-    await on(member, (client) => client.change('POST', collection, { ...wanted, config }))
-  }
-  const config = { ...wanted.config, ...(site.member === undefined && (await own(undefined))) }
-  await on(undefined, (client) => client.change('POST', collection, { description: madeBy, ...wanted, config }))
 }
 
 /** The pool is a sparse file, with room for as many learners as the memory of its machine has. */
@@ -113,6 +88,9 @@ export const prepareSite = async (
   await ensureProject(serverPool.client(site), classProject(record.id), mark, job.signal)
   const filter = { name: classFilter(record.id), ingress: withinLab, egress: withinLab }
   await ensure(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
+  // A cluster makes no bridges while a member is away, and has to grade then, too.
+  if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
+    for (let turn = 0; turn < atOnce; turn += 1) await ensureBridges(site, record.id, gradingNetworks(record.id, turn))
   const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
   const build = {
     runProgram,

@@ -1,5 +1,8 @@
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
+import { isEndOfExam } from '../../lab/snapshots/snapshot-names.ts'
+import { runningAttempt } from '../../lab/store/attempts.ts'
+import { readJournal } from '../../lab/store/journal.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { confirm } from '../confirm.ts'
 import type { CommandHandler } from '../context.ts'
@@ -20,6 +23,10 @@ export const run: CommandHandler<[{ all?: boolean }]> = async (context, { all })
   for (const line of table(belongings.map(({ kind, name }) => [`  ${messages.engine.belongings[kind]}`, name]))) {
     context.remark(line)
   }
+  const exam = runningAttempt(await readJournal(context.home).catch(() => []))?.exam
+  const saved = record?.snapshots.find(({ name }) => isEndOfExam(name))
+  if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
+  else if (saved !== undefined) context.remark(context.paint('warning', messages.exam.destroySaved(saved.name)))
   if (!(await confirm(context, messages.cli.destroy.question))) return 1
   if (record !== undefined) await destroy(context.lab, context.job)
   if (engine !== undefined) await engine.removeAll(context.job)

@@ -2,11 +2,13 @@ import { shownDate } from '../../course/due.ts'
 import { loadCourse } from '../../course/loader.ts'
 import type { ScheduledExam } from '../../course/schema.ts'
 import { isInDesk } from '../../desk.ts'
-import { callError } from '../../errors.ts'
+import { callError, environmentError } from '../../errors.ts'
 import { requireRecord, withLab } from '../../lab/machines/session.ts'
 import { readBriefing } from '../../lab/store/classroom.ts'
+import { removeFile } from '../../lab/store/files.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
+import { readRecord } from '../../lab/store/record.ts'
 import { beginExam, endExam, saveExam } from '../../lab/study/exam.ts'
 import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
@@ -38,6 +40,13 @@ const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledE
     if ((await readBriefing(home)).exam === exam.id) context.remark(messages.exam.waiting)
     while ((await readBriefing(home)).exam === exam.id) await pause(1000, job.signal)
   }
+  if ((await readRecord(home)) === undefined) {
+    await stop()
+    await appendJournal(home, { event: 'exam-ended', exam: exam.id })
+    throw environmentError('exam-destroyed', {})
+  }
+  // A drill that still runs ends with the exam, and counts nothing.
+  await removeFile(home.drill)
   await withLab(context.lab, isInDesk() ? 'to-replace' : 'exclusively', job, async (open) => {
     const saved = isInDesk() || open.record.homework === undefined ? open : await saveExam(open, exam, job)
     if (!isInDesk()) await stop()
@@ -46,13 +55,14 @@ const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledE
   })
 }
 
-const show = (context: CliContext, { course }: Study, state: ExamState | undefined): void => {
+const show = (context: CliContext, { course, attempts }: Study, state: ExamState | undefined): void => {
   const texts = context.messages.exam
+  const taken = [...attempts.keys()].at(-1)
   if (context.json) {
     const { exam, kind, ...rest } = state ?? {}
-    const { id, labs, opens, closes } = exam ?? {}
-    context.printJson({ exam: state ? { id, labs, opens, closes, state: kind, ...rest } : null })
-  } else if (state === undefined) context.print(texts.none)
+    const { id, labs, drills, opens, closes } = exam ?? {}
+    context.printJson({ exam: state ? { id, labs, drills, opens, closes, state: kind, ...rest } : null })
+  } else if (state === undefined) context.print(taken === undefined ? texts.none : texts.taken(taken))
   else if (state.kind === 'running') context.print(texts.running({ ...state.exam, minutesLeft: state.minutesLeft }))
   else if (state.kind === 'done') context.print(isInDesk() ? texts.saved : texts.handIn(state.exam.id))
   else if (Date.now() >= Date.parse(state.exam.opens)) context.print(texts.notHeld(state.exam.id))
@@ -83,7 +93,9 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
   }
   if (state?.kind === 'open') {
     await requireRecord(context.lab)
-    context.remark(wrapText(texts.rules(state.exam.labs.join(', ')), context.columns).join('\n'))
+    context.remark(
+      wrapText(texts.rules([...state.exam.labs, ...(state.exam.drills ?? [])].join(', ')), context.columns).join('\n')
+    )
     if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
     await prepare(context, state.exam, extraMinutes)
   } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)
@@ -97,7 +109,11 @@ export const betweenUis = async (called: CliContext): Promise<string | undefined
   // `--yes` was for the setup: it must not start or end an exam.
   const context = { ...called, yes: false }
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
-  const hasAgreed = await stepOfExam(context, (await examNow()) !== undefined)
+  const study = await openStudy(context.home, context.courseFolder)
+  const kind = presentExam(study, Date.now())?.kind
+  // The UI was left only to read the course again, which the instructor has replaced for an exam.
+  if (kind === undefined || kind === 'planned') return undefined
+  const hasAgreed = await stepOfExam(context, study.exam !== undefined)
   const exam = await examNow()
   // The clock of an exam runs already.
   if (hasAgreed && exam === undefined) await askLine(context, context.messages.exam.goOn)

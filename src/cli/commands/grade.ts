@@ -5,7 +5,7 @@ import { openStudy } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { examineLabs } from '../examine.ts'
 import { gradeText } from '../grade-text.ts'
-import { writeOut } from '../out.ts'
+import { requireWritable, writeOut } from '../out.ts'
 
 interface Options {
   readonly out?: string
@@ -23,20 +23,22 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const drills = await drillsToGrade(study, labIds)
   // Before grading, which takes minutes: the ending of the file may be wrong.
   const chosen = out === undefined ? format : formatFor(out, format)
-  const examined = await examineLabs(context, study, labs)
-  const grade = await gradeExamined(context, study, labs, examined, drills)
-  const document = buildDocument({
-    grade,
-    report: examined.report,
-    course: study.course,
-    values: study.values,
-    locale,
-    drills: { all: drills, messages },
-    at: examined.at
+  if (out !== undefined) await requireWritable(out)
+  return examineLabs(context, study, labs, async (examined) => {
+    const grade = await gradeExamined(context, study, labs, examined, drills)
+    const document = buildDocument({
+      grade,
+      report: examined.report,
+      course: study.course,
+      values: study.values,
+      locale,
+      drills: { all: drills, messages },
+      at: examined.at
+    })
+    if (out !== undefined && chosen !== undefined) await writeOut(out, writeGrade(chosen, document, messages, locale))
+    show(context, document, out, chosen)
+    return document.credit < document.possible ? 1 : 0
   })
-  if (out !== undefined && chosen !== undefined) await writeOut(out, writeGrade(chosen, document, messages, locale))
-  show(context, document, out, chosen)
-  return document.credit < document.possible ? 1 : 0
 }
 
 /** Prints the grade in the format that was asked for, or as text for people. */

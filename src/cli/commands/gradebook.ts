@@ -1,4 +1,5 @@
 import { adjustmentsFile } from '../../class/adjustments.ts'
+import { rosterOf, withReasons } from '../../class/results.ts'
 import { readClass } from '../../class/store.ts'
 import { gradedLabs } from '../../course/exam.ts'
 import { readAdjustments } from '../../grade/adjustments.ts'
@@ -83,18 +84,22 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 
   const { studentColumn: _, assignment: __, lab: ___, ...files } = options
   const others = Object.values(files)
-  const find = roster && findStudentIn(roster.students)
+  const ownClass = await readClass(home)
+  const students = roster?.students ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
+  const find = students && findStudentIn(students)
   const judged = await gradeFiles(context, paths, { others, isBrief: true, ...(find === undefined ? {} : { find }) })
-  const inClass = findStudentIn((await readClass(home))?.learners ?? [])
+  const inClass = findStudentIn(ownClass?.learners ?? [])
   const exceptions = {
     path: path ?? '',
     adjustments: adjustments.map((one) => ({ ...one, student: inClass(one.student)?.student ?? one.student })),
     isKnown: inClass
   }
-  const gradebook = buildGradebook(await withAllowances(judged, exceptions, grading, find), roster?.students, {
+  const built = buildGradebook(await withAllowances(judged, exceptions, grading, find), students, {
     parts,
     adjustments: exceptions.adjustments
   })
+  const asked = { home, course, labs: parts.map(({ id }) => id), messages }
+  const gradebook = ownClass ? await withReasons(built, ownClass, asked) : built
   const written: string[] = []
   const write = async (file: string | undefined, content: () => string): Promise<void> => {
     if (file === undefined) return
@@ -177,7 +182,8 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
     context.remark(text({ file, students: absent.map(shortened) }))
   }
   for (const { file, students } of kept) context.remark(texts.kept({ file, students: students.map(shortened) }))
-  for (const finding of gradebook.rows.flatMap(adjustedIn)) context.remark(stripControl(texts.finding(finding)))
+  for (const finding of gradebook.rows.flatMap((row) => [...adjustedIn(row), ...reasonsIn(row)]))
+    context.remark(stripControl(texts.finding(finding)))
   for (const line of gradebook.judged.flatMap((one) => findingLines(context, one))) context.remark(line)
   if (roster !== undefined && isOfStrangers(gradebook, roster)) {
     context.remark(texts.noneInRoster({ file: roster.path, column: stripControl(roster.column) }))
@@ -194,9 +200,12 @@ const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>
 
 const adjustedIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'adjusted')
 
+const reasonsIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'no-result')
+
 const jsonOf = (row: GradebookRow): object => {
   const { enrolled, standing, file, submittedAt, grade, graded } = row
   const adjustments = adjustedIn(row).map(({ adjustment }) => adjustment)
+  const noResult = reasonsIn(row).map(({ labs, why }) => ({ labs, why }))
   return {
     ...enrolled,
     standing,
@@ -212,6 +221,7 @@ const jsonOf = (row: GradebookRow): object => {
       credit,
       graded: graded.includes(id)
     })),
-    ...(adjustments.length > 0 && { adjustments })
+    ...(adjustments.length > 0 && { adjustments }),
+    ...(noResult.length > 0 && { noResult })
   }
 }

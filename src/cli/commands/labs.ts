@@ -29,9 +29,10 @@ export const run: CommandHandler<[]> = async (context) => {
         opens: course.file.grading?.opens?.[lab.id]
       })),
       ...(exams.length > 0 && {
-        exams: exams.map(({ exam: { id, labs, opens, closes }, kind, ...rest }) => ({
+        exams: exams.map(({ exam: { id, labs, drills, opens, closes }, kind, ...rest }) => ({
           id,
           labs,
+          drills,
           opens,
           closes,
           state: kind,
@@ -59,11 +60,11 @@ export const run: CommandHandler<[]> = async (context) => {
     })
   )
   const examLines = exams.map((state) => {
-    const { id, labs, opens, closes } = state.exam
+    const { id, labs, drills = [], opens, closes } = state.exam
     const [from = '', to = ''] = [opens, closes].map((date) => shownDate(date, course.file.grading, context.locale))
     const standing =
       state.kind === 'running' ? messages.exam.minutesLeft(state.minutesLeft) : messages.exam.states[state.kind]
-    return messages.exam.listed({ id, labs: labs.join(', '), from, to, standing })
+    return messages.exam.listed({ id, labs: [...labs, ...drills].join(', '), from, to, standing })
   })
   context.print([paint('strong', localization.text(course.file.title)), ...lines, ...examLines].join('\n'))
   return 0

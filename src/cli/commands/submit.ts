@@ -1,5 +1,6 @@
 import { callError } from '../../errors.ts'
-import { drillsToGrade, gradeExamined, labsToGrade, needsControllers, studyToGrade } from '../../grade/examine.ts'
+import { drillsToGrade, type Examined, gradeExamined, labsToGrade, studyToGrade } from '../../grade/examine.ts'
+import { uncheckedIn } from '../../grade/finding.ts'
 import { loadSigningKey } from '../../grade/key.ts'
 import { seal } from '../../grade/seal.ts'
 import { maxJournalLength, studentId } from '../../grade/submission.ts'
@@ -9,7 +10,7 @@ import { requireRecord } from '../../lab/machines/session.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { examineLabs } from '../examine.ts'
-import { writeOut } from '../out.ts'
+import { requireWritable, writeOut } from '../out.ts'
 
 interface Options {
   readonly student: string
@@ -23,25 +24,24 @@ export const journalWarning = (journal: string, { grade: { submit: texts } }: Me
   return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
 }
 
-/** Runs all checks of some labs, and writes the submission. */
+/** What is graded of a home. */
+export const planGrading = async ({ home, courseFolder }: CliContext, labIds: readonly string[]) => {
+  const study = await studyToGrade(home, await openStudy(home, courseFolder), labIds)
+  return { study, labs: labsToGrade(study, labIds), drills: await drillsToGrade(study, labIds) }
+}
+export type GradingPlan = Awaited<ReturnType<typeof planGrading>>
+
 export const writeSubmission = async (
   context: CliContext,
-  labIds: readonly string[],
-  student: string,
-  file: string
+  { study, labs, drills }: GradingPlan,
+  examined: Examined,
+  { student, out }: Options
 ) => {
-  const { home } = context
-  const study = await studyToGrade(home, await openStudy(home, context.courseFolder), labIds)
-  const { course, values } = study
-  const labs = labsToGrade(study, labIds)
-  const drills = await drillsToGrade(study, labIds)
-  // A submission names the lab that it comes from, even if it has only answers.
-  if (!needsControllers(labs)) await requireRecord(context.lab)
-  const examined = await examineLabs(context, study, labs)
+  const [{ home }, { course, values }] = [context, study]
   const grade = await gradeExamined(context, study, labs, examined, drills)
   const submission = await collectSubmission({ home, student, course, values, labs, examined, grade })
-  await writeOut(file, seal(submission, await loadSigningKey(home)))
-  return { grade, submission, study, labs, drills, examined }
+  await writeOut(out, seal(submission, await loadSigningKey(home)))
+  return { grade, submission }
 }
 
 /**
@@ -49,17 +49,25 @@ export const writeSubmission = async (
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, { student: typed, out }) => {
   const { messages } = context
-  const student = studentId.safeParse(typed.normalize('NFC').trim())
-  if (!student.success) throw callError('student-name', {})
-  const { grade, submission } = await writeSubmission(context, labIds, student.data, out)
-  const { points, possible, credit } = grade
-  if (context.json) context.printJson({ file: out, student: student.data, points, possible, credit })
-  else {
-    context.print(messages.grade.of({ credit, possible }))
-    context.print(messages.grade.submit.written({ file: out, student: student.data }))
-    context.remark(messages.grade.submit.content)
-  }
-  const warning = journalWarning(submission.journal, messages)
-  if (warning !== undefined) context.remark(warning)
-  return 0
+  const student = studentId.safeParse(typed.normalize('NFC').trim()).data
+  if (student === undefined) throw callError('student-name', {})
+  const plan = await planGrading(context, labIds)
+  // A submission names the lab that it comes from, even if it has only answers.
+  await requireRecord(context.lab)
+  await requireWritable(out)
+  return examineLabs(context, plan.study, plan.labs, async (examined) => {
+    const { grade, submission } = await writeSubmission(context, plan, examined, { student, out })
+    const { points, possible, credit } = grade
+    const unchecked = uncheckedIn(examined.report)
+    if (context.json)
+      context.printJson({ file: out, student, points, possible, credit, ...(unchecked.length > 0 && { unchecked }) })
+    else {
+      context.print(messages.grade.of({ credit, possible }))
+      context.print(messages.grade.submit.written({ file: out, student }))
+      context.remark(messages.grade.submit.content)
+    }
+    const warning = journalWarning(submission.journal, messages)
+    if (warning !== undefined) context.remark(warning)
+    return 0
+  })
 }

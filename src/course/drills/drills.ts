@@ -42,7 +42,8 @@ export const named = <T extends { readonly id: string }>(
 }
 
 /** The labs whose checks have to pass before and after a drill, in the order of the course. */
-export const labsOfDrill = (course: Pick<Course, 'labs'>, { needs }: DrillFile): readonly CourseLab[] => {
+export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: DrillFile): readonly CourseLab[] => {
+  const course = { labs: of.allLabs ?? of.labs }
   const direct = course.labs.filter(({ id }) => needs.includes(id))
   const all = direct.flatMap((lab) => [lab, ...neededFor(course, lab)])
   return course.labs.filter((lab) => all.includes(lab))

@@ -4,6 +4,7 @@ import { messageOf } from '../../errors.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
 import type { Course } from '../course.ts'
 import { languagesOf } from '../course.ts'
+import { examsOf, gapsOf } from '../exam.ts'
 import { parseLesson } from '../lesson.ts'
 import type { Problem, Referent } from '../problem.ts'
 import { describeUnknown } from '../report-problem.ts'
@@ -12,7 +13,7 @@ import { locateValues, type Path, type SourceFile } from '../yaml.ts'
 import { type Drill, drillFiles } from './drills.ts'
 import { type DrillCause, type DrillCommon, type DrillStep, drawnNodes, otherCause } from './schema.ts'
 
-type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs'>
+type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
 
 const ids = (all: readonly { readonly id: string }[]): readonly string[] => all.map(({ id }) => id)
 
@@ -58,7 +59,7 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
 /** Finds what is wrong in `common.yaml` although its shape is right. */
 export const lintCommon = (course: DrillCourse, common: DrillCommon, source: SourceFile): readonly Problem[] => {
   const { problems, refer, unique, steps } = linterFor(course, source)
-  const checks = course.labs.flatMap((lab) => ids(lab.checks).map((id) => `${lab.id}.${id}`))
+  const checks = (course.allLabs ?? course.labs).flatMap((lab) => ids(lab.checks).map((id) => `${lab.id}.${id}`))
   for (const [index, check] of common.safeguards.entries()) refer('check', check, checks, ['safeguards', index])
   unique('system', common.systems, ['systems'])
   for (const [index, { causes }] of common.systems.entries()) unique('cause', causes, ['systems', index, 'causes'])
@@ -118,6 +119,9 @@ export const lintDrill = (
   const { problems, places, refer, unique, textOf, steps } = linter
   if (drill.id !== folder) problems.push({ code: 'id-differs', found: drill.id, folder, place: places.of(['id']) })
   for (const [index, lab] of drill.needs.entries()) refer('lab', lab, course.file.labs, ['needs', index])
+  for (const exam of examsOf(course).filter(({ drills }) => drills?.includes(drill.id)))
+    for (const lab of gapsOf({ labs: course.allLabs ?? course.labs }, exam, [drill]))
+      problems.push({ code: 'exam-gap', lab: lab.id, place: places.of(['needs']) })
   unique('cause', drill.causes, ['causes'])
   const kept = steps(drill.prepare, drawnNodes, ['prepare'])
   for (const [index, cause] of drill.causes.entries()) lintCause(linter, drill, cause, kept, ['causes', index])

@@ -8,7 +8,7 @@ import { type Drill, type Drills, drillFiles } from './drills.ts'
 import { lintCommon, lintDrill } from './lint.ts'
 import { commonSchema, drillSchema } from './schema.ts'
 
-type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs'>
+type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
 
 /** Reads the drills of a course. It continues after a problem, in order to report all of them. */
 export const readDrills = async (course: DrillCourse): Promise<Drills & { readonly problems: readonly Problem[] }> => {

@@ -32,7 +32,9 @@ export const summarizeDrill = (
   const own = runs.filter(({ drill }) => drill === id)
   const counted = countedRun(course, runs, id)
   const score = (counted ?? own.findLast(({ ended }) => ended !== undefined))?.ended?.score
-  const missingLabs = needs.filter((lab) => progress.get(lab)?.state !== 'passed')
+  // An exam begins with the labs solved that are not its own.
+  const isSolved = (lab: string): boolean => course.allLabs !== undefined && !course.labs.some(({ id }) => id === lab)
+  const missingLabs = needs.filter((lab) => !isSolved(lab) && progress.get(lab)?.state !== 'passed')
   const state = (): DrillStanding['state'] => {
     if (running === id) return 'running'
     if (score !== undefined) return counted === undefined ? 'practised' : 'counted'

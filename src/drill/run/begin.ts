@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import type { CheckResult } from '../../check/outcome.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
-import { isExamDrill } from '../../course/exam.ts'
+import { drillSeed, isExamDrill } from '../../course/exam.ts'
 import { callError, environmentError } from '../../errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Job } from '../../job.ts'
@@ -106,7 +106,7 @@ export const beginDrill = async (
     if (unpassed !== undefined) return unpassed
     const draw =
       seed === undefined
-        ? { seed: study.seed, attempt: nextAttempt(listRuns(await readJournal(home)), drill.id) }
+        ? { seed: drillSeed(study.seed, study.exam), attempt: nextAttempt(listRuns(await readJournal(home)), drill.id) }
         : { seed, attempt: 0 }
     const run = newRun()
     // Before the fault is placed: if it does not fit this cluster, the next attempt draws another one.

@@ -1,12 +1,14 @@
 import type { CheckReport, CheckResult, Diagnosis, Difference, ErrorOutput, Evidence } from '../../check/outcome.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { gradedLabs } from '../../course/exam.ts'
+import { findExam, gradedLabs } from '../../course/exam.ts'
+import type { ScheduledExam } from '../../course/schema.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import { version } from '../../version.ts'
 import { drillsPart } from '../drills.ts'
+import { uncheckedIn } from '../finding.ts'
 import type { Credit, Grade, LabGrade } from '../score.ts'
 
 /** The grade of one check or question, with texts and evidence. */
@@ -21,6 +23,8 @@ export interface GradedItem extends Credit {
   readonly differences?: readonly Difference[]
   /** `<lab>.<name>` */
   readonly blockedBy?: string
+  /** In an exam: the same check by the id that the learner has seen. */
+  readonly waitsFor?: string
 }
 
 export interface GradedLab extends LabGrade {
@@ -37,6 +41,8 @@ export interface GradeDocument extends Grade {
   readonly student?: string
   readonly at: string
   readonly durationMs: number
+  /** The checks that could not look, if there are any: the grade is then incomplete. */
+  readonly unchecked?: readonly string[]
   readonly labs: readonly GradedLab[]
 }
 
@@ -76,21 +82,33 @@ export const buildDocument = ({
   possible: grade.possible,
   credit: grade.credit,
   durationMs: report.durationMs,
+  ...(uncheckedIn(report).length > 0 && { unchecked: uncheckedIn(report) }),
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
     const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
     if (lab === undefined)
       return graded.id === drillsPart && drills !== undefined ? [drillsOf(graded, drills, locale)] : []
     const results = report.labs.find(({ id }) => id === lab.id)?.checks ?? []
-    const items = graded.items.map((item) => ({
-      ...item,
-      title: titleOf(lab, item, values, locale),
-      ...detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
-    }))
+    const exam = findExam(course, lab.id)
+    const ofDrills =
+      drills && drillsOf({ ...graded, items: graded.items.filter(({ kind }) => kind === 'drill') }, drills, locale)
+    const items = graded.items.map((item): GradedItem => {
+      const details = detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
+      const waitsFor = exam && details.blockedBy && idBeforeExam(course, exam, details.blockedBy)
+      const own = { ...item, title: titleOf(lab, item, values, locale), ...details, ...(waitsFor && { waitsFor }) }
+      return ofDrills?.items.find(({ id }) => id === item.id) ?? own
+    })
     return [{ ...graded, title: fill(lab.title[locale], values), items }]
   })
 })
 
 const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
+
+/** `galera.running` for `midterm.galera-running`. */
+const idBeforeExam = ({ labs }: Course, exam: ScheduledExam, id: string): string | undefined =>
+  labs
+    .flatMap((lab) => lab.checks.map((check) => [lab.id, check.id]))
+    .find((parts) => id === `${exam.id}.${parts.join('-')}`)
+    ?.join('.')
 
 const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Locale): GradedLab => {
   const words = messages.drill

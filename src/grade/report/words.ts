@@ -29,7 +29,7 @@ const reductionText = ({ grade: { reductions: words } }: Messages, reduction: Re
 }
 
 /** Texts for all reasons why an item has less than full credit. */
-export const whyLess = (messages: Messages, { blockedBy, reductions }: GradedItem): readonly string[] => [
-  ...(blockedBy === undefined ? [] : [messages.grade.waitsFor({ check: blockedBy })]),
+export const whyLess = (messages: Messages, { blockedBy, waitsFor, reductions }: GradedItem): readonly string[] => [
+  ...(blockedBy === undefined ? [] : [messages.grade.waitsFor({ check: waitsFor ?? blockedBy })]),
   ...reductions.map((reduction) => reductionText(messages, reduction))
 ]

@@ -17,7 +17,7 @@ export const classes = {
       removed: readonly string[]
       reweighted: readonly string[]
       exam: 'begins' | 'ends' | 'changes' | undefined
-      hasOtherExams: boolean
+      exams: readonly { id: string; is: 'new' | 'removed' | 'changed' }[]
       hasOtherRules: boolean
     }) =>
       [
@@ -26,7 +26,7 @@ export const classes = {
         p.removed.length > 0 && `labs that go: ${p.removed.join(', ')}`,
         p.reweighted.length > 0 && `labs with other points: ${p.reweighted.join(', ')}`,
         p.exam && { begins: 'an exam begins', ends: 'the exam ends', changes: 'the exam changes' }[p.exam],
-        p.hasOtherExams && 'the planned exams change',
+        ...p.exams.map(({ id, is }) => `the exam ${id} ${{ new: 'is new', removed: 'goes', changed: 'changes' }[is]}`),
         p.hasOtherRules && 'deadlines or the rules of grading change'
       ]
         .filter(Boolean)
@@ -45,7 +45,9 @@ export const classes = {
     `Failed for ${p.count} of ${learners(p.of)}: ${p.names}. The reasons are above; the command can be repeated.`,
   nextAdd: 'Add learners: quorate class add --roster FILE',
   nextOpen: 'Write their logins with quorate class list --out logins.csv, and start the seats with quorate class open.',
-  nextGradebook: (folder: string) => `Make a table of the grades: quorate gradebook ${folder}`,
+  nextGradebook: (words: string) => `Make a table of the grades: quorate gradebook ${words}`,
+  copyLeft:
+    'A copy stays on the server until the next command for the class removes it. Its grade, if one was written, is valid.',
   /** As it stands in the commands that errors advise. */
   anyLearner: 'LEARNER',
   sameReason: 'failed for the same reason',
@@ -72,6 +74,8 @@ export const classes = {
     saved: 'the controllers are saved',
     savedLate: (minutes: number) =>
       `the controllers are saved ${minutes} min late, so only checks count that the journal shows as passed in time`,
+    partial:
+      'The desk did not give all its files at the end of the exam: the last answers or the backup store may be missing.',
     interrupted: (id: string) =>
       `The exam goes on, but nobody is saved at the end until you run again: quorate class exam ${id}`,
     restoring: 'The exam is over. Giving the desks the whole course again',
@@ -100,6 +104,8 @@ export const classes = {
     unfetched: (names: string) => `The latest work could not be fetched from: ${names}`,
     ungraded: (names: string) =>
       `Work that is not graded yet, and cannot be graded without its controllers (quorate class grade): ${names}`,
+    ungradedExam: (p: { name: string; exam: string }) =>
+      `The exam ${p.exam} of ${p.name} has no grade yet, and will be deleted. To grade it first: quorate class grade --lab ${p.exam} --out DIR`,
     all: (count: number) => `Remove the class, with the desks and controllers of ${learners(count)}?`,
     some: (count: number) => `Remove the desks and controllers of ${learners(count)}?`,
     removed: 'removed',
@@ -122,7 +128,13 @@ export const classes = {
     hand: (since: string) => `HAND ${since}`,
     drill: (name: string) => `drill ${name}`,
     exam: (left: string) => `exam: ${left} left`,
-    examSaved: 'exam is saved',
+    handedIn: {
+      saving: (p: { exam: string }) => `${p.exam} is being saved`,
+      saved: (p: { exam: string }) => `${p.exam} is handed in`,
+      unsaved: (p: { exam: string; why?: string | undefined }) => `${p.exam} is NOT saved: ${p.why}`,
+      lost: (p: { exam: string }) => `${p.exam} has no result: no controllers at its end`
+    },
+    ungraded: (why: string) => `not graded: ${why}`,
     draft: (to: string | undefined) => `To ${to ?? 'all'} (Enter sends, Esc cancels): `,
     sent: 'Sent.',
     passed: 'passed',
@@ -144,8 +156,7 @@ export const classes = {
     raised: 'Your hand is up: your instructor sees it in the list of the class. Lower it with: quorate ask --done',
     lowered: 'Your hand is down.',
     handUp: 'Your hand is up',
-    watched: 'Your instructor is looking at your lab',
-    graded: 'Your instructor is grading your lab. The controllers will be disturbed, and then put back as they are.'
+    watched: 'Your instructor is looking at your lab'
   }
 } as const
 
@@ -289,8 +300,12 @@ export const classErrors = {
     fix: 'Correct or remove that line. See the learners: quorate class list'
   }),
   'class-exam-lost': (p: { exam: string }) => ({
-    message: `The controllers that were saved at the end of the exam ${p.exam} do not exist any more.`,
+    message: `The learner has removed the controllers of the exam ${p.exam}, so there is nothing to grade.`,
     fix: 'Give the grade by hand, with credit in the adjustments.'
+  }),
+  'class-exam-unsaved': (p: { exam: string; trouble?: string | undefined }) => ({
+    message: `The exam ${p.exam} of this learner is not saved yet.${p.trouble ? ` ${p.trouble}` : ''}`,
+    fix: `The learner stays in it until it is. Run: quorate class exam ${p.exam}`
   }),
   'desk-absent': (_: object) => ({
     message: 'This is not the desk of a class, so no instructor would see your hand.',

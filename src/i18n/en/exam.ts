@@ -2,15 +2,21 @@ const minutes = (count: number): string => (count === 1 ? '1 minute' : `${count}
 
 export const exam = {
   none: 'No exam is open or planned.',
+  taken: (id: string) => `You have ended the exam ${id}. No other exam is open or planned.`,
+  destroyInExam: (id: string) =>
+    `Warning: you are in the exam ${id}. This removes your work in it, and the earlier work that was saved at its start. The clock does not stop. To begin again on the same controllers, run: quorate reset`,
+  destroySaved: (snapshot: string) =>
+    `Warning: this also removes your saved exam (the snapshot ${snapshot}). Hand it in first, if you have not.`,
   planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
     `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
   question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,
   preparing: 'Saving your work, and preparing the controllers for the exam',
-  running: (p: { id: string; labs: readonly string[]; minutesLeft: number }) =>
-    `The exam ${p.id} is running: ${minutes(p.minutesLeft)} left. Open it with: quorate learn ${p.labs[0]}
+  running: (p: { id: string; labs: readonly string[]; drills?: readonly string[] | undefined; minutesLeft: number }) =>
+    `The exam ${p.id} is running: ${minutes(p.minutesLeft)} left.${p.labs.length > 0 ? ` Open it with: quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\nIts drills count with their first run: quorate drill list' : ''}
 When you are done: quorate exam end`,
+  row: (title: string) => `Exam: ${title}`,
   minutesLeft: (left: number) => `${left} min left`,
   left: (left: number) => `Exam: ${left} min left`,
   clock: (left: number) => `Exam: ${left} min left, E ends it`,
@@ -55,6 +61,11 @@ export const examErrors = {
   'exam-over': (_: object) => ({
     message: 'The time of the exam is over, so this answer was not saved.',
     fix: 'Go back to your earlier work: quorate exam end'
+  }),
+  'exam-destroyed': (_: object) => ({
+    message:
+      'The exam has ended. Its controllers were removed, so nothing of them is saved, and your earlier work is gone.',
+    fix: 'Tell your instructor. Make new controllers: quorate up'
   }),
   'exam-none-running': (_: object) => ({ message: 'You are not in an exam.', fix: 'See the next one: quorate exam' }),
   'exam-not-in-course': (p: { exam: string }) => ({

@@ -1,4 +1,5 @@
 import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
+import type { StartedAgain } from '../../job.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
@@ -60,6 +61,11 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `The recording of the drill ${p.drill} is missing, was changed, or has another cause than this course draws.`,
   experiment: (p) => `${p.check}: the steps are not those of the experiment.`,
   'labs-missing': (p) => `Not submitted: ${p.labs.join(', ')}.`,
+  incomplete: (p) =>
+    `The result is incomplete: these checks could not look, also when asked again, and have no points: ${p.checks.join(', ')}. Grade again when the controllers answer.`,
+  'other-controllers': (p) =>
+    `The learner got new controllers during the exam ${p.exam}. These were saved, not those that it was begun on.`,
+  'no-result': (p) => `${p.student} has no result for ${p.labs.join(', ')}: ${p.why}`,
   shared: (p) =>
     `${shared[p.what]} ${p.with.join(', ')}${p.more === true ? ' and others' : ''}, submitted under another name.`,
   twice: (p) =>
@@ -121,6 +127,11 @@ export const grade = {
   },
   grading: (p: { labs: number }) => `Grading ${plural(p.labs, 'lab', 'labs')}.`,
   keeping: 'The controllers are saved now, and restored after the experiments.',
+  notRolledBack: 'Warning: putting the controllers back had a problem. A grade that was written is valid.',
+  startedAgain: ({ node, service, why }: StartedAgain) =>
+    why === 'not-enabled'
+      ? `${service} ran on ${node}, but is not enabled, so the boot left it out. Quorate starts it. To have it start at boot, run there: systemctl enable ${service}`
+      : `${service} ran on ${node}, but failed or ended at boot. Quorate starts it again. To see why, run there: journalctl -b -u ${service}`,
   written: (p: { file: string }) => `Written: ${p.file}`,
   /** For a table of a learning platform. */
   absent: (p: { file: string; students: readonly string[] }) =>

@@ -18,7 +18,9 @@ export const classes: Messages['class'] = {
         p.removed.length > 0 && `去掉的实验：${p.removed.join('、')}`,
         p.reweighted.length > 0 && `分值改变的实验：${p.reweighted.join('、')}`,
         p.exam && { begins: '考试开始', ends: '考试结束', changes: '考试有变动' }[p.exam],
-        p.hasOtherExams && '考试安排有变动',
+        ...p.exams.map(
+          ({ id, is }) => `${{ new: '新增的考试', removed: '去掉的考试', changed: '有变动的考试' }[is]}：${id}`
+        ),
         p.hasOtherRules && '截止时间或评分规则有变动'
       ]
         .filter(Boolean)
@@ -36,7 +38,8 @@ export const classes: Messages['class'] = {
   failed: (p) => `${p.of} 名学生中有 ${p.count} 名失败：${p.names}。原因见上文；这条命令可以重复运行。`,
   nextAdd: '添加学生：quorate class add --roster 文件',
   nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
-  nextGradebook: (folder) => `生成成绩表：quorate gradebook ${folder}`,
+  nextGradebook: (words) => `生成成绩表：quorate gradebook ${words}`,
+  copyLeft: '有一份副本还留在服务器上，下一条班级命令会删除它。已经写出的成绩仍然有效。',
   anyLearner: '学生',
   sameReason: '因同样的原因失败',
   sent: '已发送',
@@ -58,6 +61,7 @@ export const classes: Messages['class'] = {
     begun: (end) => `已开始，${end} 结束`,
     saved: '控制节点已保存',
     savedLate: (minutes) => `控制节点晚了 ${minutes} 分钟才保存，因此只有日志里按时通过的检查才计分`,
+    partial: '考试结束时课桌没有交出全部文件：最后的答案或备份存储可能缺失。',
     interrupted: (id) => `考试仍在进行，但到时间后不会保存任何人的控制节点，直到你再次运行：quorate class exam ${id}`,
     restoring: '考试已结束。正在把完整的课程放回课桌',
     restored: '已恢复完整的课程',
@@ -83,6 +87,8 @@ export const classes: Messages['class'] = {
     fetching: '正在取回最新进度',
     unfetched: (names) => `无法取回这些学生的最新进度：${names}`,
     ungraded: (names) => `这些学生还有尚未评分的作业，删除控制节点后就无法再评分（quorate class grade）：${names}`,
+    ungradedExam: (p) =>
+      `${p.name} 的考试 ${p.exam} 还没有评分，它将被删除。要先评分：quorate class grade --lab ${p.exam} --out 目录`,
     all: (count) => `删除整个班级，包括 ${count} 名学生的课桌和控制节点吗？`,
     some: (count) => `删除这 ${count} 名学生的课桌和控制节点吗？`,
     removed: '已删除',
@@ -108,7 +114,13 @@ export const classes: Messages['class'] = {
     hand: (since) => `举手 ${since}`,
     drill: (name) => `演习 ${name}`,
     exam: (left) => `考试还剩 ${left}`,
-    examSaved: '考试已保存',
+    handedIn: {
+      saving: (p) => `正在保存 ${p.exam}`,
+      saved: (p) => `${p.exam} 已交卷`,
+      unsaved: (p) => `${p.exam} 尚未保存：${p.why}`,
+      lost: (p) => `${p.exam} 没有成绩：结束时没有控制节点`
+    },
+    ungraded: (why) => `未评分：${why}`,
     draft: (to) => `发给${to === undefined ? '全体' : ` ${to}`}（Enter 发送，Esc 取消）：`,
     sent: '已发送。',
     passed: '已通过',
@@ -129,8 +141,7 @@ export const classes: Messages['class'] = {
     raised: '你已举手，教师会在班级列表里看到。要放下，请运行：quorate ask --done',
     lowered: '你的手已放下。',
     handUp: '你已举手',
-    watched: '教师正在查看你的实验',
-    graded: '教师正在给你的实验评分。控制节点会受到干扰，之后会恢复到现在的状态。'
+    watched: '教师正在查看你的实验'
   }
 }
 
@@ -259,8 +270,12 @@ export const classErrors = {
     fix: '请改正或删除那一行。查看学生名单：quorate class list'
   }),
   'class-exam-lost': (p) => ({
-    message: `考试 ${p.exam} 结束时保存的控制节点已经不存在了。`,
+    message: `学生删除了考试 ${p.exam} 的控制节点，因此没有可评分的内容。`,
     fix: '请在调整文件里用 credit 手动给分。'
+  }),
+  'class-exam-unsaved': (p) => ({
+    message: `这名学生的考试 ${p.exam} 还没有保存。${p.trouble ?? ''}`,
+    fix: `保存之前，学生会一直留在考试中。请运行：quorate class exam ${p.exam}`
   }),
   'desk-absent': (_) => ({
     message: '这里不是班级的课桌，没有教师会看到你举手。',

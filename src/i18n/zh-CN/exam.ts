@@ -2,14 +2,21 @@ import type { Messages } from '../messages.ts'
 
 export const exam: Messages['exam'] = {
   none: '目前没有已开放或已安排的考试。',
+  taken: (id) => `你已结束考试 ${id}。目前没有其他已开放或已安排的考试。`,
+  destroyInExam: (id) =>
+    `警告：你正在参加考试 ${id}。这会删除你在考试中的作答，以及考试开始时保存的作业。计时不会停止。要在同一组控制节点上重新开始，请运行：quorate reset`,
+  destroySaved: (snapshot) => `警告：这也会删除已保存的考试结果（快照 ${snapshot}）。如果还没有提交，请先提交。`,
   planned: (p) => `考试 ${p.id} 将于 ${p.opens} 开放。`,
   notHeld: (id) => `教师还没有开始考试 ${id}。`,
   rules: (labs) =>
     `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。你现在的作业会先保存起来，考试结束后恢复。控制节点就绪后才开始计时。`,
   question: (left) => `考试时间为从现在起 ${left} 分钟。开始吗？`,
   preparing: '正在保存你的作业，并为考试准备控制节点',
-  running: (p) => `考试 ${p.id} 正在进行，还剩 ${p.minutesLeft} 分钟。打开考试：quorate learn ${p.labs[0]}
+  running: (
+    p
+  ) => `考试 ${p.id} 正在进行，还剩 ${p.minutesLeft} 分钟。${p.labs.length > 0 ? `打开考试：quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\n考试中的演习以第一次为准：quorate drill list' : ''}
 做完之后：quorate exam end`,
+  row: (title) => `考试：${title}`,
   minutesLeft: (left) => `还剩 ${left} 分钟`,
   left: (left) => `考试：还剩 ${left} 分钟`,
   clock: (left) => `考试还剩 ${left} 分钟，按 E 结束`,
@@ -50,6 +57,10 @@ export const examErrors = {
     fix: '请在结束考试之后重新运行这条命令：quorate exam end'
   }),
   'exam-over': (_) => ({ message: '考试时间已到，这个答案没有保存。', fix: '回到之前的作业：quorate exam end' }),
+  'exam-destroyed': (_) => ({
+    message: '考试已结束。考试用的控制节点已被删除，因此没有保存任何内容，之前的作业也已丢失。',
+    fix: '请告诉教师。新建控制节点：quorate up'
+  }),
   'exam-none-running': (_) => ({ message: '你现在不在考试中。', fix: '查看下一场考试：quorate exam' }),
   'exam-not-in-course': (p) => ({
     message: `你正在参加考试 ${p.exam}，但这门课程里没有这场考试。`,

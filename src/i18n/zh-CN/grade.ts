@@ -1,4 +1,5 @@
 import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
+import type { StartedAgain } from '../../job.ts'
 
 const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',
@@ -57,6 +58,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   drill: (p) => `演习 ${p.drill} 的记录缺失、被修改过，或其原因与本课程生成的不一致。`,
   experiment: (p) => `${p.check}：步骤不是这次演练的步骤。`,
   'labs-missing': (p) => `没有提交这些实验的内容：${p.labs.join('、')}。`,
+  incomplete: (p) =>
+    `结果不完整：这些检查在重试之后仍然无法完成，因此没有得分：${p.checks.join('、')}。请在控制节点能应答时重新评分。`,
+  'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
+  'no-result': (p) => `${p.student} 没有 ${p.labs.join('、')} 的成绩：${p.why}`,
   shared: (p) => shared[p.what](`${p.with.join('、')}${p.more === true ? ' 等文件' : ''}`),
   twice: (p) =>
     p.counts === undefined
@@ -116,6 +121,11 @@ export const grade = {
   },
   grading: (p: { labs: number }) => `正在评分，共 ${p.labs} 个实验。`,
   keeping: '控制节点的当前状态已保存，演练结束后会恢复。',
+  notRolledBack: '警告：恢复控制节点时出了问题。已经写出的成绩仍然有效。',
+  startedAgain: ({ node, service, why }: StartedAgain) =>
+    why === 'not-enabled'
+      ? `${service} 此前在 ${node} 上运行，但没有设为开机启动，所以开机后没有运行。Quorate 现在启动它。要让它开机启动，请在该节点上运行：systemctl enable ${service}`
+      : `${service} 此前在 ${node} 上运行，但开机时失败或退出了。Quorate 现在重新启动它。要查看原因，请在该节点上运行：journalctl -b -u ${service}`,
   written: (p: { file: string }) => `已写入：${p.file}`,
   /** For a table of a learning platform. */
   absent: (p: { file: string; students: readonly string[] }) =>

@@ -5,8 +5,9 @@ import { callError, environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
 import { guessSlowness, presentSlowness } from '../inspect/speed.ts'
-import { recover, type StateIntent } from '../snapshots/recover.ts'
-import { isRollbackDue, rollBack } from '../snapshots/rollback.ts'
+import { recover } from '../snapshots/recover.ts'
+import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback.ts'
+import { isEndOfExam } from '../snapshots/snapshot-names.ts'
 import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
@@ -18,7 +19,7 @@ import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 
 export type Connect = (kind: EngineKind) => Promise<Engine>
 
-export interface LabContext extends Pick<OpenLab, 'remoteBackups'> {
+export interface LabContext {
   readonly home: Home
   readonly connect: Connect
   /** The file that starts Quorate. The lab host's services are started from it as a separate process. */
@@ -29,8 +30,6 @@ export interface LabContext extends Pick<OpenLab, 'remoteBackups'> {
   readonly command: string
   /** The value of `--engine`, if given. */
   readonly engine: EngineKind | undefined
-  /** Limits the measured slowness, where somebody else is root on the controllers and could make it up. */
-  readonly maxSlowness?: number
 }
 
 /** An open lab. */
@@ -62,7 +61,7 @@ const intents: Partial<Record<LabAccess, StateIntent>> = { 'to-replace': 'replac
 
 /** Opens the lab. Before that, it finishes or undoes what an interrupted command has left. */
 export const openLab = async (context: LabContext, how: LabAccess, job: Job): Promise<LabHandle> => {
-  const { home, connect, command, program, remoteBackups } = context
+  const { home, connect, command, program } = context
   const intent = intents[how] ?? 'keep'
   const keepsLock = how !== 'to-read' && how !== 'to-enter'
   let lock: Lock | undefined = keepsLock ? await acquire(home.lock, command) : undefined
@@ -81,15 +80,17 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       home,
       record,
       controllers,
-      remoteBackups,
       slowness: guessSlowness({ record })
     })
     // They may have ended with a reboot, or belong to an older version.
     await ensureHostServices(home, record.id, program)
     const begun = await readPending(home)
+    const isUnderWay = !keepsLock && begun !== undefined && (await findHolder(home.lock)) !== undefined
     // A learner may look around while an experiment runs. Not during a grade, whose rollback is due.
-    const mayWatch = how === 'to-enter' && begun?.action === 'experiment' && (await findHolder(home.lock)) !== undefined
-    if ((begun !== undefined && !mayWatch) || (await mustRollBack())) {
+    const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
+    // Restored controllers are the learner's as soon as they answer, unless they are a saved exam.
+    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && !isEndOfExam(begun.name)
+    if (!isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))) {
       lock ??= await acquire(home.lock, command)
       // Read again with the lock: another command may have finished it meanwhile.
       const pending = await readPending(home)
@@ -116,8 +117,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       home,
       record,
       controllers,
-      remoteBackups,
-      slowness: Math.min(slowness, context.maxSlowness ?? slowness),
+      slowness,
       ...(how === 'to-replace' && { startHostServices }),
       close: async () => {
         controllers.close()

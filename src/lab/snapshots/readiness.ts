@@ -3,6 +3,7 @@ import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import { shownLines, troubledUnits, unitStatusScript } from '../../engine/unit-trouble.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
+import { stripControl } from '../../text/control.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
 import { notHealthy, notRunning, readHealth } from '../inspect/health.ts'
@@ -10,6 +11,7 @@ import { isUp, type Vitals, VitalsReader } from '../inspect/vitals.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
+import { newStarter } from './units.ts'
 
 /**
  * Milliseconds for the controllers to boot, to be multiplied by the machine's slowness. A boot includes the start of the
@@ -98,7 +100,13 @@ export const waitUntilUp = (
   lab: OpenLab,
   job: Job,
   nodes: readonly NodeName[] = nodeNames
-): Promise<ReadonlyMap<NodeName, Vitals>> => withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodes))
+): Promise<ReadonlyMap<NodeName, Vitals>> => withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodes, true))
+
+/** Waits until the controllers answer, which is long before their services run. @throws environment error `controllers-not-up` */
+export const waitUntilAnswering = (lab: OpenLab, job: Job): Promise<ReadonlyMap<NodeName, Vitals>> =>
+  withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodeNames, false))
+
+const hasSystemd = ({ systemState }: Vitals): boolean => !['offline', 'unknown'].includes(systemState)
 
 /**
  * The state of a controller that is not up, its addresses, and the units that hold it up.
@@ -119,7 +127,8 @@ const untilUp = async (
   lab: OpenLab,
   reader: VitalsReader,
   job: Job,
-  nodes: readonly NodeName[]
+  nodes: readonly NodeName[],
+  whenBooted: boolean
 ): Promise<ReadonlyMap<NodeName, Vitals>> => {
   const seen = new Map<NodeName, Vitals>()
   const up = new Set<NodeName>()
@@ -130,10 +139,10 @@ const untilUp = async (
         nodes
           .filter((node) => !up.has(node))
           .map(async (node) => {
-            const vitals = await reader.read(node, { whenBooted: true })
+            const vitals = await reader.read(node, { whenBooted })
             if (vitals === undefined) return
             seen.set(node, vitals)
-            if (isUp(lab.controllers, node, vitals)) up.add(node)
+            if (whenBooted ? isUp(lab.controllers, node, vitals) : hasSystemd(vitals)) up.add(node)
           })
       )
       job.report({ step: 'wait-for-controllers', done: up.size / nodes.length })
@@ -162,34 +171,71 @@ const findUnhealthy = async (
   })
 }
 
-/** Waits until the services run as they did before a snapshot, or before the lab was stopped. @returns those that do not */
-export const waitForServices = async (
+/** Milliseconds between two looks at the units of missing services. */
+const unitInterval = 3000
+
+/** Milliseconds that the others still get where a service has ended for good, to be multiplied by the machine's slowness. */
+const lastChance = 20_000
+
+const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vitals>): readonly MissingServices[] =>
+  nodeNames.flatMap((node) => {
+    const services = notRunning(
+      node,
+      (one) => machines[one].services,
+      (one) => vitals.get(one)?.services ?? []
+    )
+    return services.length > 0 ? [{ node, services }] : []
+  })
+
+/**
+ * Waits until the controllers have booted, and their services run as they did before a snapshot or before the lab was stopped.
+ * Services that the boot leaves out are started.
+ * @param onBooted for controllers that have just been started: called once, when all have booted
+ * @returns the services that are not back
+ */
+export const waitForServices = (
   lab: OpenLab,
   machines: SavedMachines,
-  job: Job
-): Promise<readonly MissingServices[]> => {
-  let missing: { node: NodeName; services: string[] }[] = []
-  job.report({ step: 'wait-for-services', done: 0 })
-  const wanted = nodeNames.reduce((sum, node) => sum + machines[node].services.length, 0)
-  await withReaders(lab, (readers) =>
-    waitFor(
-      async () => {
-        const vitals = await readers.vitals.readAll()
-        missing = nodeNames.flatMap((node) => {
-          const services = notRunning(
-            node,
-            (one) => machines[one].services,
-            (one) => vitals.get(one)?.services ?? []
-          )
-          return services.length > 0 ? [{ node, services: [...services] }] : []
+  job: Job,
+  onBooted?: () => Promise<void>
+): Promise<readonly MissingServices[]> =>
+  withReaders(lab, async (readers) => {
+    const wanted = nodeNames.flatMap((node) => machines[node].services)
+    const start = newStarter(lab, wanted.includes('pacemaker'), job)
+    let missing: readonly MissingServices[] = []
+    let ended: readonly string[] = []
+    let [isBooted, lookedAt, givesUpAt] = [false, 0, Number.POSITIVE_INFINITY]
+    const poll = async (): Promise<true | undefined> => {
+      const vitals = await readers.vitals.readAll({ whenBooted: !isBooted && lookedAt > 0 })
+      const up = [...vitals].filter(([node, seen]) => isUp(lab.controllers, node, seen))
+      if (!isBooted && (onBooted === undefined || up.length === nodeNames.length)) {
+        isBooted = true
+        givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * slownessOf(lab))
+        await onBooted?.()
+      }
+      missing = findMissing(machines, vitals)
+      if (Date.now() > lookedAt + unitInterval) {
+        const named = async ({ node, services }: MissingServices) =>
+          (await start(node, services)).map((service) => `${node} ${service}`)
+        ended = (await Promise.all(missing.map(named))).flat()
+        lookedAt = Date.now()
+      }
+      const isEnded = ({ node, services }: MissingServices) => services.every((one) => ended.includes(`${node} ${one}`))
+      if (missing.every(isEnded)) {
+        if (missing.length > 0) givesUpAt = Math.min(givesUpAt, Date.now() + lastChance * slownessOf(lab))
+        const unhealthy = (await findUnhealthy(readers.facts, machines)).flatMap(({ node, services }) => {
+          const running = services.filter((service) => !ended.includes(`${node} ${service}`))
+          return running.length > 0 ? [{ node, services: running }] : []
         })
-        if (missing.length === 0) missing = await findUnhealthy(readers.facts, machines)
-        const absent = missing.reduce((sum, { services }) => sum + services.length, 0)
-        job.report({ step: 'wait-for-services', done: wanted === 0 ? 1 : 1 - absent / wanted })
-        return missing.length === 0 ? true : undefined
-      },
-      { limit: servicesLimit(machines) * slownessOf(lab), interval: 300, signal: job.signal }
-    )
-  )
-  return missing
-}
+        missing = [...missing, ...unhealthy]
+      }
+      const names = missing.flatMap(({ services }) => services.map(stripControl))
+      const done = 1 - names.length / Math.max(1, wanted.length)
+      job.report({ step: 'wait-for-services', done, awaited: [...new Set(names)] })
+      return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || undefined
+    }
+    job.report({ step: 'wait-for-services', done: 0 })
+    const limit = (bootLimit + servicesLimit(machines)) * slownessOf(lab)
+    await waitFor(poll, { limit, interval: 300, signal: job.signal })
+    return missing
+  })

@@ -1,16 +1,12 @@
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { undo } from '../experiment/experiment.ts'
+import { readLiveDrill } from '../store/drill.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { finishRebuild } from './rebuild.ts'
+import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
 import { recoverSnapshots } from './snapshots.ts'
-
-/**
- * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it, or
- * it is about to replace it.
- */
-export type StateIntent = 'keep' | 'repair' | 'replace'
 
 /**
  * Finishes or undoes what an interrupted command has begun.
@@ -22,6 +18,11 @@ export const recover = async (
   intent: StateIntent,
   job: Job
 ): Promise<void> => {
+  // One restore is enough.
+  if (pending.action === 'restore' && isRollbackDue(lab.record) && (await readLiveDrill(lab.home)) === undefined) {
+    job.report({ step: 'recover' })
+    return rollBack(lab, 'repair', job)
+  }
   if (pending.action !== 'experiment' && pending.action !== 'rebuild') return recoverSnapshots(lab, pending, job)
   job.report({ step: 'recover' })
   // A rollback is the way out of a rebuild that cannot be finished.

@@ -1,9 +1,23 @@
+import { explained, type QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { removeFile } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
-import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import type { StateIntent } from './recover.ts'
-import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from './snapshots.ts'
+import { readPending } from '../store/pending.ts'
+import { identityOf, type LabRecord, readRecord, type SnapshotRecord } from '../store/record.ts'
+import {
+  deleteSnapshot,
+  type RestoreResult,
+  requireAllServices,
+  restoreSnapshot,
+  resumeRestore,
+  saveSnapshot
+} from './snapshots.ts'
+
+/**
+ * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it, or
+ * it is about to replace it.
+ */
+export type StateIntent = 'keep' | 'repair' | 'replace'
 
 /** The names of the snapshots to which the controllers are rolled back. They exist only until then. */
 const gradePoint = 'grade/before'
@@ -16,27 +30,50 @@ const findRollbackPoint = (record: LabRecord): SnapshotRecord | undefined =>
 /** Whether a grade, a drill or an exam has yet to roll the controllers back: it was killed, or still runs. */
 export const isRollbackDue = (record: LabRecord): boolean => findRollbackPoint(record) !== undefined
 
-/** Restores and deletes the snapshot. With the intent `replace`, it only deletes it. */
+/** Restores the snapshot, and deletes it. */
+const restoreOnce = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
+  const pending = await readPending(lab.home)
+  const restored = await (pending?.action === 'restore'
+    ? resumeRestore(lab, snapshot, pending, job)
+    : restoreSnapshot(lab, snapshot, job))
+  await deleteSnapshot(restored.lab, snapshot, job)
+  return restored
+}
+
+/** Rolls the controllers back if that is due. With the intent `replace`, it only does so to bring back the work from before an exam. */
 export const rollBack = async (lab: OpenLab, intent: StateIntent, job: Job): Promise<void> => {
   const snapshot = findRollbackPoint(lab.record)
   if (snapshot === undefined) return
   // This ends the client of a drill.
   await removeFile(lab.home.drill)
-  const restored = intent === 'replace' ? { lab, missingServices: [] } : await restoreSnapshot(lab, snapshot, job)
-  // Deleted before the error about missing services, which would come again after another restore.
-  await deleteSnapshot(restored.lab, snapshot, job)
-  requireAllServices(restored)
+  if (intent === 'replace' && snapshot.name !== examPoint) {
+    await deleteSnapshot(lab, snapshot, job)
+    return
+  }
+  const restored = await restoreOnce(lab, snapshot, job)
+  if (intent === 'keep') requireAllServices(restored)
 }
 
 /**
  * Saves the state of the controllers, does some work on them, and restores the state, also when the work fails or is
  * interrupted. If the program is killed, the next command that opens the lab restores the state.
+ * @param onTrouble gets the error of the rollback, which takes nothing from the result of the work
  */
-export const withRollback = async <T>(lab: OpenLab, job: Job, work: (lab: OpenLab) => Promise<T>): Promise<T> => {
+export const withRollback = async <T>(
+  lab: OpenLab,
+  job: Job,
+  work: (lab: OpenLab) => Promise<T>,
+  onTrouble: (error: QuorateError) => void
+): Promise<T> => {
   const saved = { ...lab, record: await saveSnapshot(lab, gradePoint, job) }
   try {
     return await work(saved)
   } finally {
-    await rollBack(saved, 'keep', { ...job, signal: new AbortController().signal })
+    // A restore during the work may have made another generation of a machine.
+    const record = (await readRecord(lab.home)) ?? saved.record
+    const now = { ...saved, record, controllers: lab.controllers.withIdentity(identityOf(record)) }
+    await rollBack(now, 'keep', { ...job, signal: new AbortController().signal }).catch((error: unknown) =>
+      onTrouble(explained(error, lab.home.folder))
+    )
   }
 }

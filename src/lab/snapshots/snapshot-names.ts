@@ -14,6 +14,8 @@ export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab
 /** The name of the snapshot that an exam is graded on. */
 export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
 
+export const isEndOfExam = (name: string): boolean => name.endsWith(endSnapshotName({ id: '' }))
+
 /** Letters and digits of any script, then also dots, underscores and hyphens. A name with a slash is Quorate's own. */
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
 

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { callError, environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
-import { type BackupAct, snapshotBackups } from '../store/backups.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
@@ -14,7 +15,7 @@ import {
   type MissingServices,
   readWhenStarted,
   waitForServices,
-  waitUntilUp,
+  waitUntilAnswering,
   withReaders
 } from './readiness.ts'
 
@@ -26,12 +27,13 @@ const withoutKey = (record: LabRecord, key: string): LabRecord => ({
   snapshots: record.snapshots.filter((snapshot) => snapshot.key !== key)
 })
 
-const includeBackups = ({ home, remoteBackups }: OpenLab, act: BackupAct, key: string): Promise<unknown> =>
-  remoteBackups?.(act, key) ?? snapshotBackups(home, act, key)
+const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => allOf(nodeNames.map(call))
+
+const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
 const deleteOnAll = async (lab: OpenLab, key: string): Promise<void> => {
-  await forEachNode((node) => lab.controllers.snapshots.delete(node, key))
-  await includeBackups(lab, 'delete', key)
+  await onAll((node) => lab.controllers.snapshots.delete(node, key))
+  await snapshotBackups(lab.home, 'delete', key)
 }
 
 /** Freezes all three controllers, saves them at the same instant, and thaws them. A failure leaves nothing behind. */
@@ -39,7 +41,7 @@ export const saveSnapshot = async (
   lab: OpenLab,
   name: string,
   job: Job,
-  options: { readonly lab?: string; readonly key?: string | undefined; readonly mayBeDown?: KnownMachine } = {}
+  options: { readonly lab?: string; readonly mayBeDown?: KnownMachine } = {}
 ): Promise<LabRecord> => {
   const { home, controllers } = lab
   if (lab.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
@@ -52,7 +54,7 @@ export const saveSnapshot = async (
   const described = await withReaders(lab, async ({ vitals, facts }) =>
     describeMachines(facts, await readWhenStarted(lab, vitals, job), options.mayBeDown)
   )
-  const pending: Pending = { action: 'save', name, key: options.key ?? `s-${randomBytes(5).toString('hex')}` }
+  const pending: Pending = { action: 'save', name, key: `s-${randomBytes(5).toString('hex')}` }
   const snapshot: SnapshotRecord = {
     name,
     key: pending.key,
@@ -65,13 +67,15 @@ export const saveSnapshot = async (
     job.report({ step: 'freeze', done: 0 })
     await controllers.freeze(nodeNames.filter((node) => !notRunning.includes(node)))
     job.report({ step: 'save-snapshot', done: 0.3 })
-    await forEachNode((node) => controllers.snapshots.save(node, pending.key))
+    await onAll((node) => controllers.snapshots.save(node, pending.key))
     job.report({ step: 'thaw', done: 0.9 })
     await controllers.thaw(nodeNames)
-    await includeBackups(lab, 'save', pending.key)
+    await snapshotBackups(home, 'save', pending.key)
     if (job.signal.aborted) throw new Interrupted()
   } catch (error) {
     await undoSave(lab, pending)
+    // The engine may still carry out a call whose connection was lost, so the next command undoes it once more.
+    if (error instanceof QuorateError && error.code === 'engine-lost') await writePending(home, pending)
     throw error
   }
   const record = { ...lab.record, snapshots: [...lab.record.snapshots, snapshot] }
@@ -96,8 +100,6 @@ export interface RestoreResult {
 
 /** How often new generations of controllers are created before a restore fails. */
 const maxAttempts = 2
-
-const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
 /**
  * Restores the machines of controllers. An engine that was killed during a restore can leave a machine that it then never
@@ -161,10 +163,16 @@ export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord,
   await removeFile(home.pager)
   await removeFile(home.deadBmcs)
   await removeFile(home.stopped)
-  await includeBackups(lab, 'restore', snapshot.key)
+  await snapshotBackups(home, 'restore', snapshot.key)
   job.report({ step: 'start-controllers' })
   await controllers.start(nodeNames)
-  const vitals = await waitUntilUp(lab, job)
+  return finishRestore(lab, snapshot, job)
+}
+
+/** The second half of a restore: the machines run. */
+const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
+  const { home } = lab
+  const vitals = await waitUntilAnswering(lab, job)
   job.report({ step: 'verify-identity' })
   for (const node of nodeNames) {
     const saved = snapshot.machines[node]
@@ -177,12 +185,26 @@ export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord,
       })
     }
   }
-  // From now on, the virtual BMC accepts requests again: the cluster may have to fence a controller.
-  await writePending(home, { ...pending, isUp: true })
-  const missingServices = await waitForServices(lab, snapshot.machines, job)
+  const pending: Pending = { action: 'restore', name: snapshot.name, key: snapshot.key, isStarted: true }
+  await writePending(home, pending)
+  // After the boot, the virtual BMC accepts requests again: the cluster may have to fence a controller.
+  const onBooted = (): Promise<void> => writePending(home, { ...pending, isUp: true })
+  const missingServices = await waitForServices(lab, snapshot.machines, job, onBooted)
   await clearPending(home)
   await appendJournal(home, { event: 'snapshot-restored', name: snapshot.name })
   return { lab, missingServices }
+}
+
+/** Completes an interrupted restore. */
+export const resumeRestore = async (
+  lab: OpenLab,
+  snapshot: SnapshotRecord,
+  { key, isStarted }: Extract<Pending, { action: 'restore' }>,
+  job: Job
+): Promise<RestoreResult> => {
+  if (!isStarted || key !== snapshot.key) return restoreSnapshot(lab, snapshot, job)
+  await lab.controllers.start(nodeNames)
+  return finishRestore(lab, snapshot, job)
 }
 
 /** Deletes a snapshot. The next command completes an interrupted deletion. */
@@ -217,7 +239,7 @@ export const recoverSnapshots = async (
       return clearPending(lab.home)
     case 'restore':
       if (listed === undefined) return clearPending(lab.home)
-      await restoreSnapshot(lab, listed, job)
+      await resumeRestore(lab, listed, pending, job)
       return
     case 'delete':
       await finishDelete(lab, pending, job)

@@ -29,6 +29,17 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
 export const runningAttempt = (journal: readonly JournalLine[]): Attempt | undefined =>
   [...attemptsOf(journal).values()].findLast(({ isEnded }) => !isEnded)
 
+/** Whether the learner got new controllers between the start of an exam and its last saving. */
+export const hasOtherControllers = (journal: readonly JournalLine[], exam: string): boolean => {
+  const isEvent = (event: JournalLine['event']) => (line: JournalLine) =>
+    line.event === event && 'exam' in line && line.exam === exam
+  const [from, to] = [journal.findIndex(isEvent('exam-begun')), journal.findLastIndex(isEvent('exam-stopped'))]
+  return from >= 0 && journal.slice(from, Math.max(to, from)).some(({ event }) => event === 'lab-created')
+}
+
+/** The name of a drill of an exam in the journal for grades, where it is no run of the homework. */
+export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
+
 /** The lines of one exam, rewritten for the lab that stands for it in grades (`examAsLab`). */
 const asOneLab = (exam: string, lines: readonly JournalLine[]): readonly JournalLine[] => {
   const named = (lab: string, name: string): string => `${lab}-${name}`
@@ -48,6 +59,9 @@ const asOneLab = (exam: string, lines: readonly JournalLine[]): readonly Journal
         const question = named(line.lab, line.question)
         return lastAnswers.get(question) === line ? [{ ...line, lab: exam, question }] : []
       }
+      case 'drill-begun':
+      case 'drill-ended':
+        return [{ ...line, drill: drillInExam(exam, line.drill) }]
       case 'opened':
         return [{ ...line, lab: exam }]
       default:

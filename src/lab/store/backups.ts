@@ -10,7 +10,7 @@ export const backupPaths = ({ hostServices }: Home) => ({
   savedIn: (key: string): string => join(hostServices, 'backups', `saved-${key.replace(/[^\w-]/g, '_')}`)
 })
 
-export type BackupAct = 'save' | 'restore' | 'delete'
+type BackupAct = 'save' | 'restore' | 'delete'
 
 /** The folder that an act on a snapshot replaces, and the folder whose files it gets. */
 const foldersOf = (home: Home, act: BackupAct, key: string): { readonly to: string; readonly from?: string } => {
@@ -30,10 +30,4 @@ export const snapshotBackups = async (home: Home, act: BackupAct, key: string): 
     // Not every file system has hard links.
     await link(source, target).catch(() => cp(source, target, { preserveTimestamps: true }))
   }
-}
-
-/** The same as a shell script, for the home in a desk. */
-export const backupsScript = (home: Home, act: BackupAct, key: string): string => {
-  const { from, to } = foldersOf(home, act, key)
-  return `rm -rf ${to}${from === undefined ? '' : `; [ ! -d ${from} ] || cp -al ${from} ${to}`}`
 }

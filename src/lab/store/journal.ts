@@ -69,9 +69,12 @@ export const readJournal = async (home: Home): Promise<readonly JournalLine[]> =
 
 /**
  * Appends events and syncs them to disk. Each line has the hash of the one before, which reveals lines that were edited or
- * removed.
+ * removed. An event without a time is dated now.
  */
-export const appendJournal = async (home: Home, ...events: readonly JournalEvent[]): Promise<void> => {
+export const appendJournal = async (
+  home: Home,
+  ...events: readonly (JournalEvent & { at?: string })[]
+): Promise<void> => {
   const lock = await waitForLock(home.journalLock, 'journal')
   try {
     await writingState(home.journal, () => append(home, events))

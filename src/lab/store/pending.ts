@@ -9,7 +9,9 @@ const pendingSchema = z.discriminatedUnion('action', [
     action: z.literal('restore'),
     name: z.string(),
     key: z.string(),
-    /** The machines run again. Only their services are still awaited. */
+    /** The machines are restored and answer. The learner may be at work on them, so they are not restored again. */
+    isStarted: z.literal(true).optional(),
+    /** They have booted, too. Only their services are still awaited. */
     isUp: z.literal(true).optional()
   }),
   z.object({ action: z.literal('delete'), name: z.string(), key: z.string() }),

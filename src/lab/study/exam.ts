@@ -2,7 +2,8 @@
 
 import { rename } from 'node:fs/promises'
 import type { Course } from '../../course/course.ts'
-import { startingLabs } from '../../course/exam.ts'
+import { loadDrills } from '../../course/drills/read.ts'
+import { courseInExam, startingLabs } from '../../course/exam.ts'
 import type { ScheduledExam } from '../../course/schema.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { Job } from '../../job.ts'
@@ -59,6 +60,10 @@ export const beginExam = async (
   { onSolve, extraMinutes }: { readonly onSolve: OnSolve; readonly extraMinutes: number | undefined }
 ): Promise<void> => {
   const { home } = before
+  const startClock = async (): Promise<void> => {
+    if (runningAttempt(await readJournal(home)) === undefined)
+      await appendJournal(home, { event: 'exam-begun', exam: exam.id, extraMinutes })
+  }
   if (before.record.homework === undefined) {
     const values = drawValues(
       course.file.variables,
@@ -66,16 +71,19 @@ export const beginExam = async (
       topologyOf(before.record.prefix),
       exam.id
     )
+    const { all: drills } = await loadDrills(courseInExam(course, exam))
     await startAll(before, job)
     const saved = await withSnapshot(before, examPoint, job)
     const fresh = requireAllServices(await restoreSnapshot(saved, findSnapshot(saved.record, untouched), job))
-    for (const lab of startingLabs(course, exam))
+    for (const lab of startingLabs(course, exam, drills))
       await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
     for (const lab of course.labs.filter(({ id }) => exam.labs.includes(id))) {
       await providePackages(fresh, lab, job)
       await makeDefects(fresh, lab, values, job)
     }
     const { record } = await withSnapshot(fresh, startPoint, job)
+    // First, because only the end of an exam brings back the homework that is set aside below.
+    await startClock()
     await rename(home.earlier, asideOf(before)).catch(() => undefined)
     // In the exam, its starting point takes the place of the untouched controllers.
     await writeRecord(home, {
@@ -83,16 +91,14 @@ export const beginExam = async (
       snapshots: [{ ...findSnapshot(record, startPoint), name: untouched }],
       homework: record.snapshots.filter(({ name }) => name !== startPoint)
     })
-  }
-  if (runningAttempt(await readJournal(home)) === undefined)
-    await appendJournal(home, { event: 'exam-begun', exam: exam.id, extraMinutes })
+  } else await startClock()
 }
 
-/** Saves the controllers for the grade, unless that is done. @param key the engine's name for the snapshot */
-export const saveExam = async (open: OpenLab, exam: ScheduledExam, job: Job, key?: string): Promise<OpenLab> => {
+/** Saves the controllers for the grade, unless that is done. */
+export const saveExam = async (open: OpenLab, exam: ScheduledExam, job: Job): Promise<OpenLab> => {
   if (open.record.snapshots.some(({ name }) => name === endSnapshotName(exam))) return open
   await startAll(open, job)
-  return { ...open, record: await saveSnapshot(open, endSnapshotName(exam), job, { key }) }
+  return { ...open, record: await saveSnapshot(open, endSnapshotName(exam), job) }
 }
 
 /** Deletes the snapshots of the exam except that of its end, and brings the homework back. */

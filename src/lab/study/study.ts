@@ -31,7 +31,7 @@ export interface Study extends Calendar {
   /** By the id of a lab or an exam. */
   readonly progress: ReadonlyMap<string, LabProgress>
   readonly journal: readonly JournalLine[]
-  /** The lab that was opened last, else the first one. */
+  /** The lab that was opened last, else the first one. In an exam of drills alone, the first one of the whole course. */
   readonly current: CourseLab
 }
 
@@ -52,7 +52,8 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   const valuesIn = (of: ScheduledExam | undefined): Values =>
     drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), of?.id)
   const opened = journal.findLast((line) => line.event === 'opened' && course.labs.some(({ id }) => id === line.lab))
-  const current = course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0]
+  const current =
+    course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0] ?? whole.labs[0]
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
   const closed = exam === undefined ? closedLabs(course, Date.now()) : new Map<string, Closure>()
   const progress = new Map(computeProgress(course.labs, journal))
@@ -108,8 +109,8 @@ export const labToWorkOn = (study: Study, id: string): CourseLab => {
   return requireCourseLab(study.course, id)
 }
 
-export const examRunning = ({ id, labs }: ScheduledExam): QuorateError =>
-  callError('exam-running', { exam: id, labs: labs.join(', ') })
+export const examRunning = ({ id, labs, drills = [] }: ScheduledExam): QuorateError =>
+  callError('exam-running', { exam: id, labs: [...labs, ...drills].join(', ') })
 
 /** Makes a lab the current one. */
 export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {

@@ -1,4 +1,5 @@
 import type { CourseLab } from '../../course/course.ts'
+import { examAsLab, examsOf, findExam } from '../../course/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { dateOfLab } from '../../lab/study/dates.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -12,11 +13,18 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   const { labs: texts } = language.messages.cli
   const at = study.progress.get(lab.id)
   return [
-    texts.states[at?.state ?? 'locked'],
+    findExam(study.course, lab.id) ? '' : texts.states[at?.state ?? 'locked'],
     dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
     texts.points(at?.points ?? 0, lab.points)
   ]
 }
+
+/** The exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
+const examsIn = ({ course, exam }: Study, { messages }: Language): readonly CourseLab[] =>
+  (exam === undefined ? examsOf(course) : []).map((one) => {
+    const lab = examAsLab(course, one)
+    return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
+  })
 
 /** The width of a bar that shows the points of a lab, and the window from which on there is room for one. */
 const barWidth = 10
@@ -37,7 +45,7 @@ export const labRows = (
   chosen: number,
   paint: Paint
 ): readonly string[] => {
-  const { labs } = study.course
+  const labs = [...study.course.labs, ...examsIn(study, { locale, messages })]
   const facts = labs.map((lab) => factsOf(lab, study, { locale, messages }))
   const widths = [0, 1, 2].map((column) => Math.max(...facts.map((cells) => widthOf(cells[column] ?? ''))))
   const asides = facts.map((cells) => cells.map((cell, column) => fitExactly(cell, widths[column] ?? 0)).join('  '))
@@ -61,7 +69,7 @@ export const labRows = (
 
 /** The same for screen readers. */
 export const spokenLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
-  const items = study.course.labs.map((lab, index) => ({
+  const items = [...study.course.labs, ...examsIn(study, { locale, messages })].map((lab, index) => ({
     text: messages.tui.spoken.list([lab.title[locale], ...factsOf(lab, study, { locale, messages })]),
     isChosen: index === chosen
   }))

@@ -69,10 +69,9 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
     if (wanted.kind === 'begin') {
       const unpassed = await ui.drills.begin({ study, drill: wanted.drill, seed: wanted.seed, locale }, job)
       const lab = study.course.labs.find(({ id }) => unpassed?.id.startsWith(`${id}.`))
-      if (unpassed !== undefined && lab !== undefined) {
-        props.onLab(lab)
-        say(words.begin.notReady({ check: unpassed.title, lab: lab.id }))
-      }
+      if (lab !== undefined) props.onLab(lab)
+      if (unpassed !== undefined)
+        say(words.begin.notReady({ check: unpassed.title, lab: unpassed.id.slice(0, unpassed.id.indexOf('.')) }))
     } else await ui.drills.end({ study, drills, end: wanted.kind, onJudged: setReviewed }, job)
     await reload()
     setAct(undefined)

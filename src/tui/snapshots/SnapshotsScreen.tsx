@@ -9,6 +9,7 @@ import { WorkScreen } from '../work/WorkScreen.tsx'
 import { ConfirmAct } from './ConfirmAct.tsx'
 import { NameSnapshot } from './NameSnapshot.tsx'
 import { SnapshotList } from './SnapshotList.tsx'
+import { restoreUntilShells } from './until-shells.ts'
 import { useTimeline } from './useTimeline.ts'
 
 export interface SnapshotsScreenProps {
@@ -59,18 +60,19 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
     const { kind, name } = wanted
     setDialog(undefined)
     setAct(wanted)
+    let restored = ''
     const task = async (job: Job): Promise<void> => {
       if (kind === 'restore') {
         isReplaced.current = true
         // Connections to the controllers are closed before these are switched off.
         shells?.end()
         await ui.machines.drop().catch(() => undefined)
-      }
-      await ui.actOnSnapshot(wanted, job)
+        restored = await restoreUntilShells(ui, name, job)
+      } else await ui.actOnSnapshot(wanted, job)
     }
     begin(task, () => {
       if (kind === 'restore') {
-        ui.say(messages.cli.snapshot.restored(name))
+        ui.say(restored)
         close()
         return
       }

@@ -77,6 +77,18 @@ describe('the answer of a desk', () => {
 })
 
 describe('the room', () => {
+  it('says who has handed in, and who has no result and why', async () => {
+    const screen = { messages: await loadMessages('en'), paint: paintFor(false, true), columns: 200 }
+    const rows = [
+      row('a', { handedIn: { exam: 'midterm', state: 'saved' } }),
+      row('b', { handedIn: { exam: 'midterm', state: 'unsaved', why: 'The pool is full.' }, desk: 'stopped' }),
+      row('c', { ungraded: { ntp: 'The desk is gone.' } })
+    ]
+    expect(roomLines(rows, screen, 0).join('\n')).toMatch(
+      /a +midterm is handed in\nb +midterm is NOT saved: The pool is full.\nc +not graded: The desk is gone./
+    )
+  })
+
   const row = (student: string, more: Partial<RoomRow> = {}): RoomRow => ({
     student,
     desk: 'running',

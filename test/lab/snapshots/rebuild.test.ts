@@ -33,7 +33,8 @@ beforeEach(async () => {
   }
   const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('lxd', '10.77')]
   lab = { home, record, controllers: { ...machines.bound(identityOf(record)), exec } }
-  lab = { ...lab, record: await saveSnapshot(lab, 'untouched', job, { key: 'first' }) }
+  const saved = await saveSnapshot(lab, 'untouched', job)
+  lab = { ...lab, record: { ...saved, snapshots: saved.snapshots.map((one) => ({ ...one, key: 'first' })) } }
   machines.calls.length = 0
 })
 

@@ -3,9 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted } from '../../../src/errors.ts'
-import { isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshots/rollback.ts'
+import { recover } from '../../../src/lab/snapshots/recover.ts'
+import { examPoint, isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshots/rollback.ts'
+import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
+import { readPending, writePending } from '../../../src/lab/store/pending.ts'
 import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { Machines } from '../refusing.ts'
 
@@ -22,6 +25,7 @@ afterEach(() => rm(home.folder, { recursive: true }))
 
 const open = (): OpenLab => ({ home, record, controllers: machines.bound(identityOf(record)) })
 const job = (signal = new AbortController().signal) => ({ report: () => undefined, signal })
+const never = () => expect.unreachable()
 const restores = (): number => machines.calls.filter((call) => call.startsWith('restore')).length
 const leftBehind = async (): Promise<boolean> => {
   const now = await readRecord(home)
@@ -30,11 +34,16 @@ const leftBehind = async (): Promise<boolean> => {
 
 describe('the state of the controllers', () => {
   it('is restored after the work, and its snapshot deleted', async () => {
-    const result = await withRollback(open(), job(), async ({ record: during }) => {
-      expect(isRollbackDue(during)).toBe(true)
-      expect(restores()).toBe(0)
-      return 42
-    })
+    const result = await withRollback(
+      open(),
+      job(),
+      async ({ record: during }) => {
+        expect(isRollbackDue(during)).toBe(true)
+        expect(restores()).toBe(0)
+        return 42
+      },
+      never
+    )
     expect(result).toBe(42)
     expect(restores()).toBe(3)
     expect(await leftBehind()).toBe(false)
@@ -43,24 +52,51 @@ describe('the state of the controllers', () => {
 
   it('is also restored when the work is interrupted', async () => {
     const interruption = new AbortController()
-    const work = withRollback(open(), job(interruption.signal), async () => {
-      interruption.abort()
-      throw new Interrupted()
-    })
+    const work = withRollback(
+      open(),
+      job(interruption.signal),
+      async () => {
+        interruption.abort()
+        throw new Interrupted()
+      },
+      never
+    )
     await expect(work).rejects.toThrow(Interrupted)
     expect(restores()).toBe(3)
     expect(await leftBehind()).toBe(false)
     expect([...machines.states.values()]).toEqual(['running', 'running', 'running'])
   })
 
+  it('from before an exam is restored also by a command that will replace it', async () => {
+    record = await saveSnapshot(open(), examPoint, job())
+    await rollBack(open(), 'replace', job())
+    expect([restores(), await leftBehind()]).toEqual([3, false])
+  })
+
+  it('is not restored a second time where the learner may have gone on working', async () => {
+    record = await saveSnapshot(open(), examPoint, job())
+    const pending = {
+      action: 'restore',
+      name: examPoint,
+      key: record.snapshots[0]?.key ?? '',
+      isStarted: true
+    } as const
+    await writePending(home, pending)
+    await recover(open(), pending, 'keep', job())
+    expect([restores(), await leftBehind(), await readPending(home)]).toEqual([0, false, undefined])
+  })
+
   it('is restored by the next command after a killed one, or dropped if it will be replaced', async () => {
     for (const use of ['keep', 'replace'] as const) {
       machines = new Machines()
       // As a kill leaves it: kept, and nobody there to put it back.
-      const killed = withRollback(open(), job(), async () => {
-        machines.refuse = (call) => call.startsWith('restore')
-      })
-      await expect(killed).rejects.toMatchObject({ code: 'engine-refused' })
+      machines.refuse = (call) => call.startsWith('restore')
+      await withRollback(
+        open(),
+        job(),
+        async () => undefined,
+        () => undefined
+      )
       machines.refuse = () => false
       machines.calls.length = 0
       const left = (await readRecord(home)) ?? record

@@ -1,5 +1,8 @@
 import { buildSeat } from '../../../class/acts.ts'
+import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
+import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { adoptAttempts } from '../../../class/exam/save.ts'
 import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
 import { publicKeyIn } from '../../../class/ssh-key.ts'
@@ -114,6 +117,7 @@ const build = async (
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
     return lookingAtClass(context, async (work) => {
+      await removeLeftCopies(work)
       await enrol(work, students)
       const named = new Set(students.map(({ student }) => comparable(student)))
       const learners = work.open.record.learners.filter(
@@ -121,6 +125,8 @@ const build = async (
       )
       const prepare = await sitePreparer(context, work)
       const results = await eachLearner(context, work, learners, async (seat, learner) => {
+        await refuseWhileFrozen(context.home, learner)
+        await adoptAttempts(work, seat, learner)
         await buildSeat(work, seat, learner, { ...(await prepare(seat, learner)), isDeskOnly: options.desksOnly })
         return context.messages.class.ready(seat.site.name)
       })

@@ -2,6 +2,7 @@
 
 import type { Building } from '../../../class/acts.ts'
 import { type AdjustmentsOf, readClassAdjustments } from '../../../class/adjustments.ts'
+import { removeLeftCopies } from '../../../class/copies/place.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { prepareShipment, prepareSite } from '../../../class/servers/prepare-site.ts'
 import type { LowLevel } from '../../../class/servers/restore-trial.ts'
@@ -34,7 +35,12 @@ export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWo
 }
 
 export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
-  withClassLock(context.home, context.lab.command, () => lookingAtClass(context, use))
+  withClassLock(context.home, context.lab.command, () =>
+    lookingAtClass(context, async (work) => {
+      await removeLeftCopies(work)
+      return use(work)
+    })
+  )
 
 /** The course of the desks, and the instructor's exceptions. */
 export const loadRules = async (

@@ -2,6 +2,8 @@
 
 import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
 import { newPassword } from '../../../class/enrol.ts'
+import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { adoptAttempts } from '../../../class/exam/save.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
@@ -30,6 +32,9 @@ export const open: CommandHandler<[string[]]> = (context, names) =>
   changingClass(context, async (work) => {
     const { adjustmentsOf } = await loadRules(context, work)
     return forNamed(context, work, names, async (seat, learner) => {
+      await refuseWhileFrozen(context.home, learner)
+      await adoptAttempts(work, seat, learner)
+      await seat.thaw()
       await openSeat(seat)
       await briefDesk(work.open, seat, learner, adjustmentsOf(learner))
       return context.messages.class.opened

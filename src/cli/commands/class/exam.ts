@@ -1,10 +1,12 @@
 import { join } from 'node:path'
 import { openSeat } from '../../../class/acts.ts'
+import { removeLeftCopies } from '../../../class/copies/place.ts'
+import { errorOfAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { type ExamEvent, Proctor } from '../../../class/exam/proctor.ts'
 import { Room } from '../../../class/room/room.ts'
 import { briefDesk } from '../../../class/seats/briefing.ts'
 import { type Learner, withClassLock } from '../../../class/store.ts'
-import type { ClassWork } from '../../../class/work.ts'
+import type { ClassWork, Done } from '../../../class/work.ts'
 import { shownDate } from '../../../course/due.ts'
 import { examsOf, findExam } from '../../../course/exam.ts'
 import type { ScheduledExam } from '../../../course/schema.ts'
@@ -12,6 +14,7 @@ import { callError, QuorateError } from '../../../errors.ts'
 import { savingTime } from '../../../grade/score.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
+import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, errorText, loadRules, lookingAtClass, sitePreparer } from './common.ts'
 
@@ -25,16 +28,48 @@ const switchTo = (context: CliContext, work: ClassWork, exam: string | undefined
     const texts = context.messages.class.exam
     await open.reload()
     await open.change({ exam })
+    await removeLeftCopies(work)
     context.remark(exam === undefined ? texts.restoring : texts.withholding)
     const prepare = await sitePreparer(context, work)
     const learners = open.record.learners.filter(({ seat }) => seat.isReady)
     return eachLearner(context, work, learners, async (seat, learner) => {
       const { adjustments = [] } = await prepare(seat, learner)
-      if (exam !== undefined) await openSeat(seat)
+      const attempt = exam === undefined ? undefined : await readClassAttempt(open.home, learner, exam)
+      // A seat that is frozen for the saving stays so.
+      const isLeft =
+        attempt !== undefined && (attempt.stoppedAt !== undefined || (await seat.deskState()) === 'running')
+      if (exam !== undefined && !isLeft) await openSeat(seat)
       if ((await seat.deskState()) === 'running') await briefDesk(open, seat, learner, adjustments)
       return exam === undefined ? texts.restored : texts.ready
     })
   })
+
+const savedText = (context: CliContext, exam: string, event: Extract<ExamEvent, { kind: 'saved' }>): string => {
+  const { messages, paint } = context
+  const { attempt, lateMs, isOther } = event
+  const error = errorOfAttempt(exam, attempt)
+  if (error !== undefined) return paint('bad', errorText(context, error))
+  const texts = messages.class.exam
+  const remarks = [
+    ...(isOther ? [messages.grade.finding({ code: 'other-controllers', exam })] : []),
+    ...(attempt.isPartial ? [texts.partial] : [])
+  ]
+  const saved = lateMs > savingTime ? texts.savedLate(Math.ceil(lateMs / 60_000)) : texts.saved
+  return remarks.length === 0 ? saved : `${saved}. ${paint('warning', messages.cli.sentences(remarks))}`
+}
+
+/** Counts an exam that is not saved as that learner's failure. */
+const withUnsaved = (context: CliContext, exam: string, results: readonly Done<string>[]) =>
+  Promise.all(
+    results.map(async (done): Promise<Done<string>> => {
+      const { learner } = done
+      const attempt = await readClassAttempt(context.home, learner, exam)
+      const error = attempt && errorOfAttempt(exam, attempt)
+      if (error === undefined) return done
+      context.remark(`${learner.student}: ${context.paint('bad', errorText(context, error, learner))}`)
+      return { learner, error }
+    })
+  )
 
 const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam): Promise<void> => {
   const texts = context.messages.class.exam
@@ -49,13 +84,18 @@ const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam)
   const report = (learner: Learner, event: ExamEvent): void => {
     if (event.kind === 'failed') say(learner.student, context.paint('bad', errorText(context, event.error, learner)))
     else if (event.kind === 'begun') say(learner.student, texts.begun(shown(event.endsAt)))
-    else
-      say(learner.student, event.lateMs > savingTime ? texts.savedLate(Math.ceil(event.lateMs / 60_000)) : texts.saved)
+    else say(learner.student, savedText(context, first.id, event))
   }
-  context.remark(texts.watching({ opens: shown(first.opens), closes: shown(first.closes) }))
   const room = new Room(work, rules.course)
-  const proctor = new Proctor(work, room, report)
+  const proctor = new Proctor(work, room, {
+    report,
+    wordsOf: (error) => stripControl(error.render(context.messages).message)
+  })
   try {
+    // After an interruption, those whose time has ended meanwhile do not wait for the preparations.
+    if (work.open.record.exam === first.id) await proctor.round(first, rules.adjustmentsOf, false)
+    if (Date.now() < Date.parse(first.closes)) await switchTo(context, work, first.id)
+    context.remark(texts.watching({ opens: shown(first.opens), closes: shown(first.closes) }))
     while (!(await proctor.round(findExam(rules.course, first.id) ?? first, rules.adjustmentsOf))) {
       await pause(period, context.job.signal)
       try {
@@ -86,9 +126,11 @@ export const run: CommandHandler<[string]> = (context, id) =>
     if (held !== undefined && held !== id) throw callError('exam-other-held', { exam: held })
     const lock = await acquire(join(context.home.folder, 'class-exam.lock'), context.lab.command)
     try {
-      if (Date.now() < Date.parse(exam.closes)) await switchTo(context, work, id)
       await watch(context, work, exam)
-      return conclude(context, await switchTo(context, work, undefined), context.messages.class.exam.next(id))
+      const results = await withUnsaved(context, id, await switchTo(context, work, undefined))
+      const next = context.messages.class.exam.next(id)
+      if (results.some((done) => 'error' in done)) context.remark(next)
+      return conclude(context, results, next)
     } finally {
       await lock.release()
     }

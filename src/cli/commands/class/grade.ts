@@ -1,22 +1,35 @@
 import { mkdir } from 'node:fs/promises'
-import { gradeSeat, type SeatGrade } from '../../../class/grade.ts'
-import { learnersNamed } from '../../../class/store.ts'
+import { join } from 'node:path'
+import { readClassAttempt } from '../../../class/exam/attempt.ts'
+import { type Examine, Grader } from '../../../class/grade.ts'
+import { sendMessage } from '../../../class/seats/briefing.ts'
+import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { findExam } from '../../../course/exam.ts'
 import { loadCourse } from '../../../course/loader.ts'
-import { callError, messageOf } from '../../../errors.ts'
+import { callError, explained, messageOf, type QuorateError } from '../../../errors.ts'
 import { allowanceOf } from '../../../grade/adjustments.ts'
 import { drillsPart } from '../../../grade/drills.ts'
-import { gradeExamined, labsToGrade } from '../../../grade/examine.ts'
+import {
+  type Examined,
+  examineNow,
+  gradeExamined,
+  labsToGrade,
+  needsControllers,
+  unexamined
+} from '../../../grade/examine.ts'
+import { fileFor } from '../../../grade/file-for.ts'
 import type { Adjustment } from '../../../grade/finding.ts'
 import { gradedParts } from '../../../grade/parts.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
 import { findStudentIn } from '../../../grade/roster.ts'
+import { hasOtherControllers } from '../../../lab/store/attempts.ts'
 import { paintFor } from '../../../terminal/paint.ts'
 import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
+import { incompleteText } from '../../examine.ts'
 import { gradeText } from '../../grade-text.ts'
-import { writeSubmission } from '../submit.ts'
-import { changingClass, conclude, eachLearner, loadRules } from './common.ts'
+import { type GradingPlan, planGrading, writeSubmission } from '../submit.ts'
+import { changingClass, conclude, eachLearner, errorText, loadRules, shellWord } from './common.ts'
 
 interface Options {
   readonly out: string
@@ -24,10 +37,17 @@ interface Options {
   readonly feedback?: boolean
 }
 
+interface SeatGrade {
+  /** For the instructor. */
+  readonly line: string
+  readonly feedback: string
+}
+
 /** The grade of a new submission with the learner's own deadlines and time, in short and with its reasons. */
 const describeResult = async (
   context: CliContext,
-  { study, labs, drills, examined }: Awaited<ReturnType<typeof writeSubmission>>,
+  { study, labs, drills }: GradingPlan,
+  examined: Examined,
   own: readonly Adjustment[]
 ): Promise<SeatGrade> => {
   const { messages, locale } = context
@@ -37,10 +57,17 @@ const describeResult = async (
     .filter((one) => 'lab' in one && grade.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
   const text = gradeText({ messages, paint: paintFor(false, true), columns: 76 }, document)
-  return { line: [messages.grade.of(grade), ...exceptions].join('. '), feedback: [text, ...exceptions].join('\n') }
+  const exam = labs.find(({ id }) => hasOtherControllers(study.journal, id))?.id
+  const remarks = [
+    ...exceptions,
+    ...incompleteText(context, examined.report),
+    ...(exam === undefined ? [] : [messages.grade.finding({ code: 'other-controllers', exam })])
+  ]
+  const line = remarks.length === 0 ? messages.grade.of(grade) : `${messages.grade.of(grade)}. ${remarks.join(' ')}`
+  return { line, feedback: [text, ...remarks].join('\n') }
 }
 
-/** `quorate class grade [LEARNER…] --out DIR`: runs all checks from this machine, and writes a submission for each learner. */
+/** `quorate class grade [LEARNER…] --out DIR`: grades a copy of each learner's lab from this machine, and writes a submission for each learner. */
 export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
   changingClass(called, async (work) => {
     const context = withClassCourse(called)
@@ -52,7 +79,8 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
     const learners = learnersNamed(work.open.record, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
     // A mistyped lab shows before any seat is started.
-    const graded = labsToGrade({ course }, labIds).map(({ id }) => id)
+    const toGrade = labsToGrade({ course }, labIds)
+    const graded = toGrade.map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })
     // Feedback would tell the right answers, and the controllers of learners are those of the exam.
@@ -63,18 +91,47 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
     })
-    const grading = { work, context: context.lab, folder: out, labs, exam, feedback, messages }
-    const results = await eachLearner(context, work, learners, (seat, learner) =>
-      gradeSeat(grading, seat, learner, async (lab, file) => {
+    const warn = (learner: Learner, error: QuorateError): void =>
+      context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
+    const grader = new Grader(work, needsControllers(toGrade), (learner, error, isLeft) => {
+      warn(learner, error)
+      if (isLeft) context.remark(messages.class.copyLeft)
+    })
+    const examineFor =
+      (learner: Learner): Examine<SeatGrade> =>
+      async (home, boot) => {
         // Several learners are graded at once: their steps would be mixed up.
-        const job = { ...context.job, report: () => undefined }
-        const quiet: CliContext = { ...context, home: lab.home, lab, job, remark: () => undefined }
-        return describeResult(
-          quiet,
-          await writeSubmission(quiet, labIds, learner.student, file),
-          adjustmentsOf(learner)
+        const job = { signal: context.job.signal, report: () => undefined }
+        const quiet: CliContext = { ...context, home, job }
+        const plan = await planGrading(quiet, labIds)
+        const options = { ...plan, locale: context.locale, job, onStep: () => undefined }
+        const examined = needsControllers(plan.labs) ? await boot((lab) => examineNow(lab, options)) : unexamined()
+        const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
+        const file = await fileFor(join(out, `${name}-${learner.id}`), labs)
+        await writeSubmission(quiet, plan, examined, { student: learner.student, out: file })
+        return describeResult(quiet, plan, examined, adjustmentsOf(learner))
+      }
+    const results = await eachLearner(context, work, learners, async (seat, learner) => {
+      const gradedAt = new Date().toISOString()
+      const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
+      if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
+      const grade = await (exam && attempt
+        ? grader.exam(seat, learner, exam, attempt, examineFor(learner))
+        : grader.homework(seat, learner, examineFor(learner)))
+      await work.open.changeLearner(learner, () => ({ gradedAt }))
+      if (feedback)
+        await sendMessage(work.open, seat, learner, grade.feedback, messages.class.desk.unread).catch(
+          (error: unknown) => warn(learner, explained(error, context.home.folder))
         )
-      })
-    )
-    return conclude(context, results, messages.class.nextGradebook(out))
+      return attempt?.isPartial ? `${grade.line} ${messages.class.exam.partial}` : grade.line
+    })
+    // For the room and the gradebook.
+    for (const done of results) {
+      const failed = 'error' in done ? labs.map((lab) => [lab, errorText(context, done.error, done.learner)]) : []
+      await work.open.changeLearner(done.learner, ({ ungraded = {} }) => ({
+        ungraded: Object.fromEntries([...Object.entries(ungraded).filter(([lab]) => !labs.includes(lab)), ...failed])
+      }))
+    }
+    const words = [out, ...(labIds.length > 0 ? ['--lab', ...labIds] : [])]
+    return conclude(context, results, messages.class.nextGradebook(words.map(shellWord).join(' ')))
   })

@@ -1,5 +1,12 @@
 import { fetchWork } from '../../../class/acts.ts'
-import { archiveClass, hasUngradedWork, leaveServer, removeAbandoned, removeLearner } from '../../../class/remove.ts'
+import {
+  archiveClass,
+  hasUngradedWork,
+  leaveServer,
+  removeAbandoned,
+  removeLearner,
+  ungradedExams
+} from '../../../class/remove.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { environmentError, QuorateError } from '../../../errors.ts'
@@ -18,6 +25,9 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Lea
   const ungraded = used.flatMap(({ student }, index) => (marks[index] ? student : []))
   if (unfetched.length > 0) context.remark(context.paint('warning', texts.unfetched(unfetched.join(', '))))
   if (ungraded.length > 0) context.remark(context.paint('warning', texts.ungraded(ungraded.join(', '))))
+  for (const learner of learners)
+    for (const exam of await ungradedExams(work.open, learner))
+      context.remark(context.paint('warning', texts.ungradedExam({ name: learner.student, exam })))
 }
 
 /** `quorate class remove [LEARNER…]`: removes seats; without names, the whole class. Fetched work stays on this machine. */

@@ -84,7 +84,10 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   if (!(await confirm(context, words.question))) return 1
   const unpassed = await beginDrill(context.lab, { study, drill, seed, locale }, context.job)
   if (unpassed === undefined) return showLive(context, study, await requireLiveDrill(home, drills))
-  const lab = requireCourseLab(study.course, unpassed.id.slice(0, unpassed.id.indexOf('.')))
+  const lab = requireCourseLab(
+    { ...study.course, labs: study.course.allLabs ?? study.course.labs },
+    unpassed.id.slice(0, unpassed.id.indexOf('.'))
+  )
   await noteOpened(home, study, lab)
   if (context.json) context.printJson({ drill: drill.id, state: 'not-ready', lab: lab.id, check: unpassed })
   else

@@ -1,0 +1,95 @@
+// Reads and copies the controllers of a seat. Nothing here changes them, and no name comes from the desk.
+
+import { deskPrefix } from '../../desk.ts'
+import { ClassEngine } from '../../engine/lxd/class-engine.ts'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { inheritedFrom } from '../../engine/lxd/copy.ts'
+import { instanceName, madeBy } from '../../engine/lxd/names.ts'
+import { removeInstance } from '../../engine/lxd/template.ts'
+import { readHealth } from '../../lab/inspect/health.ts'
+import { withReaders } from '../../lab/snapshots/readiness.ts'
+import type { Home } from '../../lab/store/home.ts'
+import {
+  identityOf,
+  type LabRecord,
+  machinesSchema,
+  newRecord,
+  readRecord,
+  type SavedMachines
+} from '../../lab/store/record.ts'
+import type { Release } from '../../release.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { maxSlowness } from '../limits.ts'
+import { deskHome } from '../names.ts'
+import type { SeatOnSite } from '../seats/seat.ts'
+
+/** Three controllers that can be copied: instances, or snapshots as `instance/snapshot`. */
+export interface Original {
+  readonly project: string
+  readonly nameOf: (node: NodeName) => string
+}
+
+/** The record for the three controllers that a seat has on the engine, if it has them. @param fetched has what its desk says */
+export const findLab = async (seat: SeatOnSite, fetched: Home, release: Release): Promise<LabRecord | undefined> => {
+  const [found, said] = await Promise.all([seat.controllers(), readRecord(fetched).catch(() => undefined)])
+  const id = /^q-([0-9a-f]{8})-/.exec(found[0]?.name ?? '')?.[1] ?? ''
+  const { createdAt = new Date().toISOString(), slowness = 1 } = said?.id === id ? said : {}
+  const record = {
+    ...newRecord('lxd', deskPrefix, { release }),
+    id,
+    createdAt,
+    slowness: Math.min(slowness, maxSlowness)
+  }
+  const has = (node: NodeName): boolean => found.some(({ name }) => name === instanceName(identityOf(record), node))
+  return nodeNames.every(has) ? record : undefined
+}
+
+export const originalOf = (seat: SeatOnSite, record: LabRecord): Original => ({
+  project: seat.target.project,
+  nameOf: (node) => instanceName(identityOf(record), node)
+})
+
+/** What ran on the controllers. One that did not answer is left out. */
+export type Running = { readonly [Node in NodeName]?: SavedMachines[Node] | undefined }
+
+/** Asks the controllers what runs on them. Where all are off, the desk knows what ran before. */
+export const readRunning = async (seat: SeatOnSite, home: Home, record: LabRecord): Promise<Running> => {
+  if (!(await seat.controllers()).some(({ isOn }) => isOn)) {
+    const noted = seat.run(`cat ${deskHome.stopped}`, { seconds: 20, bytes: 100_000 })
+    return noted.then((text) => machinesSchema.parse(JSON.parse(text))).catch(() => ({}))
+  }
+  const controllers = await new ClassEngine(seat.target).controllers(identityOf(record))
+  return withReaders({ home, record, controllers, slowness: maxSlowness }, async (readers) => {
+    const vitals = await readers.vitals.readAll()
+    const health = await readHealth(readers.facts, (node) => vitals.get(node)?.services ?? [])
+    return Object.fromEntries(
+      [...vitals].map(([node, { machineId, hostName, services }]) => [
+        node,
+        { machineId, hostName, services, health: health[node] }
+      ])
+    )
+  }).finally(() => controllers.close())
+}
+
+/**
+ * Copies one controller into the project of a client, without its snapshots, and in place of an earlier copy. The copy is stopped.
+ * @param devices in place of its network cards and its package archive
+ */
+export const copyController = async (
+  client: LxdClient,
+  { project, nameOf }: Original,
+  node: NodeName,
+  { name, devices }: { readonly name: string; readonly devices: object },
+  signal: AbortSignal
+): Promise<void> => {
+  const inherited = await client.inProject(project, (there) => inheritedFrom(there, nameOf(node)))
+  await removeInstance(client, name, signal)
+  await client.change('POST', '/1.0/instances', {
+    name,
+    description: madeBy,
+    profiles: [],
+    config: inherited.config,
+    devices: { ...inherited.devices, ...devices },
+    source: { type: 'copy', source: nameOf(node), project, instance_only: true }
+  })
+}

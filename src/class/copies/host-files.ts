@@ -1,0 +1,67 @@
+// The files of a lab host that checks depend on: the backup store, and the certificate of the virtual BMC.
+
+import { closeSync, createReadStream, existsSync, openSync, writeFileSync } from 'node:fs'
+import { copyFile, rename } from 'node:fs/promises'
+import { join, relative } from 'node:path'
+import { servicePaths } from '../../lab/host-services/paths.ts'
+import { backupPaths } from '../../lab/store/backups.ts'
+import { writingState } from '../../lab/store/files.ts'
+import type { Home } from '../../lab/store/home.ts'
+import { deskHome } from '../names.ts'
+import type { SeatOnSite } from '../seats/seat.ts'
+
+/** A learner has made this archive, so the instructor's machine only stores it. */
+const archiveIn = (home: Home): string => join(home.folder, 'lab-host.tar')
+
+export const hasHostFiles = (home: Home): boolean => existsSync(archiveIn(home))
+
+export const copyHostFiles = async (from: Home, to: Home): Promise<void> => {
+  if (hasHostFiles(from)) await copyFile(archiveIn(from), archiveIn(to))
+}
+
+const names = [backupPaths(deskHome).folder, servicePaths(deskHome).key, servicePaths(deskHome).certificate]
+  .map((path) => relative(deskHome.hostServices, path))
+  .join(' ')
+
+/** A full store has 200 MB. */
+const maxBytes = 220e6
+
+/** The exit code 1 of tar means that a file has changed meanwhile. */
+const pack = `cd ${deskHome.hostServices} 2>/dev/null || exit 0
+tar --create --hard-dereference --ignore-failed-read ${names} || [ $? = 1 ]`
+
+export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home): Promise<void> => {
+  const aside = `${archiveIn(home)}.new`
+  await writingState(aside, async () => {
+    const file = openSync(aside, 'w', 0o600)
+    const failures: unknown[] = []
+    let isOpen = true
+    const into = (chunk: Buffer): void => {
+      try {
+        if (isOpen) writeFileSync(file, chunk)
+      } catch (error) {
+        failures.push(error)
+      }
+    }
+    await desk.run(pack, { bytes: maxBytes, seconds: 300, into }).finally(() => {
+      isOpen = false
+      closeSync(file)
+    })
+    if (failures.length > 0) throw failures[0]
+    await rename(aside, archiveIn(home))
+  })
+}
+
+/** Unpacks without rights, and takes only plain files. */
+const unpack = `aside=$(mktemp -d -p /var/tmp); chown nobody $aside; cd $aside
+setpriv --reuid=nobody --regid=nogroup --clear-groups tar --extract || :
+mkdir -p ${deskHome.hostServices}
+find . -type f \\( ${names
+  .split(' ')
+  .map((name) => `-path './${name}*'`)
+  .join(' -o ')} \\) -exec cp --parents --preserve=timestamps -t ${deskHome.hostServices} {} +
+cd /; rm -rf $aside`
+
+export const putHostFiles = async (host: Pick<SeatOnSite, 'run'>, home: Home): Promise<void> => {
+  if (hasHostFiles(home)) await host.run(unpack, { stdin: createReadStream(archiveIn(home)), seconds: 300 })
+}

@@ -1,0 +1,252 @@
+// The instructor's place on a server where the copy of one lab is graded: a project, two bridges, and a lab host.
+
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { namesIn } from '../../course/sources.ts'
+import { ClassEngine } from '../../engine/lxd/class-engine.ts'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { retryWhileRefused } from '../../engine/lxd/errors.ts'
+import { instanceName, networkNames } from '../../engine/lxd/names.ts'
+import { controllerRecipe, isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { environmentError, QuorateError } from '../../errors.ts'
+import { servicePaths } from '../../lab/host-services/paths.ts'
+import { presentSlowness } from '../../lab/inspect/speed.ts'
+import { bootAsItRan } from '../../lab/snapshots/boot.ts'
+import { readJson, writeJson } from '../../lab/store/files.ts'
+import { type Home, homeOf } from '../../lab/store/home.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Pending } from '../../lab/store/pending.ts'
+import { identityOf, type LabRecord } from '../../lab/store/record.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { newCredentials } from '../enrol.ts'
+import type { GateSettings } from '../gate/server.ts'
+import { cardSpeed, maxSlowness } from '../limits.ts'
+import { classProject, deskHome, gradingNetworks, idFrom, inside, seatNames, templateProject } from '../names.ts'
+import { putFiles } from '../seats/home-copy.ts'
+import { asLabHost, engineDevice, ensureBridges, programDevice, trustGate } from '../seats/parts.ts'
+import { gateScript, quorate, untilGateListens } from '../seats/scripts.ts'
+import {
+  copyArchive,
+  drop,
+  dropProject,
+  ensureContainer,
+  ensureProject,
+  fetchInstances,
+  type RunOptions,
+  runIn,
+  switchTo,
+  type Template
+} from '../servers/containers.ts'
+import { judgeKernel, limitsScript } from '../servers/kernel.ts'
+import type { Site } from '../servers/reach.ts'
+import { restrictions } from '../servers/restore-trial.ts'
+import { targetOf } from '../servers/server-pool.ts'
+import { Turns } from '../turns.ts'
+import { atSeat, type ClassWork, machineOf } from '../work.ts'
+import { copyController, type Original, type Running } from './controllers.ts'
+import { putHostFiles } from './host-files.ts'
+
+/** Written before anything is made on the server, so that the next command can remove it. */
+const noteSchema = z.object({
+  server: z.string(),
+  member: z.string().optional(),
+  turn: z.int(),
+  /** A seat whose desk was started only to read its files. */
+  startedSeat: z.string().optional()
+})
+
+const placesFolder = ({ open }: ClassWork): string => join(open.home.folder, 'class', `copies-${open.record.id}`)
+
+const certificatesSchema = z.array(z.object({ name: z.string(), fingerprint: z.string() }))
+
+/** The members of a cluster share the bridges, and would each make them. */
+const bridgeTurns = new Turns()
+
+const serveScript = `${untilGateListens}
+systemd-run --quiet --unit quorate-serve -p Restart=on-failure -E HOME=/root -E QUORATE_GATE=${inside.gateSocket} ${quorate} serve
+until [ "$(grep -cs '"running"' ${servicePaths(deskHome).state})" = 4 ]; do sleep 0.2; done`
+
+export class GradingPlace {
+  /** Has the learner's files for as long as the place exists. */
+  readonly home: Home
+  readonly #work: ClassWork
+  readonly #site: Site
+  readonly #turn: number
+  readonly #names: { readonly project: string; readonly host: string; readonly networks: string }
+  readonly #server: LxdClient
+  readonly #class: LxdClient
+  readonly #own: LxdClient
+
+  /** @param turn tells the places of one machine apart */
+  constructor(work: ClassWork, site: Site, turn: number) {
+    const { open, serverPool } = work
+    const id = idFrom(open.record.id, site.server.fingerprint, site.member, turn)
+    this.home = { ...homeOf({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
+    this.#work = work
+    this.#site = site
+    this.#turn = turn
+    this.#names = {
+      project: `quorate-copy-${id}`,
+      host: `grader-${id}`,
+      networks: gradingNetworks(open.record.id, turn)
+    }
+    this.#server = serverPool.client(site)
+    this.#class = serverPool.client(site, classProject(open.record.id))
+    this.#own = serverPool.client(site, this.#names.project)
+  }
+
+  get #noteFile(): string {
+    return join(this.home.folder, 'place.json')
+  }
+
+  /** Comes before all other work. */
+  async note(startedSeat?: string): Promise<void> {
+    const { server, member } = this.#site
+    await writeJson(this.#noteFile, { server: server.fingerprint, member, turn: this.#turn, startedSeat })
+  }
+
+  #run = (script: string, options: Partial<RunOptions> = {}): Promise<string> =>
+    runIn(this.#class, this.#names.host, script, { signal: this.#work.job.signal, ...options })
+
+  /** The template that a seat was made from, or else one of its machine. */
+  async #findTemplate(seat: string): Promise<Required<Template>> {
+    const site = this.#site
+    for (const project of [seatNames(seat).project, templateProject(site.member)]) {
+      if ((await this.#server.find(`/1.0/projects/${project}`)) === undefined) continue
+      const found = (await fetchInstances(this.#work.serverPool.client(site, project))).find(({ name }) =>
+        isTemplateName(name)
+      )
+      if (found !== undefined) return { site, project, hash: found.name.slice(templateNames('').instance.length) }
+    }
+    throw environmentError('class-seat-unfinished', {})
+  }
+
+  /** Makes the project and the lab host. @returns what copies the controllers, which takes seconds */
+  async build(seat: string): Promise<(original: Original, record: LabRecord) => Promise<void>> {
+    const { open, job } = this.#work
+    const { project, host, networks } = this.#names
+    const template = await this.#findTemplate(seat)
+    await bridgeTurns.take(networks, 1, () => ensureBridges(this.#site, open.record.id, networks))
+    await ensureProject(this.#server, project, {}, job.signal)
+    await copyArchive(this.#own, template.project, template.hash, job.signal)
+    const { management, cluster } = networkNames({ id: networks })
+    const card = (name: string, network: string) => ({ type: 'nic', name, network, ...cardSpeed })
+    const config = { ...asLabHost('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
+    const hostDevices = {
+      program: programDevice,
+      engine: await engineDevice(this.#site),
+      eth0: card('eth0', management)
+    }
+    await ensureContainer(this.#class, template, { name: host, config, devices: hostDevices }, job.signal)
+    await switchTo(this.#class, host, 'Running')
+    const { archive } = controllerRecipe(template.hash).devices
+    const devices = { archive, eth0: card('eth0', management), eth1: card('eth1', cluster) }
+    return async (original, record) => {
+      const copy = async (node: NodeName): Promise<void> => {
+        const name = instanceName(identityOf(record), node)
+        await copyController(this.#own, original, node, { name, devices }, job.signal)
+        // The engine would write the image's templates over the learner's files, such as /etc/hosts, and do so as root.
+        await this.#own.change('PATCH', `/1.0/instances/${name}`, { config: { 'volatile.apply_template': '' } })
+      }
+      await allOf(nodeNames.map(copy))
+      // Only now, because engines differ in what they let a copy bring into a restricted project.
+      const limits = {
+        ...restrictions('block', this.#site.member),
+        'restricted.networks.access': `${management},${cluster}`
+      }
+      await ensureProject(this.#server, project, limits, job.signal)
+    }
+  }
+
+  /** A copy needs as much of the kernel as a seat. @throws environment error `class-kernel-limits` */
+  async checkKernel(): Promise<void> {
+    const machine = machineOf({ server: this.#site.server.fingerprint, member: this.#site.member })
+    const seats = this.#work.open.record.learners.filter(({ seat }) => machineOf(seat) === machine)
+    judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + this.#turn + 1)
+  }
+
+  /** Starts time source, virtual BMC, pager and backup store, with the learner's values and files. */
+  async #serve(record: LabRecord, seed: string): Promise<void> {
+    const { project, host, networks } = this.#names
+    const credentials = await newCredentials()
+    await trustGate(this.#server, host, credentials.certificate, project)
+    const remote = { address: inside.engine, pinned: this.#site.server.pinned, ...credentials }
+    // The project has no template, so this gate can make no controller.
+    const settings: GateSettings = { remote, project, member: this.#site.member, template: '0', networks }
+    await this.#run(gateScript, { stdin: JSON.stringify(settings) })
+    const run = this.#run
+    await putHostFiles({ run }, this.home)
+    // As in a restore, the virtual BMC fences no controller until all have booted.
+    const pending: Pending = { action: 'restore', name: 'copy', key: 'copy' }
+    const files = [
+      [deskHome.learner, { version: 1, seed }],
+      [deskHome.record, record],
+      [deskHome.pending, pending],
+      [servicePaths(deskHome).wanted, { lab: record.id }]
+    ] as const
+    await putFiles(
+      { run },
+      files.map(([path, content]) => [path, Buffer.from(JSON.stringify(content))])
+    )
+    await run(serveScript)
+  }
+
+  /**
+   * Boots the copies with the services that ran on the originals, and calls `use` with them.
+   * @param stopsOthers also stops the services that did not run there
+   */
+  async boot<T>(
+    { record, seed, running, stopsOthers }: { record: LabRecord; seed: string; running: Running; stopsOthers: boolean },
+    use: (lab: OpenLab) => Promise<T>
+  ): Promise<T> {
+    await this.#serve(record, seed)
+    const controllers = await new ClassEngine(targetOf(this.#site, this.#names.project)).controllers(identityOf(record))
+    try {
+      const lab = { home: this.home, record, controllers, slowness: maxSlowness / 2 }
+      const onBooted = async (): Promise<void> => void (await this.#run(`rm ${deskHome.pending}`))
+      await bootAsItRan(
+        lab,
+        running,
+        { signal: this.#work.job.signal, report: () => undefined },
+        { stopsOthers, onBooted }
+      )
+      return await use({ ...lab, slowness: Math.min(await presentSlowness(lab), maxSlowness) })
+    } finally {
+      controllers.close()
+    }
+  }
+
+  /** Removes all that the note stands for, but the bridges, which the next place uses again. An interruption does not stop it. */
+  async remove(): Promise<void> {
+    const note = await readJson(this.#noteFile, noteSchema)
+    const signal = new AbortController().signal
+    const work = { ...this.#work, job: { ...this.#work.job, signal } }
+    const seat = work.open.record.learners.find((one) => one.seat.id === note?.startedSeat)?.seat
+    const removeAll = async (): Promise<void> => {
+      if (seat !== undefined) await atSeat(work, seat, (there) => there.stopDesk())
+      await removeInstance(this.#class, this.#names.host, signal)
+      for (const { name, fingerprint } of certificatesSchema.parse(
+        await this.#server.get('/1.0/certificates?recursion=1')
+      ))
+        if (name === `quorate-${this.#names.host}`) await drop(this.#server, `/1.0/certificates/${fingerprint}`, signal)
+      await dropProject(this.#server, this.#own, signal)
+    }
+    // The engine may still carry out the last call of a command that was killed.
+    if (note !== undefined) await retryWhileRefused(/./, { limit: 30_000, interval: 1000 }, removeAll)
+    await rm(this.home.folder, { recursive: true, force: true })
+  }
+}
+
+/** Removes the copies that an earlier command has left, where their servers answer. The caller holds the lock of the class. */
+export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
+  for (const name of await namesIn(placesFolder(work))) {
+    try {
+      const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
+      if (note) await work.serverPool.at(note, (site) => new GradingPlace(work, site, note.turn).remove())
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error
+    }
+  }
+}

@@ -1,0 +1,77 @@
+// What a class knows beyond its submissions: who wrote them, and why some are missing.
+
+import { existsSync } from 'node:fs'
+import type { Course } from '../course/course.ts'
+import { findExam } from '../course/exam.ts'
+import type { ComparedSubmission } from '../grade/compare.ts'
+import type { Gradebook, GradebookRow } from '../grade/gradebook.ts'
+import { loadSigningKey, publicKeyOf } from '../grade/key.ts'
+import { type Enrolled, findStudentIn } from '../grade/roster.ts'
+import type { Messages } from '../i18n/messages.ts'
+import type { Home } from '../lab/store/home.ts'
+import { errorOfAttempt, readClassAttempt } from './exam/attempt.ts'
+import { type ClassRecord, fetchedHome, type Learner, readClass } from './store.ts'
+
+/** The learners without their logins. */
+export const rosterOf = ({ learners }: ClassRecord): readonly Enrolled[] =>
+  learners.map(({ student, name, email, username }) => ({
+    student,
+    ...(name && { name }),
+    ...(email && { email }),
+    ...(username && { username })
+  }))
+
+/** A file that the instructor's machine wrote is not from a learner with another course, also if the course has changed since. */
+export const withOwnFiles = async (
+  home: Home,
+  all: readonly ComparedSubmission[]
+): Promise<readonly ComparedSubmission[]> => {
+  const homes = ((await readClass(home))?.learners ?? []).map((learner) => fetchedHome(home, learner))
+  const keys = (await Promise.all(homes.filter(({ key }) => existsSync(key)).map(loadSigningKey))).map(publicKeyOf)
+  return all.map((one) =>
+    one.kind === 'graded' && keys.includes(one.regraded.fingerprints.key)
+      ? { ...one, findings: one.findings.filter(({ code }) => code !== 'other-content') }
+      : one
+  )
+}
+
+interface Asked {
+  readonly home: Home
+  readonly course: Course
+  /** The labs of the gradebook. */
+  readonly labs: readonly string[]
+  readonly messages: Messages
+}
+
+const whyNoResult = async (
+  { home, course, messages }: Asked,
+  learner: Learner,
+  lab: string
+): Promise<string | undefined> => {
+  const exam = findExam(course, lab)
+  const attempt = exam && (await readClassAttempt(home, learner, lab))
+  if (exam && attempt === undefined)
+    return Date.now() < Date.parse(exam.closes) ? undefined : messages.class.exam.notTaken
+  const text = attempt && errorOfAttempt(lab, attempt)?.render(messages)
+  return text ? messages.cli.sentences([text.message, text.fix]) : learner.ungraded?.[lab]
+}
+
+/** Adds to each learner's row why a result is missing, where the class knows that. */
+export const withReasons = async (gradebook: Gradebook, record: ClassRecord, asked: Asked): Promise<Gradebook> => {
+  const find = findStudentIn(record.learners)
+  const explain = async (row: GradebookRow): Promise<GradebookRow> => {
+    const { student } = row.enrolled
+    const learner = record.learners.find((one) => one.student === find(student)?.student)
+    const isExcused = (lab: string): boolean =>
+      row.findings.some(
+        (one) => one.code === 'adjusted' && one.adjustment.kind === 'excused' && one.adjustment.lab === lab
+      )
+    const lacking = learner ? asked.labs.filter((lab) => !row.graded.includes(lab) && !isExcused(lab)) : []
+    const reasons = await Promise.all(lacking.map((lab) => learner && whyNoResult(asked, learner, lab)))
+    const findings = [...Map.groupBy(lacking, (_, index) => reasons[index])].flatMap(([why, labs]) =>
+      why === undefined ? [] : ({ code: 'no-result', student, labs, why } as const)
+    )
+    return { ...row, findings: [...row.findings, ...findings] }
+  }
+  return { ...gradebook, rows: await Promise.all(gradebook.rows.map(explain)) }
+}

@@ -1,0 +1,52 @@
+// What a seat and a place for grading have in common: bridges, and a gate that the server trusts.
+
+import { X509Certificate } from 'node:crypto'
+import { deskPrefix } from '../../desk.ts'
+import type { LxdClient } from '../../engine/lxd/client.ts'
+import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'
+import { topologyOf } from '../../topology.ts'
+import { classFilter, inside, programVolume } from '../names.ts'
+import { ensureOnAll, volumeDevice } from '../servers/containers.ts'
+import { numericAddress, type Site } from '../servers/reach.ts'
+
+/** All labs of a class have the same addresses: their bridges are connected to nothing else, and the server has no address on them. */
+const topology = topologyOf(deskPrefix)
+
+export const programDevice = volumeDevice(programVolume, inside.programs, 'read')
+
+/** @param id names the two bridges */
+export const ensureBridges = async (site: Site, classId: string, id: string): Promise<void> => {
+  const config = {
+    'ipv4.address': 'none',
+    'ipv6.address': 'none',
+    'dns.mode': 'none',
+    'security.acls': classFilter(classId)
+  }
+  for (const name of Object.values(networkNames({ id })))
+    await ensureOnAll(site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
+}
+
+/** The settings of a container with the address of the lab host, at which controllers find time source, virtual BMC and pager. */
+export const asLabHost = (hostname: string): Record<string, string> => ({
+  ...templateKeys(topology, 'controller1'),
+  [keys.hostname]: hostname,
+  [keys.management]: topology.labHost
+})
+
+/** The device through which a gate reaches the engine. */
+export const engineDevice = async ({ ownAddress }: Site) => ({
+  type: 'proxy',
+  bind: 'instance',
+  listen: `tcp:${inside.engine}`,
+  connect: `tcp:${await numericAddress(ownAddress)}`
+})
+
+/** Makes a server trust the certificate of a gate, for one project. */
+export const trustGate = (server: LxdClient, name: string, certificate: string, project: string): Promise<unknown> =>
+  server.change('POST', '/1.0/certificates', {
+    name: `quorate-${name}`,
+    type: 'client',
+    certificate: new X509Certificate(certificate).raw.toString('base64'),
+    restricted: true,
+    projects: [project]
+  })

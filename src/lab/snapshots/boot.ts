@@ -1,0 +1,35 @@
+import type { Job } from '../../job.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
+import { notRunning } from '../inspect/health.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import type { SavedMachines } from '../store/record.ts'
+import { waitForServices, withReaders } from './readiness.ts'
+import { stopEnabled } from './units.ts'
+
+/**
+ * Starts copies of controllers, with the services that ran on their originals. What does not come back is left to the checks.
+ * @param running has nothing for an original that did not answer
+ * @param stopsOthers also stops the enabled services that did not run there
+ */
+export const bootAsItRan = async (
+  lab: OpenLab,
+  running: { readonly [Node in NodeName]?: SavedMachines[Node] | undefined },
+  job: Job,
+  { stopsOthers, onBooted }: { readonly stopsOthers: boolean; readonly onBooted: () => Promise<void> }
+): Promise<void> => {
+  const machines = await forEachNode(
+    async (node) => running[node] ?? { machineId: '', hostName: '', services: [], health: {} }
+  )
+  await lab.controllers.start(nodeNames)
+  await waitForServices(lab, machines, job, onBooted)
+  if (!stopsOthers) return
+  const now = await withReaders(lab, ({ vitals }) => vitals.readAll())
+  await forEachNode(async (node) => {
+    const surplus = notRunning(
+      node,
+      (one) => now.get(one)?.services ?? [],
+      (one) => machines[one].services
+    )
+    if (running[node] !== undefined) await stopEnabled(lab, node, surplus)
+  })
+}

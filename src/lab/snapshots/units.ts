@@ -1,0 +1,79 @@
+// Starts the services that ran when the controllers were saved, and that their boot does not start.
+
+import type { Job, StartedAgain } from '../../job.ts'
+import type { NodeName } from '../../topology.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+
+/** What systemd says about a service that does not run. */
+interface Unit {
+  readonly service: string
+  /** Neither systemd nor Pacemaker is going to start it. */
+  readonly isLeft: boolean
+  /** Such as `enabled`, `disabled` or `static`. */
+  readonly fileState: string
+}
+
+/** The names come from a controller, and go into a script. */
+const isUnitName = (service: string): boolean => /^\w[\w@:.\\-]{0,200}$/.test(service)
+
+const quoted = (services: readonly string[]): string => services.map((service) => `'${service}.service'`).join(' ')
+
+const question = (services: readonly string[]): string =>
+  `systemctl show -p Id,ActiveState,SubState,UnitFileState,Job ${quoted(services)}
+grep -Eso '<primitive [^>]*' /var/lib/pacemaker/cib/cib.xml || :`
+
+/** @param hasPacemaker Pacemaker ran, and decides where its resources run */
+export const parseUnits = (printed: string, hasPacemaker: boolean): readonly Unit[] => {
+  const resources = hasPacemaker ? [...printed.matchAll(/^<primitive .*\btype="([^"]+?)(?:\.service)?"/gm)] : []
+  return printed.split('\n\n').flatMap((block) => {
+    const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? ''
+    const service = value('Id').replace(/\.service$/, '')
+    const isOver = ['inactive', 'failed'].includes(value('ActiveState')) || value('SubState') === 'exited'
+    const isLeft = isOver && value('Job') === '' && !resources.some(([, type]) => type === service)
+    return isUnitName(service) ? { service, isLeft, fileState: value('UnitFileState') } : []
+  })
+}
+
+const ask = async (lab: OpenLab, node: NodeName, script: string): Promise<string | undefined> => {
+  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
+  const answer = await channel?.ask(script, { milliseconds: 20_000 * slownessOf(lab), bytes: 200_000 })
+  channel?.close()
+  return answer?.kind === 'output' ? answer.text : undefined
+}
+
+/** Other units, such as static ones, are started on demand. That they were down is no news. */
+const reasons: Readonly<Record<string, StartedAgain['why']>> = { disabled: 'not-enabled', enabled: 'stopped' }
+
+/**
+ * Makes a function that looks at missing services, and starts each once if nothing else will.
+ * That function returns those that it has started before, and that have ended again: it is no use waiting for them.
+ */
+export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job) => {
+  const tried = new Set<string>()
+  return async (node: NodeName, missing: readonly string[]): Promise<readonly string[]> => {
+    const names = missing.filter(isUnitName)
+    const printed = names.length === 0 ? undefined : await ask(lab, node, question(names))
+    const left = parseUnits(printed ?? '', hasPacemaker).filter(({ isLeft }) => isLeft)
+    const fresh = left.filter(({ service }) => !tried.has(`${node} ${service}`))
+    // In one call, so that systemd keeps their order. Members of a cluster wait for each other, so it must not block.
+    const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`
+    if (fresh.length > 0 && (await ask(lab, node, start)) !== undefined) {
+      for (const { service, fileState } of fresh) {
+        tried.add(`${node} ${service}`)
+        const why = reasons[fileState]
+        if (why !== undefined) job.onStartedAgain?.({ node, service, why })
+      }
+    }
+    return left.filter((unit) => !fresh.includes(unit)).map(({ service }) => service)
+  }
+}
+
+/** Stops those of some services that only run because they are enabled. */
+export const stopEnabled = async (lab: OpenLab, node: NodeName, services: readonly string[]): Promise<void> => {
+  const names = services.filter(isUnitName)
+  if (names.length === 0) return
+  const enabled = parseUnits((await ask(lab, node, question(names))) ?? '', false)
+    .filter(({ fileState }) => fileState === 'enabled')
+    .map(({ service }) => service)
+  if (enabled.length > 0) await ask(lab, node, `systemctl stop ${quoted(enabled)} || :`)
+}

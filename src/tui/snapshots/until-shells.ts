@@ -1,0 +1,36 @@
+import { stepText } from '../../engine/amounts.ts'
+import type { Job } from '../../job.ts'
+import type { Ui } from '../frame/ui.ts'
+
+/** Reports of services that still start. A restore that ends within so many stays on its own screen. */
+const patience = 3
+
+/**
+ * Restores a snapshot, and returns as soon as the shells work if services take longer. Notices then name those that still start.
+ * @returns the notice to show now
+ */
+export const restoreUntilShells = (ui: Ui, name: string, job: Job): Promise<string> => {
+  const { messages } = ui.language
+  const { promise, resolve, reject } = Promise.withResolvers<string>()
+  const stopping = new AbortController()
+  const stop = (): void => stopping.abort()
+  job.signal.addEventListener('abort', stop)
+  const notices = [messages.cli.snapshot.restored(name)]
+  let [reports, said] = [0, '']
+  const report: Job['report'] = (event) => {
+    if (event.awaited?.length) reports += 1
+    if (reports < patience) return job.report(event)
+    // The screen of the work aborts its job when it closes.
+    job.signal.removeEventListener('abort', stop)
+    const text = stepText(event, messages)
+    if (said === '') resolve(text)
+    else if (text !== said) ui.say(text)
+    said = text
+  }
+  const onStartedAgain: Job['onStartedAgain'] = (one) => notices.splice(1, 1, messages.grade.startedAgain(one))
+  ui.actOnSnapshot({ kind: 'restore', name }, { report, onStartedAgain, signal: stopping.signal }).then(
+    () => (said === '' ? resolve : ui.say)(notices.join('. ')),
+    (error: unknown) => (said === '' ? reject : ui.sayProblem)(error)
+  )
+  return promise
+}

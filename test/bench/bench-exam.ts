@@ -1,0 +1,88 @@
+// Ten learners with controllers, whose time ends in the same second.
+
+import { join } from 'node:path'
+import { readClassAttempt } from '../../src/class/exam/attempt.ts'
+import { requireClass } from '../../src/class/store.ts'
+import { shellWord } from '../../src/cli/commands/class/common.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { examId, fullPoints, work, writeSmallCourse } from '../class/crash/crash.ts'
+import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
+import { inMinutes } from '../course/with-grading.ts'
+import type { BenchRow } from './measure.ts'
+
+const students = Array.from({ length: 10 }, (_, index) => `s${index + 1}`)
+const exam = examId(1)
+
+/** Holds and grades the exam. @returns the milliseconds from its end until the last learner was frozen, and saved */
+const holdExam = async () => {
+  await allowSeats(students.length + 3)
+  const stopListening = await listenOnLoopback()
+  const opens = inMinutes(-5)
+  const instructor = await newInstructor('bench-exam', (course) => writeSmallCourse(course, 1, { opens, minutes: 600 }))
+  const tell = (text: string): void => void process.stderr.write(`         ${text}\n`)
+  try {
+    const small = ['--memory', '0.5', '--disk', '0.2', '--first-port', '22601']
+    tell('building the seats')
+    await instructor.succeed('class', 'create', ...students, ...small, '--server', await newToken({}, 'quorate-bench'))
+    tell('beginning the exams')
+    const holding = instructor.start('class', 'exam', exam)
+    await holding.saw('Learners can begin')
+    for (const student of students) {
+      const desk = await instructor.deskOf(student)
+      const { code, stderr } = await desk(`quorate exam --yes && quorate exec all -- sh -ec ${shellWord(work)}`)
+      if (code !== 0) throw new Error(stderr)
+    }
+    // The exam closes for all at once. Only the instructor's copy of the course decides that.
+    const home = homeOf(instructor.environment)
+    const closes = inMinutes(1)
+    writeSmallCourse(join(home.folder, 'class', 'course'), 1, { opens, closes, minutes: 600 })
+    tell('saving')
+    const { code, stderr } = await holding.done
+    if (code !== 0) throw new Error(stderr)
+    const attempts = await Promise.all(
+      (await requireClass(home)).learners.map((one) => readClassAttempt(home, one, exam))
+    )
+    const last = (key: 'stoppedAt' | 'savedAt'): number =>
+      Math.max(...attempts.map((attempt) => Date.parse(attempt?.[key] ?? ''))) - Date.parse(closes)
+    tell(`frozen after ${last('stoppedAt')} ms, saved after ${last('savedAt')} ms; grading`)
+    const began = performance.now()
+    const graded = await instructor.succeed(
+      'class',
+      'grade',
+      '--lab',
+      exam,
+      '--out',
+      join(instructor.folder, 'submissions')
+    )
+    const lost = students.filter(
+      (student) => !graded.stderr.includes(`${student}: ${fullPoints} of ${fullPoints} points\n`)
+    )
+    if (lost.length > 0) throw new Error(`${lost.join(', ')} lost points: ${graded.stderr}`)
+    return { frozen: last('stoppedAt'), saved: last('savedAt'), graded: performance.now() - began }
+  } finally {
+    await instructor.remove()
+    await stopListening()
+  }
+}
+
+let held: ReturnType<typeof holdExam> | undefined
+
+const row = (what: string, key: keyof Awaited<ReturnType<typeof holdExam>>, budget?: number): BenchRow => ({
+  what: `ten exams that end at once: ${what}`,
+  unit: 'ms',
+  budget,
+  runs: 1,
+  isLong: true,
+  isOnlyByName: true,
+  needsLab: false,
+  run: async () => {
+    held ??= holdExam()
+    return (await held)[key]
+  }
+})
+
+export const examRows: readonly BenchRow[] = [
+  row('until the last is frozen', 'frozen', 10_000),
+  row('until the last is saved', 'saved'),
+  row('grading them, each with all points', 'graded')
+]

@@ -1,0 +1,36 @@
+// What a class may have on its server after a command has crashed and the next one has run.
+
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { classProject, seatNames } from '../../../src/class/names.ts'
+import { requireClass } from '../../../src/class/store.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { type Instructor, lxc } from '../instructor.ts'
+
+interface Instance {
+  readonly name: string
+  readonly status: string
+  readonly snapshots: readonly { readonly name: string }[] | null
+}
+
+/** Everything of a class that a crash could leave or change, without its saved exams. */
+export const inventoryOf = async ({ environment }: Instructor): Promise<readonly string[]> => {
+  const home = homeOf(environment)
+  const { id, learners } = await requireClass(home)
+  const query = async <T>(path: string): Promise<readonly T[]> => JSON.parse(await lxc(['query', path]))
+  const projects = [classProject(id), ...learners.map(({ seat }) => seatNames(seat.id).project)]
+  const instances = await Promise.all(
+    projects.map((name) => query<Instance>(`/1.0/instances?recursion=2&project=${name}`))
+  )
+  const named = await Promise.all(['projects', 'certificates'].map((all) => query<Instance>(`/1.0/${all}?recursion=1`)))
+  return [
+    ...instances
+      .flat()
+      .filter(({ name }) => !name.startsWith('exam-'))
+      .map(({ name, status, snapshots }) => [name, status, ...(snapshots ?? []).map((one) => one.name)].join(' ')),
+    ...named.flat().flatMap(({ name }) => (new RegExp(`^quorate-(?:copy|grader|class-${id})-`).test(name) ? name : [])),
+    ...readdirSync(join(home.folder, 'class'), { recursive: true, encoding: 'utf8' }).filter((path) =>
+      /^copies-\w+\/\w+$/.test(path)
+    )
+  ].sort()
+}

@@ -1,0 +1,95 @@
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import {
+  type ClassAttempt,
+  errorOfAttempt,
+  listClassAttempts,
+  refuseWhileFrozen,
+  writeClassAttempt
+} from '../../src/class/exam/attempt.ts'
+import { ungradedExams } from '../../src/class/remove.ts'
+import { rosterOf, withOwnFiles, withReasons } from '../../src/class/results.ts'
+import { buildBriefing } from '../../src/class/seats/briefing.ts'
+import { fetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
+import { loadCourse } from '../../src/course/loader.ts'
+import type { ComparedSubmission } from '../../src/grade/compare.ts'
+import { buildGradebook } from '../../src/grade/gradebook.ts'
+import { loadSigningKey, publicKeyOf } from '../../src/grade/key.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { inMinutes } from '../course/with-grading.ts'
+import { folderWith } from '../dev/folder.ts'
+import { writeSmallCourse } from './crash/crash.ts'
+
+/** A class of version 0.5.0 with one learner, who has taken `exam-1`. Its keys and passwords are taken out. */
+const releasedClass = async () => {
+  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
+  const open = new OpenClass(home, await requireClass(home))
+  const learner = open.record.learners[0] ?? expect.unreachable()
+  const take = (attempt: Partial<ClassAttempt>) =>
+    writeClassAttempt(home, learner, 'exam-2', { begunAt: inMinutes(-60), ...attempt })
+  return { home, open, learner, take }
+}
+
+describe('an exam that an earlier release has saved', () => {
+  it('counts as saved and not graded, and keeps its learner from nothing', async () => {
+    const { home, open, learner } = await releasedClass()
+    const [attempt = expect.unreachable()] = await listClassAttempts(home, learner)
+    expect(errorOfAttempt('exam-1', attempt)).toBeUndefined()
+    expect(await ungradedExams(open, learner)).toEqual(['exam-1'])
+    expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
+    await refuseWhileFrozen(home, learner)
+  })
+})
+
+describe('an exam that is frozen and not saved', () => {
+  it('keeps its learner in it after the others are done, and its seat from being opened', async () => {
+    const { home, open, learner, take } = await releasedClass()
+    await take({ stoppedAt: inMinutes(-1), seat: learner.seat })
+    expect((await buildBriefing(open, learner, [])).exam).toBe('exam-2')
+    await expect(refuseWhileFrozen(home, learner)).rejects.toThrow('class-exam-unsaved')
+  })
+
+  it('does not hold up a learner who was moved to another machine', async () => {
+    const { home, open, learner, take } = await releasedClass()
+    await take({ stoppedAt: inMinutes(-1), seat: { ...learner.seat, id: '00000000' } })
+    expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
+    await refuseWhileFrozen(home, learner)
+  })
+})
+
+describe('the gradebook of a class', () => {
+  it('has its learners without their secrets, and says why each result is missing', async () => {
+    const { home, open, learner, take } = await releasedClass()
+    await take({ trouble: 'The pool is full.' })
+    await writeClassAttempt(home, learner, 'exam-3', { begunAt: inMinutes(-9), isLost: true })
+    await open.changeLearner(learner, () => ({ ungraded: { small: 'The desk is gone.' } }))
+    const folder = join(folderWith({}), 'course')
+    writeSmallCourse(folder, 4, { closes: inMinutes(-1) })
+    const labs = ['small', 'exam-1', 'exam-2', 'exam-3', 'exam-4']
+    const scope = { parts: labs.map((id) => ({ id, points: 1 })), adjustments: [] }
+    const asked = { home, course: await loadCourse(folder), labs, messages: en }
+    const { rows } = await withReasons(buildGradebook([], rosterOf(open.record), scope), open.record, asked)
+    expect(rows.map(({ enrolled }) => enrolled)).toEqual([{ student: learner.student }])
+    expect(rows[0]?.findings).toMatchObject([
+      { labs: ['small'], why: 'The desk is gone.' },
+      { labs: ['exam-2'], why: expect.stringContaining('The pool is full.') },
+      { labs: ['exam-3'], why: expect.stringContaining('removed the controllers') },
+      { labs: ['exam-4'], why: 'did not take the exam' }
+    ])
+  })
+
+  it("does not blame a learner for the course of a file that the instructor's machine wrote", async () => {
+    const { home, learner } = await releasedClass()
+    const own = publicKeyOf(await loadSigningKey(fetchedHome(home, learner)))
+    const files = [own, 'another key'].map((key) => ({
+      kind: 'graded',
+      regraded: { fingerprints: { key } },
+      findings: [{ code: 'other-content' }]
+    }))
+    const judged = await withOwnFiles(home, files as unknown as ComparedSubmission[])
+    expect(judged.map(({ findings }) => findings.length)).toEqual([0, 1])
+  })
+})
