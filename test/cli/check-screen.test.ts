@@ -33,7 +33,8 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
         const rows = text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
         expect(rows, text).toBeLessThanOrEqual(40)
         const failed = result.checks.find(({ outcome }) => outcome === 'fail')
-        const [cause] = failed?.diagnoses ?? []
+        // A list of possibilities gives way to better evidence.
+        const cause = failed?.diagnoses?.find(({ fallback }) => !fallback)
         for (const part of [failed?.title, cause?.message, cause?.look]) {
           expect(withoutSpace(text)).toContain(withoutSpace(part ?? ''))
         }
