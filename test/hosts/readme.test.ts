@@ -71,7 +71,7 @@ const student = (release: Release, engine: { name: string; package: string }, bo
 
   it('has unprivileged controllers under an enforced profile, in which no unit has failed', async () => {
     const { stdout } = await host.run('ps -e -o label:300=,uid=,comm= | grep "quorate_q-.* systemd$"')
-    expect(stdout.split('\n')).toEqual(Array(3).fill(expect.stringMatching(/\(enforce\) +[1-9]\d{4,} systemd$/)))
+    expect(stdout.split('\n')).toEqual(Array(3).fill(expect.stringMatching(/\(enforce\) +[1-9]\d{4,} +systemd$/)))
     await must('exec all -- systemctl is-system-running')
   })
 }
