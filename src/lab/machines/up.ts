@@ -195,7 +195,11 @@ export const up = async (
       await engine.requireBox?.(options.release ?? (await releaseOfNewLab(context)))
     }
     const { record, claim } = await plan(context, kind, engine, known, options)
-    const controllers = await engine.controllers(identityOf(record))
+    const controllers = await engine.controllers(identityOf(record)).catch(async (error: unknown) => {
+      // The caller may start the engine and try again.
+      await claim?.release()
+      throw error
+    })
     try {
       let lab: OpenLab = { home, record, controllers, slowness: guessSlowness({ record }) }
       const pending = await readPending(home)
