@@ -138,6 +138,7 @@ const contextFor = (surroundings: Surroundings): CliContext => {
     json,
     yes: options.yes === true,
     brief: stdout.isTTY === true && options.verbose !== true,
+    verbose: options.verbose === true,
     interactive: stdin.isTTY === true && stdout.isTTY === true,
     paint: paintFor(color && stdout.isTTY === true && stdout.hasColors(), unicode, {
       links: stdout.isTTY === true && !json && showsLinks(env),

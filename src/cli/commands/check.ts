@@ -36,8 +36,7 @@ interface Options {
  * `quorate check [LAB…]`: runs checks on the real controllers; without a name, those of the lab opened last. For a lab of
  * questions it shows the progress, which needs no controllers.
  */
-export const run: CommandHandler<[string[], Options]> = async (given, labIds, options) => {
-  const context = { ...given, verbose: process.argv.includes('--verbose') }
+export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const study = await openStudy(context.home, context.courseFolder)
   const chosenLabs = chosen(study, labIds, options.all === true)
   const labs = chosenLabs.filter((lab) => !isOfQuestions(lab))
