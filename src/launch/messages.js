@@ -66,5 +66,8 @@ const chinese = {
  * The texts in the language of the environment, chosen as in src/i18n/locale.ts.
  * @param {NodeJS.ProcessEnv} environment
  */
-export const messagesFor = (environment) =>
-  /^zh(?:[-_.]|$)/i.test(environment.LC_ALL || environment.LC_MESSAGES || environment.LANG || '') ? chinese : english
+export const messagesFor = (environment) => {
+  const ofSystem = process.platform === 'win32' ? Intl.DateTimeFormat().resolvedOptions().locale : ''
+  const wanted = environment.LC_ALL || environment.LC_MESSAGES || environment.LANG || ofSystem
+  return /^zh(?:[-_.]|$)/i.test(wanted) ? chinese : english
+}
