@@ -82,7 +82,3 @@ export const compareCourses = (before: Course, after: Course): CourseChange | un
     ? change
     : undefined
 }
-
-/** Whether a change leaves all that learners have, and only gives them more labs or exams. */
-export const onlyAdds = ({ removed, reweighted, exam, exams, hasOtherRules }: CourseChange): boolean =>
-  removed.length + reweighted.length === 0 && !exam && !hasOtherRules && exams.every(({ is }) => is === 'new')

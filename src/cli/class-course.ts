@@ -1,4 +1,4 @@
-import { compareCourses, keepCourse, keptCourse, onlyAdds } from '../class/course.ts'
+import { compareCourses, keepCourse, keptCourse } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam } from '../course/exam.ts'
@@ -33,7 +33,8 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   const change = kept !== undefined && open.record.learners.length > 0 && compareCourses(await loadCourse(kept), course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
-    if ((context.interactive || !onlyAdds(change)) && !(await confirm(context, texts.question))) return false
+    // Scripts that update a class rely on going on without --yes.
+    if (context.interactive && !(await confirm(context, texts.question))) return false
   }
   await keepCourse(context.home, course)
   if (context.isCourseNamed) await open.change({ course: source })

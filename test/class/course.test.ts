@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compareCourses, keepCourse, keptCourse, onlyAdds } from '../../src/class/course.ts'
+import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { courseWith } from '../course/with-grading.ts'
@@ -36,10 +36,10 @@ describe('the course of a class', () => {
     const changes = [having(exam, { ...exam, id: 'final' }), having({ ...exam, minutes: 5 }), having()].map((next) =>
       compareCourses(having(exam), next)
     )
-    expect(changes.map((change) => change && [change.exams, onlyAdds(change)])).toEqual([
-      [[{ id: 'final', is: 'new' }], true],
-      [[{ id: 'midterm', is: 'changed' }], false],
-      [[{ id: 'midterm', is: 'removed' }], false]
+    expect(changes.map((change) => change?.exams)).toEqual([
+      [{ id: 'final', is: 'new' }],
+      [{ id: 'midterm', is: 'changed' }],
+      [{ id: 'midterm', is: 'removed' }]
     ])
   })
 
