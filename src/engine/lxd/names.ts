@@ -16,13 +16,15 @@ export const keys = {
   lab: 'user.quorate.lab',
   node: 'user.quorate.node',
   configuration: 'user.quorate.configuration',
-  selfTest: 'user.quorate.self-test',
   hostname: 'user.quorate.hostname',
   hosts: 'user.quorate.hosts',
   management: 'user.quorate.management',
   cluster: 'user.quorate.cluster',
   gateway: 'user.quorate.gateway'
 } as const
+
+/** The key of a template with the result of its self-test. It is not among `keys`, all of which a desk has to send. */
+export const selfTestKey = 'user.quorate.self-test'
 
 /** The name of a controller's instance. Its host name is only the last part. */
 export const instanceName = (identity: LabIdentity, node: NodeName): string =>

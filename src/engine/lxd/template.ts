@@ -12,7 +12,7 @@ import { readDenials } from '../unit-trouble.ts'
 import { stackedRules } from './apparmor.ts'
 import type { LxdClient } from './client.ts'
 import { inheritedFrom } from './copy.ts'
-import { keys, madeBy, poolName } from './names.ts'
+import { madeBy, poolName, selfTestKey } from './names.ts'
 import { mendFor, parseSelfTest, runSelfTest, type SelfTest, type Subject } from './self-test/self-test.ts'
 
 /** The names on the engine of everything that is made from one recipe. */
@@ -85,7 +85,7 @@ export const controllerRecipe = (hash: string): ControllerRecipe => {
 export const recipeOn = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
   const recipe = controllerRecipe(hash)
   const { config } = await inheritedFrom(client, recipe.source)
-  return { ...recipe, inherited: { ...config, ...(parseSelfTest(config[keys.selfTest])?.isStacked && stackedRules) } }
+  return { ...recipe, inherited: { ...config, ...(parseSelfTest(config[selfTestKey])?.isStacked && stackedRules) } }
 }
 
 const instancePath = (name: string): string => `/1.0/instances/${name}`
@@ -98,7 +98,7 @@ const snapshotPath = ({ instance, snapshot }: TemplateNames): string =>
   `${instancePath(instance)}/snapshots/${snapshot}`
 
 const selfTestAt = async (client: LxdClient, path: string): Promise<SelfTest | undefined> =>
-  parseSelfTest(configSchema.parse(await client.find(path))?.config[keys.selfTest])
+  parseSelfTest(configSchema.parse(await client.find(path))?.config[selfTestKey])
 
 /** The result of the last self-test of a recipe's template, passed or not. */
 export const lastSelfTest = (client: LxdClient, hash: string): Promise<SelfTest | undefined> =>
@@ -225,7 +225,7 @@ export const makeTemplate = async (
     denials: async () => run && readDenials(run, names.instance)
   }
   const result = await runSelfTest(subject, bootLimit * hostSlowness())
-  await configure({ [keys.selfTest]: JSON.stringify(result) })
+  await configure({ [selfTestKey]: JSON.stringify(result) })
   if (result.failures.length > 0) {
     // It stays, for `doctor`.
     await switchTo('stop')
