@@ -1,5 +1,12 @@
 import { callError } from '../../errors.ts'
-import { drillsToGrade, type Examined, gradeExamined, labsToGrade, studyToGrade } from '../../grade/examine.ts'
+import {
+  drillsToGrade,
+  type Examined,
+  gradeExamined,
+  labsToGrade,
+  needsControllers,
+  studyToGrade
+} from '../../grade/examine.ts'
 import { uncheckedIn } from '../../grade/finding.ts'
 import { loadSigningKey } from '../../grade/key.ts'
 import { seal } from '../../grade/seal.ts'
@@ -53,7 +60,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   if (student === undefined) throw callError('student-name', {})
   const plan = await planGrading(context, labIds)
   // A submission names the lab that it comes from, even if it has only answers.
-  await requireRecord(context.lab)
+  if (!needsControllers(plan.labs)) await requireRecord(context.lab)
   await requireWritable(out)
   return examineLabs(context, plan.study, plan.labs, async (examined) => {
     const { grade, submission } = await writeSubmission(context, plan, examined, { student, out })
