@@ -31,7 +31,7 @@ export const journalWarning = (journal: string, { grade: { submit: texts } }: Me
   return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
 }
 
-/** What is graded of a home. */
+/** The labs and drills of a home that are graded. */
 export const planGrading = async ({ home, courseFolder }: CliContext, labIds: readonly string[]) => {
   const study = await studyToGrade(home, await openStudy(home, courseFolder), labIds)
   return { study, labs: labsToGrade(study, labIds), drills: await drillsToGrade(study, labIds) }
