@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
+import { drawnNodes } from '../../draw.ts'
 import { messageOf } from '../../errors.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
 import type { Course } from '../course.ts'
@@ -11,7 +12,7 @@ import { describeUnknown } from '../report-problem.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { locateValues, type Path, type SourceFile } from '../yaml.ts'
 import { type Drill, drillFiles } from './drills.ts'
-import { type DrillCause, type DrillCommon, type DrillStep, drawnNodes, otherCause } from './schema.ts'
+import { type DrillCause, type DrillCommon, type DrillStep, otherCause } from './schema.ts'
 
 type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
 

@@ -126,6 +126,3 @@ export type ClientSettings = DrillCommon['client']
 
 /** The answer for a cause that no choice describes. */
 export const otherCause = 'other'
-
-/** The kept values that every drill begins with. */
-export const drawnNodes = ['first', 'second', 'third'] as const

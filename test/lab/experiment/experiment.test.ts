@@ -80,7 +80,7 @@ const checkOf = (steps: readonly Written[]): BehaviourCheck => ({
 
 const perform = (
   steps: readonly Written[],
-  { signal = new AbortController().signal, slowness = 1, onStep = (_says: string): void => {} } = {}
+  { signal = new AbortController().signal, slowness = 1, onStep = (_says: string): void => {}, keys = {} } = {}
 ) =>
   runExperiment(
     {
@@ -91,7 +91,7 @@ const perform = (
       signal,
       onStep: ({ en }) => onStep(en)
     },
-    checkOf(steps)
+    { ...checkOf(steps), ...keys }
   )
 
 const textOn = (node: NodeName, file: string): Promise<string> => readFile(join(home.folder, node, file), 'utf8')
@@ -116,6 +116,11 @@ describe('an experiment', () => {
     expect(end).toEqual({ kind: 'held' })
     expect(await textOn('controller2', 'seen')).toBe('10.9.0.10 controller2\n')
     expect(said).toEqual(['Step 1 on 10.9.0.10', 'Step 2 on 10.9.0.10', 'Step 3 on 10.9.0.10'])
+  })
+
+  it('gets drawn controllers if its check uses a shared sequence, also without a fault', async () => {
+    await perform([{ run: 'echo $first $second $third >drawn' }], { keys: { use: ['restore'] } })
+    expect((await textOn('controller1', 'drawn')).trim().split(' ').sort()).toEqual(nodeNames)
   })
 
   it('fails at the first step that is not so, and tells where and what was printed', async () => {

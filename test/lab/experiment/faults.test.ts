@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
 import { FaultClock } from '../../../src/lab/experiment/fault-clock.ts'
-import { drawVictims, orderVictims } from '../../../src/lab/experiment/victims.ts'
+import { drawVictims } from '../../../src/lab/experiment/victims.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { nodeNames } from '../../../src/topology.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -15,8 +15,12 @@ describe('the victims of an experiment', () => {
     expect(attempts.map(({ first }) => first).sort()).toEqual(nodeNames)
   })
 
-  it('come in all six orders for different learners', () => {
-    const orders = Array.from({ length: 60 }, (_, seed) => orderVictims({ password: `p${seed}` }, 'power', 0))
+  it('come in all six orders for different learners', async () => {
+    const orders = await Promise.all(
+      Array.from({ length: 60 }, (_, seed) =>
+        drawVictims(homeOf({ QUORATE_HOME: folderWith({}) }), { password: `p${seed}` }, 'power')
+      )
+    )
     expect(new Set(orders.map(({ first, second }) => `${first} ${second}`)).size).toBe(6)
   })
 })

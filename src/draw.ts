@@ -1,0 +1,27 @@
+// Draws for drills and experiments. They depend on a seed alone, so that a grade can repeat them.
+
+import { hash } from 'node:crypto'
+import { nodeNames } from './topology.ts'
+
+/** Determines a run of a drill or an experiment. */
+export interface Draw {
+  readonly seed: string
+  /** Counts from 0. Attempts with one seed go through all items before one comes again. */
+  readonly attempt: number
+}
+
+/** The names under which scripts get the controllers of a draw. */
+export const drawnNodes = ['first', 'second', 'third'] as const
+
+/** Items in an order that a text determines. */
+export const shuffled = <T>(items: readonly T[], by: string, nameOf: (item: T) => string): readonly T[] =>
+  items
+    .map((item) => ({ item, rank: hash('sha256', `${by}\n${nameOf(item)}`) }))
+    .sort((one, other) => (one.rank < other.rank ? -1 : 1))
+    .map(({ item }) => item)
+
+/** The controllers as the kept values `first`, `second` and `third`. Three attempts put each controller at each place. */
+export const nodesOfDraw = (name: string, { seed, attempt }: Draw): Readonly<Record<string, string>> => {
+  const order = shuffled(nodeNames, `${seed}\n${name}`, String)
+  return Object.fromEntries(drawnNodes.map((key, index) => [key, order[(index + attempt) % order.length] ?? '']))
+}
