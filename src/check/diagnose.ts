@@ -38,7 +38,9 @@ export const diagnose = (
   const shown = new Set<Fit>()
   const found = new Map<Judgement, readonly Cause[]>()
   for (const failure of failures) {
-    const explaining = fitting.filter((fit) => isWhereItFailed(failure, fit) && isExplanation(failure, fit))
+    const explaining = fitting.filter(
+      (fit) => isWhereItFailed(failure, fit) && canExplain(fit.definition, failure.facts)
+    )
     const explainedOn = [
       ...explaining.flatMap(({ definition, nodes }) => (definition.fallback ? [] : nodes)),
       ...(ownWords.get(failure.judgement) ?? []).map(({ node }) => node)
@@ -100,14 +102,12 @@ const failureOf = (judgement: Judgement): Failure => {
   return { judgement, facts: facts.map(({ fact }) => fact), nodes: nodes.map(({ node }) => node) }
 }
 
-/** The facts that a cause can explain. */
-export const explainedBy = ({ when, explains }: DiagnosisDefinition): readonly string[] => [
-  ...Object.keys(when),
-  ...explains
-]
+/** The exit code, output, lines and number of one script are views of the same result. */
+const subjectOf = (fact: string): string => (fact.startsWith('command(') ? fact.slice(0, fact.lastIndexOf('.')) : fact)
 
-const isExplanation = (failure: Failure, { definition }: Fit): boolean =>
-  explainedBy(definition).some((fact) => failure.facts.includes(fact))
+/** Whether a cause says something about one of the facts. */
+export const canExplain = ({ when, explains }: DiagnosisDefinition, facts: readonly string[]): boolean =>
+  [...Object.keys(when), ...explains].some((own) => facts.some((fact) => subjectOf(fact) === subjectOf(own)))
 
 const isWhereItFailed = (failure: Failure, { definition: { on }, nodes }: Fit): boolean =>
   on === 'anywhere' || on === 'several' || nodes.some((node) => failure.nodes.includes(node))

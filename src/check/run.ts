@@ -4,7 +4,7 @@ import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, FactCheck } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
 import { probesOf } from '../probe/registry.ts'
-import { diagnose, explainedBy, findFollowUps } from './diagnose.ts'
+import { canExplain, diagnose, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf, stepsToRun } from './experiment.ts'
@@ -120,7 +120,7 @@ export const expectedFacts = (labs: readonly CourseLab[]): readonly string[] =>
 /** The facts that the checks of labs need, and the probes that may explain a failure. */
 const wantedFor = (course: Course, labs: readonly CourseLab[]): WantedFacts => {
   const facts = expectedFacts(labs)
-  const causes = course.diagnoses.filter((definition) => explainedBy(definition).some((fact) => facts.includes(fact)))
+  const causes = course.diagnoses.filter((definition) => canExplain(definition, facts))
   const ofCauses = causes.flatMap(({ when }) => probesOf(Object.keys(when)))
   return { facts, toExplain: [...new Set([...probesOf(facts), ...ofCauses])] }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { diagnose, findFollowUps } from '../../src/check/diagnose.ts'
+import { canExplain, diagnose, findFollowUps } from '../../src/check/diagnose.ts'
 import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema/diagnosis.ts'
@@ -70,6 +70,13 @@ describe('the causes of a failed check', () => {
     const explaining = { ...restart, explains: ['memcached.memory'] }
     expect(shown(facts, [memory], [small, explaining])).toEqual([['memory', 'm.restart 2', 'm.small 2']])
     expect(shown(facts, [bound], [explaining])).toEqual([])
+  })
+
+  it('may read the output of a script whose lines the check expects, but not that of another script', () => {
+    const [own, other] = ['command(cat a.txt)', 'command(cat b.txt)']
+    const about = (script: string) => diagnosis('m.joining', { [`${script}.output`]: { includes: 'joining' } })
+    expect(canExplain(about(own), [`${own}.lines`])).toBe(true)
+    expect(canExplain(about(other), [`${own}.lines`])).toBe(false)
   })
 
   it('may lie on another controller, or on several', () => {
