@@ -157,6 +157,7 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/drill/begin.ts')).run,
     subcommands: [
       { syntax: 'list', help: 'drillList', load: async () => (await import('./commands/drill/list.ts')).run },
+      { syntax: 'on-call', help: 'drillOnCall', load: async () => (await import('./commands/drill/begin.ts')).shift },
       {
         syntax: 'answer',
         help: 'drillAnswer',

@@ -2,7 +2,7 @@ import { firstNotice } from '../client/measure/outage.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../course/drills/schema.ts'
 import type { Draw } from '../draw.ts'
-import { drawCause } from '../drill/judge/draw.ts'
+import { drawCause, drawOfCause } from '../drill/judge/draw.ts'
 import type { DrillRecording } from '../drill/judge/recording.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { placeDrill } from '../drill/run/begin.ts'
@@ -56,11 +56,7 @@ export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => 
 export const planRehearsals = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
   drill.causes.flatMap((_, attempt) => {
     const cause = drawCause(drill, { seed, attempt })
-    // Another seed for each round, with the attempt that draws this cause.
-    const drawOf = (round: number): Draw => {
-      const draws = drill.causes.map((_cause, index) => ({ seed: `${seed}-${round}`, attempt: index }))
-      return draws.find((draw) => drawCause(drill, draw) === cause) ?? { seed, attempt }
-    }
+    const drawOf = (round: number): Draw => drawOfCause(drill, cause, `${seed}-${round}`)
     const right = cause.kind === 'none' ? [{ name: 'nothing', steps: [] }] : cause.right
     return [
       ...Array.from({ length: rounds }, (_none, round) =>

@@ -4,12 +4,13 @@ import { findRecording, isOfDrill, writeRecording } from '../../src/drill/run/re
 import { writeCurrentDrill } from '../../src/lab/store/drill.ts'
 import { removeFile } from '../../src/lab/store/files.ts'
 import type { Home } from '../../src/lab/store/home.ts'
+import { appendJournal } from '../../src/lab/store/journal.ts'
 import { acquire } from '../../src/lab/store/lock.ts'
 import { recorded, requests } from '../drill/recorded.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 /** The files of a running drill. This process stands for its recorder. */
-const running = async (home: Home): Promise<void> => {
+const running = async (home: Home, more = {}): Promise<void> => {
   const draw = { seed: 'seed', attempt: 0 }
   await acquire(home.drillLock, 'test')
   await appendLog(home, [
@@ -24,7 +25,8 @@ const running = async (home: Home): Promise<void> => {
     operations: ['api'],
     draw,
     kept: {},
-    startedAt: 0
+    startedAt: 0,
+    ...more
   })
 }
 
@@ -44,6 +46,27 @@ describe('drills in the UI', () => {
     await window.shows('not passed these labs yet: memcached, haproxy', 'This run is practice.', 'Begin?')
     window.press(key.enter)
     await window.shows('The dashboard was unusable', /ask the API +===xxxxxxx/, 'Outage so far: 7.0 s.')
+  })
+
+  it('offer no shift before the labs of a drill are passed', async () => {
+    const window = await atDrills()
+    window.press('o')
+    await window.shows('A shift takes its incidents from drills whose labs')
+  })
+
+  it('begin an incident of a drill whose labs are passed, and do not tell the drill', async () => {
+    const window = await atDrills({ prepare: (home) => appendJournal(home, { event: 'passed', lab: 'rabbitmq' }) })
+    const begun: string[] = []
+    window.drills.begin = async ({ drill, incident }) => {
+      begun.push(drill.id)
+      await running(window.home, { incident: { number: incident?.number, reportedAt: 0 } })
+    }
+    window.press('o')
+    await window.shows('On call: incident 1 of 3', 'New to you: 2.', 'Begin?')
+    window.press(key.enter)
+    await window.shows('On call: incident 1 of 3', 'The dashboard was unusable')
+    expect(window.screen.text).not.toContain('The API fails or is slow')
+    expect(begun).toEqual(['stuck-messages'])
   })
 
   it('take keys that are pressed while their list is still loading', async () => {

@@ -27,6 +27,9 @@ const signOf = (second: Second | undefined): Sign => {
   return second.outage > 0 ? '~' : '='
 }
 
+const diagnosisOf = ({ isWrong, system, nodes, cause }: DrillAnswer): string =>
+  JSON.stringify([isWrong, system, nodes, cause])
+
 /** Different errors that are counted: some contain ids, and would be without number. */
 const maxErrors = 50
 
@@ -41,6 +44,8 @@ export class Tally {
   /** The first and the latest answer to each question. */
   firstAnswer: DrillAnswer = {}
   answer: DrillAnswer = {}
+  /** When the diagnosis last changed, in ms since 1970. Evidence that is added later does not change it. */
+  answeredAt: number | undefined
 
   constructor(startedAt: number, operations: readonly OperationName[]) {
     this.#startedAt = startedAt
@@ -77,6 +82,7 @@ export class Tally {
         return
       case 'answer':
         this.firstAnswer = { ...entry.answer, ...this.firstAnswer }
+        if (diagnosisOf(entry.answer) !== diagnosisOf(this.answer)) this.answeredAt = entry.at
         this.answer = entry.answer
         return
       case 'mark':

@@ -39,6 +39,8 @@ export const drillRecordingSchema = z.strictObject({
   /** The checks that did not pass at the end, and of them those that really failed. */
   unpassed: z.array(name).max(500),
   failed: z.array(name).max(500),
+  /** For an incident of a shift: its number, and the ms from the users' report until the diagnosis last changed. */
+  incident: z.strictObject({ number: z.int().min(1).max(9), answeredAfter: count.optional() }).optional(),
   /** The learner's own sentences, written after the review. */
   notes: z.string().max(maxNotesLength).optional()
 })

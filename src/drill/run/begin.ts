@@ -9,12 +9,13 @@ import { callError, environmentError } from '../../errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
-import { writeCurrentDrill } from '../../lab/store/drill.ts'
+import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { drawCause } from '../judge/draw.ts'
 import { listRuns, nextAttempt } from '../judge/runs.ts'
+import type { Incident } from '../judge/shift.ts'
 import { noteCommands } from './commands.ts'
 import { unpassedChecks } from './health.ts'
 import { mark } from './log-file.ts'
@@ -40,7 +41,7 @@ const requireServed = async (watched: Watched): Promise<void> => {
 }
 
 /** @returns the kept values @throws environment error `drill-no-symptom` */
-const inject = async (watched: Watched, cause: DrillCause): Promise<Watched['current']['kept']> => {
+const inject = async (watched: Watched, cause: DrillCause, shownAs: string): Promise<Watched['current']['kept']> => {
   const { lab, job, current } = watched
   job.report({ step: 'place-fault' })
   await mark(lab.home, 'fault')
@@ -53,15 +54,23 @@ const inject = async (watched: Watched, cause: DrillCause): Promise<Watched['cur
     const tracks = seen.tracks.filter(({ name }) => cause.shows.includes(name))
     return measureOutage(tracks, from, findLastEnd(seen)) >= symptom.outage
   })
-  if (!isSeen) throw environmentError('drill-no-symptom', { drill: current.name })
+  if (!isSeen) throw environmentError('drill-no-symptom', { drill: shownAs })
   return kept
+}
+
+interface Placement {
+  readonly drill: Drill
+  readonly draw: Draw
+  readonly run: string
+  /** The name of the drill in errors. */
+  readonly shownAs?: string
 }
 
 /** Puts the fault of a draw into a healthy cluster. After a failure, the controllers are as they were. */
 export const placeDrill = (
   context: LabContext,
   healthy: Stage,
-  { drill, draw, run }: { readonly drill: Drill; readonly draw: Draw; readonly run: string }
+  { drill, draw, run, shownAs = drill.id }: Placement
 ): Promise<Watched> =>
   onSavedStage(healthy, async (stage) => {
     const cause = drawCause(drill, draw)
@@ -78,7 +87,10 @@ export const placeDrill = (
       kept
     })
     await requireServed(watched)
-    return { ...watched, current: { ...watched.current, kept: await inject(watched, cause), phase: 'running' } }
+    return {
+      ...watched,
+      current: { ...watched.current, kept: await inject(watched, cause, shownAs), phase: 'running' }
+    }
   })
 
 export interface BeginOptions {
@@ -86,6 +98,8 @@ export interface BeginOptions {
   readonly drill: Drill
   /** Another seed than the learner's own, for a run that never counts. */
   readonly seed: string | undefined
+  /** If the run is an incident of a shift, which never counts either. */
+  readonly incident?: Pick<Incident, 'number' | 'draw'> | undefined
   readonly locale: Locale
 }
 
@@ -95,7 +109,7 @@ export interface BeginOptions {
  */
 export const beginDrill = async (
   context: LabContext,
-  { study, drill, seed, locale }: BeginOptions,
+  { study, drill, seed, incident, locale }: BeginOptions,
   job: Job
 ): Promise<CheckResult | undefined> => {
   const { home } = context
@@ -106,14 +120,20 @@ export const beginDrill = async (
     const [unpassed] = await unpassedChecks(stage, drill, locale)
     if (unpassed !== undefined) return unpassed
     const draw =
-      seed === undefined
+      incident?.draw ??
+      (seed === undefined
         ? { seed: drillSeed(study.seed, study.exam), attempt: nextAttempt(listRuns(await readJournal(home)), drill.id) }
-        : { seed, attempt: 0 }
+        : { seed, attempt: 0 })
+    const shownAs = incident === undefined ? drill.id : onCall
+    const isPractice = seed !== undefined || incident !== undefined
     const run = newRun()
     // Before the fault is placed: if it does not fit this cluster, the next attempt draws another one.
-    await appendJournal(home, { event: 'drill-begun', drill: drill.id, run, isPractice: seed !== undefined })
-    const { current } = await placeDrill(context, stage, { drill, draw, run })
-    await writeCurrentDrill(home, current)
+    await appendJournal(home, { event: 'drill-begun', drill: shownAs, run, isPractice })
+    const { current } = await placeDrill(context, stage, { drill, draw, run, shownAs })
+    await writeCurrentDrill(home, {
+      ...current,
+      ...(incident && { incident: { number: incident.number, reportedAt: Date.now() } })
+    })
     return undefined
   })
 }

@@ -1,10 +1,11 @@
 import { findLastEnd, isServed, knownUntil } from '../../client/measure/outage.ts'
+import { maxRunSeconds } from '../../client/measure/timeline.ts'
 import type { Drill, Drills } from '../../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../../course/drills/schema.ts'
 import { callError, environmentError, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
-import { writeCurrentDrill } from '../../lab/store/drill.ts'
+import { shownName, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../topology.ts'
@@ -35,6 +36,17 @@ const nodesAtFault = (cause: DrillCause, { kept }: Watched['current']): NodeName
   if (cause.kind !== 'fault') return []
   const { nodes } = cause.answer
   return nodes === 'each' ? [...nodeNames] : nodes.map((name) => kept[name] ?? '').filter(isNodeName)
+}
+
+const incidentOf = (
+  { incident }: Watched['current'],
+  answeredAt: number | undefined
+): Pick<DrillRecording, 'incident'> => {
+  if (incident === undefined) return {}
+  const { number, reportedAt } = incident
+  // The clock of the lab host may have been set meanwhile.
+  const after = (at: number): number => Math.min(maxRunSeconds * 1000, Math.max(0, Math.round(at - reportedAt)))
+  return { incident: { number, ...(answeredAt !== undefined && { answeredAfter: after(answeredAt) }) } }
 }
 
 /** Waits until the service is back, and marks the end of the outage that counts. */
@@ -99,7 +111,8 @@ export const judgeDrill = async (
     answer: tally.answer,
     isRolledBack,
     ...work,
-    ...checksAtEnd(unpassed)
+    ...checksAtEnd(unpassed),
+    ...incidentOf(current, tally.answeredAt)
   }
 }
 
@@ -133,12 +146,12 @@ export const endDrill = (
     // Overload can only make a result worse, so a good one stands.
     if (end === 'finished' && !isAccepted && (await read()).wasOverloaded) {
       await leaveStage(watched)
-      throw environmentError('drill-overloaded', { drill: drill.id })
+      throw environmentError('drill-overloaded', { drill: shownName(current) })
     }
     await writeRecording(home, recording)
     await appendJournal(home, {
       event: 'drill-ended',
-      drill: drill.id,
+      drill: shownName(current),
       run: current.run,
       score,
       digest: hashRecording(recording)

@@ -1,5 +1,6 @@
 import type { Drills } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
+import { shownName } from '../../lab/store/drill.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -19,5 +20,6 @@ export const readOverview = async (home: Home, study: Study): Promise<DrillOverv
   const [drills, journal] = await Promise.all([loadDrills(study.course), readJournal(home)])
   const live = await findLiveDrill(home, drills)
   const runs = listRuns(journal)
-  return { drills, live, standings: drills.all.map((drill) => summarizeDrill(drill, study, runs, live?.drill.id)) }
+  const running = live && shownName(live.current)
+  return { drills, live, standings: drills.all.map((drill) => summarizeDrill(drill, study, runs, running)) }
 }

@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { namesIn } from '../../course/sources.ts'
 import { callError, QuorateError } from '../../errors.ts'
+import { onCall } from '../../lab/store/drill.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { type DrillRecording, maxNotesLength, type Recording, recordingSchema } from '../judge/recording.ts'
@@ -36,8 +37,11 @@ export const saveNotes = async (home: Home, recording: DrillRecording, notes: st
 /** Larger than any recording that fits its schema, bytes. */
 const maxFileBytes = 4 * 1024 ** 2
 
+const namesOf = (one: Recording): readonly string[] =>
+  isOfDrill(one) ? [one.run, one.drill, ...(one.incident ? [onCall] : [])] : [one.run, one.fault]
+
 /**
- * Finds a recording by its run, as the latest one of a drill or fault, or as a file; without a name, the latest one.
+ * Finds a recording by its run, as the latest one of a drill, fault or shift, or as a file; without a name, the latest one.
  * @throws call error `recording-absent` or `recording-wrong`
  */
 export const findRecording = async <T extends Recording>(
@@ -47,7 +51,7 @@ export const findRecording = async <T extends Recording>(
 ): Promise<T> => {
   const found = (await readRecordings(home))
     .filter(isWanted)
-    .findLast((one) => name === undefined || name === one.run || name === (isOfDrill(one) ? one.drill : one.fault))
+    .findLast((one) => name === undefined || namesOf(one).includes(name))
   if (found !== undefined) return found
   const file = name === undefined ? undefined : await stat(name).catch(() => undefined)
   if (name === undefined || file === undefined) throw callError('recording-absent', { name: name?.slice(0, 200) })

@@ -12,7 +12,9 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { DrillRecording, Recording } from '../judge/recording.ts'
 import { findRightAnswer, type Score, scoreRun } from '../judge/score.ts'
+import { shiftLength } from '../judge/shift.ts'
 import { answerText, eventLines, finalSentence, questionsOf } from './sentences.ts'
+import { type IncidentResult, resultsOfShift, shiftParagraphs } from './shift.ts'
 import { wholeRows } from './timeline.ts'
 
 /** An ended drill, with its score and the author's words on its cause. */
@@ -24,6 +26,8 @@ export interface Review {
   readonly markdown: string
   /** The titles of the checks that did not pass at the end. */
   readonly unpassed: readonly string[]
+  /** For an incident: its shift so far. */
+  readonly shift: readonly IncidentResult[]
 }
 
 /** @returns undefined for a recording whose drill or cause the course does not have */
@@ -31,7 +35,8 @@ export const buildReview = async (
   recording: DrillRecording,
   drills: readonly Drill[],
   { course, values }: { readonly course: Course; readonly values: Values },
-  locale: Locale
+  locale: Locale,
+  shift: readonly DrillRecording[] = []
 ): Promise<Review | undefined> => {
   const drill = drills.find(({ id }) => id === recording.drill)
   const cause = drill?.causes.find(({ id }) => id === recording.cause)
@@ -42,7 +47,8 @@ export const buildReview = async (
     course.labs.flatMap((lab) => lab.checks.map(({ id, title }) => [`${lab.id}.${id}`, title[locale]] as const))
   )
   const unpassed = recording.unpassed.map((id) => fill(titles.get(id) ?? id, values))
-  return { recording, drill, cause, score: scoreRun(recording, drill, cause), markdown, unpassed }
+  const score = scoreRun(recording, drill, cause)
+  return { recording, drill, cause, score, markdown, unpassed, shift: resultsOfShift(shift, drills) }
 }
 
 /** A text as rows. It may come from a student or a controller. */
@@ -146,6 +152,11 @@ export const reviewRows = (review: Review, language: Language, page: MarkdownPag
     ...paragraph(words.verdicts[score.verdict], page, score.isAccepted ? 'good' : 'warning'),
     ...paragraph(messages.cli.sentences([finalSentence(recording, messages, isUnnoticed), ...allowed]), page),
     ...remarks.flatMap((text) => paragraph(text, page)),
+    ...titled(
+      messages.drill.shift.heading(shiftLength - (recording.incident?.number ?? 0)),
+      shiftParagraphs(review.shift, language).flatMap((text) => paragraph(text, page, undefined, '  ')),
+      page
+    ),
     ...titled(
       words.score(score.total),
       score.parts.map(

@@ -47,6 +47,7 @@ export const cli = {
     snapshotDelete: 'delete a snapshot',
     drill: 'find and repair a fault in your cluster while a client measures the outage',
     drillList: 'list the drills with your results',
+    drillOnCall: 'take the next of three incidents of a shift, without being told its drill',
     drillAnswer: 'say whether something is wrong, where and why; without options, show the choices',
     drillFinish: 'have the repair judged, roll the controllers back, and show the review',
     drillAbort: 'give up, roll the controllers back, and show the review',

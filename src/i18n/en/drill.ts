@@ -82,6 +82,21 @@ When the service is back: quorate drill finish. To give up: quorate drill abort`
     nextOfWork: `Do the work in new shells (quorate shell NODE), and watch the client with: quorate drill
 When it is done: quorate drill finish. To give up: quorate drill abort`
   },
+  shift: {
+    offer: 'For three incidents in which you are not told the drill: quorate drill on-call',
+    title: (number: number, of: number) => `On call: incident ${number} of ${of}`,
+    rules: 'You get only the report of the users, and it may be a false alarm. A shift is practice.',
+    faults: (p: { all: number; unmet: number }) =>
+      p.unmet === 0
+        ? 'You have met every fault that fits the labs you have passed, so faults repeat.'
+        : `Faults that fit the labs you have passed: ${p.all}. New to you: ${p.unmet}.`,
+    heading: (left: number) => (left > 0 ? `Your shift so far (${left} more to come)` : 'Your shift is over'),
+    incident: (p: { number: number; drill: string | undefined; score: number }) =>
+      `Incident ${p.number} (${p.drill ?? 'false alarm'}): ${p.score} points.`,
+    diagnosed: (ms: number) => `Right diagnosis after ${time(ms)}.`,
+    undiagnosed: 'No right diagnosis.',
+    next: 'Take the next incident: quorate drill on-call'
+  },
   answer: {
     title: 'Your answer',
     questions: {
@@ -191,6 +206,17 @@ export const drillErrors = {
     message: `The drill ${p.name} is running. Until it ends there are no checks, solutions or new snapshots, and no other drill.`,
     fix: 'End it first: quorate drill finish, or quorate drill abort'
   }),
+  'shift-locked': (p: { lab: string | undefined }) =>
+    p.lab === undefined
+      ? {
+          message: 'A shift needs drills with faults, and this course has none.',
+          fix: 'See its drills: quorate drill list'
+        }
+      : {
+          message:
+            'A shift takes its incidents from drills whose labs you have passed, and there is no such drill yet.',
+          fix: `See which labs each drill needs: quorate drill list. If you have set one up, check it: quorate check ${p.lab}`
+        },
   'drill-absent': (_: Record<string, never>) => ({
     message: 'No drill is running.',
     fix: 'Choose one: quorate drill list'

@@ -343,6 +343,7 @@ export const tui = {
     restoreSnapshot: { brief: 'restore', long: 'restore all controllers to the chosen snapshot' },
     deleteSnapshot: { brief: 'delete', long: 'delete the chosen snapshot' },
     drills: { brief: 'drills', long: 'drills: find and repair a fault in your cluster' },
+    onCall: { brief: 'on call', long: 'take the next incident of a shift on call' },
     beginDrill: { brief: 'begin', long: 'begin the chosen drill' },
     review: { brief: 'review', long: 'the review of your latest run of it' },
     notes: { brief: 'write notes', long: 'in a review: write your three sentences' },

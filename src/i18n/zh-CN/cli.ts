@@ -46,6 +46,7 @@ export const cli = {
     snapshotDelete: '删除一个快照',
     drill: '在你的集群中查找并修复故障，同时由客户端测量中断时间',
     drillList: '列出故障演习和你的成绩',
+    drillOnCall: '值班：处理一个班次三起事件中的下一起，事先不告诉你是哪个演习',
     drillAnswer: '回答是否出了问题、在哪里、为什么；不带选项时显示可选的答案',
     drillFinish: '为修复评分，回滚控制节点，并显示复盘',
     drillAbort: '放弃演习，回滚控制节点，并显示复盘',

@@ -82,6 +82,21 @@ export const drill = {
     nextOfWork: `在新打开的 shell 中操作（quorate shell NODE），查看客户端的情况：quorate drill
 完成后：quorate drill finish。放弃：quorate drill abort`
   },
+  shift: {
+    offer: '想连续处理三起事先不知道是哪个演习的事件：quorate drill on-call',
+    title: (number: number, of: number) => `值班：第 ${number} 起事件，共 ${of} 起`,
+    rules: '你只会收到用户的报告，而且它可能是误报。值班属于练习。',
+    faults: (p: { all: number; unmet: number }) =>
+      p.unmet === 0
+        ? '适合你已通过实验的故障你都遇到过了，所以故障会重复。'
+        : `适合你已通过实验的故障有 ${p.all} 种，其中 ${p.unmet} 种你还没遇到过。`,
+    heading: (left: number) => (left > 0 ? `本班次到目前为止（还有 ${left} 起）` : '本班次已结束'),
+    incident: (p: { number: number; drill: string | undefined; score: number }) =>
+      `第 ${p.number} 起（${p.drill ?? '误报'}）：${p.score} 分。`,
+    diagnosed: (ms: number) => `用时 ${time(ms)}作出正确诊断。`,
+    undiagnosed: '没有作出正确诊断。',
+    next: '处理下一起事件：quorate drill on-call'
+  },
   answer: {
     title: '你的回答',
     questions: {
@@ -190,6 +205,13 @@ export const drillErrors = {
     message: `演习 ${p.name} 正在进行。结束之前不能运行检查、应用参考解答、保存快照或开始其他演习。`,
     fix: '请先结束演习：quorate drill finish 或 quorate drill abort'
   }),
+  'shift-locked': (p) =>
+    p.lab === undefined
+      ? { message: '值班需要带有故障的演习，而本课程没有。', fix: '查看本课程的演习：quorate drill list' }
+      : {
+          message: '值班的事件来自所需实验都已通过的演习，目前还没有这样的演习。',
+          fix: `查看每个演习需要哪些实验：quorate drill list。如果已经搭建好，请运行检查：quorate check ${p.lab}`
+        },
   'drill-absent': () => ({ message: '没有正在进行的演习。', fix: '选择一个：quorate drill list' }),
   'drill-broken-off': (p) => ({
     message: `演习 ${p.drill} 在评分之前就中止了，例如因为已满两小时，或实验环境、本机被关闭。本次不计成绩，控制节点会在下次使用前回滚。`,

@@ -323,6 +323,7 @@ export const tui = {
     restoreSnapshot: { brief: '恢复', long: '让三个控制节点回到选中的快照' },
     deleteSnapshot: { brief: '删除', long: '删除选中的快照' },
     drills: { brief: '故障演习', long: '故障演习：在你的集群中查找并修复故障' },
+    onCall: { brief: '值班', long: '处理值班班次中的下一起事件' },
     beginDrill: { brief: '开始', long: '开始所选的演习' },
     review: { brief: '复盘', long: '查看该演习最近一次的复盘' },
     notes: { brief: '写总结', long: '在复盘中写下你的三句话总结' },

@@ -16,11 +16,19 @@ const currentSchema = z.object({
   draw: z.object({ seed: z.string(), attempt: z.int() }),
   /** The values that steps have kept. */
   kept: z.record(z.string(), z.string()),
-  startedAt: z.number()
+  startedAt: z.number(),
+  /** For an incident of a shift: its number, and when the learner got the users' report. */
+  incident: z.object({ number: z.int(), reportedAt: z.number() }).optional()
 })
 
 /** The drill or measurement that is under way. */
 export type CurrentDrill = z.infer<typeof currentSchema>
+
+/** Stands for the id of an incident's drill, which the learner is not told. */
+export const onCall = 'on-call'
+
+/** The name of a running drill for the learner. */
+export const shownName = ({ name, incident }: CurrentDrill): string => (incident === undefined ? name : onCall)
 
 export const readCurrentDrill = (home: Home): Promise<CurrentDrill | undefined> => readJson(home.drill, currentSchema)
 export const writeCurrentDrill = (home: Home, drill: CurrentDrill): Promise<void> => writeJson(home.drill, drill)
@@ -34,7 +42,7 @@ export const readLiveDrill = async (home: Home): Promise<CurrentDrill | undefine
 /** @throws environment error `drill-running`: checks would name the cause, and a snapshot would keep the fault */
 export const refuseDuringDrill = async (home: Home): Promise<void> => {
   const drill = await readLiveDrill(home)
-  if (drill !== undefined) throw environmentError('drill-running', { name: drill.name })
+  if (drill !== undefined) throw environmentError('drill-running', { name: shownName(drill) })
 }
 
 const deadSchema = z.array(z.enum(nodeNames))

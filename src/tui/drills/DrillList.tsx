@@ -20,6 +20,7 @@ interface DrillListProps {
   readonly notice: string | undefined
   readonly onChoose: (index: number) => void
   readonly onBegin: (drill: Drill) => void
+  readonly onShift: () => void
   readonly onReview: (drill: Drill) => void
   readonly onClose: () => void
 }
@@ -31,6 +32,7 @@ export const DrillList = ({
   notice,
   onChoose,
   onBegin,
+  onShift,
   onReview,
   onClose
 }: DrillListProps): ReactElement => {
@@ -45,6 +47,7 @@ export const DrillList = ({
     move: (by) => choose(chosen + by),
     edge: (by) => choose(by * all.length),
     beginDrill: () => drill && onBegin(drill),
+    onCall: onShift,
     review: () => drill && onReview(drill)
   })
   if (overlay !== undefined) return overlay
@@ -84,7 +87,7 @@ export const DrillList = ({
   const listRows = Math.max(1, room.rows - below.length)
   const from = windowStart(list.rows.length, listRows, list.chosenRow)
   return (
-    <Frame scope="drills" title={words.title} notice={said} foot={['beginDrill', 'review', 'back']}>
+    <Frame scope="drills" title={words.title} notice={said} foot={['beginDrill', 'onCall', 'review', 'back']}>
       <Rows size={room} rows={[...list.rows.slice(from, from + listRows), ...below]} />
     </Frame>
   )

@@ -8,6 +8,7 @@ import { scaleBudget } from '../../drill/judge/score.ts'
 import { type LiveDrill, noteAnswer } from '../../drill/run/live.ts'
 import { answerRows, paragraph } from '../../drill/text/review.ts'
 import { failingNow, liveSentence } from '../../drill/text/sentences.ts'
+import { liveTitle } from '../../drill/text/shift.ts'
 import { latestRows } from '../../drill/text/timeline.ts'
 import { callError } from '../../errors.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
@@ -163,7 +164,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   return (
     <Frame
       scope={shell.isFocused ? 'shell' : 'drill'}
-      title={drill.title[locale]}
+      title={liveTitle(drill, live.current.incident, language)}
       aside={words.begin.budget(scaleBudget(drill, progress?.slowness ?? 1))}
       notice={said}
       foot={

@@ -2,9 +2,13 @@ import { type ReactElement, type RefObject, useCallback, useEffect, useState } f
 import type { CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillRecording } from '../../drill/judge/recording.ts'
+import type { Incident } from '../../drill/judge/shift.ts'
 import { type DrillOverview, readOverview } from '../../drill/run/overview.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
+import { nextIncident } from '../../drill/run/shift.ts'
+import { incidentParagraphs } from '../../drill/text/shift.ts'
 import type { Job } from '../../job.ts'
+import { onCall } from '../../lab/store/drill.ts'
 import { type UiStart, useUi } from '../frame/ui.ts'
 import { useHeldKeys } from '../frame/useKeys.ts'
 import type { ShellDeck } from '../shell/deck.ts'
@@ -29,7 +33,7 @@ export interface DrillsScreenProps {
 
 /** Something that changes the controllers, and is confirmed first. */
 type Act =
-  | { readonly kind: 'begin'; readonly drill: Drill; readonly seed: string | undefined }
+  | { readonly kind: 'begin'; readonly drill: Drill; readonly seed?: string | undefined; readonly incident?: Incident }
   | { readonly kind: DrillRecording['end']; readonly isFailing: boolean }
 
 /** The drills: their list, the one that runs, and reviews. */
@@ -52,22 +56,30 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
   const [isLoading, setIsLoading] = useState(true)
   useHeldKeys(isLoading)
   useEffect(() => void reload().then(() => setIsLoading(false)), [reload])
+  const offerIncident = useCallback((): void => {
+    if (overview === undefined) return
+    nextIncident(home, study, overview).then(
+      (incident) => setAct({ kind: 'begin', drill: incident.drill, incident }),
+      sayProblem
+    )
+  }, [home, study, overview, sayProblem])
   useEffect(() => {
     if (overview === undefined) return
     const { begin: id, seed } = asked.current ?? {}
     asked.current = undefined
     const drill = overview.drills.all.find((one) => one.id === id)
-    if (drill === undefined) return
+    if (drill === undefined) return id === onCall ? offerIncident() : undefined
     setChosen(overview.drills.all.indexOf(drill))
     setAct({ kind: 'begin', drill, seed })
-  }, [overview, asked])
+  }, [overview, asked, offerIncident])
 
   const perform = async (wanted: Act, { drills }: DrillOverview, job: Job): Promise<void> => {
     // Only new shells note their commands, and the rollback at the end closes every connection.
     shells.end()
     await ui.machines.drop().catch(() => undefined)
     if (wanted.kind === 'begin') {
-      const unpassed = await ui.drills.begin({ study, drill: wanted.drill, seed: wanted.seed, locale }, job)
+      const { drill, seed, incident } = wanted
+      const unpassed = await ui.drills.begin({ study, drill, seed, incident, locale }, job)
       const lab = study.course.labs.find(({ id }) => unpassed?.id.startsWith(`${id}.`))
       if (lab !== undefined) props.onLab(lab)
       if (unpassed !== undefined)
@@ -87,6 +99,7 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
         ? [words.finish.abortQuestion]
         : [...(wanted.isFailing ? [words.finish.whileFailing] : []), words.finish.question]
     }
+    if (wanted.incident !== undefined) return [...incidentParagraphs(wanted.incident, language), words.begin.question]
     const { countsNext = false, missingLabs = [] } = standings.find(({ id }) => id === wanted.drill.id) ?? {}
     return [
       wanted.drill.title[locale],
@@ -155,7 +168,8 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
       chosen={chosen}
       notice={notice}
       onChoose={setChosen}
-      onBegin={(drill) => setAct({ kind: 'begin', drill, seed: undefined })}
+      onBegin={(drill) => setAct({ kind: 'begin', drill })}
+      onShift={offerIncident}
       onReview={(drill) => void review(drill).catch(sayProblem)}
       onClose={props.onClose}
     />

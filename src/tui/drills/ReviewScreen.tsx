@@ -3,6 +3,7 @@ import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
 import { type DrillRecording, maxNotesLength } from '../../drill/judge/recording.ts'
 import { saveNotes } from '../../drill/run/recordings.ts'
+import { readShift } from '../../drill/run/shift.ts'
 import { buildReview, paragraph, type Review, reviewRows } from '../../drill/text/review.ts'
 import { cut, widthOf } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
@@ -60,8 +61,10 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
   const [scroll, setScroll] = useState(0)
   const [isWriting, setWriting] = useState(false)
   useEffect(() => {
-    buildReview(recording, drills, study, locale).then(setReview, sayProblem)
-  }, [recording, drills, study, locale, sayProblem])
+    readShift(home, recording)
+      .then((shift) => buildReview(recording, drills, study, locale, shift))
+      .then(setReview, sayProblem)
+  }, [home, recording, drills, study, locale, sayProblem])
   const rows = useMemo(() => {
     const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint, highlight }
     return review === undefined ? [] : reviewRows(review, language, page)

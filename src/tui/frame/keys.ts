@@ -44,6 +44,7 @@ export type UiCommand =
   | 'begin'
   | 'drills'
   | 'beginDrill'
+  | 'onCall'
   | 'review'
   | 'notes'
   | 'diagnose'
@@ -98,6 +99,7 @@ export const bindings: readonly Binding[] = [
   { command: 'saveSnapshot', keys: { s: 0 }, shown: 's', scopes: ['snapshots'] },
   { command: 'deleteSnapshot', keys: { d: 0 }, shown: 'd', scopes: ['snapshots'] },
   { command: 'beginDrill', keys: { return: 0 }, shown: 'Enter', scopes: ['drills'] },
+  { command: 'onCall', keys: { o: 0 }, shown: 'o', scopes: ['drills'] },
   { command: 'review', keys: { r: 0 }, shown: 'r', scopes: ['drills'] },
   { command: 'notes', keys: { n: 0 }, shown: 'n', scopes: ['drills'] },
   { command: 'diagnose', keys: { a: 0 }, shown: 'a', scopes: ['drill'] },

@@ -4,6 +4,7 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import { otherCause } from '../../../course/drills/schema.ts'
 import { changedAnswer, noteAnswer, requireLiveDrill } from '../../../drill/run/live.ts'
 import { answerRows, paragraph } from '../../../drill/text/review.ts'
+import { shownName } from '../../../lab/store/drill.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { type NodeName, nodeNames } from '../../../topology.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -46,7 +47,7 @@ const choicesOf = ({ common }: Drill, answer: DrillAnswer, { messages, locale }:
 export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...named }) => {
   const { home, messages, paint } = context
   const { course } = await openStudy(home, context.courseFolder)
-  const { drill, read } = await requireLiveDrill(home, await loadDrills(course))
+  const { drill, current, read } = await requireLiveDrill(home, await loadDrills(course))
   const change: DrillAnswer = {
     ...named,
     ...(wrong === undefined ? {} : { isWrong: wrong === 'yes' }),
@@ -56,7 +57,7 @@ export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...na
   if (Object.keys(change).length > 0) await noteAnswer(home, answer)
   const choices = choicesOf(drill, answer, context)
   if (context.json) {
-    context.printJson({ drill: drill.id, answer, choices })
+    context.printJson({ drill: shownName(current), answer, choices })
     return 0
   }
   const words = messages.drill.answer

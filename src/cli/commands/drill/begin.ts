@@ -5,11 +5,13 @@ import { scaleBudget } from '../../../drill/judge/score.ts'
 import { beginDrill } from '../../../drill/run/begin.ts'
 import { type LiveDrill, requireLiveDrill } from '../../../drill/run/live.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
+import { nextIncident } from '../../../drill/run/shift.ts'
 import { paragraph } from '../../../drill/text/review.ts'
 import { failingNow, liveSentence } from '../../../drill/text/sentences.ts'
+import { incidentParagraphs, liveTitle } from '../../../drill/text/shift.ts'
 import { latestRows } from '../../../drill/text/timeline.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
-import { refuseDuringDrill } from '../../../lab/store/drill.ts'
+import { onCall, refuseDuringDrill, shownName } from '../../../lab/store/drill.ts'
 import { noteOpened, openStudy, requireCourseLab, type Study } from '../../../lab/study/study.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import { confirm } from '../../confirm.ts'
@@ -27,7 +29,8 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
     const outageMs = measureOutage(timeline.tracks, ...countedSpan(timeline))
     const failing = failingNow(timeline).map(({ name }) => name)
     context.printJson({
-      drill: drill.id,
+      drill: shownName(current),
+      ...(current.incident && { incident: current.incident.number }),
       state: 'running',
       run: current.run,
       symptom,
@@ -43,7 +46,7 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
   const isWork = drill.causes.every(({ kind }) => kind === 'work')
   context.print(
     [
-      paint('strong', drill.title[locale]),
+      paint('strong', liveTitle(drill, current.incident, context)),
       '',
       ...renderMarkdown(symptom, context),
       '',
@@ -68,31 +71,40 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
 ) => {
   const { home, messages, locale } = context
   const study = await openStudy(home, context.courseFolder)
-  const { drills, standings, live } = await readOverview(home, study)
-  const drill = name === undefined ? undefined : named('drill', drills.all, name)
-  const isRunning = live !== undefined && (drill === undefined || drill.id === live.drill.id)
+  const overview = await readOverview(home, study)
+  const { drills, standings, live } = overview
+  // A course may have a drill of that name.
+  const isShift = name === onCall && !drills.all.some(({ id }) => id === onCall)
+  const chosen = name === undefined || isShift ? undefined : named('drill', drills.all, name)
+  const isRunning = live !== undefined && (name === undefined || name === shownName(live.current))
   if (!isRunning) await refuseDuringDrill(home)
   if (canShowUi(context))
-    return showUi(context, { beginsWithSetup: false, drills: { begin: isRunning ? undefined : drill?.id, seed } })
+    return showUi(context, { beginsWithSetup: false, drills: { begin: isRunning ? undefined : name, seed } })
   if (isRunning) return showLive(context, study, live)
+  const incident = isShift ? await nextIncident(home, study, overview) : undefined
+  const drill = incident?.drill ?? chosen
   if (drill === undefined) return list(context)
 
   await requireRecord(context.lab)
   const words = messages.drill.begin
   const counts = seed === undefined && standings.some(({ id, countsNext }) => id === drill.id && countsNext)
-  context.remark(counts ? words.counts : words.practice)
+  if (incident === undefined) context.remark(counts ? words.counts : words.practice)
+  else context.remark(incidentParagraphs(incident, context).join('\n'))
   if (!(await confirm(context, words.question))) return 1
-  const unpassed = await beginDrill(context.lab, { study, drill, seed, locale }, context.job)
+  const unpassed = await beginDrill(context.lab, { study, drill, seed, incident, locale }, context.job)
   if (unpassed === undefined) return showLive(context, study, await requireLiveDrill(home, drills))
   const lab = requireCourseLab(
     { ...study.course, labs: study.course.allLabs ?? study.course.labs },
     unpassed.id.slice(0, unpassed.id.indexOf('.'))
   )
   await noteOpened(home, study, lab)
-  if (context.json) context.printJson({ drill: drill.id, state: 'not-ready', lab: lab.id, check: unpassed })
+  if (context.json) context.printJson({ drill: name, state: 'not-ready', lab: lab.id, check: unpassed })
   else
     context.print(
       messages.cli.sentences([words.notReady({ check: unpassed.title, lab: lab.id }), words.goThere(lab.id)])
     )
   return 1
 }
+
+/** `quorate drill on-call`: begins the next incident of a shift. */
+export const shift: CommandHandler<[]> = (context) => run(context, onCall, {})

@@ -1,5 +1,6 @@
 import { loadDrills } from '../../../course/drills/read.ts'
 import type { DrillRecording } from '../../../drill/judge/recording.ts'
+import { shiftLength } from '../../../drill/judge/shift.ts'
 import { endDrill } from '../../../drill/run/end.ts'
 import { requireLiveDrill } from '../../../drill/run/live.ts'
 import { failingNow } from '../../../drill/text/sentences.ts'
@@ -28,6 +29,7 @@ const end = async (context: CliContext, how: DrillRecording['end']): Promise<num
   const recording = await endDrill(context.lab, options, context.job)
   context.remark(words.rolledBack)
   if (context.json) await review(recording)
+  else if (recording.incident && recording.incident.number < shiftLength) context.print(messages.drill.shift.next)
   return isAccepted || how === 'given-up' ? 0 : 1
 }
 

@@ -12,7 +12,10 @@ export const run: CommandHandler<[]> = async (context) => {
   const { drills, standings } = await readOverview(context.home, study)
   const listed = standings.map((standing, index) => ({ ...standing, title: drills.all[index]?.title[locale] ?? '' }))
   const words = messages.drill.list
-  const rule = study.course.file.grading?.exam === undefined ? words.rule : words.ruleInExam
+  const rule =
+    study.course.file.grading?.exam === undefined
+      ? messages.cli.sentences([words.rule, messages.drill.shift.offer])
+      : words.ruleInExam
   const rows = table(listed.map((one) => [paint('accent', one.id), one.title, standingText(one, messages)]))
   if (context.json) context.printJson({ drills: listed })
   else context.print(listed.length === 0 ? words.none : [...rows, '', ...paragraph(rule, context, 'quiet')].join('\n'))

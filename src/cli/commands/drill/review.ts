@@ -3,6 +3,7 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import type { DrillRecording } from '../../../drill/judge/recording.ts'
 import type { Score } from '../../../drill/judge/score.ts'
 import { findRecording, isOfDrill, saveNotes } from '../../../drill/run/recordings.ts'
+import { readShift } from '../../../drill/run/shift.ts'
 import { buildReview, reviewRows } from '../../../drill/text/review.ts'
 import { callError } from '../../../errors.ts'
 import type { Study } from '../../../lab/study/study.ts'
@@ -17,10 +18,16 @@ export const showReview = async (
   recording: DrillRecording
 ): Promise<Score> => {
   const { locale, messages, paint } = context
-  const review = await buildReview(recording, drills.all, study, locale)
+  const review = await buildReview(recording, drills.all, study, locale, await readShift(context.home, recording))
   if (review === undefined) throw callError('recording-wrong', { file: recording.run })
   if (context.json)
-    context.printJson({ drill: recording.drill, score: review.score, review: review.markdown, recording })
+    context.printJson({
+      drill: recording.drill,
+      score: review.score,
+      review: review.markdown,
+      recording,
+      ...(recording.incident && { shift: review.shift })
+    })
   else {
     const notes = recording.notes === undefined ? [messages.drill.review.notesCommand] : []
     context.print(

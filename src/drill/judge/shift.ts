@@ -1,0 +1,79 @@
+// A shift on call: incidents from several drills, one after another. The recordings of its incidents are all its state.
+
+import type { Drill } from '../../course/drills/drills.ts'
+import type { DrillCause } from '../../course/drills/schema.ts'
+import { type Draw, shuffled } from '../../draw.ts'
+import { drawOfCause } from './draw.ts'
+import type { DrillRecording } from './recording.ts'
+import type { Score } from './score.ts'
+
+export const shiftLength = 3
+
+/** One in so many incidents is a false alarm, until the shift has had one. */
+const falseAlarmOdds = 4
+
+/** What a learner has met in a run that has ended. */
+type Met = Pick<DrillRecording, 'drill' | 'cause' | 'incident'>
+
+export interface Incident {
+  /** Counts from 1. */
+  readonly number: number
+  readonly drill: Drill
+  readonly draw: Draw
+  /** How many faults it was drawn from, and how many of them the learner has not met. */
+  readonly faults: { readonly all: number; readonly unmet: number }
+}
+
+/** The incidents of the latest shift in runs that are sorted by time. */
+export const latestShift = <Run extends Met>(runs: readonly Run[]): readonly Run[] => {
+  const incidents = runs.filter(({ incident }) => incident !== undefined)
+  const first = incidents.findLastIndex(({ incident }) => incident?.number === 1)
+  return incidents.slice(Math.max(0, first))
+}
+
+interface Choice {
+  readonly drill: Drill
+  readonly cause: DrillCause
+}
+
+const choicesOf = (drills: readonly Drill[], kind: DrillCause['kind']): readonly Choice[] =>
+  drills.flatMap((drill) => drill.causes.filter((cause) => cause.kind === kind).map((cause) => ({ drill, cause })))
+
+const timesMet = (runs: readonly Met[], { drill, cause }: Choice): number =>
+  runs.filter((run) => run.drill === drill.id && run.cause === cause.id).length
+
+/**
+ * The next incident: a fault that is new in this shift and that the learner has met least often, or a false alarm.
+ * @returns undefined if the drills have no fault
+ */
+export const drawIncident = (drills: readonly Drill[], runs: readonly Met[], seed: string): Incident | undefined => {
+  const latest = latestShift(runs)
+  const number = ((latest.at(-1)?.incident?.number ?? 0) % shiftLength) + 1
+  const shift = number === 1 ? [] : latest
+  const drawn = (kind: DrillCause['kind']): readonly Choice[] =>
+    shuffled(choicesOf(drills, kind), seed, ({ drill, cause }) => `${drill.id} ${cause.id}`)
+  const faults = drawn('fault')
+  const [fault] = faults.toSorted(
+    (one, other) => timesMet(shift, one) - timesMet(shift, other) || timesMet(runs, one) - timesMet(runs, other)
+  )
+  if (fault === undefined) return undefined
+  const falseAlarms = drawn('none')
+  const [lot] = shuffled([...Array(falseAlarmOdds).keys()], seed, String)
+  const isFalseAlarm = lot === 0 && falseAlarms.every((one) => timesMet(shift, one) === 0)
+  const { drill, cause } = (isFalseAlarm && falseAlarms[0]) || fault
+  const unmet = faults.filter((one) => timesMet(runs, one) === 0).length
+  return { number, drill, draw: drawOfCause(drill, cause, seed), faults: { all: faults.length, unmet } }
+}
+
+/** The time from the users' report until the learner's last answer, ms; undefined if that answer is not right. */
+export const timeToDiagnosis = (
+  { incident, answer }: DrillRecording,
+  cause: DrillCause,
+  { parts }: Score
+): number | undefined => {
+  const isRight =
+    cause.kind === 'none'
+      ? answer.isWrong === false
+      : parts.every(({ name, points, possible }) => points === possible || (name !== 'where' && name !== 'why'))
+  return isRight ? incident?.answeredAfter : undefined
+}
