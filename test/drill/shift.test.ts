@@ -6,6 +6,7 @@ import { findRecording, isOfDrill, writeRecording } from '../../src/drill/run/re
 import { readShift } from '../../src/drill/run/shift.ts'
 import { resultsOfShift } from '../../src/drill/text/shift.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { nodeNames } from '../../src/topology.ts'
 import { folderWith } from '../dev/folder.ts'
 import { drillNamed, drills, judged, recorded, tallyOf } from './recorded.ts'
 
@@ -83,7 +84,7 @@ describe('the review of a shift', () => {
     })
 
   it('gives the outage, and the time to the diagnosis only if that was right', () => {
-    const right = incident(1)
+    const right = incident(1, { answer: { isWrong: true, system: 'galera', cause: 'no-primary', nodes: nodeNames } })
     const wrong = incident(2, { answer: { ...right.answer, cause: 'other' } })
     const { outageMs } = judged(right)
     expect(outageMs).toBeGreaterThan(0)
