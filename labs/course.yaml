@@ -19,9 +19,11 @@ labs:
   - maintenance
   - capstone
   - takeover
+  - two-nodes
+  - ovn
 
 # Remove a lab from this list to make it count for the grade.
-ungraded: [recovery, maintenance, capstone, takeover]
+ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn]
 
 drills:
   - api-trouble
@@ -77,6 +79,8 @@ variables:
   customerHttpsPort: { kind: integer, min: 14000, max: 14999 }
   customerBudget: { kind: integer, min: 45, max: 55, step: 5 }
   customerLoss: { kind: integer, min: 35, max: 50, step: 5 }
+  failureMinutes: { kind: integer, min: 10, max: 30, step: 5 }
+  electionTimer: { kind: integer, min: 5000, max: 8000, step: 1000 }
   tokenHours: { kind: integer, min: 12, max: 48, step: 12 }
   rotationHours: { kind: choice, of: [2, 3, 4, 6] }
   scrapeSeconds: { kind: integer, min: 15, max: 60, step: 15 }

@@ -1,0 +1,5 @@
+#!/bin/bash
+# The witness runs, but would not start at the next boot.
+set -euo pipefail
+
+systemctl disable --quiet corosync-qnetd

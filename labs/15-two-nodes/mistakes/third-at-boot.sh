@@ -1,0 +1,5 @@
+#!/bin/bash
+# Corosync was stopped on controller3, but not disabled.
+set -euo pipefail
+
+systemctl enable --quiet corosync

@@ -1,0 +1,8 @@
+#!/bin/bash
+# The values are defaults for all resources, with the time in seconds.
+set -euo pipefail
+
+[ "$(hostname)" = controller1 ] || exit 0
+
+crm_attribute --type rsc_defaults --name migration-threshold --update 2
+crm_attribute --type rsc_defaults --name failure-timeout --update $(({{failureMinutes}} * 60))

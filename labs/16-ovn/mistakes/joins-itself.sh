@@ -1,0 +1,6 @@
+#!/bin/bash
+# controller1 got the same address to join through as the others: its own.
+set -euo pipefail
+
+sed -i -E 's/(remote-addr=)[0-9.]+/\1{{controller1Cluster}}/' /etc/default/ovn-central
+systemctl restart ovn-ovsdb-server-nb ovn-ovsdb-server-sb ovn-northd
