@@ -5,4 +5,5 @@ set -euo pipefail
 [ "$(hostname)" = controller1 ] || exit 0
 
 crm_attribute --type rsc_defaults --name migration-threshold --update 2
-crm_attribute --type rsc_defaults --name failure-timeout --update $(({{failureMinutes}} * 60))
+minutes={{failureMinutes}}
+crm_attribute --type rsc_defaults --name failure-timeout --update $((minutes * 60))
