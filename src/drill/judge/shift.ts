@@ -5,7 +5,7 @@ import type { DrillCause } from '../../course/drills/schema.ts'
 import { type Draw, shuffled } from '../../draw.ts'
 import { drawOfCause } from './draw.ts'
 import type { DrillRecording } from './recording.ts'
-import type { Score } from './score.ts'
+import { type Score, scoreRun } from './score.ts'
 
 export const shiftLength = 3
 
@@ -66,7 +66,7 @@ export const drawIncident = (drills: readonly Drill[], runs: readonly Met[], see
 }
 
 /** The time from the users' report until the learner's last answer, ms; undefined if that answer is not right. */
-export const timeToDiagnosis = (
+const timeToDiagnosis = (
   { incident, answer }: DrillRecording,
   cause: DrillCause,
   { parts }: Score
@@ -77,3 +77,33 @@ export const timeToDiagnosis = (
       : parts.every(({ name, points, possible }) => points === possible || (name !== 'where' && name !== 'why'))
   return isRight ? incident?.answeredAfter : undefined
 }
+
+/** The result of one incident of a shift. `--json` prints it. */
+export interface IncidentResult {
+  readonly number: number
+  readonly drill: string
+  readonly cause: string
+  readonly isFalseAlarm: boolean
+  /** Null if the diagnosis was not right. */
+  readonly diagnosisMs: number | null
+  readonly outageMs: number
+  readonly score: number
+}
+
+/** Leaves out an incident whose cause the course no longer has. */
+export const resultsOfShift = (shift: readonly DrillRecording[], drills: readonly Drill[]): readonly IncidentResult[] =>
+  shift.flatMap((recording) => {
+    const drill = drills.find(({ id }) => id === recording.drill)
+    const cause = drill?.causes.find(({ id }) => id === recording.cause)
+    if (drill === undefined || cause === undefined || recording.incident === undefined) return []
+    const score = scoreRun(recording, drill, cause)
+    return {
+      number: recording.incident.number,
+      drill: drill.id,
+      cause: cause.id,
+      isFalseAlarm: cause.kind === 'none',
+      diagnosisMs: timeToDiagnosis(recording, cause, score) ?? null,
+      outageMs: score.outageMs,
+      score: score.total
+    }
+  })

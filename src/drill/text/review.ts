@@ -12,9 +12,9 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { DrillRecording, Recording } from '../judge/recording.ts'
 import { findRightAnswer, type Score, scoreRun } from '../judge/score.ts'
-import { shiftLength } from '../judge/shift.ts'
+import { type IncidentResult, resultsOfShift, shiftLength } from '../judge/shift.ts'
 import { answerText, eventLines, finalSentence, questionsOf } from './sentences.ts'
-import { type IncidentResult, resultsOfShift, shiftParagraphs } from './shift.ts'
+import { shiftParagraphs } from './shift.ts'
 import { wholeRows } from './timeline.ts'
 
 /** An ended drill, with its score and the author's words on its cause. */

@@ -1,38 +1,6 @@
 import type { Drill } from '../../course/drills/drills.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { DrillRecording } from '../judge/recording.ts'
-import { scoreRun } from '../judge/score.ts'
-import { type Incident, shiftLength, timeToDiagnosis } from '../judge/shift.ts'
-
-/** The result of one incident of a shift. `--json` prints it. */
-export interface IncidentResult {
-  readonly number: number
-  readonly drill: string
-  readonly cause: string
-  readonly isFalseAlarm: boolean
-  /** Null if the diagnosis was not right. */
-  readonly diagnosisMs: number | null
-  readonly outageMs: number
-  readonly score: number
-}
-
-/** Leaves out an incident whose cause the course no longer has. */
-export const resultsOfShift = (shift: readonly DrillRecording[], drills: readonly Drill[]): readonly IncidentResult[] =>
-  shift.flatMap((recording) => {
-    const drill = drills.find(({ id }) => id === recording.drill)
-    const cause = drill?.causes.find(({ id }) => id === recording.cause)
-    if (drill === undefined || cause === undefined || recording.incident === undefined) return []
-    const score = scoreRun(recording, drill, cause)
-    return {
-      number: recording.incident.number,
-      drill: drill.id,
-      cause: cause.id,
-      isFalseAlarm: cause.kind === 'none',
-      diagnosisMs: timeToDiagnosis(recording, cause, score) ?? null,
-      outageMs: score.outageMs,
-      score: score.total
-    }
-  })
+import { type Incident, type IncidentResult, shiftLength } from '../judge/shift.ts'
 
 /** One paragraph for each incident. */
 export const shiftParagraphs = (results: readonly IncidentResult[], { messages }: Language): readonly string[] => {
