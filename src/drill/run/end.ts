@@ -7,6 +7,7 @@ import type { Job } from '../../job.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import { shownName, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
+import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../topology.ts'
 import { drawCause } from '../judge/draw.ts'
@@ -21,6 +22,12 @@ import { countWrites, headOf, leaveStage, type Watched, waitFor } from './watch.
 
 /** Time for the service to come back after the learner has said that it is repaired, ms. */
 const comebackLimit = servedFor + 45_000
+
+/**
+ * Load on the lab host doubles that time at most. Otherwise the verdict on a failed repair can take half an hour, and a run that
+ * overload has spoiled does not count anyway.
+ */
+export const comebackSlowness = (lab: OpenLab): number => Math.min(slownessOf(lab), 2 * lab.record.slowness)
 
 /** Whether steps succeed. They may fail on a cluster that a repair has changed. */
 const succeed = (watched: Watched, steps: readonly DrillStep[]): Promise<boolean> =>
@@ -54,10 +61,11 @@ const awaitService = async (watched: Watched, cause: DrillCause, end: DrillRecor
   const { current, lab, job } = watched
   job.report({ step: 'wait-for-client' })
   const declared = Date.now() - current.startedAt
+  const limited = { ...watched, lab: { ...lab, slowness: comebackSlowness(lab) } }
   const isBack =
     end === 'finished' &&
     (cause.kind === 'none' ||
-      (await waitFor(watched, comebackLimit, (seen) => {
+      (await waitFor(limited, comebackLimit, (seen) => {
         const until = knownUntil(seen)
         return (
           until >= Math.max(declared, (seen.marks.fault ?? 0) + servedFor) && isServed(seen.tracks, until, servedFor)
