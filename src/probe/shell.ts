@@ -30,7 +30,7 @@ const readScript = (file: string): string => {
 }
 
 /** Files are read when a script is sent, not when the program starts. */
-const lazily = (shown: string, makeText: () => string): Shell => ({
+export const lazily = (shown: string, makeText: () => string): Shell => ({
   shown,
   get text() {
     return makeText()

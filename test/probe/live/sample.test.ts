@@ -337,6 +337,10 @@ describe('the text of a sample', () => {
     expect(text).toMatch(/set -- 'timeout -k [\d.]+ [\d.]+' [\s\S]*\$limit erl_call/)
   })
 
+  it('does not take the node name with which checks ask the broker', () => {
+    expect(text).toContain('erl_call -R -address')
+  })
+
   it('looks at processes that are known', () => {
     expect(text).toContain(`'${known.processes.map(({ id }) => id).join(' ')}'\n`)
   })

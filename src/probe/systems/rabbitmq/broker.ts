@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { SectionOutput } from '../../probe.ts'
-import { contentOf, type Shell, script, words } from '../../shell.ts'
+import { contentOf, lazily, type Shell, script, sentText, shownText, words } from '../../shell.ts'
 import { serviceFiles } from './transport.ts'
 
 /** The port of Erlang's distribution protocol, for other nodes and for tools. */
@@ -17,8 +17,16 @@ export const queryBroker = {
   command: evaluate('facts', 'timeout -k 1 3', '"$urls"')
 }
 
-/** Asks only for the facts that change when brokers come and go. `limit` is a command that limits the time. */
-export const queryBrokerVitals = (limit: string): Shell => evaluate('vitals', limit)
+/**
+ * Asks only for the facts that change when brokers come and go. `limit` is a command that limits the time.
+ *
+ * A broker refuses a second connection with the same node name, which looks like a wrong cookie. The live view asks while checks
+ * run, so it lets the broker give it a free name (`-R`).
+ */
+export const queryBrokerVitals = (limit: string): Shell => {
+  const query = evaluate('vitals', limit)
+  return lazily(shownText(query), () => sentText(query).replace('erl_call -address', 'erl_call -R -address'))
+}
 
 /** Asks for the users, permissions and policies, as a list of lines in JSON. */
 export const queryBrokerDefinitions: Shell = evaluate('definitions', 'timeout 20')
