@@ -2,8 +2,10 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { drillFiles, offeredCauses } from '../../src/course/drills/drills.ts'
 import { readDrills } from '../../src/course/drills/read.ts'
-import { course } from '../drill/recorded.ts'
+import { locales } from '../../src/i18n/messages.ts'
+import { course, drills } from '../drill/recorded.ts'
 
 /** The problems of the shipped drills after a change in one file. */
 const problemsWith = async (file: string, from: string, to: string) => {
@@ -31,5 +33,27 @@ describe('a mistake in a drill is found without controllers', () => {
     ['common.yaml', 'pacemaker.fencing-enabled', 'pacemaker.fencing', { code: 'unknown', of: 'check' }]
   ])('%s: %s as %s', async (file, from, to, problem) => {
     expect(await problemsWith(file, from, to)).toMatchObject([problem])
+  })
+})
+
+describe('the drills of the course', () => {
+  const faults = drills.flatMap(({ causes }) => causes.filter((cause) => cause.kind === 'fault'))
+
+  it('offer no answer that a learner can rule out by habit', () => {
+    const right = faults
+      .flatMap(({ answer, alsoRight }) => [answer, ...answer.or, ...(alsoRight ? [alsoRight] : [])])
+      .map(({ system, cause }) => `${system}/${cause}`)
+    const { common } = drills[0]!
+    const offered = common.systems.flatMap(({ id }) => offeredCauses(common, id)!.map((cause) => `${id}/${cause.id}`))
+    expect(offered.filter((answer) => !right.includes(answer))).toEqual([])
+    expect(faults.map(({ answer }) => answer.cause)).toContain('other')
+  })
+
+  it.each(locales)('link each fault to a public report, in %s', async (locale) => {
+    for (const { id, causes } of drills) {
+      const sections = (await readFile(drillFiles(course).review(id, locale), 'utf8')).split(/^## /m)
+      for (const cause of causes.filter(({ kind }) => kind === 'fault'))
+        expect(sections.find((text) => text.includes(`{#${cause.id}}`))).toMatch(/<https:\/\/\S+>/)
+    }
   })
 })

@@ -62,7 +62,7 @@ describe('drills in the UI', () => {
       await running(window.home, { incident: { number: incident?.number, reportedAt: 0 } })
     }
     window.press('o')
-    await window.shows('On call: incident 1 of 3', 'New to you: 2.', 'Begin?')
+    await window.shows('On call: incident 1 of 3', 'New to you: 7.', 'Begin?')
     window.press(key.enter)
     await window.shows('On call: incident 1 of 3', 'The dashboard was unusable')
     expect(window.screen.text).not.toContain('The API fails or is slow')
@@ -97,7 +97,7 @@ describe('drills in the UI', () => {
     await window.shows('Outage so far')
     window.press('f')
     await window.shows('Press a to answer.')
-    window.press('a', key.enter, key.down, key.enter, key.down, key.enter, key.down, key.down, key.enter, key.enter)
+    window.press('a', key.enter, key.down, key.enter, key.down, key.enter, key.enter, key.enter)
     await window.shows(
       'suffer? The cache (memcached)',
       'controllers? controller2',

@@ -120,3 +120,122 @@ causes:
       - name: restart-vip
         steps:
           - { on: { kept: holder }, run: crm_resource --restart --resource vip }
+
+  - id: short-monitor
+    kind: fault
+    since: 2
+    prepare:
+      - &resource { on: [controller1], script: vip-resource, keep: resource }
+      - on: [controller1]
+        run: cibadmin -Q --xpath "//primitive[@id='$resource']//op[@name='monitor']" | grep -oP ' id="\K[^"]+'
+        keep: monitor
+    inject:
+      - { on: [controller1], run: 'cibadmin --modify --xml-text "<op id=\"$monitor\" timeout=\"10ms\"/>"' }
+    shows: [row]
+    answer: { system: pacemaker, cause: short-monitor, nodes: any }
+    evidence: &cluster crm_mon|crm (status|conf)|pcs |cibadmin|crm_(simulate|resource|failcount|attribute)|journalctl.*pacemaker|pacemaker\.log
+    right:
+      - name: longer-time-out
+        steps:
+          - { on: [controller1], run: 'cibadmin --modify --xml-text "<op id=\"$monitor\" timeout=\"20s\"/>"' }
+          - &cleanup { on: [controller1], run: crm_resource --cleanup --resource $resource }
+    wrong:
+      - name: cleanup-only
+        steps: [*cleanup]
+
+  - id: banned
+    kind: fault
+    since: 2
+    prepare:
+      - *resource
+      - { script: holder, keep: holder }
+      - { on: { others: holder }, run: crm_resource --ban --resource $resource --node $(hostname) }
+    inject:
+      - { on: { kept: holder }, run: crm_resource --ban --resource $resource --node $holder }
+    shows: [row]
+    answer: { system: pacemaker, cause: banned, nodes: any }
+    evidence: *cluster
+    right:
+      - name: clear
+        steps:
+          - { on: [controller1], run: crm_resource --clear --resource $resource }
+    wrong:
+      - name: clear-one
+        steps:
+          - { on: [controller1], run: crm_resource --clear --resource $resource --node $first }
+
+  - id: maintenance
+    kind: fault
+    since: 2
+    prepare:
+      - on: [controller1]
+        run: crm_attribute --name maintenance-mode --update true; crm_resource --wait --timeout 30s
+    inject:
+      - { script: holder, keep: holder }
+      - &stop-balancer { on: { kept: holder }, run: systemctl stop haproxy }
+    shows: [row]
+    unnoticed: true
+    answer: { system: pacemaker, cause: maintenance, near: [haproxy], nodes: any }
+    evidence: *cluster
+    again: { steps: [*stop-balancer], watch: 25s, budget: 18s }
+    right:
+      - name: end-maintenance
+        steps:
+          - { on: [controller1], run: crm_attribute --name maintenance-mode --delete }
+    wrong:
+      - name: start-haproxy
+        steps:
+          - { on: { kept: holder }, run: systemctl start haproxy }
+
+  - id: no-monitor
+    kind: fault
+    since: 2
+    prepare:
+      - *resource
+      - on: [controller1]
+        run: |
+          cibadmin --delete-all --force --xpath "//primitive[@id='$resource']//op[@name='monitor']"
+          crm_resource --wait --timeout 30s
+    inject:
+      - { script: holder, keep: holder }
+      - on: { kept: holder }
+        run: ip -4 -oneline address show to {{vip}} | awk '{ system("ip address del " $4 " dev " $2) }'
+    shows: [row]
+    unnoticed: true
+    answer: { system: pacemaker, cause: no-monitor, nodes: any }
+    evidence: \bip\b.* (a|ad|addr|address)\b|crm conf|pcs resource|cibadmin|crm_resource
+    right:
+      - name: add-the-monitor
+        steps:
+          - { on: [controller1], run: 'crm configure monitor $resource 10s:20s' }
+    wrong:
+      - name: restart-vip
+        steps:
+          - { on: [controller1], run: crm_resource --restart --resource $resource }
+
+  - id: no-quorum
+    kind: fault
+    since: 2
+    inject:
+      - { on: { others: third }, run: systemctl stop pacemaker corosync }
+    shows: [row]
+    answer: { system: pacemaker, cause: no-quorum, nodes: any }
+    evidence: crm_mon|crm status|pcs status|corosync
+    right:
+      - name: start-the-two
+        steps:
+          - { on: { others: third }, run: systemctl start corosync pacemaker }
+    wrong:
+      - name: ignore-quorum
+        steps:
+          - { on: { kept: third }, run: crm_attribute --name no-quorum-policy --update ignore }
+
+  - id: all-well
+    kind: none
+    since: 2
+    evidence: crm_mon|crm status|pcs status|curl|ping|\bip\b.* (a|ad|addr|address)\b
+    wrong:
+      - name: restart-vip
+        steps:
+          - *resource
+          - { on: [controller1], run: crm_resource --restart --resource $resource }

@@ -85,7 +85,7 @@ causes:
       - { on: { kept: first }, script: silence-cache }
     shows: [api]
     unnoticed: true
-    answer: { system: memcached, cause: silent, near: [api], nodes: [first] }
+    answer: { system: memcached, cause: silent, near: [api], nodes: [first], or: [{ system: network, cause: filter }] }
     alsoRight: { system: api, cause: waits-for-cache }
     evidence: 11211|nft|\bss\b|memcache
     again: { steps: *silence, watch: 20s, budget: 11s }
@@ -101,6 +101,75 @@ causes:
       - name: restart-apis
         steps:
           - run: systemctl restart lab-api
+
+  - id: strict-check
+    kind: fault
+    since: 2
+    inject:
+      - run: |
+          file=/etc/haproxy/haproxy.cfg
+          cp $file $file.yesterday
+          awk '/^(global|defaults|listen|frontend|backend)/ { section = $1 $2 }
+            NR == FNR { if ($1 ~ /^server/ && /:8774/) api[section] = 1; next }
+            section in api && /^[ \t]*http-check[ \t]+expect/ { next }
+            section in api && $1 ~ /^server/ && !done++ { print "    http-check expect string OK" }
+            { print }' $file.yesterday $file.yesterday > $file
+          systemctl reload haproxy
+    shows: [api]
+    answer: { system: haproxy, cause: strict-check, near: [api], nodes: any }
+    evidence: &balancer show (stat|servers)|haproxy\.cfg|/etc/haproxy|curl.*8774|8404|haproxy\.log|journalctl.*haproxy
+    again: { steps: *break-one, watch: 25s, budget: 5s }
+    right:
+      - name: expect-the-status
+        steps:
+          - run: cp /etc/haproxy/haproxy.cfg.yesterday /etc/haproxy/haproxy.cfg; systemctl reload haproxy
+    wrong:
+      - name: no-check
+        steps:
+          - run: |
+              sed -i -e '/http-check expect string/d' -e '/httpchk GET .healthcheck/d' /etc/haproxy/haproxy.cfg
+              systemctl reload haproxy
+
+  - id: running-state
+    kind: fault
+    since: 2
+    inject:
+      - run: |
+          ask() { echo "$1" | socat - /run/haproxy/admin.sock; }
+          for server in $(ask 'show servers state' | awk '$19 == 8774 { print $2 "/" $4 }'); do
+            ask "set server $server addr {{prefix}}.0.$((231 + count++))"
+          done
+    shows: [api]
+    answer: { system: haproxy, cause: other, nodes: any, or: [{ system: haproxy, cause: strict-check }] }
+    evidence: *balancer
+    right:
+      - name: reload
+        steps:
+          - run: systemctl reload haproxy
+    wrong:
+      - name: restart-apis
+        steps:
+          - run: systemctl restart lab-api
+
+  - id: wrong-password
+    kind: fault
+    since: 2
+    inject:
+      - run: |
+          sed -i.yesterday '/^connection = /s/:{{dbPassword}}@/:{{newPassword}}@/' /etc/nova/nova.conf
+          systemctl restart lab-api
+    shows: [api]
+    answer: { system: api, cause: wrong-password, near: [galera], nodes: each }
+    evidence: nova\.conf|/etc/nova|journalctl.*(lab-api|mariadb)|status.*(lab-api|mariadb)
+    right:
+      - name: old-password
+        steps:
+          - run: cp /etc/nova/nova.conf.yesterday /etc/nova/nova.conf; systemctl restart lab-api
+    wrong:
+      - name: change-the-account
+        steps:
+          - on: [controller1]
+            run: mariadb -e "alter user openstack@'%' identified by '{{newPassword}}'"
 
   - id: all-well
     kind: none

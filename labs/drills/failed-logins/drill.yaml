@@ -74,3 +74,35 @@ causes:
     wrong:
       - name: restart-only
         steps: [*restart, *up]
+
+  - id: broken-key
+    kind: fault
+    since: 2
+    inject:
+      - run: cd /etc/keystone/fernet-keys && truncate --size 20 "$(printf '%s\n' [0-9]* | sort -n | tail -n 1)"
+    shows: [login]
+    unnoticed: true
+    answer: { system: keystone, cause: broken-key, nodes: each }
+    evidence: fernet|keystone\.log|journalctl.*keystone
+    right:
+      - name: remove-and-rotate
+        steps:
+          - { on: { kept: first }, run: find /etc/keystone/fernet-keys -type f -size -44c -delete }
+          - &rotate
+            on: { kept: first }
+            run: keystone-manage fernet_rotate --keystone-user keystone --keystone-group keystone
+          - &distribute
+            on: { others: first }
+            run: rsync -a --checksum --delete $first:/etc/keystone/fernet-keys /etc/keystone/
+    wrong:
+      - name: rotate-only
+        steps: [*rotate, *distribute]
+
+  - id: all-well
+    kind: none
+    since: 2
+    evidence: openstack|curl|keystone|fernet|show stat
+    wrong:
+      - name: restart-keystone
+        steps:
+          - run: systemctl restart keystone
