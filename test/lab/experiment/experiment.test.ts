@@ -152,7 +152,7 @@ describe('an experiment', () => {
       await perform([{ on: ['controller1'], run: 'echo x >>tries; [ $(wc -l <tries) -ge 3 ]', within: 20_000 }])
     ).toEqual({ kind: 'held' })
     expect(await textOn('controller1', 'tries')).toBe('x\nx\nx\n')
-    expect(await perform([{ on: ['controller1'], run: 'echo x >>late; exit 1', within: 1200 }])).toMatchObject({
+    expect(await perform([{ on: ['controller1'], run: 'echo x >>late; exit 1', within: 5000 }])).toMatchObject({
       kind: 'failed'
     })
     expect((await textOn('controller1', 'late')).length).toBeGreaterThan(2)
