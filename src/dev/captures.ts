@@ -40,7 +40,7 @@ const listen = 'sed -i "/^-l ::1/d; s/^-l .*/-l $(hostname)/" /etc/memcached.con
 /** A drill in which one broker has an alarm, with a first look at it. */
 const captureDrill = async (): Promise<void> => {
   await quorate('solve', 'rabbitmq')
-  await quorate('drill', 'stuck-messages', '--seed', 'c')
+  await quorate('drill', 'stuck-messages', '--seed', 'b')
   for (const locale of locales) {
     const terminal = openTerminal([programFile, 'drill', '--lang', locale], size, environment)
     await terminal.until((screen) => screen.includes('xxx'), limit)

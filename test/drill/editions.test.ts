@@ -4,9 +4,11 @@ import type { DrillAnswer } from '../../src/client/measure/log.ts'
 import type { Drill } from '../../src/course/drills/drills.ts'
 import type { FaultCause } from '../../src/course/drills/schema.ts'
 import { choicesOf } from '../../src/drill/judge/choices.ts'
-import { causesInEditions, drawCause, newDraw } from '../../src/drill/judge/draw.ts'
+import { causesInEditions, drawCause, newDraw, sharedDraw } from '../../src/drill/judge/draw.ts'
 import { scoreRun } from '../../src/drill/judge/score.ts'
 import { changedAnswer } from '../../src/drill/run/live.ts'
+import type { QuorateError } from '../../src/errors.ts'
+import { en } from '../../src/i18n/en/index.ts'
 import { drillNamed, recorded, tallyOf } from './recorded.ts'
 
 const drill = drillNamed('api-trouble')
@@ -33,6 +35,22 @@ describe('a drill with an added cause', () => {
   it('goes through all causes in new runs', () => {
     const drawn = grown.causes.map((_, attempt) => drawCause(grown, newDraw(grown, { seed: 'one', attempt })))
     expect(new Set(drawn)).toEqual(new Set(grown.causes))
+  })
+})
+
+describe('a seed that a group shares', () => {
+  const messages = drillNamed('stuck-messages')
+  const drawnBy = (ending: string) =>
+    new Set(Array.from({ length: 200 }, (_, seed) => drawCause(messages, sharedDraw(`${seed}${ending}`))))
+
+  it('draws what it drew in the releases', () => {
+    expect(drawCause(messages, sharedDraw('b')).id).toBe('alarm')
+    for (const ending of ['', '@0', '@2x'])
+      expect(drawnBy(ending)).toEqual(new Set(messages.causes.filter(({ since }) => since === 1)))
+  })
+
+  it('reaches every cause of the edition that it names', () => {
+    expect(drawnBy('@2')).toEqual(new Set(messages.causes.filter(({ since }) => since <= 2)))
   })
 })
 
@@ -72,4 +90,17 @@ it('a hidden answer is not offered, but a script may still give it', () => {
   expect(choicesOf(drill, 'cause', answer, timeline)).toContainEqual({ cause: 'limit' })
   expect(choicesOf(own, 'cause', answer, timeline)).not.toContainEqual({ cause: 'limit' })
   expect(changedAnswer(own, { answer, timeline }, { cause: 'limit' }).cause).toBe('limit')
+})
+
+it('the error for a wrong cause lists no hidden answer', () => {
+  const { timeline } = tallyOf()
+  const errorOf = () => {
+    try {
+      changedAnswer(drill, { answer: { system: 'memcached' }, timeline }, { cause: 'ful' })
+    } catch (error) {
+      return JSON.stringify((error as QuorateError).render(en))
+    }
+  }
+  expect(errorOf()).toContain('silent, other')
+  expect(errorOf()).not.toContain('full')
 })

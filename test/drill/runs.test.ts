@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodesOfDraw } from '../../src/draw.ts'
-import { drawCause, newDraw } from '../../src/drill/judge/draw.ts'
+import { drawCause } from '../../src/drill/judge/draw.ts'
 import { countedRun, listRuns, nextAttempt } from '../../src/drill/judge/runs.ts'
 import { changedAnswer } from '../../src/drill/run/live.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
@@ -27,16 +27,21 @@ describe('the draw', () => {
     )
   })
 
-  it('has no fault now and then, whatever the users report', () => {
-    for (const one of drills.filter(({ causes }) => causes.some(({ kind }) => kind === 'fault'))) {
-      const kinds = Array.from(
-        { length: 300 },
-        (_, seed) => drawCause(one, newDraw(one, { seed: String(seed), attempt: 1 })).kind
+  it('has no fault about one time in five, in edition 1', () => {
+    const drawn = drills
+      .filter(({ causes }) => causes.some(({ kind }) => kind === 'fault'))
+      .flatMap((one) =>
+        Array.from({ length: 300 }, (_, seed) => drawCause(one, { seed: String(seed), attempt: 1 }).kind)
       )
-      const share = kinds.filter((kind) => kind === 'none').length / kinds.length
-      expect(share, one.id).toBeGreaterThan(0.05)
-      expect(share, one.id).toBeLessThan(0.35)
-    }
+    expect(drawn.filter((kind) => kind === 'none').length / drawn.length).toBeCloseTo(0.2, 1)
+  })
+
+  it('can be a false alarm in every drill that has faults', () => {
+    for (const { id, causes } of drills.filter((one) => one.causes.some(({ kind }) => kind === 'fault')))
+      expect(
+        causes.filter(({ kind }) => kind === 'none'),
+        id
+      ).toHaveLength(1)
   })
 
   it('of each rehearsal is the cause that its repair is for', () => {

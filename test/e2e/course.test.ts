@@ -6,7 +6,7 @@ import { named } from '../../src/course/drills/drills.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { commandsSchema } from '../../src/course/schema/course.ts'
-import { drawCause, newDraw } from '../../src/drill/judge/draw.ts'
+import { drawCause } from '../../src/drill/judge/draw.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
 
@@ -93,8 +93,8 @@ describe('the labs in the order of the course', () => {
 describe('a drill', () => {
   it('is measured, refuses checks, accepts a repair by hand, and leaves nothing behind', async () => {
     const drill = named('drill', (await loadDrills(course)).all, 'database-errors')
-    const seed = Array.from({ length: 100 }, (_, index) => String(index)).find(
-      (one) => drawCause(drill, newDraw(drill, { seed: one, attempt: 0 })).id === 'two-writers'
+    const seed = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].find(
+      (one) => drawCause(drill, { seed: one, attempt: 0 }).id === 'two-writers'
     )
     const begin = () => json(['drill', drill.id, '--seed', seed ?? '', '--yes'])
     // On a busy host the client can lose its old connection, and then only one database gets writes. Such a run does not count.

@@ -16,6 +16,13 @@ export const newDraw = (drill: DrillFile, draw: Draw): DrillDraw => ({
   edition: Math.max(...editionsOf(drill))
 })
 
+/** The draw of a seed that a group shares. It gives the same cause in every release: of edition 1, or of N for `SEED@N`. */
+export const sharedDraw = (seed: string): DrillDraw => ({
+  seed,
+  attempt: 0,
+  edition: Number(/@([1-9]\d{0,3})$/.exec(seed)?.[1] ?? 1)
+})
+
 const causesInOrder = ({ id, causes }: DrillFile, { seed, edition = 1 }: DrillDraw): readonly DrillCause[] =>
   shuffled(
     causes.filter(({ since }) => since <= edition),

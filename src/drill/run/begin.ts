@@ -13,7 +13,7 @@ import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
-import { type DrillDraw, drawCause, newDraw } from '../judge/draw.ts'
+import { type DrillDraw, drawCause, newDraw, sharedDraw } from '../judge/draw.ts'
 import { listRuns, nextAttempt } from '../judge/runs.ts'
 import type { Incident } from '../judge/shift.ts'
 import { noteCommands } from './commands.ts'
@@ -121,10 +121,12 @@ export const beginDrill = async (
     if (unpassed !== undefined) return unpassed
     const draw =
       incident?.draw ??
-      newDraw(drill, {
-        seed: seed ?? drillSeed(study.seed, study.exam),
-        attempt: seed === undefined ? nextAttempt(listRuns(await readJournal(home)), drill.id) : 0
-      })
+      (seed === undefined
+        ? newDraw(drill, {
+            seed: drillSeed(study.seed, study.exam),
+            attempt: nextAttempt(listRuns(await readJournal(home)), drill.id)
+          })
+        : sharedDraw(seed))
     const shownAs = incident === undefined ? drill.id : onCall
     const isPractice = seed !== undefined || incident !== undefined
     const run = newRun()

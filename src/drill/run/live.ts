@@ -53,7 +53,9 @@ export const changedAnswer = (
   const system = answer.system === undefined ? undefined : named('system', common.systems, answer.system)
   if (answer.cause !== undefined) {
     if (system === undefined) throw callError('drill-system-first', {})
-    named('cause', [...system.causes, { id: otherCause }], answer.cause)
+    // A hidden cause is accepted, but the error for a wrong name must not offer it.
+    const known = system.causes.filter(({ id, hidden }) => hidden !== true || id === answer.cause)
+    named('cause', [...known, { id: otherCause }], answer.cause)
   }
   if (change.evidence !== undefined) {
     const { evidence: part } = change

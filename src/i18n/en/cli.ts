@@ -131,7 +131,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
     release: 'Debian release of the controllers: 13, or 12 to practise with what older clouds run',
     size: 'size of each virtual machine: small (1.5 GiB of memory, 1 processor) or full, as the HA guide recommends (12 GiB, 4)',
     seed: 'seed of the values that differ for each learner; the same seed gives the same values',
-    drillSeed: 'draw cause and controller from this seed, for a practice run that a group can share',
+    drillSeed:
+      'draw cause and controller from this seed, for a practice run that a group can share; end it with @2 to include the causes of edition 2',
     wrong: 'whether something is wrong',
     system: 'the system with the cause',
     on: 'the controllers with the cause, or all',
