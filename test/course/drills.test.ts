@@ -7,14 +7,14 @@ import { readDrills } from '../../src/course/drills/read.ts'
 import { locales } from '../../src/i18n/messages.ts'
 import { course, drills } from '../drill/recorded.ts'
 
-/** The problems of the shipped drills after a change in one file. */
-const problemsWith = async (file: string, from: string, to: string) => {
+/** Reads the shipped drills after a change in one file. */
+const readWith = async (file: string, from: string, to: string) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-drills-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   await cp('labs/drills', join(folder, 'drills'), { recursive: true })
   const path = join(folder, 'drills', file)
   await writeFile(path, (await readFile(path, 'utf8')).replace(from, to))
-  return (await readDrills({ ...course, folder })).problems
+  return readDrills({ ...course, folder })
 }
 
 describe('a mistake in a drill is found without controllers', () => {
@@ -29,11 +29,21 @@ describe('a mistake in a drill is found without controllers', () => {
     [drill, 'id: api-trouble', 'id: other', { code: 'id-differs' }],
     ['api-trouble/review.zh-CN.md', '{#all-well}', '', { code: 'review-missing', cause: 'all-well' }],
     ['scripts/api.sh', '{{vip}}', '{{vipp}}', { code: 'unknown', of: 'variable', nearest: 'vip' }],
-    ['common.yaml', '- id: alarm', '- id: alarm\n        hidden: true', { code: 'unknown', of: 'cause', id: 'alarm' }],
     ['common.yaml', 'pacemaker.fencing-enabled', 'pacemaker.fencing', { code: 'unknown', of: 'check' }]
   ])('%s: %s as %s', async (file, from, to, problem) => {
-    expect(await problemsWith(file, from, to)).toMatchObject([problem])
+    expect((await readWith(file, from, to)).problems).toMatchObject([problem])
   })
+})
+
+it("an instructor's drill may have a hidden answer as its right one, which every drill then offers", async () => {
+  const { all, problems } = await readWith('api-trouble/drill.yaml', 'cause: one-database', 'cause: stopped')
+  expect(problems).toEqual([])
+  expect(all).toHaveLength(drills.length)
+  for (const { common } of all) {
+    const offered = offeredCauses(common, 'api')!.map(({ id }) => id)
+    expect(offered).toContain('stopped')
+    expect(offered).not.toContain('overloaded')
+  }
 })
 
 describe('the drills of the course', () => {

@@ -48,6 +48,20 @@ export const offeredCauses = (
 ): DrillCommon['systems'][number]['causes'] | undefined =>
   systems.find(({ id }) => id === system)?.causes.filter(({ hidden }) => hidden !== true)
 
+/** Offers each hidden answer that is right in one of the drills: an instructor's own drill may name any of them. */
+export const offerRightAnswers = (common: DrillCommon, drills: readonly DrillFile[]): DrillCommon => {
+  const right = drills
+    .flatMap(({ causes }) => causes.filter((cause) => cause.kind === 'fault'))
+    .flatMap(({ answer, alsoRight }) => [answer, ...answer.or, ...(alsoRight === undefined ? [] : [alsoRight])])
+  const systems = common.systems.map(({ causes, ...system }) => ({
+    ...system,
+    causes: causes.map((one) =>
+      right.some((answer) => answer.system === system.id && answer.cause === one.id) ? { ...one, hidden: false } : one
+    )
+  }))
+  return { ...common, systems }
+}
+
 /** The labs whose checks have to pass before and after a drill, in the order of the course. */
 export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: DrillFile): readonly CourseLab[] => {
   const course = { labs: of.allLabs ?? of.labs }

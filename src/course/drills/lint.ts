@@ -11,7 +11,7 @@ import type { Problem, Referent } from '../problem.ts'
 import { describeUnknown } from '../report-problem.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { locateValues, type Path, type SourceFile } from '../yaml.ts'
-import { type Drill, drillFiles, offeredCauses } from './drills.ts'
+import { type Drill, drillFiles } from './drills.ts'
 import { type DrillCause, type DrillCommon, type DrillStep, otherCause } from './schema.ts'
 
 type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
@@ -94,8 +94,7 @@ const lintCause = (
     const { system, near, nodes } = cause.answer
     const path = [...at, 'answer']
     for (const one of [system, ...near]) refer('system', one, ids(systems), path)
-    // A learner has to be able to choose a right answer, so it may not be hidden.
-    const causesOf = (name: string): readonly string[] => ids(offeredCauses(common, name) ?? [])
+    const causesOf = (name: string): readonly string[] => ids(systems.find(({ id }) => id === name)?.causes ?? [])
     if (ids(systems).includes(system))
       refer('cause', cause.answer.cause, [...causesOf(system), otherCause], [...path, 'cause'])
     if (cause.alsoRight !== undefined)

@@ -4,7 +4,7 @@ import { callError, isSystemError, messageOf } from '../../errors.ts'
 import type { Course } from '../course.ts'
 import { forDisplay, type Problem } from '../problem.ts'
 import { readYaml, type SourceFile } from '../yaml.ts'
-import { type Drill, type Drills, drillFiles } from './drills.ts'
+import { type Drill, type Drills, drillFiles, offerRightAnswers } from './drills.ts'
 import { lintCommon, lintDrill } from './lint.ts'
 import { commonSchema, drillSchema } from './schema.ts'
 
@@ -41,7 +41,9 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
     problems.push(...lintDrill(course, id, drill, found.source))
     all.push(drill)
   }
-  return { all, common: common?.value, problems }
+  if (common === undefined) return { all, common, problems }
+  const offered = offerRightAnswers(common.value, all)
+  return { all: all.map((drill) => ({ ...drill, common: offered })), common: offered, problems }
 }
 
 /** @throws call error `course-broken` with every problem found */

@@ -114,7 +114,10 @@ export const drillSchema = z.strictObject({
 const listedCause = z.strictObject({
   id,
   text,
-  hidden: z.boolean().optional().describe('Not offered as a choice. Earlier answers and scripts may still name it')
+  hidden: z
+    .boolean()
+    .optional()
+    .describe('Not offered, unless it is right in a drill of the course. Earlier answers and scripts may still name it')
 })
 
 /** `drills/common.yaml` */
