@@ -49,6 +49,14 @@ describe('the timeline', () => {
     expect(isServed(tracks, 3_640_000, 30_000)).toBe(true)
   })
 
+  it('marks an error that it had to shorten', () => {
+    const errorOf = (error: string) =>
+      tallyOf({ entry: 'operation', at: 0, name: 'api', ms: 5, period: 100, result: 'failed', error }).timeline
+        .tracks[0]!.errors[0]!.text
+    expect(errorOf('e'.repeat(300))).toBe('e'.repeat(300))
+    expect(errorOf('e'.repeat(301))).toBe(`${'e'.repeat(299)}…`)
+  })
+
   it('does not call a client served that has measured nothing', () => {
     expect(isServed(tallyOf().timeline.tracks, 30_000, 30_000)).toBe(false)
     expect(isServed([], 30_000, 30_000)).toBe(false)

@@ -19,6 +19,11 @@ export const noticeSources = [
 const noticeKinds = ['noticed', 'changed', 'fenced', 'vip', 'page'] as const
 
 export const maxTextLength = 300
+
+/** A text as the log keeps it. One that was too long ends with an ellipsis, so that nobody takes it for the whole. */
+export const boundedText = (text: string): string =>
+  text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
+
 const line = z.string().max(maxTextLength)
 
 export const noticeShape = {

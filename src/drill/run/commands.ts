@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type LogEntry, maxTextLength } from '../../client/measure/log.ts'
+import { boundedText, type LogEntry, maxTextLength } from '../../client/measure/log.ts'
 import type { Log } from '../../client/operation.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import type { Controllers } from '../../engine/engine.ts'
@@ -27,13 +27,15 @@ const commandEntry = ({ course, values }: Study, node: NodeName, typed: string):
   entry: 'command',
   at: Date.now(),
   node,
-  text: redactCommand(
-    stripControl(typed.slice(0, 10 * maxTextLength))
-      .replace(/\s+/g, ' ')
-      .trim(),
-    course.file.variables,
-    values
-  ).slice(0, maxTextLength)
+  text: boundedText(
+    redactCommand(
+      stripControl(typed.slice(0, 10 * maxTextLength))
+        .replace(/\s+/g, ' ')
+        .trim(),
+      course.file.variables,
+      values
+    )
+  )
 })
 
 /** Logs a command of `quorate exec`, which no shell notes. */

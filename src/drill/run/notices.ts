@@ -1,4 +1,4 @@
-import { type LogEntry, maxTextLength, noticeSources } from '../../client/measure/log.ts'
+import { boundedText, type LogEntry, noticeSources } from '../../client/measure/log.ts'
 import type { Log } from '../../client/operation.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -43,7 +43,7 @@ export const logNotices = async (
   const en: Language = { locale: 'en', messages: await loadMessages('en') }
   const zh: Language = { locale: 'zh-CN', messages: await loadMessages('zh-CN') }
   const textOf = (event: LiveEvent, language: Language): string =>
-    stripControl(eventText(event, language, String)).slice(0, maxTextLength)
+    boundedText(stripControl(eventText(event, language, String)))
   const live = new LiveCluster({
     controllers,
     slowness: record.slowness,

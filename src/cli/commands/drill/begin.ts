@@ -75,7 +75,9 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   const { drills, standings, live } = overview
   // A course may have a drill of that name.
   const isShift = name === onCall && !drills.all.some(({ id }) => id === onCall)
-  const chosen = name === undefined || isShift ? undefined : named('drill', drills.all, name)
+  // A mistyped name may also mean the shift.
+  if (name !== undefined) named('drill', [...drills.all, { id: onCall }], name)
+  const chosen = drills.all.find(({ id }) => id === name)
   const isRunning = live !== undefined && (name === undefined || name === shownName(live.current))
   if (!isRunning) await refuseDuringDrill(home)
   if (canShowUi(context))
