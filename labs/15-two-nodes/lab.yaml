@@ -84,6 +84,10 @@ tasks:
       - en: Set `GALERA_NODES`, `GALERA_GROUP` and `WORK_DIR`, and let systemd create that folder with `StateDirectory`.
         zh-CN: 设置 `GALERA_NODES`、`GALERA_GROUP` 和 `WORK_DIR`，并用 `StateDirectory` 让 systemd 创建该目录。
 
+live:
+  - { title: { en: QDevice, zh-CN: QDevice }, run: { file: scripts/quorum-device.sh } }
+  - { title: { en: garbd, zh-CN: garbd }, run: '[ ! -x /usr/bin/garbd ] || systemctl is-active garb' }
+
 routes:
   - name: priority
     title:

@@ -97,6 +97,10 @@ tasks:
       - en: On the leader of each database, double the timer until one more step reaches the goal.
         zh-CN: 在每个数据库的 leader 上把定时器逐次翻倍，直到再走一步就能达到目标值。
 
+live:
+  - { title: { en: Northbound, zh-CN: 北向数据库 }, run: { file: scripts/role.sh }, args: [nb, OVN_Northbound] }
+  - { title: { en: Southbound, zh-CN: 南向数据库 }, run: { file: scripts/role.sh }, args: [sb, OVN_Southbound] }
+
 routes:
   - name: by-tool
     title:

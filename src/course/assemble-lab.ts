@@ -17,7 +17,7 @@ const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =
 
 /** The lists whose entries have scripts. Nothing else is searched, because a YAML alias can contain itself. */
 const listsWithScripts: readonly (readonly string[])[] = [
-  ['checks', 'mistakes', 'promises', 'faults', 'sequences'],
+  ['checks', 'mistakes', 'live', 'promises', 'faults', 'sequences'],
   ['experiment', 'earlier', 'healthy', 'before', 'during', 'after', 'inject', 'repair', 'steps']
 ]
 

@@ -197,6 +197,10 @@ const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report
     }
   }
   for (const [index, route] of lab.routes.entries()) check(route.title, 'routes', index, 'title')
+  for (const [index, { title, run, args }] of (lab.live ?? []).entries()) {
+    check(title, 'live', index, 'title')
+    lintExpectation({ run, args }, vocabulary, places, ['live', index], report)
+  }
 }
 
 /** Checks the texts inside the matchers of an expectation. */

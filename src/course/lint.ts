@@ -83,6 +83,8 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   lintDuplicates('question', ids(lab.quiz), (index) => places.of(['quiz', index, 'id']), report)
   lintDuplicates('mistake', names(lab.mistakes), (index) => places.of(['mistakes', index, 'name']), report)
   lintDuplicates('route', names(lab.routes), (index) => places.of(['routes', index, 'name']), report)
+  const rows = (lab.live ?? []).map(({ title }) => title.en)
+  lintDuplicates('row', rows, (index) => places.of(['live', index, 'title']), report)
 
   const order = parsed.file?.content.labs ?? []
   for (const [index, needed] of lab.needs.entries()) {

@@ -67,6 +67,7 @@ export const referents = [
   'controller',
   'command',
   'kept',
+  'row',
   'drill',
   'cause',
   'system',

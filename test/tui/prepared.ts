@@ -8,6 +8,7 @@ import { type LiveSnapshot, noSnapshot } from '../../src/lab/live/live-snapshot.
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import type { Study } from '../../src/lab/study/study.ts'
+import type { LabRow } from '../../src/probe/live/lab-rows.ts'
 import type { AttachableShell } from '../../src/process/terminal.ts'
 
 /** A live view that is as a test says. */
@@ -15,6 +16,7 @@ class PreparedCluster {
   #snapshot = noSnapshot
   readonly #listeners = new Set<() => void>()
   isShown = false
+  labRows: readonly LabRow[] = []
   readonly getSnapshot = (): LiveSnapshot => this.#snapshot
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
@@ -23,6 +25,10 @@ class PreparedCluster {
 
   setShown(isShown: boolean): void {
     this.isShown = isShown
+  }
+
+  setLabRows(rows: readonly LabRow[]): void {
+    this.labRows = rows
   }
 
   become(snapshot: LiveSnapshot): void {

@@ -49,6 +49,14 @@ const route = z.strictObject({
   title: text
 })
 
+const liveRow = z.strictObject({
+  title: text,
+  run: script.describe(
+    'Runs on each controller. Its last line is the cell; exit code 0 is good, 1 a warning, others bad'
+  ),
+  args: z.array(z.string()).default([]).describe('The arguments of the script')
+})
+
 /** `labs/NN-<id>/lab.yaml` */
 export const labSchema = z.strictObject({
   id: id.describe('As in the name of the folder, NN-<id>'),
@@ -94,6 +102,7 @@ export const labSchema = z.strictObject({
     .array(mistake)
     .default([])
     .describe('Wrong setups that the checks must catch; `quorate verify` proves it. Each check needs one'),
+  live: z.array(liveRow).max(6).optional().describe('Rows that the live view has while this lab is open'),
   routes: z.array(route).default([]).describe('Other right ways to do the tasks, which the checks must accept')
 })
 

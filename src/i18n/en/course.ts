@@ -59,6 +59,7 @@ const referents: Record<Referent, string> = {
   command: 'command',
   script: 'script file',
   kept: 'kept value of an earlier step',
+  row: 'row of the live view',
   drill: 'drill',
   cause: 'cause',
   system: 'system',

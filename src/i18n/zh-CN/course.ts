@@ -59,6 +59,7 @@ const referents: Record<Referent, string> = {
   command: '命令',
   script: '脚本文件',
   kept: '先前步骤保留的值',
+  row: '实时视图的行',
   drill: '演习',
   cause: '原因',
   system: '系统',

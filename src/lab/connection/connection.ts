@@ -52,7 +52,7 @@ export interface LabConnection {
     environment?: Readonly<Record<string, string>>
   ): Promise<AttachableShell>
   /** The state of the cluster, updated every second. */
-  readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown'>
+  readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows'>
   /** Closes the connection, after a running experiment has restored the cluster. */
   close(): Promise<void>
 }

@@ -31,6 +31,8 @@ export type Change =
       /** The text has the names of its controllers already. */
       readonly namesNodes?: true
     }
+  /** A cell in one of the open lab's own rows has another text. */
+  | { readonly kind: 'lab-row'; readonly title: string; readonly text: string }
   | { readonly kind: 'vip'; readonly from: readonly NodeName[]; readonly to: readonly NodeName[] }
   | { readonly kind: 'page'; readonly what: string; readonly isResolved: boolean }
   | ({ readonly kind: 'fenced' } & Pick<PowerAction, 'controller' | 'action' | 'by' | 'outcome'>)

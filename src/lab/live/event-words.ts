@@ -46,6 +46,8 @@ const wordsOf = (change: Change, language: Language, spell: Spell): string => {
       return events.daemon({ service: systemName(change.service, language), answers: change.answers })
     case 'report':
       return phraseText(change.system, change.phrase, language, spell)
+    case 'lab-row':
+      return `${change.title} ${change.text}`
     case 'vip':
       if (change.to.length > 1) return events.vipTwice(list(change.to, spell))
       if (change.to.length === 0) return events.vipLost(list(change.from, spell))

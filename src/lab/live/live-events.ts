@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Machine } from '../../probe/live/machine.ts'
-import { type Findings, mainFinding, understood } from '../../probe/live/sample.ts'
+import { type Findings, mainFinding, type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import { nodeNames } from '../../topology.ts'
 import type { Change, LiveEvent, ServiceWord } from './change.ts'
@@ -110,9 +110,18 @@ const changesOf = (before: LiveNode, after: LiveNode): readonly Change[] => {
   return [
     ...back,
     ...changesOfMachine(last.machine, after.sample.machine),
-    ...changesOfFindings(last.findings, after.sample.findings)
+    ...changesOfFindings(last.findings, after.sample.findings),
+    ...changesOfLabRows(last.labCells, after.sample.labCells)
   ]
 }
+
+/** A late answer shows only in its cell: a busy host has many of them. */
+const changesOfLabRows = (before: Sample['labCells'], after: Sample['labCells']): readonly Change[] =>
+  [...after].flatMap(([title, is]): Change[] => {
+    const was = before.get(title)
+    const isNew = before.has(title) && was !== 'silent' && typeof is === 'object' && was?.text !== is.text
+    return isNew ? [{ kind: 'lab-row', title, text: is.text }] : []
+  })
 
 const changesOfMachine = (before: Machine, after: Machine): readonly Change[] => {
   const networks = ['management', 'cluster'] as const

@@ -87,8 +87,8 @@ export const clusterView = (system: SystemId, nodes: LiveNodes): object | undefi
 const essence = (node: LiveNode): unknown => {
   if (node.kind === 'unseen') return node.kind
   if (node.kind === 'silent') return node.machine ?? node.kind
-  const { machine, findings } = node.sample
-  return [{ ...machine, known: undefined }, findings]
+  const { machine, findings, labCells } = node.sample
+  return [{ ...machine, known: undefined }, findings, ...labCells]
 }
 
 /**
@@ -109,7 +109,9 @@ export const withoutLateAnswers = (before: Sample, after: Sample): Sample => {
     if (findings[system][name] === 'silent')
       findings[system] = { ...findings[system], [name]: before.findings[system][name] }
   }
-  return { ...after, findings }
+  const labCells = new Map(after.labCells)
+  for (const [title, cell] of labCells) if (cell === 'silent') labCells.set(title, before.labCells.get(title))
+  return { ...after, findings, labCells }
 }
 
 /** A text that changes whenever something has changed that checks could find. */

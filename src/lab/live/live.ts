@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import { defect, messageOf } from '../../errors.ts'
+import type { LabRow } from '../../probe/live/lab-rows.ts'
 import { buildSampleScript, readSample, type Sample } from '../../probe/live/sample.ts'
 import { type QueryId, queries, type SystemQuery } from '../../probe/live/systems.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
@@ -56,6 +57,7 @@ export class LiveCluster {
   #snapshot: LiveSnapshot = noSnapshot
   readonly #hostFiles: HostFiles
   #defect: LiveSnapshot['defect']
+  #labRows: readonly LabRow[] = []
   #inspectedAt = 0
   #changedAt = Date.now()
   #workedAt = 0
@@ -88,6 +90,11 @@ export class LiveCluster {
     if (!isNew) return
     for (const name of nodeNames) this.#connections[name].isHurried = true
     this.#wakeAll()
+  }
+
+  /** Every further query also runs the scripts of these rows. */
+  setLabRows(rows: readonly LabRow[]): void {
+    this.#labRows = rows
   }
 
   /** Watches until the signal aborts, and then closes the channels. */
@@ -177,7 +184,7 @@ export class LiveCluster {
     const known = isSearch ? undefined : last?.machine.known
     connection.isHurried = false
     const context = { node: name, topology: controllers.identity.topology }
-    const script = buildSampleScript(asked, known, context, randomBytes(16).toString('hex'))
+    const script = buildSampleScript(asked, known, context, randomBytes(16).toString('hex'), this.#labRows)
     for (const { id } of asked) connection.askedAt.set(id, now)
     const answer = await connection.channel
       .ask(script.text, { milliseconds: givenUpAfter, bytes: script.bytes })

@@ -3,6 +3,7 @@ import { splitOutput } from '../output.ts'
 import { timedOut } from '../probe.ts'
 import { path } from '../script.ts'
 import { sentText } from '../shell.ts'
+import { type LabCell, type LabRow, queryLabRow, readLabCell } from './lab-rows.ts'
 import type { Unanswered } from './live-system.ts'
 import { type KnownMachine, type Machine, queryMachine, readMachine } from './machine.ts'
 import { forSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
@@ -11,6 +12,7 @@ import { forSystems, queries, type SystemId, type SystemQuery } from './systems.
 export interface SampleScript {
   readonly text: string
   readonly asked: readonly SystemQuery[]
+  readonly labRows: readonly LabRow[]
   readonly context: ProbeContext
   /** Random text that begins each mark between sections, so that no output can forge a mark. */
   readonly nonce: string
@@ -29,6 +31,8 @@ export interface Sample {
   readonly machine: Machine
   /** Daemons that were not asked this time have their former answers. */
   readonly findings: Findings
+  /** The cells of the open lab's own rows, by title. */
+  readonly labCells: ReadonlyMap<string, LabCell>
 }
 
 /** The answer to the first query, which decides whether a daemon counts as answering. */
@@ -49,6 +53,9 @@ const maxBytes = 400_000
 const section = (nonce: string, name: string, script: string): string =>
   `echo; echo "${nonce} begin ${name}"; ( ${script}\n) 2>&1; code=$?; echo; echo "${nonce} end $code"`
 
+/** The name of a section has no digits. */
+const nameOfLabRow = (at: number): string => `lab.${String.fromCharCode('a'.charCodeAt(0) + at)}`
+
 /** The first descriptor that a shell has not opened itself. */
 const firstFree = 3
 
@@ -67,16 +74,21 @@ export const buildSampleScript = (
   asked: readonly SystemQuery[],
   known: KnownMachine | undefined,
   context: ProbeContext,
-  nonce: string
+  nonce: string,
+  labRows: readonly LabRow[] = []
 ): SampleScript => {
   const daemons = asked.map(({ id, script }) => section(nonce, id, sentText(script)))
+  const ofDaemons = daemons.length > maxInTurn ? [atOnce(daemons)] : daemons
+  const ofLab = labRows.map((row, at) => section(nonce, nameOfLabRow(at), queryLabRow(row)))
   return {
     text: [
       `export PATH=${path} LC_ALL=C`,
       `echo "${nonce} begin machine"; { ${queryMachine(known)}\n} 2>&1; echo; echo "${nonce} end 0"`,
-      ...(daemons.length > maxInTurn ? [atOnce(daemons)] : daemons)
+      // The daemons count as one script here, because sh has only seven free descriptors.
+      ...(ofLab.length === 0 ? ofDaemons : [atOnce([ofDaemons.join('\n') || ':', ...ofLab])])
     ].join('\n'),
     asked,
+    labRows,
     context,
     nonce,
     bytes: maxBytes
@@ -88,7 +100,7 @@ export const buildSampleScript = (
  * @param before the last answer, for everything that was not asked this time
  */
 export const readSample = (
-  { asked, context, nonce }: SampleScript,
+  { asked, labRows, context, nonce }: SampleScript,
   output: string,
   before?: Sample
 ): Sample | undefined => {
@@ -102,8 +114,13 @@ export const readSample = (
     if (found === undefined) return 'unclear'
     return timedOut.includes(found.exitCode) ? 'silent' : (query.read(found, context) ?? 'unclear')
   }
+  const labCells = labRows.map(({ title }, at): [string, LabCell] => {
+    const found = sections.get(nameOfLabRow(at))
+    return [title, found && readLabCell(found)]
+  })
   return {
     machine,
+    labCells: new Map(labCells),
     findings: forSystems((system) => {
       if (machine.services[system].kind !== 'running') return {}
       const its = queries.filter((query) => query.system === system)

@@ -131,6 +131,18 @@ const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Lang
   }))
 }
 
+/** The open lab's own rows, but for those that are empty on all controllers. */
+const rowsOfLab = ({ nodes }: LiveSnapshot, { answers }: Language['messages']['live']): readonly TableRow[] => {
+  const titles = new Set(nodeNames.flatMap((name) => [...(findSample(nodes[name])?.labCells.keys() ?? [])]))
+  return [...titles].flatMap((title) => {
+    const cells = forEach((name) => {
+      const cell = findSample(nodes[name])?.labCells.get(title) ?? nothing
+      return cell === 'silent' ? bad(answers.silent) : cell
+    })
+    return nodeNames.every((name) => cells[name] === nothing) ? [] : { id: `lab ${title}`, title, rank: 1, cells }
+  })
+}
+
 /** Open pages, under the controllers that they name; one that names none concerns all. */
 const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): readonly TableRow[] => {
   if (pages === undefined) return []
@@ -183,6 +195,7 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
       cells: forEach((name) => linksCell(nodes[name], words))
     },
     ...ofSystems,
+    ...rowsOfLab(snapshot, words),
     ...(hasVip ? [ofVip] : []),
     ...rowOfPager(snapshot, language),
     ...systemIds.flatMap((id) => rowsOfCluster(id, snapshot, language))
@@ -206,6 +219,8 @@ export const findEventRows = ({ change }: LiveEvent): readonly string[] => {
       return [change.service]
     case 'report':
       return [change.row ?? change.system]
+    case 'lab-row':
+      return [`lab ${change.title}`]
     case 'vip':
       return ['vip']
     case 'page':

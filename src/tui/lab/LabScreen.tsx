@@ -17,6 +17,7 @@ import type { LabAction, LabState, LabToOpen } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
 import { useExperiments } from './useExperiments.ts'
 import type { LabData } from './useLabModel.ts'
+import { useLabRows } from './useLabRows.ts'
 import { useLesson } from './useLesson.ts'
 import { useOpening } from './useOpening.ts'
 
@@ -55,6 +56,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     if (checks.result !== undefined) dropOutdated(checks.result)
   }, [checks.result, dropOutdated])
   const live = useLive(ui)
+  useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
 
   const opened = useSyncExternalStore(shells.subscribe, shells.getSnapshot)

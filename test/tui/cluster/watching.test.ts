@@ -1,4 +1,4 @@
-import { describe, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { key, Window } from '../window.ts'
 
 describe('the controllers', () => {
@@ -13,5 +13,18 @@ describe('the controllers', () => {
     await window.waitFor(() => !window.machines.live.isShown)
     window.press('z')
     await window.waitFor(() => window.machines.live.isShown)
+  })
+
+  it("run the scripts of a lab's rows only while that lab is open", async () => {
+    const window = await Window.open({ course: 'shipped', lab: 'ovn', locale: 'zh-CN' })
+    const { live } = window.machines
+    await window.waitFor(() => live.labRows.length > 0)
+    expect(live.labRows[0]).toEqual({
+      title: '北向数据库',
+      run: expect.stringContaining('cluster/status'),
+      args: ['nb', 'OVN_Northbound']
+    })
+    window.press(key.escape)
+    await window.waitFor(() => live.labRows.length === 0)
   })
 })

@@ -7,7 +7,12 @@ import { accessTo } from '../../../src/tui/frame/machines.ts'
 import { newTrigger } from '../../../src/tui/frame/trigger.ts'
 import { pauseAfter, watchLab } from '../../../src/tui/lab/watch.ts'
 
-const noLive = { subscribe: () => () => undefined, getSnapshot: () => noSnapshot, setShown: () => undefined }
+const noLive = {
+  subscribe: () => () => undefined,
+  getSnapshot: () => noSnapshot,
+  setShown: () => undefined,
+  setLabRows: () => undefined
+}
 
 const lab = { id: 'galera' } as CourseLab
 
