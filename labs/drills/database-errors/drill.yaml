@@ -138,7 +138,8 @@ causes:
     kind: fault
     since: 2
     prepare:
-      - script: report-service
+      # After the snapshot, Galera may refuse writes for a moment.
+      - { script: report-service, within: 60s }
     # At the VIP, HAProxy would end the leaked sessions as soon as it marks the full server as down.
     inject:
       - run: |
@@ -147,11 +148,11 @@ causes:
     shows: [row]
     answer: { system: galera, cause: connections, near: [haproxy], nodes: any }
     evidence: processlist|[Tt]hreads_connected|[Mm]ax_used|max_connections|report-service|\bss\b|journalctl.*mariadb
-    # As a boot would.
+    # As a boot would, but a restart would free the connections that have leaked since the repair.
     again:
       steps:
-        - run: '! systemctl is-enabled --quiet report-service || systemctl restart report-service'
-      watch: 40s
+        - run: '! systemctl is-enabled --quiet report-service || systemctl start report-service'
+      watch: 80s
       budget: 2s
     right:
       - name: limit-the-account
@@ -165,6 +166,9 @@ causes:
       - name: more-connections
         steps:
           - { run: mariadb -e 'set global max_connections = 1300', within: 30s }
+      - name: restart-the-service
+        steps:
+          - run: systemctl restart report-service
 
   - id: old-process
     kind: fault
@@ -198,7 +202,7 @@ causes:
     kind: fault
     since: 2
     prepare:
-      - { on: { kept: first }, script: report-service }
+      - { on: { kept: first }, script: report-service, within: 60s }
       - run: |
           sed -i.yesterday -E -e '/^\s*maxconn\b/d' -e '/^global/a\    maxconn 50' /etc/haproxy/haproxy.cfg
           systemctl reload haproxy
