@@ -21,18 +21,24 @@ interface Resource {
   readonly name: string
   /** The members that it runs on. */
   readonly nodes: readonly string[]
+  /** The members with a failed copy. Pacemaker names none for a copy that it has stopped already. */
+  readonly failedOn: readonly string[]
   /** `wanted`: it should run somewhere and does not, or not yet. */
   readonly state: 'started' | 'wanted' | 'disabled' | 'failed'
 }
 
+const membersOf = (copies: readonly RunningResource[]): readonly string[] =>
+  [...new Set(copies.flatMap(({ nodes }) => nodes.map(safeName)))].sort()
+
 const resourceOf = (name: string, copies: readonly RunningResource[]): Resource => {
-  const nodes = copies.flatMap((copy) => (copy.started ? copy.nodes : []))
+  const nodes = membersOf(copies.filter(({ started }) => started))
+  const broken = copies.filter(({ failed, blocked }) => failed || blocked)
   const state = (): Resource['state'] => {
-    if (copies.some(({ failed, blocked }) => failed || blocked)) return 'failed'
+    if (broken.length > 0) return 'failed'
     if (nodes.length > 0) return 'started'
     return copies.every(({ disabled }) => disabled) ? 'disabled' : 'wanted'
   }
-  return { name: safeName(name), nodes: [...new Set(nodes.map(safeName))].sort(), state: state() }
+  return { name: safeName(name), nodes, failedOn: membersOf(broken), state: state() }
 }
 
 /** Copies of one resource are together; of a group each is on its own, as in its configuration. */
@@ -67,10 +73,11 @@ const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeNa
   return state === 'offline' || state === 'unclean' ? bad(text) : warning(text)
 }
 
-const resourceCell = ({ nodes, state }: Resource, node: NodeName, isSilent: boolean) => {
+const resourceCell = ({ nodes, failedOn, state }: Resource, node: NodeName, isSilent: boolean) => {
   const runs = nodes.includes(node)
   if (runs && isSilent) return warning({ key: 'resource', state: 'started' })
-  if (state === 'failed') return runs || nodes.length === 0 ? bad({ key: 'resource', state: 'failed' }) : undefined
+  const hasFailed = failedOn.length > 0 ? failedOn.includes(node) : state === 'failed' && !runs
+  if (hasFailed) return bad({ key: 'resource', state: 'failed' })
   if (runs) return good({ key: 'resource', state: 'started' })
   if (nodes.length > 0) return undefined
   return state === 'disabled'
@@ -83,14 +90,19 @@ const rowOf = ({ name }: Resource): string => `resource ${name}`
 type Change = ClusterChange<PhraseOf<typeof en>>
 
 const changesOfResource = (before: Resource | undefined, resource: Resource): readonly Change[] => {
-  const { name, nodes, state } = resource
+  const { name, nodes, failedOn, state } = resource
   const about = { nodes, row: rowOf(resource) }
   const changes: Change[] = []
   const from = before?.nodes ?? []
   if (from.length > 0 && nodes.length > 0 && !isDeepStrictEqual(from, nodes)) {
     changes.push({ ...about, namesNodes: true, phrase: { key: 'moved', name, from, to: nodes } })
   }
-  if (before?.state !== state) changes.push({ ...about, phrase: { key: 'resourceBecame', name, state } })
+  if (before?.state !== state) {
+    // The healthy copies of a clone have neither failed nor started.
+    const started = nodes.filter((node) => !from.includes(node) || before?.failedOn.includes(node))
+    const concerned = state === 'failed' ? failedOn : started
+    changes.push({ ...about, nodes: concerned, phrase: { key: 'resourceBecame', name, state } })
+  }
   return changes
 }
 
