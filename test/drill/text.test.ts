@@ -50,6 +50,15 @@ describe('the review', () => {
     expect(rows.join('\n')).toContain('galera_recovery')
   })
 
+  it.each([
+    ['shallow-check.check-and-service', 1],
+    ['no-primary.newest-first', 0]
+  ])("tells the drill's own test of a repair from a relapse (%s)", async (name, count) => {
+    const review = await buildReview(recorded(name), drills, { course, values }, 'en')
+    const rows = reviewRows(review!, languages[0], { columns: 100, paint })
+    expect(rows.filter((row) => /^ *\d+ {2}The drill tests the repair/.test(row))).toHaveLength(count)
+  })
+
   it('shows what a student has put into a recording as text', async () => {
     const evil = '\u001b]0;title\u0007\u001b[2J[link](http://example.org)\u202e'
     const { timeline } = recorded('no-primary.newest-first')

@@ -53,13 +53,15 @@ export const finalSentence = (
   ])
 }
 
-/** Notices and commands from the fault on, in their order, each as one line. */
+/** Notices, commands and the drill's test of the repair, from the fault on and in their order, each as one line. */
 export const eventLines = (
   timeline: Timeline,
-  { locale }: Language
+  { locale, messages }: Language
 ): readonly { readonly at: number; readonly line: string }[] => {
   const [from] = countedSpan(timeline)
+  const { again } = timeline.marks
   return [
+    ...(again === undefined ? [] : [{ at: again, text: messages.drill.review.againBegins }]),
     ...timeline.notices.map(({ at, text }) => ({ at, text: text[locale] })),
     ...timeline.commands.map(({ at, node, text }) => ({ at, text: `${node}# ${text}` }))
   ]

@@ -154,8 +154,9 @@ When it is done: quorate drill finish. To give up: quorate drill abort`
     },
     slower: (ms: number) => `That is more than the usual ${time(ms)}, because this machine is slower.`,
     unpassed: (checks: string) => `Checks that did not pass at the end: ${checks}`,
+    againBegins: 'The drill tests the repair: it tries to bring the fault back',
     again: (p: { ms: number; budget: number }) =>
-      `When the same happened again, the outage was ${time(p.ms)}; a repaired cluster has ${time(p.budget)} at most.`,
+      `When the drill tried to bring the fault back, the outage was ${time(p.ms)}; a repaired cluster has ${time(p.budget)} at most.`,
     right: (answer: string) => `right: ${answer}`,
     first: (answer: string) => `at first: ${answer}`,
     timeline: 'Timeline',

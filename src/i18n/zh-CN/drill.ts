@@ -154,8 +154,9 @@ export const drill = {
     },
     slower: (ms: number) => `本机较慢，所以比通常的 ${time(ms)} 更长。`,
     unpassed: (checks: string) => `结束时未通过的检查：${checks}`,
+    againBegins: '演习开始检验修复：尝试重现故障',
     again: (p: { ms: number; budget: number }) =>
-      `同样的事再次发生时，中断了 ${time(p.ms)}；修复后的集群最多中断 ${time(p.budget)}。`,
+      `演习尝试重现故障时，中断了 ${time(p.ms)}；修复后的集群最多中断 ${time(p.budget)}。`,
     right: (answer: string) => `正确答案：${answer}`,
     first: (answer: string) => `最初的回答：${answer}`,
     timeline: '时间线',
