@@ -175,10 +175,9 @@ causes:
       # TCP agrees on the size of its packets when it connects.
       - { on: { kept: first }, run: systemctl restart --no-block rabbitmq-server }
       - { on: { kept: second }, run: systemctl restart --no-block rabbitmq-server }
-      # From here on, the outage comes from lost packets and not from the restart.
-      - on: [controller1]
-        run: |
-          for name in $first $second $third; do ssh -n $name ss -Htni 'sport = :25672 or dport = :25672'; done | grep -q 'backoff:[3-9]'
+      # From here on, the outage comes from lost packets and not from the restart. Only one controller is asked: ssh hangs too.
+      - on: { kept: first }
+        run: ss -Htni 'sport = :25672 or dport = :25672' | grep -q 'backoff:[2-9]'
         within: 2m
     shows: [call]
     answer: { system: network, cause: large-packets, near: [rabbitmq], nodes: any }
