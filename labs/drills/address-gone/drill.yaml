@@ -168,8 +168,9 @@ causes:
     kind: fault
     since: 2
     prepare:
-      - on: [controller1]
-        run: crm_attribute --name maintenance-mode --update true; crm_resource --wait --timeout 30s
+      - { on: [controller1], run: crm_attribute --name maintenance-mode --update true }
+      # Only the monitors have to end. Other actions may still be pending after this time.
+      - &monitors-ended { on: [controller1], run: crm_resource --wait --timeout 30s || true }
     inject:
       - { script: holder, keep: holder }
       - &stop-balancer { on: { kept: holder }, run: systemctl stop haproxy }
@@ -193,9 +194,8 @@ causes:
     prepare:
       - *resource
       - on: [controller1]
-        run: |
-          cibadmin --delete-all --force --xpath "//primitive[@id='$resource']//op[@name='monitor']"
-          crm_resource --wait --timeout 30s
+        run: cibadmin --delete-all --force --xpath "//primitive[@id='$resource']//op[@name='monitor']"
+      - *monitors-ended
     inject:
       - { script: holder, keep: holder }
       - on: { kept: holder }
