@@ -104,3 +104,9 @@ it('the error for a wrong cause lists no hidden answer', () => {
   expect(errorOf()).toContain('silent, other')
   expect(errorOf()).not.toContain('full')
 })
+
+it('a shared seed also draws from a drill that has no cause of edition 1', () => {
+  const whole = drillNamed('database-errors')
+  const drill = { ...whole, causes: whole.causes.filter(({ since }) => since === 2) }
+  expect(drill.causes).toContain(drawCause(drill, sharedDraw('monday')))
+})

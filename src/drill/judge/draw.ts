@@ -23,12 +23,12 @@ export const sharedDraw = (seed: string): DrillDraw => ({
   edition: Number(/@([1-9]\d{0,3})$/.exec(seed)?.[1] ?? 1)
 })
 
-const causesInOrder = ({ id, causes }: DrillFile, { seed, edition = 1 }: DrillDraw): readonly DrillCause[] =>
-  shuffled(
-    causes.filter(({ since }) => since <= edition),
-    `${seed}\n${id}`,
-    (one) => one.id
-  )
+const causesInOrder = (drill: DrillFile, { seed, edition = 1 }: DrillDraw): readonly DrillCause[] => {
+  // A whole drill may be newer than the edition of a shared seed.
+  const latest = Math.max(edition, Math.min(...editionsOf(drill)))
+  const causes = drill.causes.filter(({ since }) => since <= latest)
+  return shuffled(causes, `${seed}\n${drill.id}`, ({ id }) => id)
+}
 
 export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
   const causes = causesInOrder(drill, draw)
