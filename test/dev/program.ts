@@ -9,8 +9,11 @@ import { homeOf } from '../../src/lab/store/home.ts'
 import { identityOf, readRecord } from '../../src/lab/store/record.ts'
 import { rootFolder } from '../../src/root.ts'
 
+/** A run of the tests beside another one needs its own lab. */
+const isSecondLab = process.env['QUORATE_TEST_LAB'] === 'second'
+
 /** The built program, run as a learner would run it, with a home of its own. */
-export const testHome = join(rootFolder, '.cache', 'e2e-home')
+export const testHome = join(rootFolder, '.cache', isSecondLab ? 'e2e-home-second' : 'e2e-home')
 export const program = join(rootFolder, 'dist', 'bin.js')
 
 mkdirSync(testHome, { recursive: true })
@@ -27,7 +30,8 @@ export const environment = {
  * The networks of the tests are not those of a lab that somebody may have on this machine: neither of one that is up,
  * nor, as far as can be known, of one whose engine is stopped.
  */
-export const testPrefix = (await readRecord(homeOf(environment)))?.prefix ?? freePrefix('10.87')
+export const testPrefix =
+  (await readRecord(homeOf(environment)))?.prefix ?? freePrefix(isSecondLab ? '10.107' : '10.87')
 
 /** The result of a run of the program. */
 export interface Ran {
