@@ -21,7 +21,7 @@ export const doctorErrors = {
   'image-not-as-user': (p: { obstacle: string }) => buildObstacle(p.obstacle),
   'image-mirror-lacks': (p: { detail: string }) => ({
     message: `The controller image could not be built: the mirror lacks parts of the controllers' release of Debian (${p.detail}).`,
-    fix: 'Add a mirror that has that release, its updates and its security updates to the sources of apt, and run `apt-get update`. Where there are sources of that release, only those are used. Then repeat the command.'
+    fix: 'The mirror may be in the middle of an update: repeat the command later. If it fails again, ask the operator of the mirror for that release, its updates and its security updates.'
   }),
   'apt-failed': (p: { command: string; detail: string }) => ({
     message: `The package sources of this machine could not be read: ${p.command} failed (${p.detail}).`,

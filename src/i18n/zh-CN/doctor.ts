@@ -21,7 +21,7 @@ export const doctorErrors = {
   'image-not-as-user': (p: { obstacle: string }) => buildObstacle(p.obstacle),
   'image-mirror-lacks': (p: { detail: string }) => ({
     message: `控制节点镜像构建失败：镜像站缺少控制节点所用 Debian 版本的部分内容（${p.detail}）。`,
-    fix: '请把提供该版本及其更新和安全更新的镜像站添加到 apt 的软件源，并运行 `apt-get update`。只要配置了该版本的软件源，就只会使用它们。然后重新运行同一条命令。'
+    fix: '镜像站可能正在同步，请稍后重新运行同一条命令。如果仍然失败，请联系镜像站的管理员，请对方提供该版本及其更新和安全更新。'
   }),
   'apt-failed': (p: { command: string; detail: string }) => ({
     message: `无法确定本机的软件源：${p.command} 出错（${p.detail}）。`,

@@ -107,7 +107,7 @@ export const lxd = {
       }),
       warn: ({ detail }: { detail: string }) => ({
         message: `This machine has no Debian mirror: the packages of the controller image come from ${detail}.`,
-        fix: 'Nothing to do if that host can be reached. To use another one, add it to the sources of apt as a source of trixie, or of bookworm for a lab on Debian 12.'
+        fix: 'Nothing to do if that host can be reached.'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt cannot read the package sources of this machine, from which the controller image is built.',

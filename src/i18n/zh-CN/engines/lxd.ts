@@ -107,7 +107,7 @@ export const lxd = {
       }),
       warn: ({ detail }: { detail: string }) => ({
         message: `本机没有配置 Debian 镜像站：控制节点镜像的软件包将从 ${detail} 下载。`,
-        fix: '如果能访问该主机，就不必处理。要改用其他镜像站，请把它作为 trixie 的软件源添加到 apt（Debian 12 的实验环境则用 bookworm）。'
+        fix: '如果能访问该主机，就不必处理。'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt 无法给出本机的软件源，而控制节点镜像要用它们来构建。',
