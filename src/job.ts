@@ -8,7 +8,7 @@ export interface ProgressEvent {
   readonly done?: number
   /** The size of a download. */
   readonly megabytes?: number
-  /** The services that the step still waits for. */
+  /** The services or labs that the step still waits for. */
   readonly awaited?: readonly string[]
 }
 
@@ -38,6 +38,7 @@ export const progressSteps = [
   'verify-identity',
   'wait-for-start',
   'wait-for-services',
+  'wait-for-checks',
   'delete-snapshot',
   'rebuild',
   'wait-for-fencing',

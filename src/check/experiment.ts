@@ -28,7 +28,7 @@ export interface Measured {
 
 export type ExperimentEnd =
   | { readonly kind: 'held'; readonly measured?: Measured }
-  /** A step failed, its script could not look, or a change could not be undone. */
+  /** A step failed, its script could not look, or the cluster did not come back when the steps were undone. */
   | {
       readonly kind: 'failed' | 'not-looked' | 'not-undone'
       readonly says: LocalizedText
@@ -109,4 +109,10 @@ export const stepsOfResult = (
 
 /** The outcome of a check from how its experiment ended. */
 export const outcomeOf = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
-  kind === 'held' ? 'pass' : kind === 'failed' ? 'fail' : 'error'
+  kind === 'held' ? 'pass' : kind === 'not-looked' ? 'error' : 'fail'
+
+/** The end of an experiment after which the cluster did not come back. A step that has failed before says more about that. */
+export const asNotUndone = (
+  end: ExperimentEnd,
+  undoing: { readonly says: LocalizedText; readonly script: string; readonly results: readonly StepResult[] }
+): ExperimentEnd => ({ ...(end.kind === 'failed' ? end : undoing), kind: 'not-undone' })

@@ -122,6 +122,8 @@ export interface CheckResult {
   readonly blockedBy?: string
   /** Of an experiment that did not pass: the number of its steps that did. */
   readonly stepsPassed?: number
+  /** Of an experiment that did not pass: the ids of the checks that passed before it, and fail now. */
+  readonly leftFailing?: readonly string[]
   /** Of an experiment: the promises that it has not tested, each with the name of the check that has to pass first. */
   readonly untested?: readonly { readonly promise: string; readonly until: string }[]
   /** The controllers on which it failed. */

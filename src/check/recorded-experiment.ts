@@ -1,7 +1,7 @@
 import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fillText, type Values } from '../course/variables.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
-import { type ExperimentEnd, judgeStepResults } from './experiment.ts'
+import { asNotUndone, type ExperimentEnd, judgeStepResults } from './experiment.ts'
 
 /** An experiment as submissions and recorded proofs keep it. */
 export interface RecordedExperiment {
@@ -62,5 +62,5 @@ export const judgeRecordedExperiment = (
   // As in the live run, this outweighs a failed step: no later experiment has run.
   return end === undefined || undone
     ? end
-    : { kind: 'not-undone', says: fillText(check.title, values), script: '', results: [] }
+    : asNotUndone(end, { says: fillText(check.title, values), script: '', results: [] })
 }

@@ -50,11 +50,13 @@ export const reportLabs = (labs: readonly LabResult[], durationMs: number): Chec
   labs
 })
 
-/** The report of one check alone. If it waits for another check, that one is kept, too. */
+/** The report of one check alone. The check that it waits for is kept, too, and those that fail since its experiment. */
 export const narrowReport = (report: CheckReport, id: string): CheckReport => {
   const labs = report.labs.flatMap((lab) => {
     const own = lab.checks.find((check) => check.id === id)
-    const checks = lab.checks.filter((check) => check === own || check.id === own?.blockedBy)
+    const checks = lab.checks.filter(
+      (check) => check === own || check.id === own?.blockedBy || own?.leftFailing?.includes(check.id)
+    )
     return own === undefined ? [] : [{ ...lab, ...sumUp(checks), checks }]
   })
   return reportLabs(labs, report.durationMs)
@@ -69,7 +71,7 @@ interface Scored {
 /** The first of these outcomes that occurs is the outcome of the whole; without any, the whole has passed. */
 const decisive: readonly Outcome[] = ['fail', 'error', 'not-yet', 'blocked']
 
-const sumUp = (all: readonly Scored[]): Scored => ({
+export const sumUp = (all: readonly Scored[]): Scored => ({
   outcome: decisive.find((outcome) => all.some((one) => one.outcome === outcome)) ?? 'pass',
   points: all.reduce((sum, { points }) => sum + points, 0),
   possible: all.reduce((sum, { possible }) => sum + possible, 0)
@@ -123,8 +125,13 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
   })
   return {
     ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
-    expected: end.kind === 'not-undone' ? words.undone : end.says[locale],
-    observed: answers.length === 0 ? words.nobody : messages.check.statements(answers),
+    expected: end.kind === 'not-undone' && end.stepsPassed === undefined ? words.undone : end.says[locale],
+    observed:
+      answers.length === 0
+        ? end.kind === 'not-undone'
+          ? words.notBack
+          : words.nobody
+        : messages.check.statements(answers),
     evidence: end.results.map(({ node, printed }) => ({
       node,
       // A longer script needs what earlier steps have kept, so nobody could paste it.

@@ -146,7 +146,7 @@ const runExperiments = async (
     ...ofFacts.map(({ judgement }) => [judgement.check.id, judgement] as const)
   ])
   const judged: JudgedBehaviour[] = []
-  /** An experiment that could not be undone blocks all others. */
+  /** An experiment after which the cluster did not come back blocks all others. */
   let notUndone: string | undefined
   const all = selected(lab, experiments)
   for (const [index, check] of all.entries()) {

@@ -4,6 +4,7 @@ import type { Course } from '../course/course.ts'
 import { isOfQuestions, isStandalone } from '../course/course.ts'
 import { isInExam } from '../course/exam.ts'
 import type { Adjustment } from '../grade/finding.ts'
+import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
 import { appendJournal, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
@@ -159,7 +160,12 @@ export const recoverSeat = async (
     await appendJournal(
       copy,
       { event: 'lab-created', id, engine, prefix },
-      ...(lab ? [{ event: 'opened', lab } as const] : [])
+      ...(lab
+        ? ([
+            { event: 'snapshot-restored', name: startSnapshotName({ id: lab }) },
+            { event: 'opened', lab }
+          ] as const)
+        : [])
     )
   }
   await putBack(seat, copy, isKept ? 'with-lab' : 'without-lab')

@@ -4,13 +4,12 @@ import type { CourseLab } from '../course/course.ts'
 import { Localization } from '../course/localization.ts'
 import type { Values } from '../course/variables.ts'
 import { findStanding } from '../lab/study/standing.ts'
-import type { Study } from '../lab/study/study.ts'
 import { formatCheck, type Page, tones } from './check-blocks.ts'
 import type { CliContext } from './context.ts'
 
 export type TextContext = Pick<CliContext, 'messages' | 'locale' | 'columns' | 'paint' | 'verbose'>
 
-export type Progress = Pick<Study, 'course' | 'progress'>
+export type Progress = Parameters<typeof findStanding>[0]
 
 export const createPage = (context: TextContext, values: Values): Page => ({
   localization: new Localization({ ...context, values }),
@@ -39,7 +38,13 @@ export const formatSummary = (
     const points = standing?.left[kind] ?? 0
     return points === 0 ? [] : [paint('quiet', words.left[kind]({ points, lab: lab.id }))]
   })
-  return [paint(tones[result.outcome], words.summary({ ...(standing ?? result), counts })), ...left]
+  const { rollback } = localization.messages
+  return [
+    paint(tones[result.outcome], words.summary({ ...(standing ?? result), counts })),
+    ...(standing?.reduced ? [paint('quiet', rollback.reduced(standing.reduced))] : []),
+    ...(standing?.better ? [paint('accent', rollback.better(standing.better))] : []),
+    ...left
+  ]
 }
 
 const formatLab = (result: LabResult, lab: CourseLab, page: Page, study: Progress | undefined): string => {

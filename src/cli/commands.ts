@@ -114,7 +114,12 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/quiz.ts')).run
   },
   { syntax: 'solve <lab> [task]', help: 'solve', load: async () => (await import('./commands/solve.ts')).run },
-  { syntax: 'goto <lab>', help: 'goto', load: async () => (await import('./commands/goto.ts')).run },
+  {
+    syntax: 'goto <lab>',
+    help: 'goto',
+    options: [{ flags: '--needed', help: 'needed' }],
+    load: async () => (await import('./commands/goto.ts')).run
+  },
   { syntax: 'packages <lab>', help: 'packages', load: async () => (await import('./commands/packages.ts')).run },
   {
     syntax: 'pager',
@@ -123,6 +128,7 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/pager.ts')).run
   },
   { syntax: 'reset [lab]', help: 'reset', load: async () => (await import('./commands/reset.ts')).run },
+  { syntax: 'undo', help: 'undo', load: async () => (await import('./commands/undo.ts')).run },
   { syntax: 'rebuild <node>', help: 'rebuild', load: async () => (await import('./commands/rebuild.ts')).run },
   {
     syntax: 'snapshot',
@@ -231,8 +237,8 @@ export const commands: readonly CommandDefinition[] = [
     syntax: 'submit [lab...]',
     help: 'submit',
     options: [
-      { flags: '--student <id>', help: 'student', required: true },
-      { flags: '--out <file>', help: 'out', required: true }
+      { flags: '--student <id>', help: 'student' },
+      { flags: '--out <file>', help: 'out' }
     ],
     load: async () => (await import('./commands/submit.ts')).run
   },

@@ -17,16 +17,18 @@ export const incompleteText = ({ messages }: CliContext, report: CheckReport): r
 /**
  * Runs all checks of some labs, experiments included, while no other command may change the lab.
  * @param keep writes and shows the result, before the controllers are restored
+ * @param onWarning gets the warnings, apart from the remarks on progress
  */
 export const examineLabs = async <T>(
   context: CliContext,
   study: Study,
   labs: readonly CourseLab[],
-  keep: (examined: Examined) => Promise<T>
+  keep: (examined: Examined) => Promise<T>,
+  onWarning = context.remark
 ): Promise<T> => {
   const { messages, locale, job } = context
   if (!needsControllers(labs)) return keep(unexamined())
-  const warn = (text: string): void => context.remark(context.paint('warning', stripControl(text)))
+  const warn = (text: string): void => onWarning(context.paint('warning', stripControl(text)))
   const onTrouble = (error: QuorateError): void => {
     const { message, fix } = error.render(messages)
     warn(messages.cli.sentences([messages.grade.notRolledBack, message, fix]))

@@ -1,10 +1,11 @@
 // Passes a call on to the Quorate in the virtual machine.
 
+import { resolve } from 'node:path'
 import { environmentError, exitCodeOf, QuorateError } from '../errors.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { Launcher } from '../vm/launcher.ts'
-import { changeOptions, hasApt, redirectOutputs, routeCommand } from '../vm/route.ts'
+import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeCommand } from '../vm/route.ts'
 import type { VmManager } from '../vm/vm.ts'
 import { confirm } from './confirm.ts'
 import type { CliContext } from './context.ts'
@@ -67,6 +68,12 @@ const agree = async (context: CliContext, launcher: Launcher, command: string): 
   return false
 }
 
+const listOutbox = async (launcher: Launcher): Promise<readonly Output[]> => {
+  const listed = await launcher.fetch('[ ! -d "$1" ] || ls "$1"', outbox)
+  const names = listed?.toString().match(/^[\p{L}\p{N}_.-]+\.quorate$/gmu) ?? []
+  return names.map((name) => ({ inside: `${outbox}/${name}`, outside: resolve(name) }))
+}
+
 /** @returns the exit code, or undefined where the command is to run on this computer */
 export const runInVm = async (
   context: CliContext,
@@ -99,10 +106,21 @@ export const runInVm = async (
   const { args, outputs } = redirectOutputs(rest)
   const options = [...(state === 'absent' ? ['--yes'] : []), ...changeOptions(globals, ['--course'], () => course)]
   const exitCode = await launcher.runInside(quorateInside(context, [...options, ...args]))
-  for (const { inside, outside } of outputs) {
+  const unnamed =
+    ['submit', 'learn', 'start'].includes(command) && outputs.length === 0 ? await listOutbox(launcher) : []
+  for (const output of [...outputs, ...unnamed]) {
+    const content = await launcher.fetch('[ -f "./$1" ]; cat "./$1"', output.inside)
+    if (content === undefined) continue
+    if (command === 'submit' || unnamed.includes(output)) {
+      const notes = await (await import('./submission-file.ts')).writeSubmissionFile(
+        output.outside,
+        content,
+        context.messages
+      )
+      for (const note of [context.messages.handIn.copied(output.outside), ...notes]) context.remark(note)
+    } else await writeOut(output.outside, content)
     // Removed, so that a later command that fails does not seem to have written it.
-    const content = await launcher.fetch('[ -f "./$1" ]; cat "./$1"; rm "./$1"', inside)
-    if (content !== undefined) await writeOut(outside, content)
+    await launcher.fetch('rm "./$1"', output.inside)
   }
   return exitCode
 }

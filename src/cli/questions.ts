@@ -43,7 +43,7 @@ export const standingText = (
   const [right, of] = countOf(lab.quiz)
   const sum = exam
     ? messages.exam.answered(right, of)
-    : texts.standing({ right, of, points: at?.points ?? 0, possible: lab.points })
+    : texts.standing({ right, of, points: at?.pointsNow ?? 0, possible: lab.points })
   return [
     `${paint('strong', lab.id)}  ${localization.text(lab.title)}`,
     '',

@@ -161,3 +161,29 @@ export const withSettings = (
   }
   return { ...report, labs: report.labs.map((lab) => ({ ...lab, checks: lab.checks.map(explain) })) }
 }
+
+/** Gives an experiment the evidence of the check that fails since it has run. */
+export const withEvidenceOfLaterChecks = (report: CheckReport): CheckReport => ({
+  ...report,
+  labs: report.labs.map((lab) => ({
+    ...lab,
+    checks: lab.checks.map((check) => {
+      const failing = lab.checks.filter(({ id }) => check.leftFailing?.includes(id))
+      const source = failing.find(isExplained) ?? failing[0]
+      const kinds = [
+        'diagnoses',
+        'ownWords',
+        'differences',
+        'options',
+        'files',
+        'unusual',
+        'settings',
+        'failedOn',
+        'failedFacts'
+      ] as const
+      return source
+        ? { ...check, ...Object.fromEntries(kinds.flatMap((kind) => (source[kind] ? [[kind, source[kind]]] : []))) }
+        : check
+    })
+  }))
+})

@@ -3,6 +3,7 @@
 import type { CheckReport, CheckResult, Difference, OtherSettings } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
+import type { ProbeId } from '../probe/registry.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
@@ -17,6 +18,7 @@ import {
   scopeOf,
   subjectOf,
   withDifferences,
+  withEvidenceOfLaterChecks,
   withOptionLines,
   withSettings
 } from './explain.ts'
@@ -101,8 +103,16 @@ export const explainerOf = (comparison: Comparison): ((report: CheckReport) => C
     return scope.nodes.map((node) => fromRightSetups(node, { settings: settingsOn(node), values }, known, isConcerned))
   })
 
+  /** An experiment may fail for any service of its lab. */
+  const probesOf = (id: string): readonly ProbeId[] => {
+    const own = probesOfCheck(labs, id)
+    return own.length > 0 ? own : subjectOf(labs.filter((lab) => id.startsWith(`${lab.id}.`))).probes
+  }
+
   return (report) => {
-    const explained = withServiceFindings(report, services, (id) => probesOfCheck(labs, id))
-    return withOptionLines(withSettings(withDifferences(explained, differencesOf), settingsOf), files)
+    const explained = withServiceFindings(report, services, probesOf)
+    return withEvidenceOfLaterChecks(
+      withOptionLines(withSettings(withDifferences(explained, differencesOf), settingsOf), files)
+    )
   }
 }

@@ -92,6 +92,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has the screen of snapshots',
     imports: ['tui/shell', 'tui/work', 'tui/frame', 'lab', 'course', 'engine', 'terminal']
   },
+  'tui/hand-in': { job: 'has the screen of a hand-in', imports: ['tui/work', 'tui/frame', 'terminal'] },
   'tui/setup': { job: 'has the screen of the setup', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
   'tui/quiz': { job: 'has the questions', imports: ['tui/frame', 'lab', 'course', 'markdown', 'terminal'] },
   'tui/cluster': { job: 'has the live view', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },
@@ -142,6 +143,10 @@ export const layers: Readonly<Record<string, Layer>> = {
   'lab/connection': {
     job: 'connects the terminal UI with a lab',
     imports: ['lab', 'check', 'course', 'engine', 'process']
+  },
+  'lab/rollback': {
+    job: "replaces the controllers' state for a learner, and says before what that loses",
+    imports: ['lab/machines', 'lab/study', 'lab/snapshots', 'lab/store', 'check', 'course']
   },
   'lab/machines': {
     job: 'creates, starts and removes the machines of a lab',

@@ -5,9 +5,9 @@ import { isSeq, LineCounter, parseDocument } from 'yaml'
 import * as z from 'zod'
 import { parseMoment } from '../course/moment.ts'
 import { callError, messageOf } from '../errors.ts'
+import type { Allowance } from '../lab/study/reductions.ts'
 import type { Adjustment } from './finding.ts'
 import type { GradedPart } from './parts.ts'
-import type { Allowance } from './score.ts'
 
 const text = z.string().trim().min(1)
 const number = z

@@ -20,10 +20,12 @@ import { endSnapshotName, findSnapshot } from '../lab/snapshots/snapshot-names.t
 import { restoreSnapshot } from '../lab/snapshots/snapshots.ts'
 import type { Home } from '../lab/store/home.ts'
 import { readJournal } from '../lab/store/journal.ts'
+import { acquire } from '../lab/store/lock.ts'
 import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { openDifferenceFinder } from '../lab/study/differences.ts'
+import type { Allowance } from '../lab/study/reductions.ts'
 import { requireRunning } from '../lab/study/require-running.ts'
 import { noteChecked } from '../lab/study/results.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
@@ -34,7 +36,7 @@ import { defaultPrefix, forEachNode, topologyOf } from '../topology.ts'
 import { drillsPart, gradeDrills, ofExam } from './drills.ts'
 import { factsToGrade, machineFacts } from './evidence.ts'
 import { uncheckedIn } from './finding.ts'
-import { type Allowance, computeGrade, type Grade } from './score.ts'
+import { computeGrade, type Grade } from './score.ts'
 import type { Submission } from './submission.ts'
 
 /** The results of the checks for a grade, with their evidence. */
@@ -128,7 +130,9 @@ export const examine = async <T>(
   const work = async (lab: OpenLab): Promise<T> =>
     keep(await examineNow(saved === undefined ? lab : (await restoreSnapshot(lab, saved, job)).lab, options))
   const disturbs = saved !== undefined || labs.some(({ checks }) => checks.some(isBehaviour))
-  return disturbs ? withRollback(open, job, work, onTrouble) : work(open)
+  if (!disturbs) return work(open)
+  const lock = await acquire(open.home.gradeLock, 'grade')
+  return withRollback(open, job, work, onTrouble).finally(lock.release)
 }
 
 /** Milliseconds before each further try of checks that could not look. */

@@ -146,3 +146,9 @@ export const paintRow = (row: StyledRow, paint: Paint): string =>
       return link === undefined ? painted : linked(painted, link)
     })
     .join('')
+
+/** Wraps a line, and gives each row the indentation of the line. */
+export const wrapIndented = (line: string, columns: number): readonly string[] => {
+  const indent = line.slice(0, line.length - line.trimStart().length)
+  return wrapText(line.trimStart(), columns - indent.length).map((row) => indent + row)
+}

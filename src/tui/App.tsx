@@ -19,12 +19,15 @@ import { TooSmall } from './frame/TooSmall.tsx'
 import { toExam } from './frame/to-exam.ts'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
 import { useExam } from './frame/useExam.ts'
+import { useJournalChanges } from './frame/useJournalChanges.ts'
 import { useKeys } from './frame/useKeys.ts'
+import { HandInScreen } from './hand-in/HandInScreen.tsx'
 import { labToOpen } from './lab/lab-state.ts'
 import { useHighlight } from './lab/useHighlight.ts'
 import { useLabModule } from './lab/useLabModule.ts'
 import { SetupScreen } from './setup/SetupScreen.tsx'
 import { interruptedCode, useHandOver } from './shell/useHandOver.ts'
+import { ChangeScreen } from './snapshots/ChangeScreen.tsx'
 import { SnapshotsScreen } from './snapshots/SnapshotsScreen.tsx'
 
 /** How long the warning counts that leaving ends a program, in milliseconds. */
@@ -74,16 +77,19 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const highlight = useHighlight(paint, loaded !== undefined)
   const { messages } = language
   const lab = study.course.labs.find(({ id }) => id === state.lab?.id)
+  const chosenLab = lab ?? study.course.labs[state.chosen] ?? study.current
 
   const say = useCallback((notice: string | undefined): void => dispatch({ type: 'say', notice }), [])
   const sayProblem = useCallback((error: unknown): void => say(formatError(error, messages)), [say, messages])
   const refreshProgress = useCallback((): void => {
     // Only progress changes: the course stays as it was opened. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(
-      ({ progress }) => setStudy((before) => ({ ...before, progress })),
+      ({ progress }) =>
+        setStudy((before) => (isDeepStrictEqual(before.progress, progress) ? before : { ...before, progress })),
       () => undefined
     )
   }, [home, courseFolder])
+  useJournalChanges(home, refreshProgress)
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
   const { isHandedOver, handOver } = useHandOver(services.signal, sayProblem)
   const exam = useExam(home, study, isHandedOver)
@@ -134,6 +140,12 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     exam: () => void ((exam?.kind === 'open' || exam?.kind === 'running') && leaveWith(toExam)),
     drills: () => dispatch({ type: 'drills', isOpen: true }),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
+    undo: () => dispatch({ type: 'machine-screen', screen: 'undo' }),
+    toStart: () => {
+      if (isOfQuestions(chosenLab)) say(messages.cli.questions.noControllers(chosenLab.id))
+      else dispatch({ type: 'machine-screen', screen: 'start' })
+    },
+    handIn: () => dispatch({ type: 'machine-screen', screen: 'hand-in' }),
     setup: () => dispatch({ type: 'machine-screen', screen: 'setup' })
   }
   const keyTarget = useKeys(services, sharedCommands, () => say(undefined))
@@ -157,7 +169,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   )
 
   const onMachinesReplaced = (): void => setMachinesVersion((before) => before + 1)
-  const closeSnapshots = (isReplaced: boolean): void => {
+  const closeMachineScreen = (isReplaced: boolean): void => {
     dispatch({ type: 'machine-screen', screen: undefined })
     if (isReplaced) onMachinesReplaced()
     refreshProgress()
@@ -232,7 +244,27 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
           shells={loaded?.shells}
           notice={state.notice}
           isVisible={!isSmall}
-          onClose={closeSnapshots}
+          onClose={closeMachineScreen}
+        />
+      )}
+      {(state.machineScreen === 'undo' || state.machineScreen === 'start') && (
+        <ChangeScreen
+          request={
+            state.machineScreen === 'undo'
+              ? { kind: 'undo' }
+              : { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' }
+          }
+          shells={loaded?.shells}
+          isVisible={!isSmall}
+          onClose={(end) => closeMachineScreen(end !== 'cancelled')}
+        />
+      )}
+      {state.machineScreen === 'hand-in' && (
+        <HandInScreen
+          labs={lab ? [lab.id] : []}
+          isVisible={!isSmall}
+          onBegin={() => loaded?.shells.end()}
+          onClose={closeMachineScreen}
         />
       )}
       {state.machineScreen === 'setup' && <SetupScreen mode={setupMode} isVisible={!isSmall} onClose={closeSetup} />}

@@ -15,7 +15,7 @@ import { openKeyboard } from './frame/keyboard.ts'
 import { accessTo } from './frame/machines.ts'
 import { createKeeper } from './frame/place-keeper.ts'
 import { newTrigger } from './frame/trigger.ts'
-import type { DrillAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
+import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
 
 export interface UiOptions {
@@ -25,7 +25,9 @@ export interface UiOptions {
   readonly start: UiStart
   /** Connects to the lab. Called when a lab or a shell is opened, not before. */
   readonly openMachines: (report: Report) => Promise<LabConnection>
-  readonly actOnSnapshot: (act: SnapshotAct, job: Job) => Promise<void>
+  readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
+  readonly changes: ChangeAccess
+  readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
   /** Ends the UI when it aborts, as it does on SIGINT, SIGTERM and SIGHUP. */
@@ -85,9 +87,14 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     recheck: newTrigger(),
     pause: options.pause ?? pause,
     signal,
-    // The end of a restore goes on behind the screens. The next command takes it up.
-    actOnSnapshot: (act, job) =>
-      options.actOnSnapshot(act, { ...job, signal: AbortSignal.any([job.signal, closing.signal]) }),
+    actOnSnapshot: options.actOnSnapshot,
+    changes: {
+      preview: options.changes.preview,
+      // The end of a restore goes on behind the screens. The next command takes it up.
+      perform: (plan, job, hooks) =>
+        options.changes.perform(plan, { ...job, signal: AbortSignal.any([job.signal, closing.signal]) }, hooks)
+    },
+    handIn: options.handIn,
     setup: options.setup,
     drills: options.drills,
     stop: (suspend) => handOver(suspend, terminal.stop),

@@ -76,3 +76,6 @@ export const redirectOutputs = (
   })
   return { args: changed, outputs }
 }
+
+/** The folder in the machine for submissions whose name the call does not tell. They are copied out afterwards. */
+export const outbox = 'hand-in'

@@ -7,7 +7,7 @@ import { openTerminal } from '../../src/dev/terminal.ts'
 import type { EngineKind } from '../../src/engine/engines.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { type LabContext, openLab } from '../../src/lab/machines/session.ts'
-import { actOnSnapshot } from '../../src/lab/machines/snapshot-acts.ts'
+import { performChange, previewChange } from '../../src/lab/rollback/change.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { type Checker, openChecker } from '../../src/lab/study/checker.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
@@ -106,7 +106,13 @@ const rollBack = async (): Promise<RollBack> => {
     if (step !== 'wait-for-controllers') return
     taken ??= Promise.all(nodeNames.map(loginWorks)).then(() => performance.now() - start)
   }
-  await actOnSnapshot(context, { kind: 'restore', name: snapshot }, { report, signal })
+  const plan = await previewChange(context, { kind: 'restore', name: snapshot }, { report, signal })
+  await performChange(
+    context,
+    plan,
+    { report, signal },
+    { onSolve: () => undefined, onUnsaved: (reason) => Promise.reject(reason) }
+  )
   const services = performance.now() - start
   const shells = (await taken) ?? Number.NaN
   await close()

@@ -160,7 +160,10 @@ describe('behaviour checks', () => {
     const lab = withExperiments({ id: 'heals', needs: [] }, { id: 'serves', needs: [] })
     const { run, checks } = await runWithExperiments(solved, lab, { heals: { ...failed, kind: 'not-undone' } })
     expect(run).toEqual(['heals'])
-    expect(checks[2]).toMatchObject({ outcome: 'error', expected: 'the changes of the experiment are undone' })
+    expect(checks[2]).toMatchObject({
+      outcome: 'fail',
+      expected: 'the cluster comes back after the fault is taken away'
+    })
     expect(checks[3]).toMatchObject({ outcome: 'blocked', blockedBy: 'second.heals' })
   })
 })

@@ -268,7 +268,7 @@ describe('an experiment in a submission', () => {
     const given = { check: `memcached.${check.id}`, steps, undone: true }
     expect(await outcome([given])).toEqual(['pass', false])
     expect(await outcome([])).toEqual(['error', false])
-    expect(await outcome([{ ...given, undone: false }])).toEqual(['error', false])
+    expect(await outcome([{ ...given, undone: false }])).toEqual(['fail', false])
     expect(await outcome([{ ...given, steps: steps.slice(1) }])).not.toEqual(['pass', false])
     expect(await outcome([{ ...given, steps: steps.map((step) => step.slice(0, 0)) }])).toEqual(['error', true])
     const failed = steps.map((step, index) => (index === 0 ? step.map((one) => ({ ...one, exitCode: 1 })) : step))

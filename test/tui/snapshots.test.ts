@@ -149,16 +149,15 @@ describe('saving', () => {
 })
 
 describe('restoring', () => {
-  it('says first what will be lost, and does nothing without Enter', async () => {
+  it('says first what will be lost, and does nothing without y', async () => {
     const window = await opened()
     window.press(key.enter)
     await window.shows(
-      'Everything on the three controllers since quorum/start was saved will be lost. Restore it?',
-      'Restoring it loses 1 passed check:',
-      'Debian runs here',
-      'Kept: your points'
+      'The snapshot quorum/start replaces everything',
+      /quorum: all work \(points: \d now, 0 afterwards\)/,
+      'Restore it?'
     )
-    window.press('x', key.escape)
+    window.press(key.enter, 'x', key.escape)
     await window.shows('now, based on')
     expect(window.acts).toEqual([])
   })
@@ -179,7 +178,7 @@ describe('restoring', () => {
     window.actOnSnapshot = held.act
     window.press(key.enter)
     await window.shows('Restore it?')
-    window.press(key.enter)
+    window.press('y')
     await window.shows('Restoring quorum/start', 'Ctrl-C interrupts.')
     await window.waitFor(() => held.job !== undefined)
     expect([hasEnded, window.machines.isClosed]).toEqual([true, true])
@@ -210,7 +209,7 @@ describe('restoring', () => {
     window.actOnSnapshot = held.act
     window.press(key.enter)
     await window.shows('Restore it?')
-    window.press(key.enter)
+    window.press('y')
     await window.waitFor(() => held.job !== undefined)
     for (const done of [0.1, 0.2, 0.3])
       held.job?.report({ step: 'wait-for-services', done, awaited: ['mariadb', 'keystone'] })
@@ -228,7 +227,7 @@ describe('restoring', () => {
     window.actOnSnapshot = held.act
     window.press(key.enter)
     await window.shows('Restore it?')
-    window.press(key.enter)
+    window.press('y')
     await window.waitFor(() => held.job !== undefined)
     held.job?.report({ step: 'restore-snapshot', done: 0 })
     await window.shows('Restoring the snapshot')
@@ -237,6 +236,8 @@ describe('restoring', () => {
     expect(held.job?.signal.aborted).toBe(true)
     window.actOnSnapshot = async () => undefined
     window.press(key.enter)
+    await window.shows('Restore it?')
+    window.press('y')
     await window.shows('Restored: quorum/start', 'Three nodes can lose one')
     expect(window.acts).toHaveLength(2)
   })
@@ -247,7 +248,9 @@ describe('restoring', () => {
       job.report({ step: 'wait-for-controllers', done: 0 })
       throw environmentError('controllers-not-up', { nodes: 'controller2: starting' })
     }
-    window.press(key.enter, key.enter)
+    window.press(key.enter)
+    await window.shows('Restore it?')
+    window.press('y')
     await window.shows(
       '✖ Waiting until the controllers are up',
       'controller2: starting. To roll the lab',
@@ -263,12 +266,61 @@ describe('restoring', () => {
     const window = await opened()
     const held = heldWork()
     window.actOnSnapshot = held.act
-    window.press(key.enter, key.enter)
+    window.press(key.enter)
+    await window.shows('Restore it?')
+    window.press('y')
     await window.waitFor(() => held.job !== undefined)
     window.interruption.abort()
     expect(await window.exited).toBe(130)
     expect(held.job?.signal.aborted).toBe(true)
   })
+})
+
+describe('the keys of a lab', () => {
+  it('reset it with R, and ask again where the present state cannot be saved', async () => {
+    const window = await opened()
+    window.whyUnsaved = environmentError('engine-full', {})
+    window.press('q', 'R')
+    await window.shows('quorum: all work', 'Go to the start of quorum?')
+    window.press('y')
+    await window.shows('you could not undo this', 'Go on without saving it?')
+    expect(window.acts).toEqual([])
+    window.press('y')
+    await window.shows('The controllers are where quorum starts.')
+    expect(window.acts).toEqual([{ kind: 'restore', name: 'quorum/start' }])
+  })
+
+  it('undo with U, if there is something to undo', async () => {
+    const window = await opened()
+    window.press('q', 'U')
+    await window.shows('There is nothing to undo')
+    await keep(window.home, { ...snapshotOf('undo/1'), before: 'reset quorum' })
+    window.press(key.enter)
+    await window.shows('The state from before «reset quorum»')
+    window.press('y')
+    await window.shows('The controllers are as they were before «reset quorum».')
+  })
+
+  it('hand it in with H, but not without an id', async () => {
+    const window = await opened()
+    window.handIn = {
+      preview: async () => ({ student: undefined, lines: ['open points'], warnings: ['a better state'] }),
+      perform: async ({ labs, student }) => [`${labs} of ${student}.`]
+    }
+    window.press('q', ':', ...'submit', key.enter)
+    await window.shows(/a better state\nopen points\n\nYour name or number/)
+    window.press(key.enter, ...'q123', key.enter)
+    await window.shows('quorum of q123.')
+  })
+})
+
+it('the points follow a rollback in another terminal, and name the snapshot that has more', async () => {
+  const window = await opened()
+  window.press('q', 'q')
+  await window.shows('A course to look at')
+  await keep(window.home, snapshotOf('mine'))
+  await appendJournal(window.home, { event: 'snapshot-restored', name: 'untouched' })
+  await window.shows(/quorum: you had \d in snapshot mine/, /Quorum.* 0\/\d+ points/)
 })
 
 describe('deleting', () => {
@@ -323,7 +375,7 @@ describe.each([
     await window.shows('untouched', 'quorum/start')
     holds()
     window.press(key.enter)
-    await window.shows(zh ? '会保留' : 'Kept', 'Debian')
+    await window.shows(zh ? '确定恢复吗' : 'Restore it?', /quorum[:：]/)
     holds()
     window.press(key.escape)
     await window.shows(zh ? '控制节点刚创建时的样子' : 'newly created controllers')

@@ -216,6 +216,8 @@ const exited = openUi(
     openMachines: async () => machines,
     drills: { begin: () => Promise.reject(new Error('no drills')), end: () => Promise.reject(new Error('no drills')) },
     actOnSnapshot: async () => undefined,
+    changes: { preview: () => Promise.reject(new Error('unused')), perform: () => Promise.reject(new Error('unused')) },
+    handIn: () => Promise.reject(new Error('unused')),
     setup: {
       survey: async () => ({ engine: 'lxd', findings: [], plan: [] }),
       asRoot: async () => undefined,

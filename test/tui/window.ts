@@ -7,12 +7,14 @@ import type { ReadStream, WriteStream } from 'node:tty'
 import { fileURLToPath } from 'node:url'
 import xterm from '@xterm/headless'
 import { onTestFinished, vi } from 'vitest'
+import type { QuorateError } from '../../src/errors.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { Job, Report } from '../../src/job.ts'
 import type { LabConnection } from '../../src/lab/connection/connection.ts'
 import type { LabNotice } from '../../src/lab/machines/notices.ts'
 import type { Survey } from '../../src/lab/machines/setup-plan.ts'
+import { planChange } from '../../src/lab/rollback/plan.ts'
 import type { SnapshotAct } from '../../src/lab/snapshots/snapshot-names.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
@@ -20,7 +22,7 @@ import { readPlaces } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { type PaintOptions, paintFor } from '../../src/terminal/paint.ts'
 import type { Size } from '../../src/tui/frame/layout.ts'
-import type { DrillAccess, UiStart } from '../../src/tui/frame/ui.ts'
+import type { DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
 import { openUi, type UiTerminal } from '../../src/tui/open.tsx'
 import { PreparedMachines } from './prepared.ts'
 
@@ -185,6 +187,9 @@ export class Window {
   readonly acts: SnapshotAct[] = []
   /** Runs during each of them. */
   actOnSnapshot: (act: SnapshotAct, job: Job) => Promise<void> = async () => undefined
+  /** Why the present state cannot be saved before a restore, if it cannot. */
+  whyUnsaved: QuorateError | undefined
+  handIn: HandInAccess | undefined
   readonly #survey = Promise.withResolvers<Survey>()
   /** The survey of the machine. By default it waits for the test's answer. */
   survey: () => Promise<Survey> = () => this.#survey.promise
@@ -265,6 +270,20 @@ export class Window {
             window.acts.push(act)
             await window.actOnSnapshot(act, job)
           },
+          changes: {
+            preview: async (request) => {
+              const now = await openStudy(home, courseFolder)
+              return planChange({ study: now, holds: now.timeline.present }, request)
+            },
+            perform: async ({ base }, job, { onUnsaved }) => {
+              if (window.whyUnsaved) await onUnsaved(window.whyUnsaved)
+              const act = { kind: 'restore', name: base?.name ?? '' } as const
+              window.acts.push(act)
+              await window.actOnSnapshot(act, job)
+              return { saved: undefined, solved: [], broken: [] }
+            }
+          },
+          handIn: async () => window.handIn ?? Promise.reject(new Error('nothing to hand in')),
           drills: { begin: (...call) => window.drills.begin(...call), end: (...call) => window.drills.end(...call) },
           setup: {
             survey: async () => {

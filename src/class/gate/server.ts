@@ -30,7 +30,7 @@ const maxConnections = 256
 const maxBodyBytes = 1024 ** 2
 
 /** Of each controller. The whole course makes 20. */
-const maxSnapshots = 40
+const maxSnapshots = 48
 
 /** The gate speaks as engines do, in English: the desk shows this as the engine's reason. */
 const reasons = {

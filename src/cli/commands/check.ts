@@ -8,10 +8,12 @@ import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { callError } from '../../errors.ts'
 import { type LabHandle, withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
+import { checkForLearner } from '../../lab/study/after-experiments.ts'
 import { type Checker, forLearner, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
+import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
-import { noteResults, owesExperiments } from '../../lab/study/results.ts'
+import { isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { nearest } from '../../text/nearest.ts'
@@ -61,8 +63,10 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   remarkOnExam(context, study)
   return withLab(context.lab, 'to-read', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
-    const checker = openChecker(open, study, context.locale)
-    const session: CheckSession = { context, open, study, checker, labs, single }
+    // Opening the lab may have finished an interrupted restore.
+    const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
+    const checker = openChecker(open, present, context.locale)
+    const session: CheckSession = { context, open, study: present, checker, labs, single }
     try {
       return await conclude(await (options.watch === true ? watch(session) : checkOnce(session, options)))
     } finally {
@@ -110,8 +114,8 @@ const experimentsOf = (
   behaviour: boolean
 ): ExperimentOptions | undefined => {
   if (single === undefined) return behaviour ? runAndTell(context, open, study) : undefined
-  const last = study.progress.get(single.lab.id)?.checks ?? {}
-  const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last[id] === 'pass' ? id : []))
+  const last = study.progress.get(single.lab.id)?.passing ?? []
+  const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
   return { ...runAndTell(context, open, study), only: [single.check.id], passed }
 }
 
@@ -129,8 +133,13 @@ const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly
   return (labIds.length === 0 ? [study.current.id] : labIds).map((id) => labToWorkOn(study, id))
 }
 
-/** Records the results, and names the labs that are passed now. */
-const record = async ({ context, open, study }: CheckSession, report: CheckReport): Promise<void> => {
+/** Records the results, and names the labs that are passed now. @param began when the checks began, in ms since 1970 */
+const record = async (
+  { context, open, study, labs: [lab, ...others] }: CheckSession,
+  report: CheckReport,
+  began: number
+): Promise<void> => {
+  if (await isOutdated(context.home, began)) return
   const texts = context.messages.cli.check
   for (const { id, isKept } of await noteResults(open, study, report, context.lab.command, context.job)) {
     if (!context.json) context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
@@ -138,6 +147,9 @@ const record = async ({ context, open, study }: CheckSession, report: CheckRepor
   for (const result of context.json ? [] : report.labs) {
     if (result.outcome === 'pass' && owesExperiments(study, result)) context.print(texts.owesExperiments(result.id))
   }
+  // Without the UI, the first check of a lab is the sign that the learner turns to it.
+  if (lab && others.length === 0 && report.points === 0 && isBeforeWork(study, lab) && hasUnsavedWork(study))
+    await keepStart(open, study, lab, context.lab.command, context.job)
 }
 
 /** The total of a lab would not fit the report of one check. */
@@ -166,7 +178,8 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     const waiting = formatWaiting(context, sofar, forLearner.patience)
     if (waiting !== undefined) context.remark(context.paint('accent', waiting))
   }
-  const checked = await checker.check(labs, { settle: forLearner, ...context.job, experiments, onWait })
+  const began = Date.now()
+  const checked = await checkForLearner(context.home, checker, labs, { ...context.job, experiments, onWait })
   await requireRunning(open, checked)
   const report = await explain(checked, narrow(session, checked))
   if (!context.json) {
@@ -180,7 +193,7 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
     if (lab.defects !== undefined && isNotBegun) context.remark(texts.otherCluster(lab.id))
   }
-  await record(session, checked)
+  await record(session, checked, began)
   return report
 }
 
@@ -195,6 +208,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   const time = new Intl.DateTimeFormat(context.locale, { timeStyle: 'medium' })
   let before = new Map<string, string>()
   for (;;) {
+    const began = Date.now()
     const report = await checker.check(labs, { settle: false, signal })
     const checks = report.labs.flatMap((lab) => lab.checks)
     const changed = checks.filter(({ id, outcome }) => before.get(id) !== outcome)
@@ -208,7 +222,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
         context.print(`${time.format(new Date())}  ${messages.check.outcomes[outcome]}  ${title}${cause}`)
       }
     }
-    if (changed.length > 0) await record(session, report)
+    if (changed.length > 0) await record(session, report, began)
     if (report.outcome === 'pass') return report
     before = new Map(checks.map(({ id, outcome }) => [id, outcome]))
     await pause(watchPause, signal)

@@ -1,21 +1,17 @@
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import { Localization } from '../../course/localization.ts'
-import { withLab } from '../../lab/machines/session.ts'
-import { refuseDuringDrill } from '../../lab/store/drill.ts'
-import { goTo, labsToSolve, type OnSolve } from '../../lab/study/catch-up.ts'
-import { labToWorkOn, noteOpened, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
-import { confirm } from '../confirm.ts'
+import type { StartKind } from '../../lab/rollback/way-to-start.ts'
+import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
+import { askAndChange } from '../change.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { sayForfeit } from '../forfeit.ts'
 
-/** `quorate goto LAB`: brings the controllers to where a lab starts. */
-export const run: CommandHandler<[string]> = async (context, labId) => {
+/** `quorate goto LAB [--needed]`: brings the controllers to where a lab starts. */
+export const run: CommandHandler<[string, { readonly needed?: boolean }?]> = async (context, labId, options) => {
   const study = await openStudy(context.home, context.courseFolder)
-  return bringTo(context, study, labToWorkOn(study, labId))
+  return bringTo(context, study, labToWorkOn(study, labId), options?.needed ? 'needed' : 'earlier')
 }
 
 /** Asks, then brings the controllers to where a lab starts. A lab of questions leaves them as they are. */
-export const bringTo = async (context: CliContext, study: Study, lab: CourseLab): Promise<number> => {
+export const bringTo = async (context: CliContext, study: Study, lab: CourseLab, how: StartKind): Promise<number> => {
   const texts = context.messages.cli.goto
   if (isOfQuestions(lab)) {
     await noteOpened(context.home, study, lab)
@@ -23,13 +19,7 @@ export const bringTo = async (context: CliContext, study: Study, lab: CourseLab)
     else context.print(context.messages.cli.questions.noControllers(lab.id))
     return 0
   }
-  sayForfeit(context, study, await labsToSolve(context.home, study.course, lab))
-  if (!(await confirm(context, texts.question(lab.id)))) return 1
-  const localization = new Localization({ ...context, values: study.values })
-  const onSolve: OnSolve = (solved, task) =>
-    context.remark(texts.solving(solved.id, localization.text(requireTask(solved, task).title)))
-  await refuseDuringDrill(context.home)
-  await withLab(context.lab, 'to-replace', context.job, (open) => goTo(open, study, lab, context.job, onSolve))
+  if ((await askAndChange(context, { kind: 'start', lab: lab.id, how })) === undefined) return 1
   if (context.json) context.printJson({ lab: lab.id })
   else context.print(texts.done(lab.id))
   return 0

@@ -24,6 +24,8 @@ export const run: CommandHandler<[]> = async (context) => {
         minutes: lab.minutes,
         state: at?.state ?? 'locked',
         points: at?.points ?? 0,
+        pointsNow: at?.pointsNow ?? 0,
+        better: at?.better,
         possible: lab.points,
         due,
         opens: course.file.grading?.opens?.[lab.id]
@@ -53,7 +55,7 @@ export const run: CommandHandler<[]> = async (context) => {
         lab.id,
         localization.text(lab.title),
         paint(tones[state], texts.states[state]),
-        texts.points(at?.points ?? 0, lab.points),
+        texts.points(at?.pointsNow ?? 0, lab.points),
         paint('quiet', texts.minutes(lab.minutes)),
         dateOfLab(study, lab.id, context) ?? ''
       ]
@@ -66,6 +68,9 @@ export const run: CommandHandler<[]> = async (context) => {
       state.kind === 'running' ? messages.exam.minutesLeft(state.minutesLeft) : messages.exam.states[state.kind]
     return messages.exam.listed({ id, labs: [...labs, ...drills].join(', '), from, to, standing })
   })
-  context.print([paint('strong', localization.text(course.file.title)), ...lines, ...examLines].join('\n'))
+  const better = rows.flatMap(({ lab, at }) =>
+    at?.better ? paint('accent', messages.rollback.betterIn({ lab: lab.id, ...at.better })) : []
+  )
+  context.print([paint('strong', localization.text(course.file.title)), ...lines, ...better, ...examLines].join('\n'))
   return 0
 }

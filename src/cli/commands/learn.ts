@@ -68,7 +68,14 @@ const showOnce = async (
     openMachines: async (report) =>
       (await import('../../lab/connection/connection.ts')).connectLab(context.lab, courseFolder, { report, signal }),
     actOnSnapshot: async (act, job) =>
-      (await import('../../lab/machines/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
+      (await import('../../lab/rollback/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
+    changes: {
+      preview: async (request, job) =>
+        (await import('../../lab/rollback/change.ts')).previewChange(context.lab, request, job),
+      perform: async (plan, job, hooks) =>
+        (await import('../../lab/rollback/change.ts')).performChange(context.lab, plan, job, hooks)
+    },
+    handIn: async () => (await import('../hand-in-access.ts')).handInAccess(context),
     setup: {
       survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
       asRoot: async ({ engine, findings }, shown, show) =>

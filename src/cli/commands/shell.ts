@@ -1,6 +1,7 @@
 import { callError } from '../../errors.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { noteActivity } from '../../lab/store/activity.ts'
+import { openUnlessGraded } from '../../lab/store/grading.ts'
 import { attachShell } from '../../process/terminal.ts'
 import type { CommandHandler } from '../context.ts'
 import { nodeNamed } from './exec.ts'
@@ -19,7 +20,7 @@ export const run: CommandHandler<[string]> = async (context, name) => {
       void noteActivity(context.home)
     }
     return attachShell(async (size) => {
-      const shell = await controllers.openShell(node, size)
+      const shell = await openUnlessGraded(context.home, () => controllers.openShell(node, size))
       const onOutput: typeof shell.onOutput = (listener) =>
         shell.onOutput((chunk) => {
           if (noting === undefined) noting = setTimeout(note, noteAfter).unref()

@@ -1,7 +1,11 @@
 import { requireRecord } from '../../lab/machines/session.ts'
-import { actOnSnapshot } from '../../lab/machines/snapshot-acts.ts'
 import { snapshotSummaries } from '../../lab/machines/status.ts'
-import { checkAct, checkNewName, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import { describeContents } from '../../lab/rollback/question.ts'
+import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
+import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import { openStudy } from '../../lab/study/study.ts'
+import { listWork } from '../../lab/study/work.ts'
+import { askAndChange } from '../change.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { table } from '../table.ts'
@@ -9,16 +13,24 @@ import { table } from '../table.ts'
 /** `quorate snapshot list` */
 export const list: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
-  const snapshots = snapshotSummaries(await requireRecord(context.lab))
+  const record = await requireRecord(context.lab)
+  const { course, timeline } = await openStudy(context.home, context.courseFolder)
   if (context.json) {
-    context.printJson({ snapshots })
+    const withContents = <T extends { readonly name: string }>(summary: T) => {
+      const holds = timeline.milestones.find(({ name }) => name === summary.name)?.holds
+      return { ...summary, from: holds?.from, holds: holds && listWork(course, holds) }
+    }
+    const undo = record.snapshots
+      .filter(isUndoPoint)
+      .map(({ name, createdAt, before }) => ({ name, createdAt, before }))
+    context.printJson({ snapshots: snapshotSummaries(record).map(withContents), undo: undo.map(withContents) })
     return 0
   }
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
-  const rows = snapshots.map(({ name, createdAt, lab }) => [
+  const rows = timeline.milestones.map(({ name, createdAt, holds, before }) => [
     name,
     time.format(new Date(createdAt)),
-    paint('quiet', lab ?? '')
+    describeContents(course, holds, messages) + (before ? paint('quiet', ` · ${messages.rollback.before(before)}`) : '')
   ])
   context.print(rows.length === 0 ? messages.cli.snapshot.none : table(rows).join('\n'))
   return 0
@@ -27,7 +39,8 @@ export const list: CommandHandler<[]> = async (context) => {
 const act = async (context: CliContext, kind: SnapshotAct['kind'], name: string): Promise<number> => {
   const texts = context.messages.cli.snapshot
   const done = { save: texts.saved, restore: texts.restored, delete: texts.deleted }
-  await actOnSnapshot(context.lab, { kind, name }, context.job)
+  if (kind !== 'restore') await actOnSnapshot(context.lab, { kind, name }, context.job)
+  else if ((await askAndChange(context, { kind, name })) === undefined) return 1
   if (context.json) context.printJson({ name })
   else context.print(done[kind](name))
   return 0
@@ -42,13 +55,16 @@ export const save: CommandHandler<[string]> = async (context, name) => {
 /** `quorate snapshot restore NAME` */
 export const restore: CommandHandler<[string]> = async (context, name) => {
   checkAct(await requireRecord(context.lab), { kind: 'restore', name })
-  if (!(await confirm(context, context.messages.cli.snapshot.restoreQuestion(name)))) return 1
   return act(context, 'restore', name)
 }
 
 /** `quorate snapshot delete NAME` */
 export const remove: CommandHandler<[string]> = async (context, name) => {
   checkAct(await requireRecord(context.lab), { kind: 'delete', name })
+  const { course, timeline } = await openStudy(context.home, context.courseFolder)
+  const holds = timeline.milestones.find((milestone) => milestone.name === name)?.holds
+  if (!context.yes)
+    context.remark(context.messages.rollback.contents(describeContents(course, holds, context.messages)))
   if (!(await confirm(context, context.messages.cli.snapshot.deleteQuestion(name)))) return 1
   return act(context, 'delete', name)
 }

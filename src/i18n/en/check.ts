@@ -55,7 +55,8 @@ export const check = {
     unanswered: (p: { value: string }) => `no answer in time: ${p.value}`,
     printed: (p: { node: string; value: string }) => `on ${p.node}: ${p.value}`,
     nobody: 'no controller was found for this step',
-    undone: 'the changes of the experiment are undone',
+    undone: 'the cluster comes back after the fault is taken away',
+    notBack: 'it did not come back',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `The client had an outage of ${(p.outageMs / 1000).toFixed(1)} s, and lost ${p.lost} of ${p.acknowledged} writes`,
     begins: (p: { at: number; of: number; check: string }) => `Experiment ${p.at} of ${p.of}: ${p.check}`,

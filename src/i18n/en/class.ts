@@ -283,7 +283,7 @@ export const classErrors = {
     message: `The engine refused to restore ${p.node}: ${p.detail}`,
     fix: p.detail.includes('is forbidden')
       ? 'The engine has been updated. Your instructor mends that with `class add`; then repeat the command. Nothing is lost.'
-      : 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB.'
+      : 'Repeat the command. If it fails again, make new controllers: quorate destroy, quorate up, and quorate goto LAB --needed.'
   }),
   'desk-damaged': (_: object) => ({
     message: 'This desk is damaged: files of Quorate have been deleted.',

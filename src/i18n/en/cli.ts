@@ -33,6 +33,7 @@ export const cli = {
     packages: 'fetch the packages that only one lab needs, as opening it does',
     pager: 'show the pages that your monitoring has sent',
     reset: 'roll the controllers back to where the lab started',
+    undo: 'take back the last restore, reset, goto, solve or rebuild',
     rebuild: 'replace one controller with a new one that has the same name, addresses and BMC',
     snapshot: 'save, list, restore and delete snapshots of all three controllers',
     box: 'boxes for virtual machines',
@@ -149,7 +150,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
     watch: 'check again whenever something changes, until all checks pass',
     junit: 'also write the result as JUnit XML',
     answer: 'answer a question without a terminal: ID=VALUE',
-    student: 'your name or number in the roster',
+    needed: 'solve only the labs that this lab needs, not all earlier ones',
+    student: 'your name or number in the roster; it is remembered',
     out: 'write to this file',
     server: 'tokens of servers, as `lxc config trust add` prints them',
     desksOnly: 'build no controllers yet; opening a seat makes them',
@@ -234,8 +236,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
   rebuild: {
     question: (node: string) =>
       `Cut the power of ${node} and erase everything on it? A snapshot of all three controllers is saved first.`,
-    done: (p: { node: string; snapshot: string }) =>
-      `${p.node} is new, with the same name, addresses and BMC. To go back: quorate snapshot restore ${p.snapshot}`
+    done: (p: { node: string; snapshot: string | undefined }) =>
+      `${p.node} is new, with the same name, addresses and BMC.${p.snapshot ? ` To go back: quorate snapshot restore ${p.snapshot}` : ''}`
   },
   destroy: {
     intro: 'This will be removed, and nothing else:',
@@ -248,8 +250,6 @@ It completes the command quorate; in a clone, npm link creates that command.`
     saved: (name: string) => `Saved: ${name}`,
     restored: (name: string) => `Restored: ${name}`,
     deleted: (name: string) => `Deleted: ${name}`,
-    restoreQuestion: (name: string) =>
-      `Everything on the three controllers since ${name} was saved will be lost. Restore it?`,
     deleteQuestion: (name: string) => `Delete the snapshot ${name}?`
   },
   check: {
@@ -333,7 +333,6 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     resolved: (seconds: number) => `resolved after ${seconds} s`
   },
   goto: {
-    question: (lab: string) => `Everything on the three controllers goes back to where ${lab} starts. Go there?`,
     solving: (lab: string, task: string) => `Solving ${lab}: ${task}`,
     done: (lab: string) => `The controllers are where ${lab} starts.`
   },

@@ -2,7 +2,10 @@ const meant = (name: string | undefined): string => (name === undefined ? '' : `
 
 export const lab = {
   /** Steps that are the lab's and not the engine's. */
-  steps: { 'wait-for-image': 'Waiting: another Quorate prepares the image' },
+  steps: {
+    'wait-for-image': 'Waiting: another Quorate prepares the image',
+    'wait-for-checks': 'Waiting until the checks pass'
+  },
   restarted: (p: { failed: string; snapshot: string }) =>
     `This machine was restarted or lost power while the controllers ran. ${
       p.failed === ''
@@ -59,16 +62,21 @@ export const labErrors = {
     message: `${p.path} is not what Quorate wrote: it was edited or damaged.`,
     fix: 'Restore an intact copy of the file. Without one, move it away and start again with: quorate up'
   }),
-  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean }) =>
-    p.isUi === true
+  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean; isGrade?: boolean }) =>
+    p.isGrade === true
       ? {
-          message: `Quorate is already open in another terminal (process ${p.pid}).`,
-          fix: `Go on in that terminal, or leave Quorate there with q. If you cannot find it, run: kill ${p.pid}`
+          message: `A grade is running (process ${p.pid}). Shells and checks are locked, because its rollback would undo your changes.`,
+          fix: 'Wait until it is done.'
         }
-      : {
-          message: `Another Quorate is working on this lab: «${p.command}», process ${p.pid}, since ${p.since}.`,
-          fix: 'Wait until it is done, or end that process; what it leaves unfinished is finished by the next command.'
-        },
+      : p.isUi === true
+        ? {
+            message: `Quorate is already open in another terminal (process ${p.pid}).`,
+            fix: `Go on in that terminal, or leave Quorate there with q. If you cannot find it, run: kill ${p.pid}`
+          }
+        : {
+            message: `Another Quorate is working on this lab: «${p.command}», process ${p.pid}, since ${p.since}.`,
+            fix: 'Wait until it is done, or end that process; what it leaves unfinished is finished by the next command.'
+          },
   'lab-absent': (_: object) => ({ message: 'There is no lab yet.', fix: 'Run: quorate up' }),
   'lab-broken-off': (p: { name: string }) => ({
     message: `The removal of the lab was interrupted: parts of lab ${p.name} still exist.`,
@@ -190,9 +198,5 @@ export const labErrors = {
   'script-failed': (p: { script: string; node: string; exitCode: number; detail: string }) => ({
     message: `${p.script} failed on ${p.node} with exit code ${p.exitCode}: ${p.detail}`,
     fix: 'Look at the controller, or roll the lab back and try again: quorate reset'
-  }),
-  'experiment-not-undone': (p: { check: string; nodes: string }) => ({
-    message: `The behaviour check ${p.check} was interrupted, and its changes on ${p.nodes} cannot be undone.`,
-    fix: 'Look at that controller (quorate shell NODE) and try again, or roll back: quorate reset'
   })
 } as const

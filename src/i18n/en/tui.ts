@@ -16,7 +16,8 @@ export const tui = {
     snapshots: 'Snapshots: '
   },
   course: {
-    locked: (needs: string) => `Locked until you have passed: ${needs}.`
+    locked: (needs: string) =>
+      `Locked until you have passed: ${needs}. To skip ahead with reference solutions, press R.`
   },
   lab: {
     looking: 'Checking the controllers…',
@@ -82,6 +83,7 @@ export const tui = {
     title: (task: string) => `Hints: ${task}`,
     rung: (rung: number, of: number) => `Hint ${rung} of ${of}`,
     next: 'Press h for the next hint.',
+    confirm: (percent: number) => `The next hint costs ${percent} % of the points of this task. Press y to take it.`,
     last: 'There are no more hints for this task.',
     noTask: 'This part of the lesson has no task, and no hints.'
   },
@@ -103,6 +105,8 @@ export const tui = {
     title: (lab: string) => `${lab} · Questions`,
     /** Several choices may be right. The text must not say how many. */
     choose: 'Space marks a choice, Enter answers.',
+    needsMark: 'Nothing is marked. Mark a choice with Space or its letter first.',
+    confirm: (answer: string) => `Your answer is ${answer}. Press y to give it, or Esc to change it.`,
     next: 'Enter goes on.',
     last: 'Enter returns to the lesson.',
     count: (right: number, of: number) => `${right}/${of} right`,
@@ -149,19 +153,11 @@ export const tui = {
       learner: (lab: string | undefined) => (lab === undefined ? 'yours' : `yours, in: ${lab}`)
     },
     left: 'An earlier snapshot was restored since then: the present state is not based on this one.',
-    losing: (count: number) =>
-      count === 0
-        ? 'Restoring it loses no passed check.'
-        : `Restoring it loses ${count === 1 ? '1 passed check' : `${count} passed checks`}:`,
-    losingUnknown: 'There is no record of the checks that passed then.',
-    more: (count: number) => `and ${count} more`,
-    kept: 'Kept: your points, answers and hints, and all snapshots, later ones too.',
-    saveFirst: 'To be able to return to the present state, save it first: Esc, then s.',
     running: (nodes: string) => `A program is running on ${nodes}. Restoring ends it.`,
     saving: 'Save a snapshot of all three controllers',
     name: 'Name:',
     saveKeys: 'Enter saves, Esc goes back.',
-    askKeys: { restore: 'Enter restores it, Esc goes back.', delete: 'Enter deletes it, Esc goes back.' },
+    deleteKeys: 'Enter deletes it, Esc goes back.',
     working: {
       save: (name: string) => `Saving ${name}`,
       restore: (name: string) => `Restoring ${name}`,
@@ -218,7 +214,7 @@ export const tui = {
       'wait-for-controllers': 'The three machines boot, and get their addresses in both networks.',
       freeze: 'All three are frozen for a moment, so that their disks are saved at the same instant.',
       'restore-snapshot': 'The disks of all three return to their saved state.',
-      'verify-identity': 'The host name and machine id of each controller have to be those of the snapshot.',
+      'verify-identity': 'The machine id of each controller has to be that of the snapshot.',
       'wait-for-services':
         'Services that ran when it was saved have to run again, and clusters have to form again. That takes a while.'
     }
@@ -237,10 +233,9 @@ export const tui = {
     'controller-silent':
       'Press 1, 2 or 3 to look inside in a shell. To roll the lab back, press s, then Enter on a snapshot.',
     'services-not-back': 'Look at one of them in a shell: systemctl status SERVICE',
+    'nothing-to-undo': 'To see the states that you can restore, press Esc, then s.',
     'snapshot-exists': 'Choose another name.',
-    'script-failed': 'Look at the controller in its shell, or roll back: press s, then Enter on a snapshot.',
-    'experiment-not-undone':
-      'Look at that controller in another terminal (quorate shell NODE) and try again, or roll back: press s, then Enter on a snapshot.'
+    'script-failed': 'Look at the controller in its shell, or roll back: press s, then Enter on a snapshot.'
   },
   panes: { lesson: 'Lesson', tasks: 'Tasks', cluster: 'Cluster', shell: 'Shell' },
   pageOf: (page: number, of: number) => `page ${page}/${of}`,
@@ -342,6 +337,9 @@ export const tui = {
     saveSnapshot: { brief: 'save', long: 'save a snapshot of all three controllers' },
     restoreSnapshot: { brief: 'restore', long: 'restore all controllers to the chosen snapshot' },
     deleteSnapshot: { brief: 'delete', long: 'delete the chosen snapshot' },
+    toStart: { brief: 'reset', long: 'reset the lab, or go to its start' },
+    undo: { brief: 'undo', long: 'undo the last rollback or solution' },
+    handIn: { brief: 'hand in', long: 'hand in: submit your work for a grade' },
     drills: { brief: 'drills', long: 'drills: find and repair a fault in your cluster' },
     onCall: { brief: 'on call', long: 'take the next incident of a shift on call' },
     beginDrill: { brief: 'begin', long: 'begin the chosen drill' },

@@ -43,7 +43,8 @@ export const check = {
     unanswered: (p: { value: string }) => `没有及时应答：${p.value}`,
     printed: (p: { node: string; value: string }) => `在 ${p.node} 上：${p.value}`,
     nobody: '没有找到执行这一步的控制节点',
-    undone: '演练改动过的地方已恢复原状',
+    undone: '故障撤除后，集群恢复正常',
+    notBack: '集群没有恢复',
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `客户端的服务中断了 ${(p.outageMs / 1000).toFixed(1)} 秒，${p.acknowledged} 次写入中丢失了 ${p.lost} 次`,
     begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项演练（共 ${p.of} 项）：${p.check}`,

@@ -254,7 +254,7 @@ export const classErrors = {
     message: `引擎拒绝恢复 ${p.node}：${p.detail}`,
     fix: p.detail.includes('is forbidden')
       ? '引擎更新过了。请教师运行 `class add` 修复，然后再运行一次。不会丢失任何内容。'
-      : '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验。'
+      : '请再运行一次。如果仍然失败，请新建控制节点：依次运行 quorate destroy、quorate up 和 quorate goto 实验 --needed。'
   }),
   'desk-damaged': (_) => ({
     message: '这张课桌已损坏：Quorate 的文件被删除了。',

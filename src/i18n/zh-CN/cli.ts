@@ -32,6 +32,7 @@ export const cli = {
     packages: '下载只有某个实验才需要的软件包（打开实验时也会下载）',
     pager: '显示你的监控发来的告警',
     reset: '把控制节点回滚到实验的起点',
+    undo: '撤销上一次 restore、reset、goto、solve 或 rebuild',
     rebuild: '把一个控制节点换成全新的，名称、地址和 BMC 不变',
     snapshot: '保存、列出、恢复和删除三个控制节点的快照',
     box: '虚拟机的 box',
@@ -146,7 +147,8 @@ export const cli = {
     watch: '有变化就重新检查，直到全部通过',
     junit: '同时把结果写成 JUnit XML 文件',
     answer: '在命令中直接作答，不再逐题询问：题号=答案',
-    student: '学生名单中你的姓名或学号',
+    needed: '只对本实验依赖的实验应用参考解答，而不是前面的所有实验',
+    student: '学生名单中你的姓名或学号；只需提供一次',
     out: '写入这个文件',
     server: '服务器的令牌，即 `lxc config trust add` 的输出',
     desksOnly: '暂不创建控制节点，启动座位时再创建',
@@ -227,8 +229,8 @@ export const cli = {
   },
   rebuild: {
     question: (node: string) => `要切断 ${node} 的电源并清除其上的全部内容吗？会先为三个控制节点保存快照。`,
-    done: (p: { node: string; snapshot: string }) =>
-      `${p.node} 已重建，名称、地址和 BMC 不变。如要回到重建之前：quorate snapshot restore ${p.snapshot}`
+    done: (p: { node: string; snapshot: string | undefined }) =>
+      `${p.node} 已重建，名称、地址和 BMC 不变。${p.snapshot ? `如要回到重建之前：quorate snapshot restore ${p.snapshot}` : ''}`
   },
   destroy: {
     intro: '将要删除以下内容，此外不动任何东西：',
@@ -241,7 +243,6 @@ export const cli = {
     saved: (name: string) => `已保存：${name}`,
     restored: (name: string) => `已恢复：${name}`,
     deleted: (name: string) => `已删除：${name}`,
-    restoreQuestion: (name: string) => `三个控制节点上自 ${name} 保存以来的所有改动都会丢失。确定恢复吗？`,
     deleteQuestion: (name: string) => `确定删除快照 ${name} 吗？`
   },
   check: {
@@ -322,7 +323,6 @@ export const cli = {
     resolved: (seconds: number) => `${seconds} 秒后恢复`
   },
   goto: {
-    question: (lab: string) => `三个控制节点上的一切都会回到 ${lab} 的起点。确定吗？`,
     solving: (lab: string, task: string) => `正在应用 ${lab} 的参考解答：${task}`,
     done: (lab: string) => `控制节点已回到 ${lab} 的起点。`
   },

@@ -8,10 +8,12 @@ import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
 import { exam, examErrors } from './exam.ts'
 import { grade, gradeErrors } from './grade.ts'
+import { handIn } from './hand-in.ts'
 import { help } from './help.ts'
 import { lab, labErrors } from './lab.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
+import { rollback, rollbackErrors } from './rollback.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
@@ -27,10 +29,12 @@ export const zhCN = {
   engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
   exam,
   grade,
+  handIn,
   help,
   lab,
   live,
   recordings,
+  rollback,
   tui,
   vm,
   web,
@@ -46,6 +50,7 @@ export const zhCN = {
     ...gradeErrors,
     ...labErrors,
     ...recordingsErrors,
+    ...rollbackErrors,
     ...vmErrors,
     ...webErrors
   }

@@ -1,7 +1,7 @@
 const meant = (name: string | undefined): string => (name === undefined ? '' : `你是不是要找 ${name}？`)
 
 export const lab = {
-  steps: { 'wait-for-image': '等待另一个 Quorate 准备镜像' },
+  steps: { 'wait-for-checks': '等待各项检查通过', 'wait-for-image': '等待另一个 Quorate 准备镜像' },
   restarted: (p: { failed: string; snapshot: string }) =>
     `控制节点运行期间，本机重启过或断过电。${
       p.failed === ''
@@ -53,16 +53,21 @@ export const labErrors = {
     message: `${p.path} 的内容不是 Quorate 写入的样子：它被编辑过或已损坏。`,
     fix: '请放回完好的副本。如果没有副本，请把它移走，然后重新开始：quorate up'
   }),
-  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean }) =>
-    p.isUi === true
+  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean; isGrade?: boolean }) =>
+    p.isGrade === true
       ? {
-          message: `Quorate 已经在另一个终端中打开（进程号 ${p.pid}）。`,
-          fix: `请在那个终端中继续，或者在那里按 q 退出。如果找不到那个终端，请运行：kill ${p.pid}`
+          message: `正在评分（进程号 ${p.pid}）。评分结束时会回滚，你的改动会丢失，所以 shell 和检查暂时锁定。`,
+          fix: '请等评分完成。'
         }
-      : {
-          message: `另一个 Quorate 正在操作这个实验环境：“${p.command}”，进程号 ${p.pid}，开始于 ${p.since}。`,
-          fix: '请等它完成，或者结束该进程；它没有做完的事会由下一条命令处理。'
-        },
+      : p.isUi === true
+        ? {
+            message: `Quorate 已经在另一个终端中打开（进程号 ${p.pid}）。`,
+            fix: `请在那个终端中继续，或者在那里按 q 退出。如果找不到那个终端，请运行：kill ${p.pid}`
+          }
+        : {
+            message: `另一个 Quorate 正在操作这个实验环境：“${p.command}”，进程号 ${p.pid}，开始于 ${p.since}。`,
+            fix: '请等它完成，或者结束该进程；它没有做完的事会由下一条命令处理。'
+          },
   'lab-absent': (_: object) => ({ message: '实验环境还没有创建。', fix: '请运行：quorate up' }),
   'lab-broken-off': (p: { name: string }) => ({
     message: `删除实验环境时被中断，还剩下 ${p.name}。`,
@@ -186,9 +191,5 @@ export const labErrors = {
   'script-failed': (p: { script: string; node: string; exitCode: number; detail: string }) => ({
     message: `${p.script} 在 ${p.node} 上失败，退出码 ${p.exitCode}：${p.detail}`,
     fix: '请到控制节点上查看，或者回滚后再试：quorate reset'
-  }),
-  'experiment-not-undone': (p: { check: string; nodes: string }) => ({
-    message: `演练 ${p.check} 曾被中断，它在 ${p.nodes} 上改动过的地方无法恢复原状。`,
-    fix: '请到该控制节点上查看（quorate shell NODE）后再试，或者回滚：quorate reset'
   })
 } as const

@@ -16,7 +16,7 @@ export const tui = {
     snapshots: '快照：'
   },
   course: {
-    locked: (needs: string) => `尚未解锁，需要先通过：${needs}。`
+    locked: (needs: string) => `尚未解锁，需要先通过：${needs}。如要借助参考解答跳到这里，请按 R。`
   },
   lab: {
     looking: '正在检查控制节点…',
@@ -81,6 +81,7 @@ export const tui = {
     title: (task: string) => `提示：${task}`,
     rung: (rung: number, of: number) => `提示 ${rung}/${of}`,
     next: '按 h 看下一条提示。',
+    confirm: (percent: number) => `下一条提示会扣除这项任务 ${percent}% 的分数。按 y 查看。`,
     last: '这项任务没有更多提示了。',
     noTask: '讲义的这一部分没有任务，也没有提示。'
   },
@@ -98,6 +99,8 @@ export const tui = {
     title: (lab: string) => `${lab} · 题目`,
     /** Several choices may be right. The text must not say how many. */
     choose: '空格选中一项，Enter 作答。',
+    needsMark: '还没有选中任何一项。请先用空格或字母选中。',
+    confirm: (answer: string) => `你的答案是 ${answer}。按 y 确认，按 Esc 修改。`,
     next: '按 Enter 继续。',
     last: '按 Enter 回到讲义。',
     count: (right: number, of: number) => `答对 ${right}/${of}`,
@@ -142,17 +145,11 @@ export const tui = {
       learner: (lab: string | undefined) => (lab === undefined ? '你保存的' : `你保存的，当时的实验：${lab}`)
     },
     left: '后来又回滚到了更早的快照，所以现在的状态与这个快照无关。',
-    losing: (count: number) =>
-      count === 0 ? '现在通过的检查，当时都已经通过。' : `有 ${count} 项检查现在通过，而当时没有通过：`,
-    losingUnknown: '当时通过了哪些检查，没有记录。',
-    more: (count: number) => `另外还有 ${count} 项`,
-    kept: '会保留：你的得分、答案和提示，以及全部快照，包括在它之后保存的。',
-    saveFirst: '如果还想回到现在的样子，请先保存：按 Esc，再按 s。',
     running: (nodes: string) => `${nodes} 上还有程序在运行，恢复会结束它。`,
     saving: '在同一时刻保存三个控制节点',
     name: '名称：',
     saveKeys: 'Enter 保存，Esc 返回。',
-    askKeys: { restore: 'Enter 恢复，Esc 返回。', delete: 'Enter 删除，Esc 返回。' },
+    deleteKeys: 'Enter 删除，Esc 返回。',
     working: {
       save: (name: string) => `保存 ${name}`,
       restore: (name: string) => `恢复 ${name}`,
@@ -208,7 +205,7 @@ export const tui = {
       'wait-for-controllers': '三台机器正在启动，并取得两个网络中的地址。',
       freeze: '三个控制节点暂停片刻，这样保存的才是同一时刻。',
       'restore-snapshot': '三个控制节点的磁盘回到当时的内容。',
-      'verify-identity': '每台机器报出自己的身份：主机名和机器标识必须与保存时一致。',
+      'verify-identity': '每台机器报出自己的身份：机器标识必须与保存时一致。',
       'wait-for-services': '保存时运行的服务要重新运行，集群要重新组成：这需要一些时间。'
     }
   },
@@ -224,10 +221,9 @@ export const tui = {
     'controllers-not-up': '如果要让控制节点回到以前：按 s，在要恢复的快照上按 Enter。',
     'controller-silent': '按 1、2、3 打开 shell 查看。如果要回到以前：按 s，在一个快照上按 Enter。',
     'services-not-back': '请在 shell 里查看其中一个：systemctl status SERVICE',
+    'nothing-to-undo': '要查看可以恢复的状态，请按 Esc，再按 s。',
     'snapshot-exists': '请换一个名称。',
-    'script-failed': '请在那个控制节点的 shell 里查看，或者回到以前：按 s，在一个快照上按 Enter。',
-    'experiment-not-undone':
-      '请在另一个终端里查看那个控制节点（quorate shell NODE）并重试，或者回到以前：按 s，在一个快照上按 Enter。'
+    'script-failed': '请在那个控制节点的 shell 里查看，或者回到以前：按 s，在一个快照上按 Enter。'
   },
   panes: { lesson: '讲义', tasks: '任务', cluster: '集群', shell: 'shell' },
   pageOf: (page: number, of: number) => `第 ${page}/${of} 页`,
@@ -322,6 +318,9 @@ export const tui = {
     saveSnapshot: { brief: '保存', long: '在同一时刻保存三个控制节点' },
     restoreSnapshot: { brief: '恢复', long: '让三个控制节点回到选中的快照' },
     deleteSnapshot: { brief: '删除', long: '删除选中的快照' },
+    toStart: { brief: '重置', long: '重置实验，或前往它的起点' },
+    undo: { brief: '撤销', long: '撤销上一次回滚或参考解答' },
+    handIn: { brief: '提交', long: '提交作业以供评分' },
     drills: { brief: '故障演习', long: '故障演习：在你的集群中查找并修复故障' },
     onCall: { brief: '值班', long: '处理值班班次中的下一起事件' },
     beginDrill: { brief: '开始', long: '开始所选的演习' },

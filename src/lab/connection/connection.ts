@@ -13,19 +13,21 @@ import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
 import { type LabContext, openLab, withLab } from '../machines/session.ts'
 import { refuseDuringDrill } from '../store/drill.ts'
+import { openUnlessGraded, refuseDuringGrade } from '../store/grading.ts'
 import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { needsStartSnapshot, openCourseLab } from '../study/catch-up.ts'
-import { type Checker, forLearner, openChecker } from '../study/checker.ts'
+import { checkForLearner } from '../study/after-experiments.ts'
+import { type Checker, openChecker } from '../study/checker.ts'
 import { openDifferenceFinder } from '../study/differences.ts'
+import { isBeforeWork, keepStart } from '../study/lab-start.ts'
 import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
-import { noteResults } from '../study/results.ts'
+import { isOutdated, noteResults } from '../study/results.ts'
 import { noteOpened, openStudy } from '../study/study.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
 export interface LabConnection {
-  /** Marks a lab of the course as opened. The first time, it also provides its packages and saves the snapshot that it starts from. */
+  /** Marks a lab of the course as opened. It provides its packages, and saves its start until the work on it begins. */
   begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onPackages?: Report): Promise<void>
   /** Runs the checks of a lab once; the report is in the given language. */
   check(lab: CourseLab, locale: Locale, signal: AbortSignal): Promise<CheckReport>
@@ -75,10 +77,13 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
 
   /** Checks run one after another, because they share the channels to the controllers. */
   let lastCheck: Promise<unknown> = Promise.resolve()
+  let checkedAt = 0
   const inTurn = <Result>(check: () => Promise<Result>): Promise<Result> => {
     const next = lastCheck.then(async () => {
       // The speed of a laptop changes while the UI is open: with its battery, and with other programs.
       open.slowness = await presentSlowness(open)
+      await refuseDuringGrade(home)
+      checkedAt = Date.now()
       return check()
     })
     lastCheck = next.catch(() => undefined)
@@ -107,14 +112,14 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   return {
     live,
     begin: async (lab, onSaving, report = silent.report) => {
-      await noteOpened(home, await openStudy(home, courseFolder), lab)
+      const current = await openStudy(home, courseFolder)
+      await noteOpened(home, current, lab)
       if ((await lackingPackages(controllers, lab)).length > 0) {
         const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
         await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
       }
-      if (!(await needsStartSnapshot(open, study.course, lab))) return
-      onSaving(true)
-      await maySave(withLab(context, 'exclusively', silent, (locked) => openCourseLab(locked, study, lab, silent)))
+      if (!isBeforeWork(current, lab)) return
+      await maySave(keepStart(open, current, lab, context.command, { ...job, report: () => onSaving(true) }))
       onSaving(false)
     },
     check: async (lab, locale, signal) => {
@@ -132,17 +137,18 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         passed,
         run: (_lab, check) => runExperimentAlone(context.command, { ...laboratory, onStep: () => onStep(check) }, check)
       }
-      const running = inTurn(() => checkerIn(locale).check([lab], { settle: forLearner, signal, experiments }))
+      const running = inTurn(() => checkForLearner(home, checkerIn(locale), [lab], { signal, experiments }))
       experiment = running.catch(() => undefined)
       return differences.explain(await running)
     },
     note: async (report) => {
+      if (await isOutdated(home, checkedAt)) return
       const current = await openStudy(home, courseFolder)
       await maySave(noteResults(open, current, report, context.command, silent))
     },
     openShell: async (node, size, environment) => {
       await saving
-      return controllers.openShell(node, size, environment)
+      return openUnlessGraded(home, () => controllers.openShell(node, size, environment))
     },
     close: async () => {
       closing.abort()

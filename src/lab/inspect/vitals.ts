@@ -102,9 +102,10 @@ export class VitalsReader {
   }
 }
 
+export const hasBooted = ({ systemState }: Vitals): boolean => systemState === 'running' || systemState === 'degraded'
+
 /** Whether a controller has come up: booted, and reachable on both networks. */
 export const isUp = (controllers: Controllers, node: NodeName, vitals: Vitals): boolean => {
   const { management, cluster } = controllers.identity.topology.nodes[node]
-  const booted = vitals.systemState === 'running' || vitals.systemState === 'degraded'
-  return booted && [management, cluster].every((address) => vitals.addresses.includes(address))
+  return hasBooted(vitals) && [management, cluster].every((address) => vitals.addresses.includes(address))
 }

@@ -6,6 +6,7 @@ import { stripControl } from '../../text/control.ts'
 import { nodeNames } from '../../topology.ts'
 import { readHostServices } from '../host-services/host-services.ts'
 import { waitForServices } from '../snapshots/readiness.ts'
+import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import { readJson, removeFile } from '../store/files.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { machinesSchema } from '../store/record.ts'
@@ -29,7 +30,11 @@ export const afterRestart = async ({ controllers, record }: OpenLab): Promise<La
       return [...stripControl(stdout).matchAll(/^(\S{1,80})\.service /gm)].map(([, name]) => `${node}: ${name}`)
     })
   )
-  return { kind: 'restarted', failed: failed.flat().slice(0, 12), snapshot: record.snapshots.at(-1)?.name ?? '' }
+  return {
+    kind: 'restarted',
+    failed: failed.flat().slice(0, 12),
+    snapshot: record.snapshots.findLast((snapshot) => !isUndoPoint(snapshot))?.name ?? ''
+  }
 }
 
 /** Waits for the services that ran before `down`. */

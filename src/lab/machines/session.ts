@@ -10,6 +10,7 @@ import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback
 import { isEndOfExam } from '../snapshots/snapshot-names.ts'
 import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
+import { refuseDuringGrade } from '../store/grading.ts'
 import type { Home } from '../store/home.ts'
 import { ensureLearner } from '../store/learner.ts'
 import { acquire, findHolder, type Lock } from '../store/lock.ts'
@@ -34,6 +35,8 @@ export interface LabContext {
 
 /** An open lab. */
 export interface LabHandle extends OpenLab {
+  /** Whether the work of an interrupted command had to be finished first. */
+  readonly hasRecovered: boolean
   /** Closes the connection and releases the lock. */
   close(): Promise<void>
 }
@@ -51,19 +54,25 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
 
 /**
  * How a command uses the lab. `exclusively` takes the lock. `to-replace` does so, too, and tells that the command will restore
- * another state of the machines, so that their present state need not be repaired first. `beside-drill`
+ * another state of the machines, so that their present state need not be repaired first. `before-replacing` is for the
+ * question before that, and waits for no repair either. `beside-drill`
  * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-read` takes no lock. Nor does `to-enter`, which
- * also works while an experiment runs, and where one cannot be undone.
+ * also works while an experiment runs.
  */
-export type LabAccess = 'exclusively' | 'to-read' | 'to-enter' | 'to-replace' | 'beside-drill'
+export type LabAccess = 'exclusively' | 'to-read' | 'to-enter' | 'before-replacing' | 'to-replace' | 'beside-drill'
 
-const intents: Partial<Record<LabAccess, StateIntent>> = { 'to-replace': 'replace', 'to-enter': 'repair' }
+const intents: Partial<Record<LabAccess, StateIntent>> = {
+  'before-replacing': 'ask',
+  'to-replace': 'replace',
+  'to-enter': 'repair'
+}
 
 /** Opens the lab. Before that, it finishes or undoes what an interrupted command has left. */
 export const openLab = async (context: LabContext, how: LabAccess, job: Job): Promise<LabHandle> => {
   const { home, connect, command, program } = context
   const intent = intents[how] ?? 'keep'
   const keepsLock = how !== 'to-read' && how !== 'to-enter'
+  await refuseDuringGrade(home)
   let lock: Lock | undefined = keepsLock ? await acquire(home.lock, command) : undefined
   const release = async (): Promise<void> => {
     await lock?.release()
@@ -90,7 +99,8 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
     const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
     // Restored controllers are the learner's as soon as they answer, unless they are a saved exam.
     const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && !isEndOfExam(begun.name)
-    if (!isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))) {
+    const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
+    if (mustRecover) {
       lock ??= await acquire(home.lock, command)
       // Read again with the lock: another command may have finished it meanwhile.
       const pending = await readPending(home)
@@ -118,6 +128,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       record,
       controllers,
       slowness,
+      hasRecovered: mustRecover,
       ...(how === 'to-replace' && { startHostServices }),
       close: async () => {
         controllers.close()

@@ -6,6 +6,7 @@ import { nodeNames } from '../../topology.ts'
 import { readFencing } from '../host-services/fencing.ts'
 import { type HostServices, readHostServices } from '../host-services/host-services.ts'
 import { servicePaths } from '../host-services/paths.ts'
+import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import type { Home } from '../store/home.ts'
 import type { Pending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
@@ -39,9 +40,11 @@ export interface LabStatus {
   readonly pending: Pending['action'] | undefined
 }
 
-/** The snapshots, oldest first. */
+/** The snapshots without the undo points, oldest first. */
 export const snapshotSummaries = (record: LabRecord): SnapshotSummary[] =>
-  record.snapshots.map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
+  record.snapshots
+    .filter((snapshot) => !isUndoPoint(snapshot))
+    .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
 
 /** The state of all three machines together. */
 export const labState = (machines: readonly ControllerStatus[]): StatusDocument['lab'] => {

@@ -7,7 +7,7 @@ import { stripControl } from '../../text/control.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
 import { newHealthWatch, notRunning, readHealth } from '../inspect/health.ts'
-import { isUp, type Vitals, VitalsReader } from '../inspect/vitals.ts'
+import { hasBooted, isUp, type Vitals, VitalsReader } from '../inspect/vitals.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
@@ -165,6 +165,12 @@ const unitInterval = 3000
 /** Milliseconds that the others still get where a service has ended for good, to be multiplied by the machine's slowness. */
 const lastChance = 20_000
 
+/** Milliseconds that a booted controller gets for its addresses. A snapshot may hold a network that the learner has broken. */
+const addressLimit = 20_000
+
+/** Services that are waited for, but are not the learner's. */
+const isOfSystem = (service: string): boolean => /^(?:dbus$|systemd-|(?:console-|serial-)?getty)/.test(service)
+
 const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vitals>): readonly MissingServices[] =>
   nodeNames.flatMap((node) => {
     const services = notRunning(
@@ -191,12 +197,16 @@ export const waitForServices = (
     const wanted = nodeNames.flatMap((node) => machines[node].services)
     const start = newStarter(lab, wanted.includes('pacemaker'), job)
     const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
+    const began = Date.now()
     let missing: readonly MissingServices[] = []
     let ended: readonly string[] = []
     let [isBooted, lookedAt, givesUpAt] = [false, 0, Number.POSITIVE_INFINITY]
     const poll = async (): Promise<true | undefined> => {
       const vitals = await readers.vitals.readAll({ whenBooted: !isBooted && lookedAt > 0 })
-      const up = [...vitals].filter(([node, seen]) => isUp(lab.controllers, node, seen))
+      const needsAddresses = Date.now() < began + addressLimit * slownessOf(lab)
+      const up = [...vitals].filter(([node, seen]) =>
+        needsAddresses ? isUp(lab.controllers, node, seen) : hasBooted(seen)
+      )
       if (!isBooted && (onBooted === undefined || up.length === nodeNames.length)) {
         isBooted = true
         givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * slownessOf(lab))
@@ -220,7 +230,7 @@ export const waitForServices = (
       }
       const names = missing.flatMap(({ services }) => services.map(stripControl))
       const done = 1 - names.length / Math.max(1, wanted.length)
-      job.report({ step: 'wait-for-services', done, awaited: [...new Set(names)] })
+      job.report({ step: 'wait-for-services', done, awaited: [...new Set(names)].filter((name) => !isOfSystem(name)) })
       return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || undefined
     }
     job.report({ step: 'wait-for-services', done: 0 })

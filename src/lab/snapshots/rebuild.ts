@@ -7,6 +7,7 @@ import { environmentError, Interrupted } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { stripControl } from '../../text/control.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
+import type { Contents } from '../store/contents.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import type { SnapshotRecord } from '../store/record.ts'
@@ -128,13 +129,17 @@ export const finishRebuild = async (
 }
 
 /** Saves all controllers, and rebuilds one. @returns the name of the snapshot */
-export const saveAndRebuild = async (lab: OpenLab, node: NodeName, job: Job): Promise<string> => {
+export const saveAndRebuild = async (lab: OpenLab, node: NodeName, job: Job, holds?: Contents): Promise<string> => {
   await checkRebuild(lab, node)
   const name = freshName(
     'before-rebuild',
     lab.record.snapshots.map((snapshot) => snapshot.name)
   )
-  const record = await saveSnapshot(lab, name, job, { mayBeDown: { node, ...firstSnapshot(lab).machines[node] } })
+  const record = await saveSnapshot(lab, name, job, {
+    mayBeDown: { node, ...firstSnapshot(lab).machines[node] },
+    holds,
+    before: `rebuild ${node}`
+  })
   // A cluster that is still forming again after the snapshot could lose its quorum with this member.
   await waitForServices(lab, findSnapshot(record, name).machines, job)
   if (job.signal.aborted) throw new Interrupted()

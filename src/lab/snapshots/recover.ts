@@ -1,6 +1,7 @@
-import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { undo } from '../experiment/experiment.ts'
+import { nodeNames } from '../../topology.ts'
+import { FailedStarts } from '../experiment/failed-starts.ts'
+import { undo } from '../experiment/undo.ts'
 import { readLiveDrill } from '../store/drill.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
@@ -8,10 +9,29 @@ import { finishRebuild } from './rebuild.ts'
 import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
-/**
- * Finishes or undoes what an interrupted command has begun.
- * @throws environment error `experiment-not-undone`, only with the intent `keep`
- */
+/** Milliseconds that the cluster gets after an interrupted experiment. What is not back then is a case for the checks. */
+const undoLimit = 45_000
+
+const undoExperiment = async (
+  lab: OpenLab,
+  { undoing }: Extract<Pending, { action: 'experiment' }>,
+  intent: StateIntent,
+  job: Job
+): Promise<void> => {
+  const context = { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal }
+  const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
+  // No script can run. The first command after `up` undoes the steps.
+  if (!states.includes('running') && intent !== 'replace') return
+  const failedStarts = new FailedStarts(context)
+  const failed = await undo(context, undoing, {
+    // A shell and a rollback do not wait for the cluster.
+    within: intent === 'keep' ? undoLimit : 0,
+    isHopeless: () => failedStarts.isAnyFinal(undoing.map(({ script }) => script).join('\n'))
+  })
+  if (failed.length === 0 || intent === 'keep' || intent === 'replace') await clearPending(lab.home)
+}
+
+/** Finishes or undoes what an interrupted command has begun. */
 export const recover = async (
   lab: OpenLab,
   pending: Exclude<Pending, { action: 'destroy' }>,
@@ -23,21 +43,11 @@ export const recover = async (
     job.report({ step: 'recover' })
     return rollBack(lab, 'repair', job)
   }
+  // A rollback is the way out of a rebuild or a restore that cannot be finished.
+  const isLeaving = intent === 'ask' || intent === 'replace'
+  if (isLeaving && (pending.action === 'rebuild' || (pending.action === 'restore' && pending.isStarted)))
+    return intent === 'replace' ? clearPending(lab.home) : undefined
   if (pending.action !== 'experiment' && pending.action !== 'rebuild') return recoverSnapshots(lab, pending, job)
   job.report({ step: 'recover' })
-  // A rollback is the way out of a rebuild that cannot be finished.
-  if (pending.action === 'rebuild')
-    return intent === 'replace' ? clearPending(lab.home) : finishRebuild(lab, pending, job)
-  const left = await undo(
-    { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal },
-    pending.undoing,
-    // A shell and a rollback are the ways out where the undoing fails: they must not wait for it.
-    intent === 'keep' ? undefined : 0
-  )
-  if (left !== undefined && intent === 'repair') return
-  if (left !== undefined && intent === 'keep') {
-    const nodes = left.results.map(({ node }) => node).join(', ')
-    throw environmentError('experiment-not-undone', { check: pending.check, nodes })
-  }
-  await clearPending(lab.home)
+  return pending.action === 'rebuild' ? finishRebuild(lab, pending, job) : undoExperiment(lab, pending, intent, job)
 }

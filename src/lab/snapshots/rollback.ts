@@ -2,8 +2,10 @@ import { explained, type QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { removeFile } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
+import { reread } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { identityOf, type LabRecord, readRecord, type SnapshotRecord } from '../store/record.ts'
+import type { LabRecord, SnapshotRecord } from '../store/record.ts'
+import { gradePoint } from './snapshot-names.ts'
 import {
   deleteSnapshot,
   type RestoreResult,
@@ -14,13 +16,12 @@ import {
 } from './snapshots.ts'
 
 /**
- * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it, or
- * it is about to replace it.
+ * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it,
+ * it asks whether to replace it, or it is about to replace it.
  */
-export type StateIntent = 'keep' | 'repair' | 'replace'
+export type StateIntent = 'keep' | 'repair' | 'ask' | 'replace'
 
 /** The names of the snapshots to which the controllers are rolled back. They exist only until then. */
-const gradePoint = 'grade/before'
 export const drillPoint = 'drill/before'
 export const examPoint = 'exam/before'
 
@@ -69,11 +70,8 @@ export const withRollback = async <T>(
   try {
     return await work(saved)
   } finally {
-    // A restore during the work may have made another generation of a machine.
-    const record = (await readRecord(lab.home)) ?? saved.record
-    const now = { ...saved, record, controllers: lab.controllers.withIdentity(identityOf(record)) }
-    await rollBack(now, 'keep', { ...job, signal: new AbortController().signal }).catch((error: unknown) =>
-      onTrouble(explained(error, lab.home.folder))
+    await rollBack(await reread(saved), 'keep', { ...job, signal: new AbortController().signal }).catch(
+      (error: unknown) => onTrouble(explained(error, lab.home.folder))
     )
   }
 }

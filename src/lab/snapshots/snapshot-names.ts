@@ -11,6 +11,14 @@ export const startSnapshotName = (lab: { readonly id: string }): string => `${la
 /** The name of the snapshot that Quorate saves when a lab of the course is passed for the first time. */
 export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/done`
 
+/** The snapshot to which a grade rolls the controllers back. It exists only until then. */
+export const gradePoint = 'grade/before'
+
+/** The beginning of the names of the snapshots that are saved for `undo`. A number follows. */
+export const undoPrefix = 'undo/'
+
+export const isUndoPoint = ({ name }: { readonly name: string }): boolean => name.startsWith(undoPrefix)
+
 /** The name of the snapshot that an exam is graded on. */
 export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
 
@@ -33,8 +41,8 @@ export const findSnapshot = (record: LabRecord, name: string): SnapshotRecord =>
   throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: nearest(name, names) })
 }
 
-export interface SnapshotAct {
-  readonly kind: 'save' | 'restore' | 'delete'
+export interface SnapshotAct<Kind = 'save' | 'restore' | 'delete'> {
+  readonly kind: Kind
   readonly name: string
 }
 

@@ -2,13 +2,14 @@ import { randomBytes } from 'node:crypto'
 import { callError, environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { allOf } from '../../runtime/all-of.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
-import { identityOf, type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { identityOf, type LabRecord, type SavedMachines, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { waitFor } from '../store/wait.ts'
 import {
   describeMachines,
   type KnownMachine,
@@ -18,9 +19,10 @@ import {
   waitUntilAnswering,
   withReaders
 } from './readiness.ts'
+import { isUndoPoint } from './snapshot-names.ts'
 
 /** The free space that a new snapshot requires, in bytes. In a full pool, not even deleting works. */
-const requiredSpace = 1024 ** 3
+export const requiredSpace = 1024 ** 3
 
 const withoutKey = (record: LabRecord, key: string): LabRecord => ({
   ...record,
@@ -36,30 +38,53 @@ const deleteOnAll = async (lab: OpenLab, key: string): Promise<void> => {
   await snapshotBackups(lab.home, 'delete', key)
 }
 
+/** Milliseconds until btrfs shows the space of a deleted snapshot as free. */
+const freeingTime = 40_000
+
+/** Gives up the undo points except the newest, if the disk has no room for another snapshot. */
+const makeRoom = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
+  const hasRoom = async (): Promise<true | undefined> =>
+    (await lab.controllers.space()).free >= requiredSpace || undefined
+  const older = lab.record.snapshots.filter(isUndoPoint).slice(0, -1)
+  if (older.length === 0 || (await hasRoom())) return lab
+  const smaller = await deleteSnapshots(lab, older, job)
+  await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
+  return smaller
+}
+
+export interface SaveOptions extends Pick<SnapshotRecord, 'lab' | 'holds' | 'before'> {
+  readonly mayBeDown?: KnownMachine
+  /** With this description, the controllers are saved in whatever state they are. */
+  readonly machines?: SavedMachines
+}
+
 /** Freezes all three controllers, saves them at the same instant, and thaws them. A failure leaves nothing behind. */
 export const saveSnapshot = async (
-  lab: OpenLab,
+  open: OpenLab,
   name: string,
   job: Job,
-  options: { readonly lab?: string; readonly mayBeDown?: KnownMachine } = {}
+  { mayBeDown, machines, ...about }: SaveOptions = {}
 ): Promise<LabRecord> => {
-  const { home, controllers } = lab
-  if (lab.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
-  const { free } = await controllers.space()
-  if (free < requiredSpace) throw environmentError('engine-full', {})
-  const machines = await controllers.inspect()
-  const notRunning = machines.filter((machine) => machine.state !== 'running').map((machine) => machine.name)
-  if (notRunning.some((node) => node !== options.mayBeDown?.node))
+  const { home, controllers } = open
+  if (open.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
+  // The rollback after an undo point may need one of the older ones.
+  const lab = isUndoPoint({ name }) ? open : await makeRoom(open, job)
+  if ((await controllers.space()).free < requiredSpace) throw environmentError('engine-full', {})
+  const states = await forEachNode((node) => controllers.stateOf(node))
+  const notRunning = nodeNames.filter((node) => states[node] !== 'running')
+  if (machines === undefined && notRunning.some((node) => node !== mayBeDown?.node))
     throw environmentError('controllers-not-running', { nodes: notRunning.join(', ') })
-  const described = await withReaders(lab, async ({ vitals, facts }) =>
-    describeMachines(facts, await readWhenStarted(lab, vitals, job), options.mayBeDown)
-  )
+  const described =
+    machines ??
+    (await withReaders(lab, async ({ vitals, facts }) =>
+      describeMachines(facts, await readWhenStarted(lab, vitals, job), mayBeDown)
+    ))
   const pending: Pending = { action: 'save', name, key: `s-${randomBytes(5).toString('hex')}` }
   const snapshot: SnapshotRecord = {
     name,
     key: pending.key,
     createdAt: new Date().toISOString(),
-    ...(options.lab === undefined ? {} : { lab: options.lab }),
+    ...about,
     machines: described
   }
   await writePending(home, pending)
@@ -80,8 +105,8 @@ export const saveSnapshot = async (
   }
   const record = { ...lab.record, snapshots: [...lab.record.snapshots, snapshot] }
   await writeRecord(home, record)
-  await clearPending(home)
   await appendJournal(home, { event: 'snapshot-saved', name })
+  await clearPending(home)
   return record
 }
 
@@ -159,6 +184,8 @@ export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord,
   job.report({ step: 'restore-snapshot', done: 0 })
   const lab = await restoreControllers(before, snapshot.key, job)
   const { home, controllers } = lab
+  // Now, because checks may run while the services still start, and their results are about the restored state.
+  await appendJournal(home, { event: 'snapshot-restored', name: snapshot.name })
   // The restored monitors know nothing of these pages, and would never resolve them.
   await removeFile(home.pager)
   await removeFile(home.deadBmcs)
@@ -177,7 +204,8 @@ const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): 
   for (const node of nodeNames) {
     const saved = snapshot.machines[node]
     const seen = vitals.get(node)
-    if (seen?.machineId !== saved.machineId || seen.hostName !== saved.hostName) {
+    // The host name proves nothing: a learner can change it, also only until the next boot.
+    if (seen?.machineId !== saved.machineId) {
       throw environmentError('snapshot-wrong-machine', {
         node,
         expected: `${saved.hostName} ${saved.machineId}`,
@@ -191,7 +219,6 @@ const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): 
   const onBooted = (): Promise<void> => writePending(home, { ...pending, isUp: true })
   const missingServices = await waitForServices(lab, snapshot.machines, job, onBooted)
   await clearPending(home)
-  await appendJournal(home, { event: 'snapshot-restored', name: snapshot.name })
   return { lab, missingServices }
 }
 
@@ -211,6 +238,16 @@ export const resumeRestore = async (
 export const deleteSnapshot = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<LabRecord> => {
   await writePending(lab.home, { action: 'delete', name: snapshot.name, key: snapshot.key })
   return finishDelete(lab, snapshot, job)
+}
+
+export const deleteSnapshots = async (
+  lab: OpenLab,
+  snapshots: readonly SnapshotRecord[],
+  job: Job
+): Promise<OpenLab> => {
+  let { record } = lab
+  for (const snapshot of snapshots) record = await deleteSnapshot({ ...lab, record }, snapshot, job)
+  return { ...lab, record }
 }
 
 const finishDelete = async (lab: OpenLab, snapshot: { name: string; key: string }, job: Job): Promise<LabRecord> => {
@@ -235,7 +272,8 @@ export const recoverSnapshots = async (
   switch (pending.action) {
     case 'save':
       if (listed === undefined) return undoSave(lab, pending)
-      // The snapshot is complete.
+      // The snapshot is complete, but the journal may lack it.
+      await appendJournal(lab.home, { event: 'snapshot-saved', name: listed.name })
       return clearPending(lab.home)
     case 'restore':
       if (listed === undefined) return clearPending(lab.home)

@@ -1,9 +1,10 @@
+import { type Contents, type LabWork, noContents, noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import { doneSnapshotName, startSnapshotName, untouched } from './snapshot-names.ts'
+import { doneSnapshotName, gradePoint, isUndoPoint, startSnapshotName, untouched } from './snapshot-names.ts'
 
 /** `learner` is for snapshots that the learner saved. Quorate saves the others. */
-export type SnapshotRole = 'untouched' | 'start' | 'done' | 'learner'
+export type SnapshotRole = 'untouched' | 'start' | 'done' | 'undo' | 'learner'
 
 /** A snapshot in the history of the controllers. */
 export interface Milestone {
@@ -14,11 +15,12 @@ export interface Milestone {
   readonly lab: string | undefined
   /** Whether the present state of the controllers is based on it. */
   readonly isPassed: boolean
-  /**
-   * Checks that passed last, and did not when it was saved, as `<lab>.<check>`: a restore would lose them. Undefined where the
-   * journal does not tell.
-   */
-  readonly lost: readonly string[] | undefined
+  /** Undefined where neither the snapshot nor the journal tells. */
+  readonly holds: Contents | undefined
+  /** Whether all labs were checked when it was saved. If not, it may hold more or less than `holds` says. */
+  readonly isChecked?: boolean
+  /** The command that replaced this state, if `undo` can bring it back. */
+  readonly before?: string | undefined
 }
 
 export interface Timeline {
@@ -26,6 +28,8 @@ export interface Timeline {
   readonly milestones: readonly Milestone[]
   /** The newest snapshot on which the controllers are based; undefined where the journal does not tell, or it was deleted. */
   readonly now: { readonly from: string; readonly how: 'saved' | 'restored'; readonly at: string } | undefined
+  /** What the controllers hold, as far as checks have seen it. */
+  readonly present: Contents
 }
 
 /** A saved state of the controllers. `before` is the state on which it is based. */
@@ -33,7 +37,7 @@ interface Point {
   readonly name: string
   readonly at: string
   readonly before: Point | undefined
-  readonly passing: ReadonlySet<string>
+  readonly holds: Contents
   readonly opened: string | undefined
 }
 
@@ -41,36 +45,70 @@ interface Point {
 interface ControllerHistory {
   readonly points: ReadonlyMap<string, Point>
   readonly last: { readonly point: Point; readonly how: 'saved' | 'restored'; readonly at: string } | undefined
-  readonly passing: ReadonlySet<string>
+  readonly present: Contents
   readonly opened: string | undefined
 }
 
-const beginning: ControllerHistory = { points: new Map(), last: undefined, passing: new Set(), opened: undefined }
+const beginning: ControllerHistory = { points: new Map(), last: undefined, present: noContents, opened: undefined }
 
-const afterLine = (history: ControllerHistory, line: JournalLine): ControllerHistory => {
+const withWork = (contents: Contents, lab: string, work: LabWork): Contents => ({
+  ...contents,
+  labs: { ...contents.labs, [lab]: work }
+})
+
+const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLine, { event: 'checked' }>): Contents => {
+  const passed = Object.keys(checks).filter((id) => checks[id] === 'pass')
+  const work = contents.labs[lab]
+  if (work === undefined && passed.length === 0) return contents
+  const { reached, passing, solved } = work ?? noWork
+  return withWork(contents, lab, {
+    reached: { ...Object.fromEntries(passed.map((id) => [id, at])), ...reached },
+    passing: [...passing.filter((id) => checks[id] === undefined), ...passed],
+    solved
+  })
+}
+
+const afterLine = (
+  history: ControllerHistory,
+  line: JournalLine,
+  snapshots: readonly SnapshotRecord[]
+): ControllerHistory => {
+  const { present, opened, last } = history
   switch (line.event) {
     case 'lab-created':
-      return { ...beginning, opened: history.opened }
+    case 'lab-destroyed':
+      return { ...beginning, opened }
     case 'opened':
       return { ...history, opened: line.lab }
-    case 'checked': {
-      const seen = Object.entries(line.checks).map(([check, outcome]) => [`${line.lab}.${check}`, outcome] as const)
-      const others = [...history.passing].filter((id) => !seen.some(([known]) => known === id))
-      return { ...history, passing: new Set([...others, ...seen.flatMap(([id, is]) => (is === 'pass' ? [id] : []))]) }
+    case 'went-to':
+      return { ...history, present: { ...present, wentTo: line.lab } }
+    case 'checked':
+      return { ...history, present: afterChecks(present, line) }
+    case 'solved': {
+      const work = present.labs[line.lab] ?? noWork
+      const solved = [...new Set([...work.solved, line.task])]
+      return { ...history, present: withWork(present, line.lab, { ...work, solved }) }
     }
     case 'snapshot-saved': {
-      const { passing, opened, last } = history
-      const point = { name: line.name, at: line.at, before: last?.point, passing, opened }
+      const point = { name: line.name, at: line.at, before: last?.point, holds: present, opened }
       return {
         ...history,
         points: new Map(history.points).set(line.name, point),
-        last: { point, how: 'saved', at: line.at }
+        last: { point, how: 'saved', at: line.at },
+        present: line.name === gradePoint ? present : { ...present, from: line.name }
       }
     }
     case 'snapshot-restored': {
       const point = history.points.get(line.name)
-      if (point === undefined) return { ...history, last: undefined, passing: new Set() }
-      return { ...history, last: { point, how: 'restored', at: line.at }, passing: point.passing }
+      // The results of a grade are about the state that it has saved, so its rollback keeps them.
+      if (line.name === gradePoint && last?.point === point) return history
+      // A later snapshot may have the name of a deleted one.
+      const stored = snapshots.find(({ name, createdAt }) => name === line.name && createdAt <= line.at)
+      return {
+        ...history,
+        last: point && { point, how: 'restored', at: line.at },
+        present: { ...(stored?.holds ?? point?.holds ?? noContents), from: line.name }
+      }
     }
     case 'snapshot-deleted': {
       const points = new Map(history.points)
@@ -84,13 +122,24 @@ const afterLine = (history: ControllerHistory, line: JournalLine): ControllerHis
 
 const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
   if (name === untouched) return 'untouched'
+  if (isUndoPoint({ name })) return 'undo'
   if (lab === undefined) return 'learner'
-  return name === startSnapshotName({ id: lab }) ? 'start' : name === doneSnapshotName({ id: lab }) ? 'done' : 'learner'
+  if (name.startsWith(startSnapshotName({ id: lab }))) return 'start'
+  return name === doneSnapshotName({ id: lab }) ? 'done' : 'learner'
 }
 
-/** Combines a lab's snapshots with its journal. */
-export const buildTimeline = (record: LabRecord, journal: readonly JournalLine[]): Timeline => {
-  const { points, last, passing } = journal.reduce(afterLine, beginning)
+/**
+ * Whether Quorate may offer a snapshot as a state of the learner's work. The others that it saves are parts of a grade, a drill, an
+ * exam or a proof.
+ */
+export const isOfHomework = ({ role, name }: Milestone): boolean => role !== 'learner' || !name.includes('/')
+
+/** Works out what each snapshot holds, and what the controllers hold now. */
+export const buildTimeline = (record: Pick<LabRecord, 'snapshots'>, journal: readonly JournalLine[]): Timeline => {
+  const { points, last, present } = journal.reduce(
+    (history, line) => afterLine(history, line, record.snapshots),
+    beginning
+  )
   const passed: Point[] = []
   // A deleted snapshot is still part of the history, but cannot be shown or restored.
   for (let point = last?.point; point !== undefined; point = point.before) {
@@ -106,11 +155,13 @@ export const buildTimeline = (record: LabRecord, journal: readonly JournalLine[]
       role,
       lab: snapshot.lab ?? (role === 'learner' ? point?.opened : undefined),
       isPassed: point !== undefined && passed.includes(point),
-      lost: point && [...passing].filter((id) => !point.passing.has(id))
+      holds: role === 'untouched' ? noContents : (snapshot.holds ?? point?.holds),
+      isChecked: role === 'untouched' || snapshot.holds !== undefined,
+      before: snapshot.before
     }
   })
   const [nearest] = passed
-  if (nearest === undefined || last === undefined) return { milestones, now: undefined }
+  if (nearest === undefined || last === undefined) return { milestones, now: undefined, present }
   const { how, at } = nearest === last.point ? last : { how: 'saved' as const, at: nearest.at }
-  return { milestones, now: { from: nearest.name, how, at } }
+  return { milestones, now: { from: nearest.name, how, at }, present }
 }

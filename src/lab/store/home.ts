@@ -32,6 +32,10 @@ export interface Home {
   readonly lock: string
   /** Held while a line is appended to the journal. */
   readonly journalLock: string
+  /** Held during a grade that rolls the controllers back at its end. */
+  readonly gradeLock: string
+  /** The id under which the learner hands in. */
+  readonly student: string
   /** Held by an open terminal UI. */
   readonly uiLock: string
   /** The folder of the lab host's services. */
@@ -79,6 +83,8 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     vm: file('vm.json'),
     lock: file('lab.lock'),
     journalLock: file('journal.lock'),
+    gradeLock: file('grade.lock'),
+    student: file('student.json'),
     uiLock: file('ui.lock'),
     hostServices: file('host-services'),
     pager: file('host-services/pager.json'),

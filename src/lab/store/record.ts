@@ -4,6 +4,7 @@ import type { LabIdentity } from '../../engine/engine.ts'
 import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { defaultRelease, type Release, releases } from '../../release.ts'
 import { type MachineSize, machineSizeNames, topologyOf } from '../../topology.ts'
+import { contentsSchema } from './contents.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
@@ -16,7 +17,7 @@ const factValue = z.union([factScalar, z.array(factScalar).readonly()])
 /** The identity and the services of the three controllers at one moment. */
 export const machinesSchema = perNode(
   z.object({
-    /** Machine id and host name prove the identity of a machine after a restore. */
+    /** The machine id proves the identity of a machine after a restore. */
     machineId: z.string(),
     hostName: z.string(),
     /** The running services. A restore waits for them. */
@@ -35,6 +36,10 @@ const snapshotSchema = z.object({
   createdAt: z.string(),
   /** The lab of the course that it belongs to. */
   lab: z.string().optional(),
+  /** Snapshots of earlier versions lack it, and so do those that were saved while the checks could not run. */
+  holds: contentsSchema.optional(),
+  /** For a point that `undo` can bring back: the command that replaced this state, such as `reset galera`. */
+  before: z.string().optional(),
   machines: machinesSchema
 })
 /** A snapshot of all three controllers. */

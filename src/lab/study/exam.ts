@@ -18,9 +18,8 @@ import { appendJournal, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { type LabRecord, writeRecord } from '../store/record.ts'
-import type { OnSolve } from './catch-up.ts'
 import { providePackages } from './packages.ts'
-import { applySolution, makeDefects } from './solve.ts'
+import { applySolution, makeDefects, type OnSolve } from './solve.ts'
 
 const startPoint = 'exam/start'
 

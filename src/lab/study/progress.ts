@@ -3,12 +3,23 @@ import { type CourseLab, factChecksOf, isBehaviour, isOfQuestions, isStandalone 
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { JournalLine } from '../store/journal.ts'
 
+/** A snapshot in which a lab has more points than on the controllers now. */
+export interface BetterState {
+  readonly snapshot: string
+  readonly points: number
+}
+
 /** The progress of a learner in one lab. */
 export interface LabProgress {
   /** `locked` until the labs that it needs are passed. */
   readonly state: 'locked' | 'open' | 'passed'
   /** The most points reached, for checks and questions together. Checks that the reference solution did have none. */
   readonly points: number
+  /** The points that a hand-in would get now, by the last results in the present state of the controllers. */
+  readonly pointsNow: number
+  readonly better?: BetterState | undefined
+  /** The checks that count for `pointsNow`. */
+  readonly passing: readonly string[]
   readonly possible: number
   readonly opened: boolean
   /** The number of hints taken, by task. */
@@ -32,7 +43,7 @@ const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boole
 export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
   lab.needsExperiments ? lab.checks.filter(isBehaviour).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
-/** The progress in each lab of a course, from the journal. */
+/** The progress in each lab of a course, from the journal. It knows no rollbacks: `findPresentProgress` adds those. */
 export const computeProgress = (
   labs: readonly CourseLab[],
   journal: readonly JournalLine[]
@@ -81,9 +92,12 @@ export const computeProgress = (
     const missing = (isStandalone({ labs }, lab) ? [] : lab.needs).filter(
       (need) => progress.get(need)?.state !== 'passed'
     )
+    const points = Math.max(checkPoints, factPoints + experimentPoints) + quizPoints
     progress.set(lab.id, {
       state: passed ? 'passed' : missing.length > 0 ? 'locked' : 'open',
-      points: Math.max(checkPoints, factPoints + experimentPoints) + quizPoints,
+      points,
+      pointsNow: points,
+      passing: Object.keys(checks).filter((id) => checks[id] === 'pass'),
       possible: lab.points,
       opened,
       hints,

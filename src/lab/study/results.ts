@@ -1,15 +1,16 @@
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
-import { QuorateError } from '../../errors.ts'
+import type { CourseLab } from '../../course/course.ts'
 import type { Job } from '../../job.ts'
 import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal, type JournalEvent } from '../store/journal.ts'
-import { acquire } from '../store/lock.ts'
+import { appendJournal, type JournalEvent, readJournal } from '../store/journal.ts'
+import { findHolder } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
-import { readRecord } from '../store/record.ts'
 import { experimentsOwed } from './progress.ts'
+import { scanWork } from './scan.ts'
 import { requireCourseLab, type Study } from './study.ts'
+import { trySaving } from './try-saving.ts'
 
 const eventOf = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
   event: 'checked',
@@ -62,26 +63,20 @@ export const noteResults = async (
     ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id }))
   )
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))
-  const isKept = last !== undefined && (await keepDone(open, last.id, command, job))
+  const keepDone = (lab: CourseLab): Promise<boolean> =>
+    trySaving(open, command, async (locked) => {
+      const name = doneSnapshotName(lab)
+      if (locked.record.snapshots.some((snapshot) => snapshot.name === name)) return
+      const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
+      await saveSnapshot(locked, name, job, { lab: lab.id, holds })
+    })
+  const isKept = last !== undefined && (await keepDone(last))
   return passed.map(({ id }) => ({ id, isKept: isKept && id === last?.id }))
 }
 
-/** @returns whether the snapshot exists */
-const keepDone = async (open: OpenLab, id: string, command: string, job: Job): Promise<boolean> => {
-  const name = doneSnapshotName({ id })
-  try {
-    const lock = await acquire(open.home.lock, command)
-    try {
-      const record = (await readRecord(open.home)) ?? open.record
-      if (record.snapshots.some((snapshot) => snapshot.name === name)) return true
-      await saveSnapshot({ ...open, record }, name, job, { lab: id })
-      return true
-    } finally {
-      await lock.release()
-    }
-  } catch (error) {
-    // The lab is passed without the snapshot, too. `goto` then solves the lab instead.
-    if (!(error instanceof QuorateError)) throw error
-    return false
-  }
+/** Whether checks that began at this time, in ms since 1970, may have seen a state that another command has replaced. */
+export const isOutdated = async (home: Home, began: number): Promise<boolean> => {
+  const restored = (await readJournal(home)).findLast(({ event }) => event === 'snapshot-restored')
+  const at = Date.parse(restored?.at ?? '')
+  return (began < at && at <= Date.now()) || (await findHolder(home.gradeLock)) !== undefined
 }

@@ -15,6 +15,9 @@ import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { providePackages } from './packages.ts'
 import { requireTask } from './study.ts'
 
+/** Called before a task of a lab is solved, to show progress. */
+export type OnSolve = (lab: CourseLab, task: string) => void
+
 /** Called before each task, which waits for it. With the result `false`, the task is left out. */
 export type OnTask = (task: string) => unknown
 
@@ -112,7 +115,9 @@ export const applySolution = async (
 /** The tasks of a lab that the learner has done. */
 export interface OwnWork {
   readonly tasks: readonly string[]
-  /** Whether one of them is known to be still done. The script of an earlier task may have overwritten it. */
+  /** Tasks that are missing here, and whose points the learner has earned in another state. */
+  readonly earned?: readonly string[]
+  /** Whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
   readonly isIntact: (task: string) => Promise<boolean>
 }
 
@@ -141,8 +146,9 @@ export const solveForLearner = async (
   return applySolution(open, lab, values, job, {
     task,
     onTask: async (id) => {
-      if (!own?.tasks.includes(id)) await appendJournal(open.home, { event: 'solved', lab: lab.id, task: id })
-      else if (!hasChanged || (await own.isIntact(id))) return false
+      if (own?.tasks.includes(id)) {
+        if (!hasChanged || (await own.isIntact(id))) return false
+      } else if (!own?.earned?.includes(id)) await appendJournal(open.home, { event: 'solved', lab: lab.id, task: id })
       hasChanged = true
       onTask(id)
       return true

@@ -1,33 +1,53 @@
 import type { LabResult } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
+import { noWork } from '../store/contents.ts'
+import { findPresentProgress } from './credit.ts'
+import type { BetterState } from './progress.ts'
+import { hundredths } from './reductions.ts'
 import type { Study } from './study.ts'
 
 /** The points of a whole lab after a run of its checks. */
 export interface Standing {
   readonly points: number
   readonly possible: number
+  readonly better: BetterState | undefined
+  /** Points of passed checks that do not count: for the reference solution, hints or lateness. */
+  readonly reduced: number
   /** Points that experiments and questions can still give. */
   readonly left: { readonly experiments: number; readonly questions: number }
 }
 
 const sumOf = (all: readonly { readonly points: number }[]): number => all.reduce((sum, { points }) => sum + points, 0)
 
-/** Adds to the result of checks the experiments that passed earlier, and the questions. */
+/** Adds to the result of checks the experiments that have passed in this state of the controllers, and the questions. */
 export const findStanding = (
-  { course, progress }: Pick<Study, 'course' | 'progress'>,
+  study: Pick<Study, 'course' | 'progress' | 'journal' | 'briefing' | 'timeline'>,
   lab: CourseLab,
-  { points, checks }: LabResult
+  { checks }: LabResult
 ): Standing => {
-  const { passedAt = {}, answers = {} } = progress.get(lab.id) ?? {}
-  const notRun = lab.checks.filter(isBehaviour).filter(({ id }) => !checks.some((one) => one.id === `${lab.id}.${id}`))
+  const { solved = [], hints = {}, answers = {} } = study.progress.get(lab.id) ?? {}
+  const outcomeOf = (id: string) => checks.find((check) => check.id === `${lab.id}.${id}`)?.outcome
+  const work = study.timeline.present.labs[lab.id] ?? noWork
+  const passing = lab.checks.flatMap(({ id }) =>
+    outcomeOf(id) === 'pass' || (!outcomeOf(id) && work.passing.includes(id)) ? id : []
+  )
   // The points would tell which answers of an exam are right.
-  const right = isInExam(course, lab.id) ? [] : lab.quiz.filter(({ id }) => answers[id] === true)
+  const shown = { solved, hints, answers: isInExam(study.course, lab.id) ? {} : answers }
+  const present = { labs: { [lab.id]: { ...work, passing } } }
+  const now = findPresentProgress(study, { ...study.timeline, present }, lab, shown)
+  const reached = [
+    ...lab.checks.filter(({ id }) => now.passing.includes(id)),
+    ...lab.quiz.filter(({ id }) => shown.answers[id])
+  ]
+  const notRun = lab.checks.filter(isBehaviour).filter(({ id }) => !outcomeOf(id) && !now.passing.includes(id))
   return {
-    points: points + sumOf(notRun.filter(({ id }) => passedAt[id] !== undefined)) + sumOf(right),
+    points: now.pointsNow,
     possible: lab.points,
+    better: now.better,
+    reduced: hundredths(sumOf(reached) - now.pointsNow),
     left: {
-      experiments: sumOf(notRun.filter(({ id }) => passedAt[id] === undefined)),
+      experiments: sumOf(notRun.filter(({ task }) => !solved.includes(task))),
       questions: sumOf(lab.quiz.filter(({ id }) => answers[id] === undefined))
     }
   }

@@ -10,12 +10,14 @@ import { callError, type QuorateError } from '../../errors.ts'
 import { nearest } from '../../text/nearest.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
 import { version } from '../../version.ts'
+import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
 import { attemptsOf, runningAttempt } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
+import { findPresentProgress } from './credit.ts'
 import { computeProgress, type LabProgress } from './progress.ts'
 import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 
@@ -32,6 +34,7 @@ export interface Study extends Calendar {
   /** By the id of a lab or an exam. */
   readonly progress: ReadonlyMap<string, LabProgress>
   readonly journal: readonly JournalLine[]
+  readonly timeline: Timeline
   /** The lab that was opened last, else the first one. In an exam of drills alone, the first one of the whole course. */
   readonly current: CourseLab
 }
@@ -58,6 +61,11 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   if (current === undefined) throw callError('course-absent', { folder: courseFolder })
   const closed = exam === undefined ? closedLabs(course, Date.now()) : new Map<string, Closure>()
   const progress = new Map(computeProgress(course.labs, journal))
+  const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
+  for (const lab of course.labs) {
+    const at = progress.get(lab.id)
+    if (at) progress.set(lab.id, { ...at, ...findPresentProgress({ course, journal, briefing }, timeline, lab, at) })
+  }
   for (const [id, at] of progress) {
     if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })
     // Right answers are not told, so each answered question is done.
@@ -77,6 +85,7 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
     seed,
     progress,
     journal,
+    timeline,
     current,
     attempts: attemptsOf(journal),
     briefing

@@ -1,4 +1,6 @@
 import { type ReactElement, useEffect, useMemo, useState } from 'react'
+import { QuorateError } from '../../errors.ts'
+import { isUndoPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { type LabRecord, readRecord } from '../../lab/store/record.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
@@ -12,13 +14,19 @@ import { clusterRows } from './cluster.ts'
 import { spokenCluster } from './spoken-cluster.ts'
 import { useLive } from './useLive.ts'
 
+/** Milliseconds between two tries while another command has the lab. */
+const retryPause = 1000
+
 /** So many rows show the services, too. */
 const rowsForTable = 5
 
 /** The latest snapshots that fit in a row, newest first. */
 const snapshotRow = ({ snapshots }: LabRecord, { language }: Ui, columns: number): string => {
   const time = new Intl.DateTimeFormat(language.locale, { dateStyle: 'short', timeStyle: 'short' })
-  const names = snapshots.toReversed().map(({ name, createdAt }) => `${name} (${time.format(new Date(createdAt))})`)
+  const names = snapshots
+    .filter((snapshot) => !isUndoPoint(snapshot))
+    .toReversed()
+    .map(({ name, createdAt }) => `${name} (${time.format(new Date(createdAt))})`)
   let row = language.messages.tui.home.snapshots
   for (const [index, name] of names.entries()) {
     const next = `${row}${index === 0 ? '' : ' · '}${name}`
@@ -45,8 +53,18 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
       if (isWanted) setRecord(found ?? 'none')
       if (isWanted && found !== undefined) await machines.get()
     }
-    read().catch((error: unknown) => isWanted && setProblem(error))
+    let timer: NodeJS.Timeout | undefined
+    const onProblem = (error: unknown): void => {
+      if (!isWanted) return
+      setProblem(error)
+      // The next `get` must not return the same failure.
+      void machines.drop().catch(() => undefined)
+      if (error instanceof QuorateError && error.code === 'lab-busy') timer = setTimeout(tryToRead, retryPause)
+    }
+    const tryToRead = (): void => void read().then(() => isWanted && setProblem(undefined), onProblem)
+    tryToRead()
     return () => {
+      clearTimeout(timer)
       isWanted = false
     }
   }, [home, machines])

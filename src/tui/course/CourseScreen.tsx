@@ -63,7 +63,12 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   if (overlay !== undefined) return overlay
 
   const { columns } = size
-  const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
+  const better = lab && study.progress.get(lab.id)?.better
+  const said = noticeRows(
+    { text: notice ?? (better ? messages.rollback.betterIn({ lab: lab.id, ...better }) : ''), tone: 'accent' },
+    columns,
+    paint
+  )
   const rows = size.rows - 3 - said.length
   const head = lab === undefined ? [] : [goOnRow(lab, page, study, language, columns, paint), '']
   const summary = wrapText(lab?.summary[locale] ?? '', columns - 2).map((row) => paint('quiet', `  ${row}`))

@@ -15,7 +15,7 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   return [
     findExam(study.course, lab.id) ? '' : texts.states[at?.state ?? 'locked'],
     dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
-    texts.points(at?.points ?? 0, lab.points)
+    texts.points(at?.pointsNow ?? 0, lab.points)
   ]
 }
 
@@ -31,7 +31,7 @@ const barWidth = 10
 const barsFrom = 78
 
 const barOf = (lab: CourseLab, { progress }: Study, paint: Paint): string => {
-  const done = lab.points === 0 ? 0 : (progress.get(lab.id)?.points ?? 0) / lab.points
+  const done = lab.points === 0 ? 0 : (progress.get(lab.id)?.pointsNow ?? 0) / lab.points
   // Only a lab with all points has a full bar.
   const filled = done >= 1 ? barWidth : Math.min(barWidth - 1, Math.ceil(done * barWidth))
   return paint(done >= 1 ? 'good' : 'accent', '█'.repeat(filled)) + paint('quiet', '░'.repeat(barWidth - filled))

@@ -9,7 +9,7 @@ interface Total {
   readonly possible: number
 }
 
-/** The learner's points in the labs and drills that count for the grade, before the costs of hints and lateness. */
+/** The learner's points in the labs and drills that count for the grade. */
 export const sumPoints = (
   course: Course,
   progress: ReadonlyMap<string, LabProgress>,
@@ -20,7 +20,7 @@ export const sumPoints = (
   const all: readonly Total[] = [
     ...gradedLabs(course)
       .filter(({ id }) => !excused.includes(id))
-      .map(({ id, points }) => ({ points: progress.get(id)?.points ?? 0, possible: points })),
+      .map(({ id, points }) => ({ points: progress.get(id)?.pointsNow ?? 0, possible: points })),
     ...(excused.includes('drills') ? [] : gradedDrills(course)).map((id) => ({
       points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
       possible: ofDrill

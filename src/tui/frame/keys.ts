@@ -40,6 +40,9 @@ export type UiCommand =
   | 'saveSnapshot'
   | 'restoreSnapshot'
   | 'deleteSnapshot'
+  | 'undo'
+  | 'toStart'
+  | 'handIn'
   | 'setup'
   | 'begin'
   | 'drills'
@@ -132,6 +135,9 @@ export const bindings: readonly Binding[] = [
   { command: 'summary', keys: { w: 0 }, shown: 'w', scopes: ['lab'] },
   { command: 'drills', keys: { d: 0 }, shown: 'd', scopes: outsideQuiz },
   { command: 'snapshots', keys: { s: 0 }, shown: 's', scopes: [...outsideQuiz, 'drill'] },
+  { command: 'toStart', keys: { R: 0 }, shown: 'R', scopes: outsideQuiz },
+  { command: 'undo', keys: { U: 0 }, shown: 'U', scopes: [...outsideQuiz, 'snapshots'] },
+  { command: 'handIn', keys: { H: 0 }, shown: 'H', scopes: outsideQuiz },
   { command: 'setup', keys: { u: 0 }, shown: 'u', scopes: [...outsideQuiz, 'drill'] },
   { command: 'ask', keys: { '!': 0 }, shown: '!', scopes: [...outsideQuiz, 'drill'] },
   { command: 'messages', keys: { m: 0 }, shown: 'm', scopes: [...outsideQuiz, 'drill'] },

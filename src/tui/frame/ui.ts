@@ -7,6 +7,8 @@ import type { Language, Locale } from '../../i18n/messages.ts'
 import type { Job } from '../../job.ts'
 import type { LabNotice } from '../../lab/machines/notices.ts'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
+import type { ChangeHooks, ChangeResult } from '../../lab/rollback/change.ts'
+import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
 import type { SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../../lab/store/home.ts'
 import type { Places } from '../../lab/store/places.ts'
@@ -32,6 +34,30 @@ export interface SetupAccess {
   /** The step that asks for a password. It needs the terminal; `show` gets the call. */
   asRoot(survey: Survey, locale: Locale, show: (call: string) => void): Promise<void>
   perform(survey: Survey, job: Job): Promise<readonly LabNotice[]>
+}
+
+/** Replaces the state of the controllers, as the commands do. */
+export interface ChangeAccess {
+  preview(request: ChangeRequest, job: Job): Promise<ChangePlan>
+  perform(plan: ChangePlan, job: Job, hooks: ChangeHooks): Promise<ChangeResult>
+}
+
+export interface HandInPreview {
+  /** The id of the last hand-in. */
+  readonly student: string | undefined
+  readonly lines: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/** Writes a submission, as `submit` does. Without ids of labs, it has all that count. */
+export interface HandInAccess {
+  preview(labs: readonly string[], language: Language, job: Job): Promise<HandInPreview>
+  /** @returns the lines that tell the result */
+  perform(
+    order: { readonly labs: readonly string[]; readonly student: string; readonly onStep: (text: string) => void },
+    language: Language,
+    job: Job
+  ): Promise<readonly string[]>
 }
 
 /** Begins and ends drills, as the commands do. */
@@ -64,8 +90,10 @@ export interface UiServices {
   readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
   /** Stops the program until the shell that it was started from continues it. */
   readonly stop: (suspend: Suspend) => Promise<void>
-  /** Saves, restores or deletes a snapshot, as the commands do. */
-  readonly actOnSnapshot: (act: SnapshotAct, job: Job) => Promise<void>
+  /** Saves or deletes a snapshot, as the commands do. */
+  readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
+  readonly changes: ChangeAccess
+  readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
   /** Pause between two runs of the checks when nothing happens, in milliseconds. */

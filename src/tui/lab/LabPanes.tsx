@@ -3,6 +3,7 @@ import type { MouseAct } from '../../terminal/mouse.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { useUi } from '../frame/ui.ts'
+import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useMouse } from '../frame/useMouse.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { ShellDeck } from '../shell/deck.ts'
@@ -32,8 +33,9 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const ui = useUi()
   const model = useLabModel(data, notice.length)
   const { lab, state, areas, sections, entries, limit } = model
-  const commands = { ...labCommands(model, ui, shells, dispatch), ...overrides }
-  const overlay = useScreen('lab', isVisible ? commands : undefined)
+  const confirmation = useConfirmation()
+  const commands = { ...labCommands(model, ui, shells, dispatch, confirmation), ...overrides }
+  const overlay = useScreen('lab', isVisible ? commands : undefined, confirmation.takeKey)
 
   const onMouse = (act: MouseAct): void => {
     const pane = paneAt(areas, act)
@@ -48,7 +50,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
 
   const { locale, messages } = ui.language
   const section = sections.length > 0 ? messages.tui.pageOf(state.section + 1, sections.length) : ''
-  const points = messages.cli.labs.points(ui.study.progress.get(lab.id)?.points ?? 0, lab.points)
+  const points = messages.cli.labs.points(ui.study.progress.get(lab.id)?.pointsNow ?? 0, lab.points)
   return (
     <Frame
       scope={state.panes.focus === 'shell' ? 'shell' : 'lab'}

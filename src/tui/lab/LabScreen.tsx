@@ -100,6 +100,9 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const whileRunning: CommandHandlers = {
     leave: stay,
     snapshots: stay,
+    undo: stay,
+    toStart: stay,
+    handIn: stay,
     setup: stay,
     suspend: stay,
     quit: experiments.stop,

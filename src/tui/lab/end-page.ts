@@ -9,7 +9,7 @@ import type { Entry } from './checklist.ts'
 /** Whether there is nothing left to do in a lab: each check and experiment has passed, and each question was answered. */
 export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): boolean =>
   progress?.state === 'passed' &&
-  lab.checks.every(({ id }) => progress.passedAt[id] !== undefined) &&
+  lab.checks.every(({ id }) => progress.passing.includes(id)) &&
   lab.quiz.every(({ id }) => progress.answers[id] !== undefined)
 
 /** The end of a lab: what was built, what it has survived, and what comes next. */
@@ -22,7 +22,7 @@ export const endRows = (
   { columns, paint }: MarkdownPage
 ): readonly string[] => {
   const words = messages.tui.end
-  const points = messages.cli.labs.points(progress?.points ?? 0, lab.points)
+  const points = messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const wrapped = (text: string): readonly string[] => wrapText(text, columns)
   const listed = (entry: Entry): readonly string[] => {
@@ -33,7 +33,9 @@ export const endRows = (
     if (paint.spoken) return wrapped(text)
     return wrapText(text, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
   }
-  const passed = entries.filter(({ passedAt, outcome }) => passedAt !== undefined || outcome === 'pass')
+  const passed = entries.filter(
+    ({ definition, outcome }) => outcome === 'pass' || progress?.passing.includes(definition.id)
+  )
   const section = (title: string, some: readonly Entry[]): readonly string[] =>
     some.length === 0 ? [] : ['', paint('strong', title), ...some.flatMap(listed)]
   return [

@@ -9,6 +9,7 @@ import { splitAtGaps } from '../../text/code-kind.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
+import type { Confirmation } from '../frame/useConfirmation.ts'
 import { openingAt } from '../quiz/quiz.ts'
 import { type ShellDeck, whenWaiting } from '../shell/deck.ts'
 import { firstOpenCheck } from './checklist.ts'
@@ -22,7 +23,13 @@ import type { LabModel } from './useLabModel.ts'
 type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
 
 /** The commands of keys in the panes of a lab. */
-export const labCommands = (model: LabModel, ui: Ui, shells: ShellDeck, dispatch: Dispatch): CommandHandlers => {
+export const labCommands = (
+  model: LabModel,
+  ui: Ui,
+  shells: ShellDeck,
+  dispatch: Dispatch,
+  confirmation: Confirmation
+): CommandHandlers => {
   const { lab, state, groups, entries, sections, task, hintsGiven, next, rows, limit } = model
   const words = ui.language.messages.tui
 
@@ -84,7 +91,7 @@ export const labCommands = (model: LabModel, ui: Ui, shells: ShellDeck, dispatch
         return
       }
       // The first key shows the hints given so far again, which costs nothing. The next one takes a new hint.
-      if (state.page === 'hints' || hintsGiven === 0) takeHint(model, ui)
+      if (state.page === 'hints' || hintsGiven === 0) takeHint(model, ui, confirmation)
       dispatch({ type: 'show', page: 'hints' })
     }
   }
@@ -176,12 +183,16 @@ const nextOfExperiment = ({ lab, state, entries, task, experiments }: LabModel, 
 }
 
 /** Records that the next hint of the task is given. */
-const takeHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui): void => {
+const takeHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui, { ask }: Confirmation): void => {
   if (isInExam(ui.study.course, lab.id)) ui.sayProblem(callError('exam-no-help', { lab: lab.id }))
   else if (task !== undefined && hintsGiven < task.hints.length) {
-    appendJournal(ui.home, { event: 'hint', lab: lab.id, task: task.id, rung: hintsGiven + 1 }).then(
-      ui.refreshProgress,
-      ui.sayProblem
-    )
+    const take = (): void =>
+      void appendJournal(ui.home, { event: 'hint', lab: lab.id, task: task.id, rung: hintsGiven + 1 }).then(
+        ui.refreshProgress,
+        ui.sayProblem
+      )
+    const cost = ui.study.course.file.grading?.hintCost ?? 0
+    if (cost > 0) ask(ui.language.messages.tui.hints.confirm(cost), take)
+    else take()
   }
 }

@@ -32,7 +32,9 @@ export const labNotice = (data: LabData, step: ProgressStep | undefined, ui: Tex
     return { text: `${stepText(checks.packages, messages)}…${share}`, tone: 'accent' }
   }
   if (checks.result === undefined) return { text: checks.isKeeping ? words.keeping : words.looking, tone: 'quiet' }
-  return checks.result.outcome === 'pass' ? passedNotice(data, ui) : { text: '', tone: 'quiet' }
+  const better = ui.study.progress.get(lab.id)?.better
+  const { text, tone }: Notice = checks.result.outcome === 'pass' ? passedNotice(data, ui) : { text: '', tone: 'quiet' }
+  return { text: better ? messages.cli.sentences([text, messages.rollback.better(better)]).trim() : text, tone }
 }
 
 const experimentNotice = ({ now, begun, isStopping }: RunningExperiment, { language, study }: Texts): Notice => {
@@ -52,7 +54,7 @@ const questionsNotice = ({ lab }: LabData, { language, study }: Texts): Notice =
   if (progress?.state !== 'passed') {
     return { text: words.questions({ right: progress?.understood.length ?? 0, of: lab.quiz.length }), tone: 'quiet' }
   }
-  const { points } = progress
+  const { pointsNow: points } = progress
   return { text: words.passed({ points, possible: lab.points, isAnswered: true, isTried: true }), tone: 'good' }
 }
 
@@ -62,8 +64,8 @@ const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
   if (progress?.state !== 'passed') return { text: language.messages.tui.lab.recording(lab.id), tone: 'good' }
   const isAnswered = lab.quiz.every(({ id }) => progress?.answers[id] !== undefined)
-  const isTried = lab.checks.filter(isBehaviour).every(({ id }) => progress?.passedAt[id] !== undefined)
-  const points = progress?.points ?? 0
+  const isTried = lab.checks.filter(isBehaviour).every(({ id }) => progress.passing.includes(id))
+  const points = progress?.pointsNow ?? 0
   if (isComplete(lab, progress)) {
     return { text: language.messages.tui.lab.complete({ points, possible: lab.points }), tone: 'good' }
   }

@@ -1,8 +1,10 @@
 import { useMemo } from 'react'
 import type { CourseLab, Lesson } from '../../course/course.ts'
+import { isBehaviour } from '../../course/course.ts'
 import { asShown } from '../../course/gaps.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
+import type { LabProgress } from '../../lab/study/progress.ts'
 import type { PlacedCode } from '../../markdown/render.ts'
 import type { NodeName } from '../../topology.ts'
 import { useUi } from '../frame/ui.ts'
@@ -57,6 +59,12 @@ export interface LabModel extends LabData {
   readonly code: readonly PlacedCode[]
 }
 
+/** An experiment that passed in another state of the controllers says nothing about this one. */
+const passesToShow = (lab: CourseLab, { passedAt, passing }: LabProgress): LabProgress['passedAt'] => {
+  const outdated = lab.checks.filter(isBehaviour).flatMap(({ id }) => (passing.includes(id) ? [] : id))
+  return Object.fromEntries(Object.entries(passedAt).filter(([id]) => !outdated.includes(id)))
+}
+
 const noLesson: Lesson = []
 
 /** Works out what the panes show from what is known of the lab. */
@@ -81,7 +89,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const groups = useMemo(
     () =>
       groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
-        ...(progress === undefined ? {} : { understood: progress.understood, passedAt: progress.passedAt }),
+        ...(progress === undefined ? {} : { understood: progress.understood, passedAt: passesToShow(lab, progress) }),
         task: task?.id
       }),
     [lab, checks.result, experiments.results, locale, values, progress, task]

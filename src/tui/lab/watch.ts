@@ -75,6 +75,8 @@ export const watchLab = async (watch: Watch): Promise<void> => {
     } catch (error) {
       if (signal.aborted) return
       watch.onProblem(error)
+      // Another command may have rolled the controllers back meanwhile.
+      noted = undefined
       changedAt = performance.now()
       await machines.drop().catch(() => undefined)
     }

@@ -1,12 +1,13 @@
 import { type ReactElement, useMemo, useRef } from 'react'
 import type { CourseLab } from '../../course/course.ts'
-import { inOwnOrder, questionsOf } from '../../course/quiz.ts'
-import { giveAnswer } from '../../lab/study/answers.ts'
+import { inOwnOrder, questionsOf, readAnswer } from '../../course/quiz.ts'
+import { giveAnswer, isAnswered } from '../../lab/study/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { inViewFrom } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
+import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import { answerOf, isOfNumber, nextQuestion, type QuizAction, type QuizState } from './quiz.ts'
 import { quizPage } from './quiz-page.ts'
@@ -28,6 +29,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const { locale, messages } = language
   // Enter gives no second answer while the first one is being recorded.
   const isGiving = useRef(false)
+  const confirmation = useConfirmation()
   const questions = useMemo(
     () => questionsOf(lab.quiz, quiz.task).map((one) => inOwnOrder(one, study.seed)),
     [lab, quiz.task, study.seed]
@@ -51,8 +53,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     isGiving.current = true
     try {
       const given = await giveAnswer(home, study, lab, question, answerOf(quiz, question))
-      if (given === undefined) say(messages.cli.quiz.needsNumber)
-      else {
+      if (given !== undefined) {
         change({ type: 'give', question: question.id, given })
         refreshProgress()
       }
@@ -62,6 +63,14 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       isGiving.current = false
     }
   }
+  const askToGive = (): void => {
+    if (question === undefined) return
+    const answer = answerOf(quiz, question)
+    if (readAnswer(question, answer) === undefined)
+      say(choices > 0 ? messages.tui.quiz.needsMark : messages.cli.quiz.needsNumber)
+    else if (study.exam === undefined && isAnswered(study, lab, question)) void give()
+    else confirmation.ask(messages.tui.quiz.confirm(answer), () => void give())
+  }
   const goOn = (): void => {
     const next = nextQuestion(questions, quiz, study.exam ? [...understood, quiz.question] : understood)
     if (next !== undefined) {
@@ -70,7 +79,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     }
     dispatch({ type: 'close-quiz' })
     const right = lab.quiz.filter(({ id }) => understood.includes(id)).length
-    const points = { points: progress?.points ?? 0, possible: lab.points }
+    const points = { points: progress?.pointsNow ?? 0, possible: lab.points }
     say(
       study.exam
         ? messages.exam.answered(right, lab.quiz.length)
@@ -86,7 +95,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   }
   const commands: CommandHandlers = {
     answer: () => {
-      if (quiz.given === undefined) void give()
+      if (quiz.given === undefined) askToGive()
       else goOn()
     },
     mark: () => mark(quiz.cursor),
@@ -107,7 +116,11 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     else return false
     return true
   }
-  const overlay = useScreen('quiz', isVisible ? commands : undefined, typeNumber)
+  const overlay = useScreen(
+    'quiz',
+    isVisible ? commands : undefined,
+    (key) => confirmation.takeKey(key) || typeNumber(key)
+  )
   if (!isVisible || overlay !== undefined) return overlay
 
   return (
@@ -119,7 +132,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
           lab.quiz.filter(({ id }) => understood.includes(id)).length,
           lab.quiz.length
         ),
-        messages.cli.labs.points(progress?.points ?? 0, lab.points),
+        messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points),
         ...(limit > 0 ? [messages.tui.lab.position(scroll + 1, scroll + place.rows, limit + place.rows)] : [])
       ].join(' · ')}
       notice={notice}

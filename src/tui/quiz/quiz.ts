@@ -67,18 +67,15 @@ export const reduceQuiz = (quiz: QuizState, action: QuizAction): QuizState => {
     case 'give':
       // The learner has gone on to another question meanwhile. The answer is in the journal.
       if (quiz.question !== action.question) return quiz
-      return { ...quiz, marked: chosenOf(quiz), given: action.given, scroll: end }
+      return { ...quiz, given: action.given, scroll: end }
     case 'scroll':
       return { ...quiz, scroll: action.scroll }
   }
 }
 
-/** The choices of the answer: the marked ones, else the one at the cursor. */
-const chosenOf = ({ marked, cursor }: QuizState): readonly number[] => (marked.length === 0 ? [cursor] : marked)
-
 /** The present answer in the form of `quorate quiz`, such as `a,c`. */
 export const answerOf = (quiz: QuizState, question: Question): string =>
-  question.kind === 'number' ? quiz.typed : chosenOf(quiz).map(choiceLetter).join(',')
+  question.kind === 'number' ? quiz.typed : quiz.marked.map(choiceLetter).join(',')
 
 /** Whether a key belongs to a number, be it in the full-width form of Chinese input methods. */
 export const isOfNumber = (key: string): boolean => /^[-+.,。\d]$/.test(key.normalize('NFKC'))

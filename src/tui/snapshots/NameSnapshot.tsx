@@ -34,6 +34,7 @@ export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
   const type = (text: string): void => props.onType(text.slice(0, maxNameLength))
   useEveryKey((key) => {
     if (key === 'escape' || key === 'ctrl+c') props.onCancel()
+    else if (key === 'ctrl+u') type('')
     else if (key === 'backspace') type(Array.from(typed).slice(0, -1).join(''))
     else if (key === 'return' && problem === undefined) props.onSave()
     else if (Array.from(key).length === 1) type(isSuggested ? key : typed + key)

@@ -6,10 +6,10 @@ import { useUi } from '../frame/ui.ts'
 import type { ShellDeck } from '../shell/deck.ts'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
-import { ConfirmAct } from './ConfirmAct.tsx'
+import { ChangeScreen, type ChangeScreenProps } from './ChangeScreen.tsx'
+import { ConfirmDelete } from './ConfirmDelete.tsx'
 import { NameSnapshot } from './NameSnapshot.tsx'
 import { SnapshotList } from './SnapshotList.tsx'
-import { restoreUntilShells } from './until-shells.ts'
 import { useTimeline } from './useTimeline.ts'
 
 export interface SnapshotsScreenProps {
@@ -36,7 +36,7 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
   const [loaded, reload] = useTimeline()
   const [moved, setMoved] = useState<number>()
   const [dialog, setDialog] = useState<Dialog>()
-  const [act, setAct] = useState<SnapshotAct>()
+  const [act, setAct] = useState<SnapshotAct<'save' | 'delete'>>()
   const isReplaced = useRef(false)
   const { work, begin, stop, clear } = useWork()
 
@@ -56,26 +56,12 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
     }
   }
   const close = (): void => props.onClose(isReplaced.current)
-  const perform = (wanted: SnapshotAct): void => {
+  const perform = (wanted: SnapshotAct<'save' | 'delete'>): void => {
     const { kind, name } = wanted
     setDialog(undefined)
     setAct(wanted)
-    let restored = ''
-    const task = async (job: Job): Promise<void> => {
-      if (kind === 'restore') {
-        isReplaced.current = true
-        // Connections to the controllers are closed before these are switched off.
-        shells?.end()
-        await ui.machines.drop().catch(() => undefined)
-        restored = await restoreUntilShells(ui, name, job)
-      } else await ui.actOnSnapshot(wanted, job)
-    }
+    const task = (job: Job): Promise<void> => ui.actOnSnapshot(wanted, job)
     begin(task, () => {
-      if (kind === 'restore') {
-        ui.say(restored)
-        close()
-        return
-      }
       ui.say(kind === 'save' ? messages.cli.snapshot.saved(name) : messages.cli.snapshot.deleted(name))
       // The controllers come from a snapshot that was just saved: it becomes the choice.
       setMoved(kind === 'save' ? undefined : chosen)
@@ -94,6 +80,22 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
     if (loaded.kind === 'timeline') setDialog({ kind: 'name', typed: freshName(lab, taken), isSuggested: true })
   }
 
+  if (dialog?.kind === 'restore') {
+    const onEnd: ChangeScreenProps['onClose'] = (end) => {
+      isReplaced.current ||= end !== 'cancelled'
+      setDialog(undefined)
+      if (end === 'done') close()
+      else reload()
+    }
+    return (
+      <ChangeScreen
+        request={{ kind: 'restore', name: dialog.milestone.name }}
+        shells={shells}
+        isVisible={isVisible}
+        onClose={onEnd}
+      />
+    )
+  }
   if (!isVisible) return undefined
   if (work !== undefined && act !== undefined) {
     return (
@@ -126,11 +128,9 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
   }
   if (dialog !== undefined) {
     return (
-      <ConfirmAct
-        kind={dialog.kind}
+      <ConfirmDelete
         milestone={dialog.milestone}
-        running={shells?.running ?? []}
-        onConfirm={() => perform({ kind: dialog.kind, name: dialog.milestone.name })}
+        onConfirm={() => perform({ kind: 'delete', name: dialog.milestone.name })}
         onCancel={() => setDialog(undefined)}
       />
     )

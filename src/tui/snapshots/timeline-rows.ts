@@ -1,6 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
+import { describeContents } from '../../lab/rollback/question.ts'
 import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -47,12 +48,14 @@ const titleOf = (lab: string, { course, language, values }: TimelineSetting): st
   return title === undefined ? lab : fillIn(title, values)
 }
 
-const roleOf = ({ role, lab }: Milestone, setting: TimelineSetting): string => {
+const roleOf = ({ role, lab, before = '' }: Milestone, setting: TimelineSetting): string => {
   const words = setting.language.messages.tui.snapshots.roles
   const title = lab === undefined ? undefined : titleOf(lab, setting)
   switch (role) {
     case 'untouched':
       return words.untouched
+    case 'undo':
+      return setting.language.messages.rollback.before(before)
     case 'learner':
       return words.learner(title)
     case 'start':
@@ -113,7 +116,12 @@ export const timelineRows = (timeline: Timeline, chosen: number, setting: Timeli
 export const milestoneRows = (milestone: Milestone, setting: TimelineSetting): readonly string[] => {
   const { columns, language, paint } = setting
   const words = language.messages.tui.snapshots
-  const { name, createdAt, isPassed } = milestone
+  const { name, createdAt, isPassed, holds } = milestone
+  const { cli, rollback } = language.messages
+  const contents = [
+    rollback.contents(describeContents(setting.course, holds, language.messages)),
+    ...(holds?.from ? [rollback.origin(holds.from)] : [])
+  ]
   const about = [
     roleOf(milestone, setting),
     timeOf(createdAt, language.locale),
@@ -122,51 +130,7 @@ export const milestoneRows = (milestone: Milestone, setting: TimelineSetting): r
   return [
     ...wrapText(name, columns).map((row) => paint('strong', row)),
     ...wrapText(about, columns).map((row) => paint('quiet', row)),
+    ...wrapText(cli.sentences(contents), columns),
     ...(isPassed ? [] : wrapText(words.left, columns).map((row) => paint('quiet', row)))
   ]
-}
-
-const checkTitle = (id: string, { course, language, values }: TimelineSetting): string => {
-  const lab = course.labs.find((candidate) => id.startsWith(`${candidate.id}.`))
-  const check = lab?.checks.find((candidate) => `${lab.id}.${candidate.id}` === id)
-  return check === undefined ? id : fillIn(check.title[language.locale], values)
-}
-
-/** A list in so many rows. The last row of a longer list counts what is left out. */
-const listed = (items: readonly string[], rows: number, more: (count: number) => string): readonly string[] => {
-  if (items.length <= rows) return items
-  const kept = items.slice(0, Math.max(0, rows - 1))
-  return [...kept, more(items.length - kept.length)]
-}
-
-/**
- * Asks before a restore, and says what is lost and what stays.
- * @param running the controllers on which a program runs that would end
- */
-export const restoreRows = (
-  { name, lost }: Milestone,
-  running: readonly string[],
-  rows: number,
-  setting: TimelineSetting
-): readonly string[] => {
-  const { columns, language, paint } = setting
-  const { messages, locale } = language
-  const words = messages.tui.snapshots
-  const wrapped = (text: string): readonly string[] => wrapText(text, columns)
-  const before = [
-    ...wrapped(messages.cli.snapshot.restoreQuestion(name)).map((row) => paint('strong', row)),
-    '',
-    ...wrapped(lost === undefined ? words.losingUnknown : words.losing(lost.length))
-  ]
-  const programs = running.length === 0 ? [] : wrapped(words.running(new Intl.ListFormat(locale).format(running)))
-  const after = [
-    ...programs.map((row) => paint('warning', row)),
-    '',
-    ...wrapped(words.kept),
-    ...wrapped(words.saveFirst).map((row) => paint('quiet', row))
-  ]
-  const titles = (lost ?? []).map((id) => checkTitle(id, setting))
-  const room = Math.max(1, rows - before.length - after.length)
-  const list = listed(titles, room, words.more).map((row) => `  ${paint('warning', fit(row, columns - 2))}`)
-  return [...before, ...list, ...after]
 }

@@ -1,24 +1,28 @@
 import { stepText } from '../../engine/amounts.ts'
 import type { Job } from '../../job.ts'
+import type { ChangeHooks } from '../../lab/rollback/change.ts'
+import type { ChangePlan } from '../../lab/rollback/plan.ts'
+import { describeResult } from '../../lab/rollback/question.ts'
 import type { Ui } from '../frame/ui.ts'
 
 /** Reports of services that still start. A restore that ends within so many stays on its own screen. */
 const patience = 3
 
 /**
- * Restores a snapshot, and returns as soon as the shells work if services take longer. Notices then name those that still start.
+ * Carries out a plan. A plain restore returns as soon as the shells work if services take longer. Notices then name those that still
+ * start.
  * @returns the notice to show now
  */
-export const restoreUntilShells = (ui: Ui, name: string, job: Job): Promise<string> => {
+export const changeUntilShells = (ui: Ui, plan: ChangePlan, job: Job, hooks: ChangeHooks): Promise<string> => {
   const { messages } = ui.language
   const { promise, resolve, reject } = Promise.withResolvers<string>()
   const stopping = new AbortController()
   const stop = (): void => stopping.abort()
   job.signal.addEventListener('abort', stop)
-  const notices = [messages.cli.snapshot.restored(name)]
+  const notices = [describeResult(plan, messages)]
   let [reports, said] = [0, '']
   const report: Job['report'] = (event) => {
-    if (event.awaited?.length) reports += 1
+    if (event.awaited?.length && plan.request.kind !== 'start') reports += 1
     if (reports < patience) return job.report(event)
     // The screen of the work aborts its job when it closes.
     job.signal.removeEventListener('abort', stop)
@@ -28,8 +32,13 @@ export const restoreUntilShells = (ui: Ui, name: string, job: Job): Promise<stri
     said = text
   }
   const onStartedAgain: Job['onStartedAgain'] = (one) => notices.splice(1, 1, messages.grade.startedAgain(one))
-  ui.actOnSnapshot({ kind: 'restore', name }, { report, onStartedAgain, signal: stopping.signal }).then(
-    () => (said === '' ? resolve : ui.say)(notices.join('. ')),
+  ui.changes.perform(plan, { report, onStartedAgain, signal: stopping.signal }, hooks).then(
+    ({ saved, broken }) => {
+      if (broken.length > 0) notices.push(messages.rollback.broken(broken))
+      if (saved !== undefined) notices.push(messages.rollback.ui.undoKey)
+      const show = said === '' ? resolve : ui.say
+      show(notices.join(' · '))
+    },
     (error: unknown) => (said === '' ? reject : ui.sayProblem)(error)
   )
   return promise

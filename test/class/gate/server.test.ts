@@ -72,8 +72,8 @@ describe('the gate of a desk', () => {
     await expect.poll(exec, { timeout: 20_000 }).toBe(200)
   })
 
-  it('keeps the limit of 40 snapshots, also against calls that come at once', async () => {
-    const { engine, save } = await gateWith(37)
+  it('keeps the limit of 48 snapshots, also against calls that come at once', async () => {
+    const { engine, save } = await gateWith(45)
     const statuses = await Promise.all(Array.from({ length: 20 }, (_, index) => save(`s-${index}`)))
     expect(statuses.filter((status) => status === 200)).toHaveLength(3)
     expect(statuses.filter((status) => status === 403)).toHaveLength(17)
@@ -81,7 +81,7 @@ describe('the gate of a desk', () => {
   })
 
   it('passes the next snapshot after one was deleted', async () => {
-    const { engine, save } = await gateWith(40)
+    const { engine, save } = await gateWith(48)
     expect(await save('refused')).toBe(403)
     engine.snapshots.pop()
     expect(await save('accepted')).toBe(200)

@@ -9,7 +9,7 @@ import { environmentError, Interrupted } from '../../../src/errors.ts'
 import { runExperiment } from '../../../src/lab/experiment/experiment.ts'
 import { recover } from '../../../src/lab/snapshots/recover.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import { readPending } from '../../../src/lab/store/pending.ts'
+import { type Pending, readPending, writePending } from '../../../src/lab/store/pending.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
 import { type NodeName, nodeNames } from '../../../src/topology.ts'
 
@@ -44,9 +44,11 @@ const unused = (): never => {
 const controllers: Controllers = {
   identity: identityOf(record),
   inspect: unused,
-  stateOf: unused,
+  stateOf: async (node) => (node === gone ? 'stopped' : 'running'),
   create: unused,
-  start: unused,
+  start: async () => {
+    gone = undefined
+  },
   stop: unused,
   freeze: unused,
   thaw: unused,
@@ -219,23 +221,37 @@ describe('what an experiment disturbs', () => {
     expect(await readPending(home)).toBeUndefined()
   })
 
-  it('stays written down where it cannot be put back; the next command says so, and a rollback goes on', async () => {
-    const end = await perform([{ on: ['controller1'], run: 'true', undo: 'echo stuck; exit 1' }], { slowness: 0.02 })
+  it('is all taken away even if the cluster does not come back, and nothing is left for the next command', async () => {
+    const end = await perform(
+      [...steps.slice(0, 1), { on: ['controller1'], run: 'true', undo: 'echo stuck; exit 1' }],
+      { slowness: 0.02 }
+    )
     expect(end).toMatchObject({ kind: 'not-undone', results: [{ node: 'controller1', stdout: 'stuck\n' }] })
-    const slow = { ...record, slowness: 0.02 }
-    await expect(recover({ home, record: slow, controllers }, await pendingOf(), 'keep', job)).rejects.toMatchObject({
-      code: 'experiment-not-undone'
-    })
-    await recover({ home, record: slow, controllers }, await pendingOf(), 'replace', job)
+    expect(await textOn('controller1', 'log')).toBe('one\nundo one\n')
     expect(await readPending(home)).toBeUndefined()
   })
 
-  it('is tried only once more before a shell or a rollback, and a shell leaves it written down', async () => {
-    await perform([{ on: ['controller1'], run: 'true', undo: 'echo x >>tries; exit 1' }], { slowness: 0.02 })
-    const before = await textOn('controller1', 'tries')
+  it('includes the power of a controller that stays off', async () => {
+    const onStep = (says: string) => {
+      if (says.startsWith('Step 2')) gone = 'controller1'
+    }
+    const end = await perform([...steps.slice(0, 1), { on: ['controller2'], run: 'true' }], { slowness: 0.1, onStep })
+    expect([end, gone]).toEqual([{ kind: 'held' }, undefined])
+  })
+
+  it('is tried only once before a shell or a rollback after a kill, and stops no command', async () => {
+    const pending: Pending = {
+      action: 'experiment',
+      check: 'drill',
+      undoing: [{ nodes: ['controller1'], script: 'echo x >>tries; exit 1', kept: {} }]
+    }
+    await writePending(home, pending)
     await recover({ home, record, controllers }, await pendingOf(), 'repair', job)
     await recover({ home, record, controllers }, await pendingOf(), 'replace', job)
-    expect(await textOn('controller1', 'tries')).toBe(`${before}x\nx\n`)
+    expect(await textOn('controller1', 'tries')).toBe('x\nx\n')
+    await writePending(home, pending)
+    await recover({ home, record, controllers, slowness: 0.02 }, await pendingOf(), 'keep', job)
+    expect(await readPending(home)).toBeUndefined()
   })
 
   it('is tried again until it succeeds: a controller may be booting', async () => {

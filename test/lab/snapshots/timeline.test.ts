@@ -86,7 +86,7 @@ describe('the timeline of snapshots', () => {
     expect(of(buildTimeline(again, journal), 'a')?.isPassed).toBe(false)
   })
 
-  it('names the checks that a restore would lose: they pass now and did not when the snapshot was saved', () => {
+  it('knows which checks pass in each snapshot, and where it came from', () => {
     const record = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'))
     const journal = journalOf(
       saved('untouched'),
@@ -98,16 +98,29 @@ describe('the timeline of snapshots', () => {
       checked('galera')
     )
     const timeline = buildTimeline(record, journal)
-    expect(of(timeline, 'untouched')?.lost).toEqual(['ntp.one', 'ntp.two'])
-    expect(of(timeline, 'a')?.lost).toEqual(['ntp.two'])
-    // A check that has failed again since then does not count as lost.
-    expect(of(timeline, 'b')?.lost).toEqual([])
+    expect(of(timeline, 'untouched')?.holds).toEqual({ labs: {} })
+    expect(of(timeline, 'a')?.holds).toMatchObject({ from: 'untouched', labs: { ntp: { passing: ['one'] } } })
+    expect(of(timeline, 'b')?.holds).toMatchObject({
+      from: 'a',
+      labs: { ntp: { passing: ['one', 'two'] }, galera: { passing: ['one'] } }
+    })
+    // A lab whose checks fail again is still begun.
+    expect(timeline.present.labs['galera']).toEqual({ reached: { one: timeOf(4) }, passing: [], solved: [] })
   })
 
-  it('does not name checks that an earlier restore has lost already', () => {
+  it('keeps the results of a grade across its rollback, unless they are of a saved exam', () => {
+    const labsAfter = (...events: JournalEvent[]) =>
+      Object.keys(
+        buildTimeline(recordWith(), journalOf(saved('grade/before'), ...events, restored('grade/before'))).present.labs
+      )
+    expect(labsAfter(checked('ntp', 'one'))).toEqual(['ntp'])
+    expect(labsAfter(restored('midterm/end'), checked('midterm', 'one'))).toEqual([])
+  })
+
+  it('does not count work that an earlier restore has lost already', () => {
     const record = recordWith(snapshot('untouched'), snapshot('a'))
     const journal = journalOf(saved('untouched'), saved('a'), checked('ntp', 'one'), restored('a'))
-    expect(of(buildTimeline(record, journal), 'untouched')?.lost).toEqual([])
+    expect(buildTimeline(record, journal).present.labs).toEqual({})
   })
 
   it('starts again with a new lab', () => {
@@ -118,14 +131,14 @@ describe('the timeline of snapshots', () => {
       saved('untouched')
     )
     const timeline = buildTimeline(recordWith(snapshot('untouched')), journal)
-    expect(of(timeline, 'untouched')?.lost).toEqual([])
+    expect(timeline.present.labs).toEqual({})
     expect(timeline.now).toMatchObject({ from: 'untouched', at: timeOf(3) })
   })
 
   it('leaves out what the journal does not tell', () => {
     const { milestones, now } = buildTimeline(recordWith(snapshot('a')), [])
     expect(now).toBeUndefined()
-    expect(milestones).toMatchObject([{ name: 'a', lost: undefined, isPassed: false, lab: undefined }])
+    expect(milestones).toMatchObject([{ name: 'a', holds: undefined, isPassed: false, lab: undefined }])
   })
 })
 

@@ -5,7 +5,7 @@ import { drawValues } from '../../../src/course/variables.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { readJournal } from '../../../src/lab/store/journal.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
-import { findOwnTasks } from '../../../src/lab/study/own-tasks.ts'
+import { findDoneTasks } from '../../../src/lab/study/own-tasks.ts'
 import { solveForLearner } from '../../../src/lab/study/solve.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { silentJob } from '../../dev/debian.ts'
@@ -71,12 +71,11 @@ describe('a solution after some work by hand', () => {
 
   it('does not take a task for done whose passing checks give no points', () => {
     const monitoring = requireCourseLab(course, 'monitoring')
-    const checks = factChecksOf(monitoring).map(
-      ({ id, task, points }) =>
-        ({ id, task, title: '', outcome: 'pass', points, possible: points, durationMs: 0 }) as const
-    )
     expect(
-      findOwnTasks(monitoring, { id: 'monitoring', outcome: 'pass', points: 2, possible: 2, checks }, undefined)
+      findDoneTasks(
+        monitoring,
+        factChecksOf(monitoring).map(({ id }) => id)
+      )
     ).toEqual(['pager'])
   })
 })

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
-import { isBehaviour } from '../../../src/course/course.ts'
+import { reportLabs } from '../../../src/check/report.ts'
+import { factChecksOf, isBehaviour } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
+import { computeGrade } from '../../../src/grade/score.ts'
+import { buildTimeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { computeProgress } from '../../../src/lab/study/progress.ts'
 import { findStanding } from '../../../src/lab/study/standing.ts'
@@ -9,9 +12,23 @@ import { requireCourseLab } from '../../../src/lab/study/study.ts'
 const course = await loadCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
 const ofFacts = lab.checks.reduce((sum, check) => sum + (isBehaviour(check) ? 0 : check.points), 0)
-const result = { id: lab.id, outcome: 'pass', points: ofFacts, possible: ofFacts, checks: [] } as const
+const passes = factChecksOf(lab).map(
+  ({ id, task, points }) =>
+    ({ id: `${lab.id}.${id}`, task, title: '', outcome: 'pass', points, possible: points, durationMs: 0 }) as const
+)
+const result = { id: lab.id, outcome: 'pass', points: ofFacts, possible: ofFacts, checks: passes } as const
 const standingAfter = (journal: readonly JournalLine[], of = course) =>
-  findStanding({ course: of, progress: computeProgress(course.labs, journal) }, lab, result)
+  findStanding(
+    {
+      course: of,
+      journal,
+      briefing: undefined,
+      timeline: buildTimeline({ snapshots: [] }, journal),
+      progress: computeProgress(course.labs, journal)
+    },
+    lab,
+    result
+  )
 const at = '2026-01-01T00:00:00Z'
 const answers = lab.quiz.map(
   ({ id }) => ({ at, event: 'answered', lab: lab.id, question: id, right: true }) as JournalLine
@@ -36,4 +53,16 @@ it('an experiment that passed earlier and right answers count', () => {
 it('the points do not tell which answers of an exam are right', () => {
   const grading = { hintCost: 0, exam: { labs: [lab.id], minutes: 60 } }
   expect(standingAfter(answers, { ...course, file: { ...course.file, grading } }).points).toBe(ofFacts)
+})
+
+it('hints and lateness cost on the screen what they cost in a grade', () => {
+  const grading = { hintCost: 10, late: { due: '2025-12-30T12:00:00Z', labs: {}, perDay: 10, most: 50 } }
+  const checks = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass']))
+  const journal = [
+    { at, event: 'hint', lab: lab.id, task: 'address', rung: 2 },
+    { ...result, at, event: 'checked', lab: lab.id, checks }
+  ] as unknown as JournalLine[]
+  const { credit } = computeGrade({ labs: [lab], grading, values: {}, journal, report: reportLabs([result], 0), at })
+  expect(credit).toBeLessThan(ofFacts * 0.8)
+  expect(standingAfter(journal, { ...course, file: { ...course.file, grading } }).points).toBe(credit)
 })

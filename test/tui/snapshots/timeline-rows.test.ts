@@ -7,12 +7,12 @@ import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts'
+import { noContents, noWork } from '../../../src/lab/store/contents.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import {
   formatAge,
   milestoneRows,
-  restoreRows,
   spokenTimeline,
   type TimelineSetting,
   timelineRows
@@ -41,7 +41,7 @@ const milestone = (more: Partial<Milestone> & { readonly name: string }): Milest
   role: 'learner',
   lab: 'quorum',
   isPassed: true,
-  lost: [],
+  holds: noContents,
   ...more
 })
 
@@ -54,9 +54,7 @@ const someMilestone = fc.record({
   role: fc.constantFrom('untouched' as const, 'start' as const, 'done' as const, 'learner' as const),
   lab: fc.constantFrom('quorum', 'gone'),
   isPassed: fc.boolean(),
-  lost: fc.option(fc.array(fc.constantFrom('quorum.debian', 'quorum.bound', 'gone.check'), { maxLength: 40 }), {
-    nil: undefined
-  })
+  holds: fc.constantFrom(undefined, noContents, { from: 'untouched', labs: { quorum: noWork, gone: noWork } })
 })
 const someSetting = fc
   .tuple(fc.constantFrom(english, chinese), fc.constantFrom(60, 80, 120, 200))
@@ -73,6 +71,7 @@ describe('the rows of the timeline', () => {
         milestone({ name: 'quorum/start', role: 'start' }),
         milestone({ name: 'mine', isPassed: false })
       ],
+      present: noContents,
       now: { from: 'quorum/start', how: 'restored', at: new Date(start).toISOString() }
     }
     const rows = timelineRows(timeline, 1, setting(english, 100))
@@ -88,6 +87,7 @@ describe('the rows of the timeline', () => {
   it('are sentences for a screen reader', () => {
     const timeline: Timeline = {
       milestones: [milestone({ name: 'quorum/start', role: 'start' }), milestone({ name: 'mine', isPassed: false })],
+      present: noContents,
       now: { from: 'quorum/start', how: 'restored', at: new Date(start).toISOString() }
     }
     const { rows, chosenRow } = spokenTimeline(timeline, 1, setting(english, 200))
@@ -107,7 +107,7 @@ describe('the rows of the timeline', () => {
       fc.property(fc.array(someMilestone, { maxLength: 8 }), someSetting, (milestones, where) => {
         const [first] = milestones
         const now = first && ({ from: first.name, how: 'saved', at: first.createdAt } as const)
-        const rows = timelineRows({ milestones, now }, 0, where)
+        const rows = timelineRows({ milestones, now, present: noContents }, 0, where)
         expect(rows).toHaveLength(milestones.length + 1)
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
         for (const one of milestones) {
@@ -117,45 +117,6 @@ describe('the rows of the timeline', () => {
         }
       }),
       { numRuns: 60 }
-    )
-  })
-})
-
-describe('the question before a restore', () => {
-  it('says what is lost, by the titles of the checks, and what stays', () => {
-    const rows = restoreRows(
-      milestone({ name: 'mine', lost: ['quorum.debian'] }),
-      ['controller2'],
-      21,
-      setting(english, 100)
-    )
-    expect(rows).toEqual([
-      'Everything on the three controllers since mine was saved will be lost. Restore it?',
-      '',
-      'Restoring it loses 1 passed check:',
-      '  Debian runs here',
-      'A program is running on controller2. Restoring ends it.',
-      '',
-      en.tui.snapshots.kept,
-      en.tui.snapshots.saveFirst
-    ])
-  })
-
-  it('fits into every window, and says how much of a long list is left out', () => {
-    fc.assert(
-      fc.property(someMilestone, someSetting, fc.constantFrom(13, 21, 33), fc.boolean(), (one, where, room, runs) => {
-        const rows = restoreRows(one, runs ? ['controller1', 'controller3'] : [], room, where)
-        expect(rows.length).toBeLessThanOrEqual(room)
-        for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
-        const words = where.language.messages
-        const whole = letters(rows)
-        expect(whole).toContain(words.cli.snapshot.restoreQuestion(one.name).replaceAll(/\s/g, ''))
-        expect(whole).toContain(words.tui.snapshots.saveFirst.replaceAll(/\s/g, ''))
-        const listed = rows.filter((row) => row.startsWith('  '))
-        const left = (one.lost ?? []).length - listed.length
-        if (left > 0) expect(whole).toContain(words.tui.snapshots.more(left + 1).replaceAll(/\s/g, ''))
-      }),
-      { numRuns: 80 }
     )
   })
 })

@@ -28,7 +28,8 @@ import { withClassCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { incompleteText } from '../../examine.ts'
 import { gradeText } from '../../grade-text.ts'
-import { type GradingPlan, planGrading, writeSubmission } from '../submit.ts'
+import { writeOut } from '../../out.ts'
+import { type GradingPlan, planGrading, sealSubmission } from '../submit.ts'
 import { changingClass, conclude, eachLearner, errorText, loadRules, shellWord } from './common.ts'
 
 interface Options {
@@ -108,7 +109,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         const examined = needsControllers(plan.labs) ? await boot((lab) => examineNow(lab, options)) : unexamined()
         const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
         const file = await fileFor(join(out, `${name}-${learner.id}`), labs)
-        await writeSubmission(quiet, plan, examined, { student: learner.student, out: file })
+        await writeOut(file, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)
         return describeResult(quiet, plan, examined, adjustmentsOf(learner))
       }
     const results = await eachLearner(context, work, learners, async (seat, learner) => {

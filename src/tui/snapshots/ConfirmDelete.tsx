@@ -6,20 +6,17 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
-import { milestoneRows, restoreRows, timelineSetting } from './timeline-rows.ts'
+import { milestoneRows, timelineSetting } from './timeline-rows.ts'
 
-export interface ConfirmActProps {
-  readonly kind: 'restore' | 'delete'
+export interface ConfirmDeleteProps {
   readonly milestone: Milestone
-  /** The controllers on which a program runs that a restore would end. */
-  readonly running: readonly string[]
   readonly onConfirm: () => void
   readonly onCancel: () => void
 }
 
-/** Asks before a snapshot is restored or deleted. */
-export const ConfirmAct = (props: ConfirmActProps): ReactElement => {
-  const { kind, milestone, running } = props
+/** Asks before a snapshot is deleted. */
+export const ConfirmDelete = (props: ConfirmDeleteProps): ReactElement => {
+  const { milestone } = props
   const ui = useUi()
   const { paint, language, size } = ui
   const setting = timelineSetting(ui, useClock(false))
@@ -35,11 +32,8 @@ export const ConfirmAct = (props: ConfirmActProps): ReactElement => {
     return [...asked, '', ...milestoneRows(milestone, setting)]
   }
   return (
-    <Frame scope="snapshots" title={words.title} keys={words.askKeys[kind]}>
-      <Rows
-        size={room}
-        rows={kind === 'restore' ? restoreRows(milestone, running, room.rows, setting) : deleteRows()}
-      />
+    <Frame scope="snapshots" title={words.title} keys={words.deleteKeys}>
+      <Rows size={room} rows={deleteRows()} />
     </Frame>
   )
 }

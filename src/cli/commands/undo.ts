@@ -1,0 +1,12 @@
+import { describeResult } from '../../lab/rollback/question.ts'
+import { askAndChange } from '../change.ts'
+import type { CommandHandler } from '../context.ts'
+
+/** `quorate undo`: brings back the state that the last rollback, solution or rebuild has replaced. */
+export const run: CommandHandler<[]> = async (context) => {
+  const result = await askAndChange(context, { kind: 'undo' })
+  if (result === undefined) return 1
+  if (context.json) context.printJson({ undone: result.plan.base?.before, snapshot: result.saved })
+  else context.print(describeResult(result.plan, context.messages))
+  return 0
+}

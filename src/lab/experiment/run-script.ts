@@ -1,0 +1,115 @@
+import { performance } from 'node:perf_hooks'
+import { setTimeout } from 'node:timers/promises'
+import { judgeStepResults, type Kept, type StepResult } from '../../check/experiment.ts'
+import type { Controllers } from '../../engine/engine.ts'
+import { Interrupted, QuorateError } from '../../errors.ts'
+import { pause } from '../../runtime/pause.ts'
+import type { NodeName } from '../../topology.ts'
+import { withLongerLimits } from '../inspect/slow-machine.ts'
+
+export interface ScriptContext {
+  readonly controllers: Controllers
+  /** Factor for time limits. */
+  readonly slowness: number
+  readonly signal: AbortSignal
+}
+
+/** Time limit for one run of a script, ms. */
+const scriptLimit = 60_000
+
+/**
+ * Pause between attempts, ms. Each attempt takes processor time from the controllers, so the pause grows to a tenth of
+ * the time that has passed.
+ */
+const shortestPause = 500
+const maxPause = 2000
+
+/** Most characters kept of an output. Only its end is kept, which tells the reason of a failure. */
+const maxCharacters = 16_000
+
+const ending = (text: string): string => text.slice(-maxCharacters)
+
+/**
+ * Runs a script on one controller. The exit code is undefined where the machine does not answer or the script hangs.
+ */
+const runOn = async (
+  controllers: Controllers,
+  node: NodeName,
+  script: string,
+  kept: Kept,
+  milliseconds: number,
+  signal: AbortSignal
+): Promise<StepResult> => {
+  let stdout = ''
+  let printed = ''
+  const seconds = Math.max(1, Math.ceil(milliseconds / 1000))
+  const given = new AbortController()
+  const stop = AbortSignal.any([signal, given.signal])
+  const command = ['timeout', '-k', '2', String(seconds), 'bash', '-c', script, 'experiment']
+  const end = (exitCode: number | undefined): StepResult => ({ node, exitCode, stdout, printed })
+  // In case the machine fails together with its timeout(1).
+  const lost = setTimeout((seconds + 5) * 1000, undefined, { signal: stop }).then(
+    () => end(undefined),
+    () => end(undefined)
+  )
+  const run = controllers
+    .exec(node, command, {
+      environment: { DEBIAN_FRONTEND: 'noninteractive', ...kept },
+      signal: stop,
+      onOutput: (stream, chunk) => {
+        const text = chunk.toString('utf8')
+        printed = ending(printed + text)
+        if (stream === 'stdout') stdout = ending(stdout + text)
+      }
+    })
+    .then(
+      ({ exitCode }) => end(exitCode === 124 || exitCode === 137 ? undefined : exitCode),
+      (error: unknown) => {
+        if (error instanceof QuorateError && error.kind !== 'environment') throw error
+        return end(undefined)
+      }
+    )
+  try {
+    return await Promise.race([run, lost])
+  } finally {
+    given.abort()
+  }
+}
+
+/**
+ * Runs a script on several controllers at once, repeatedly until it succeeds on all or the time is over.
+ * @param isHopeless gets the failures of each attempt, and can end the attempts early
+ */
+export const runUntilHeld = async (
+  { controllers, signal, slowness }: ScriptContext,
+  nodes: readonly NodeName[],
+  script: string,
+  kept: Kept,
+  within: number,
+  isHopeless?: (failures: readonly StepResult[]) => Promise<boolean>
+): Promise<readonly StepResult[]> => {
+  const began = performance.now()
+  const until = began + within * slowness
+  const limit = scriptLimit * slowness
+  const sent = withLongerLimits(script, slowness)
+  let seen: readonly StepResult[] | undefined
+  for (;;) {
+    const left = within === 0 ? limit : Math.min(limit, Math.max(1000, until - performance.now()))
+    const results = await Promise.all(nodes.map((node) => runOn(controllers, node, sent, kept, left, signal)))
+    if (signal.aborted) throw new Interrupted()
+    const verdict = judgeStepResults(results)
+    if (verdict === 'failed') seen = results
+    // The last attempt may be cut off by the time limit. Then an earlier certain failure counts.
+    const attemptPause = Math.min(maxPause, Math.max(shortestPause, (performance.now() - began) / 10))
+    if (
+      verdict === 'held' ||
+      performance.now() + attemptPause >= until ||
+      (await isHopeless?.(results.filter(isWrong)))
+    ) {
+      return verdict === 'not-looked' ? (seen ?? results) : results
+    }
+    await pause(attemptPause, signal)
+  }
+}
+
+export const isWrong = ({ exitCode }: StepResult): boolean => exitCode !== 0

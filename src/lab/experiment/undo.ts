@@ -1,0 +1,83 @@
+// Takes the faults of an experiment away. That is Quorate's duty. Coming back afterwards is the duty of the learner's cluster.
+
+import { performance } from 'node:perf_hooks'
+import type { Kept, StepResult } from '../../check/experiment.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { isWrong, runUntilHeld, type ScriptContext } from './run-script.ts'
+
+/** The script that undoes a step. It is recorded before the step begins. */
+export interface UndoStep {
+  readonly nodes: NodeName[]
+  readonly script: string
+  readonly kept: Kept
+}
+
+/** Time limit for undoing one step with all attempts, ms. A controller may have to boot and rejoin the cluster. */
+const undoLimit = 180_000
+
+/** The same after another step has failed. The cluster is not coming back then, and only the faults have to go. */
+const limitAfterFailure = 15_000
+
+/** Milliseconds after which a controller without power is not just being rebooted by fencing. */
+const rebootTime = 15_000
+
+export interface UndoFailure extends UndoStep {
+  /** Only of the controllers on which the script has failed. */
+  readonly results: readonly StepResult[]
+}
+
+/** Makes a function that switches on the controllers that stay off. */
+const newPowerSwitch = ({ controllers, slowness }: ScriptContext): ((offFor?: number) => Promise<void>) => {
+  const offSince = new Map<NodeName, number>()
+  return async (offFor = rebootTime * slowness) => {
+    for (const node of nodeNames) {
+      const since = offSince.get(node) ?? performance.now()
+      offSince.delete(node)
+      if ((await controllers.stateOf(node)) !== 'stopped') continue
+      if (performance.now() - since >= offFor) await controllers.start([node])
+      else offSince.set(node, since)
+    }
+  }
+}
+
+interface UndoOptions {
+  /** For how many milliseconds a script that fails is tried again. */
+  readonly within?: number
+  /** Whether a service has failed for good. */
+  readonly isHopeless: () => Promise<boolean>
+}
+
+/** Undoes all steps, the last one first, also after one of them has failed. @returns those that have failed */
+export const undo = async (
+  context: ScriptContext,
+  undoing: readonly UndoStep[],
+  { within = undoLimit, isHopeless }: UndoOptions
+): Promise<readonly UndoFailure[]> => {
+  const switchOn = newPowerSwitch(context)
+  let wasCutShort = false
+  const givesUp = async (failures: readonly StepResult[]): Promise<boolean> => {
+    await switchOn()
+    // A script that has not answered may not have taken its fault away.
+    const isOver = failures.every(({ exitCode }) => exitCode !== undefined) && (await isHopeless())
+    wasCutShort ||= isOver
+    return isOver
+  }
+  const runAll = async (steps: readonly UndoStep[], limit: number): Promise<readonly UndoFailure[]> => {
+    const failed: UndoFailure[] = []
+    for (const step of steps) {
+      const time = failed.length === 0 ? limit : Math.min(limit, limitAfterFailure)
+      // The first attempt after a failure gets the whole time of a script, so that it is not cut off in its work.
+      const first = failed.length === 0 ? undefined : await runUntilHeld(context, step.nodes, step.script, step.kept, 0)
+      const isSettled =
+        first !== undefined && (time === 0 || !first.some(isWrong) || (await givesUp(first.filter(isWrong))))
+      const results = isSettled ? first : await runUntilHeld(context, step.nodes, step.script, step.kept, time, givesUp)
+      if (results.some(isWrong)) failed.push({ ...step, results: results.filter(isWrong) })
+    }
+    return failed
+  }
+  const failed = await runAll(undoing.toReversed(), within)
+  if (failed.length === 0 || within === 0) return failed
+  await switchOn(0)
+  // The undoing of an earlier step may have started the service that a later one has waited for.
+  return wasCutShort && !(await isHopeless()) ? runAll(failed, within) : failed
+}

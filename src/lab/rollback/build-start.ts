@@ -1,0 +1,139 @@
+// The second half of `goto`, `reset` and `solve`: the reference solutions, and the proof that they have worked.
+
+import { type CourseLab, factChecksOf, isStandalone, neededFor } from '../../course/course.ts'
+import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
+import { withReaders } from '../snapshots/readiness.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { JournalEvent } from '../store/journal-line.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { writeRecord } from '../store/record.ts'
+import { lacksStart, saveStart } from '../study/lab-start.ts'
+import { findDoneTasks } from '../study/own-tasks.ts'
+import { providePackages } from '../study/packages.ts'
+import { experimentsOwed } from '../study/progress.ts'
+import { judgeOnce, type Scan, scanWork } from '../study/scan.ts'
+import { makeDefects, type OnSolve, solveForLearner } from '../study/solve.ts'
+import type { Study } from '../study/study.ts'
+import type { ChangePlan } from './plan.ts'
+import { waitUntilGreen } from './until-green.ts'
+import { missingTasks, type Solving } from './way-to-start.ts'
+
+/** The tasks of a lab that are done on the controllers now. */
+const readDoneTasks = (open: OpenLab, study: Study, lab: CourseLab): Promise<readonly string[]> =>
+  withReaders(open, async ({ facts }) => {
+    const judgements = (await judgeOnce(facts, study, [lab]))?.get(lab) ?? []
+    return findDoneTasks(
+      lab,
+      judgements.flatMap(({ check, outcome }) => (outcome === 'pass' ? check.id : []))
+    )
+  })
+
+/** Solves some tasks of a lab, and puts the others back where that has overwritten them. @returns the tasks whose scripts ran */
+export const solveTasks = (
+  open: OpenLab,
+  study: Study,
+  { lab, tasks, earned }: Solving,
+  job: Job,
+  onSolve: OnSolve,
+  only?: string
+): Promise<readonly string[]> =>
+  solveForLearner(open, lab, study.values, job, {
+    task: only,
+    own: {
+      tasks: lab.tasks.flatMap(({ id }) => (tasks.includes(id) ? [] : id)),
+      earned,
+      isIntact: async (task) => (await readDoneTasks(open, study, lab)).includes(task)
+    },
+    onTask: (task) => onSolve(lab, task)
+  })
+
+/**
+ * Compares a restored snapshot with what the plan has expected of it. What it really holds is stored, so that the next plan is right.
+ * @throws environment error `start-not-reached`
+ */
+const verifyBase = async (open: OpenLab, plan: ChangePlan, lab: CourseLab, { holds }: Scan): Promise<void> => {
+  const { base, required, solving, study } = plan
+  if (base === undefined || base.role === 'untouched' || holds === undefined || isStandalone(study.course, lab)) return
+  const isPlanned = (other: CourseLab) => (task: string) =>
+    holds.labs[other.id]?.solved.includes(task) ||
+    solving.some((step) => step.lab.id === other.id && step.tasks.includes(task))
+  const lacking = required.filter((other) => !missingTasks(other, holds.labs[other.id]).every(isPlanned(other)))
+  const labs = [...lacking, ...(holds.labs[lab.id] && !base.isChecked ? [lab] : [])].map(({ id }) => id)
+  if (labs.length === 0) return
+  const snapshots = open.record.snapshots.map((snapshot) =>
+    snapshot.name === base.name ? { ...snapshot, holds: { ...holds, from: base.holds?.from } } : snapshot
+  )
+  await writeRecord(open.home, { ...open.record, snapshots })
+  throw environmentError('start-not-reached', { name: base.name, labs })
+}
+
+/** Solves what the required labs lack. One solution can overwrite a file of a later lab, whose tasks are then put back for free. */
+const solveRequired = async (
+  open: OpenLab,
+  plan: ChangePlan,
+  { study }: Scan,
+  job: Job,
+  onSolve: OnSolve
+): Promise<void> => {
+  let hasSolved = false
+  for (const lab of plan.required) {
+    const work = study.timeline.present.labs[lab.id]
+    const missing = missingTasks(lab, work)
+    const lostTasks = async (): Promise<readonly string[]> => {
+      const done = await readDoneTasks(open, study, lab)
+      const ofFacts = factChecksOf(lab).flatMap(({ id }) => (work?.passing.includes(id) ? id : []))
+      return findDoneTasks(lab, ofFacts).filter((task) => !done.includes(task))
+    }
+    // After the solution of another lab, a cluster may only need a moment.
+    const isHarmed =
+      hasSolved &&
+      work !== undefined &&
+      (missing.length > 0 || (await waitUntilGreen(open, study, [lab], job)).length > 0)
+    const tasks: readonly string[] = [...missing, ...(isHarmed ? await lostTasks() : [])]
+    if (tasks.length === 0) continue
+    // Only what the question has named can cost points.
+    const agreed = plan.solving.find((step) => step.lab.id === lab.id)
+    const earned = tasks.filter((task) => !agreed?.tasks.includes(task) || agreed.earned.includes(task))
+    await solveTasks(open, study, { lab, tasks, earned }, job, onSolve)
+    hasSolved = true
+  }
+}
+
+/**
+ * Takes the controllers from the base of a plan to the start of a lab, and saves that start.
+ * @throws environment errors `start-not-reached` and `needs-not-passed`
+ */
+export const buildStart = async (
+  open: OpenLab,
+  plan: ChangePlan,
+  lab: CourseLab,
+  job: Job,
+  onSolve: OnSolve
+): Promise<void> => {
+  const { study, required, base } = plan
+  const { course, values, progress } = study
+  const isReady = base?.role === 'start' && base.lab === lab.id && plan.solving.length === 0
+  const atBase = await scanWork(open, course.folder, { also: isStandalone(course, lab) ? undefined : lab.id })
+  await verifyBase(open, plan, lab, atBase)
+  await solveRequired(open, plan, atBase, job, onSolve)
+  const needed = required.filter(({ id }) => neededFor(course, lab).some((other) => other.id === id))
+  const red = await waitUntilGreen(open, study, needed, job)
+  if (red.length > 0) throw environmentError('needs-not-passed', { lab: lab.id, labs: red.map(({ id }) => id) })
+  const isPassedNow = (other: CourseLab): boolean =>
+    progress.get(other.id)?.state !== 'passed' &&
+    (plan.solving.some((step) => step.lab.id === other.id) ||
+      experimentsOwed(other, progress.get(other.id)).length === 0)
+  const passed = isStandalone(course, lab) ? [] : needed.filter(isPassedNow)
+  await providePackages(open, lab, job)
+  await makeDefects(open, lab, values, job)
+  await appendJournal(
+    open.home,
+    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),
+    { event: 'went-to', lab: lab.id },
+    { event: 'opened', lab: lab.id }
+  )
+  if (isReady) return
+  const atStart = await scanWork(open, course.folder)
+  if (lacksStart(atStart.study, lab)) await saveStart(open, atStart, lab, job)
+}

@@ -1,0 +1,178 @@
+// The one way by which a learner's commands replace the state of the controllers: check it, plan, ask, save it, replace it.
+
+import { type CourseLab, isStandalone } from '../../course/course.ts'
+import { callError, environmentError, QuorateError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
+import type { NodeName } from '../../topology.ts'
+import { type LabContext, withLab } from '../machines/session.ts'
+import { checkRebuild, finishRebuild, saveAndRebuild } from '../snapshots/rebuild.ts'
+import { findSnapshot } from '../snapshots/snapshot-names.ts'
+import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
+import type { Milestone } from '../snapshots/timeline.ts'
+import { pruneUndoPoints, saveUndoPoint } from '../snapshots/undo-points.ts'
+import type { Contents } from '../store/contents.ts'
+import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
+import { forgetEarlier } from '../store/earlier.ts'
+import type { Home } from '../store/home.ts'
+import { readJournal } from '../store/journal.ts'
+import type { JournalLine } from '../store/journal-line.ts'
+import { type OpenLab, reread } from '../store/open-lab.ts'
+import { readPending } from '../store/pending.ts'
+import { hasUnsavedWork, isBeforeWork, saveStart } from '../study/lab-start.ts'
+import { scanWork } from '../study/scan.ts'
+import { lacksDefects, type OnSolve } from '../study/solve.ts'
+import { labToWorkOn, noteOpened, openStudy, type Study } from '../study/study.ts'
+import { isGreen } from '../study/work.ts'
+import { buildStart, solveTasks } from './build-start.ts'
+import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, planChange } from './plan.ts'
+import { waitUntilGreen } from './until-green.ts'
+
+/** Checks what the controllers hold, and plans the change. The caller then asks the learner. */
+export const previewChange = async (context: LabContext, request: ChangeRequest, job: Job): Promise<ChangePlan> => {
+  const { home, courseFolder } = context
+  // A restore is one of the ways to end the fault of a drill, and the drill's score says so.
+  if (request.kind !== 'restore') await refuseDuringDrill(home)
+  const scan = await withLab(context, restores(request) ? 'before-replacing' : 'exclusively', job, async (open) => {
+    if (request.kind === 'rebuild') await checkRebuild(open, request.node)
+    const study = await openStudy(home, courseFolder)
+    // The services of an interrupted restore may still be starting.
+    if ((await readPending(home))?.action === 'restore') return { study, holds: undefined }
+    const lab = 'lab' in request ? labToWorkOn(study, request.lab) : undefined
+    // Its scripts would damage the learner's own cluster.
+    if (request.kind === 'solve' && lab && (await lacksDefects(open, lab, job.signal)))
+      throw callError('other-cluster', { lab: request.lab })
+    const isOnOtherCluster = request.kind === 'start' && lab && isStandalone(study.course, lab)
+    return scanWork(open, courseFolder, { also: isOnOtherCluster ? undefined : lab?.id })
+  })
+  return planChange(scan, request, (await readLiveDrill(home)) !== undefined)
+}
+
+const restores = ({ kind }: ChangeRequest): boolean => kind !== 'solve' && kind !== 'rebuild'
+
+export interface ChangeHooks {
+  readonly onSolve: OnSolve
+  /** Called where the present state cannot be saved. It throws to leave the controllers as they are. */
+  readonly onUnsaved: (reason: QuorateError) => Promise<void>
+}
+
+export interface ChangeResult {
+  /** The snapshot with the state from before. */
+  readonly saved: string | undefined
+  /** For `solve`: the tasks whose scripts ran. */
+  readonly solved: readonly string[]
+  /** The labs that should pass as before, and do not. */
+  readonly broken: readonly string[]
+}
+
+const isRefusedSave = (error: unknown): error is QuorateError =>
+  error instanceof QuorateError &&
+  ['engine-full', 'engine-refused', 'vagrant-failed', 'controller-state-unknown'].includes(error.code)
+
+const rebuild = async (
+  open: OpenLab,
+  plan: ChangePlan,
+  node: NodeName,
+  job: Job,
+  hooks: ChangeHooks
+): Promise<string | undefined> => {
+  try {
+    return await saveAndRebuild(open, node, job, plan.holds)
+  } catch (error) {
+    if (!isRefusedSave(error) || (await readPending(open.home)) !== undefined) throw error
+    await hooks.onUnsaved(error)
+    await finishRebuild(await reread(open), { node }, job)
+    return undefined
+  }
+}
+
+const greenLabs = ({ course, closed }: Study, contents: Contents | undefined): readonly CourseLab[] =>
+  course.labs.filter((lab) => !closed.has(lab.id) && isGreen(lab, contents?.labs[lab.id]))
+
+const restore = async (
+  open: OpenLab,
+  { study, isInDrill }: ChangePlan,
+  base: Milestone,
+  job: Job
+): Promise<OpenLab> => {
+  await forgetEarlier(open.home)
+  const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.record, base.name), job))
+  if (!isInDrill) await waitUntilGreen(restored, study, greenLabs(study, base.holds), job)
+  return restored
+}
+
+const replaceState = async (
+  before: OpenLab,
+  plan: ChangePlan,
+  job: Job,
+  { onSolve }: ChangeHooks
+): Promise<readonly string[]> => {
+  const {
+    request,
+    base,
+    study,
+    solving: [solving]
+  } = plan
+  const open = base === undefined ? before : await restore(before, plan, base, job)
+  if (request.kind === 'start') await buildStart(open, plan, labToWorkOn(study, request.lab), job, onSolve)
+  else if (request.kind === 'solve' && solving !== undefined) {
+    await noteOpened(open.home, study, solving.lab)
+    const solved = await solveTasks(open, study, solving, job, onSolve, request.task)
+    await scanWork(open, study.course.folder)
+    return solved
+  } else if (!base?.isChecked) await scanWork(open, study.course.folder)
+  return []
+}
+
+/** Saves the present state for `undo`. `solve` may also be the first work on its lab, whose start is saved then. */
+const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<OpenLab> => {
+  const {
+    request,
+    holds,
+    study,
+    solving: [solving]
+  } = plan
+  const isFirstWork =
+    request.kind === 'solve' && solving && holds && isBeforeWork(study, solving.lab) && hasUnsavedWork(study)
+  const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
+  return saveUndoPoint(started, { before: commandOf(request), holds }, job)
+}
+
+/** Carries out a plan that the learner has agreed to. */
+export const performChange = (
+  context: LabContext,
+  plan: ChangePlan,
+  job: Job,
+  hooks: ChangeHooks
+): Promise<ChangeResult> =>
+  withLab(context, restores(plan.request) ? 'to-replace' : 'exclusively', job, async (open) => {
+    const { request, base, study, isInDrill } = plan
+    if (!isInDrill) await refuseDuringDrill(open.home)
+    await requireSameState(open.home, study)
+    if (request.kind === 'rebuild') {
+      const saved = await rebuild(open, plan, request.node, job, hooks)
+      await scanWork(await reread(open), study.course.folder)
+      return { saved, solved: [], broken: [] }
+    }
+    let saved: string | undefined
+    try {
+      if (!isInDrill && !changesNothing(plan))
+        saved = (await savePresent(open, plan, job)).record.snapshots.at(-1)?.name
+    } catch (error) {
+      if (!isRefusedSave(error)) throw error
+      await hooks.onUnsaved(error)
+    }
+    const solved = await replaceState(await reread(open), plan, job, hooks)
+    // Afterwards, because the oldest point may be the one to restore.
+    const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
+    await pruneUndoPoints(await reread(open), { ...job, report: () => undefined }, used)
+    const { present } = (await openStudy(open.home, study.course.folder)).timeline
+    const broken = greenLabs(study, base ? base.holds : plan.holds).filter((lab) => !isGreen(lab, present.labs[lab.id]))
+    return { saved, solved, broken: broken.map(({ id }) => id) }
+  })
+
+/** The question may have stood open while another terminal changed the controllers. @throws environment error `state-changed` */
+const requireSameState = async (home: Home, { journal }: Study): Promise<void> => {
+  const lastChange = (lines: readonly JournalLine[]): string | undefined =>
+    lines.findLast(({ event }) => ['snapshot-restored', 'solved', 'lab-created', 'exam-begun'].includes(event))?.at
+  if (lastChange(await readJournal(home)) !== lastChange(journal)) throw environmentError('state-changed', {})
+}

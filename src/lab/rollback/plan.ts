@@ -1,0 +1,83 @@
+// Decides what a command that replaces the state of the controllers will do. The question and the work follow the same plan.
+
+import { isInExam } from '../../course/exam.ts'
+import { callError } from '../../errors.ts'
+import type { NodeName } from '../../topology.ts'
+import { noWork } from '../store/contents.ts'
+import { findDoneTasks } from '../study/own-tasks.ts'
+import type { Scan } from '../study/scan.ts'
+import { closureError, labToWorkOn } from '../study/study.ts'
+import { findWayToStart, type StartKind, type Way } from './way-to-start.ts'
+
+export type ChangeRequest =
+  | { readonly kind: 'restore'; readonly name: string }
+  | { readonly kind: 'undo' }
+  | { readonly kind: 'start'; readonly lab: string; readonly how: StartKind }
+  | { readonly kind: 'solve'; readonly lab: string; readonly task?: string | undefined }
+  | { readonly kind: 'rebuild'; readonly node: NodeName }
+
+export interface ChangePlan extends Way, Scan {
+  readonly request: ChangeRequest
+  /** An undo point would keep the fault of the drill, so none is saved. */
+  readonly isInDrill: boolean
+}
+
+/** The command as an undo point names it. */
+export const commandOf = (request: ChangeRequest): string => {
+  switch (request.kind) {
+    case 'restore':
+      return `snapshot restore ${request.name}`
+    case 'undo':
+      return 'undo'
+    case 'start':
+      return `${request.how === 'reset' ? 'reset' : 'goto'} ${request.lab}`
+    case 'solve':
+      return `solve ${request.lab}`
+    case 'rebuild':
+      return `rebuild ${request.node}`
+  }
+}
+
+export const changesNothing = ({ request, base, solving }: ChangePlan): boolean =>
+  request.kind !== 'rebuild' && base === undefined && solving.every(({ tasks }) => tasks.length === 0)
+
+const findWay = ({ study, holds }: Scan, request: ChangeRequest): Way => {
+  const { milestones, present } = study.timeline
+  const nothing: Way = { base: undefined, solving: [], required: [] }
+  switch (request.kind) {
+    case 'restore': {
+      const base = milestones.find(({ name }) => name === request.name)
+      if (base === undefined) throw callError('snapshot-unknown', { name: request.name, nearest: undefined })
+      return { ...nothing, base }
+    }
+    case 'undo': {
+      const base = milestones.findLast(({ before }) => before !== undefined)
+      if (base === undefined) throw callError('nothing-to-undo', {})
+      return { ...nothing, base }
+    }
+    case 'start':
+      return findWayToStart(study, labToWorkOn(study, request.lab), request.how, holds !== undefined)
+    case 'solve': {
+      const lab = labToWorkOn(study, request.lab)
+      const { passing } = present.labs[lab.id] ?? noWork
+      const { solved = [] } = study.progress.get(lab.id) ?? {}
+      const own = findDoneTasks(lab, passing).filter((task) => !solved.includes(task))
+      // A learner who names a task wants its solution, done or not.
+      const tasks = request.task ? [request.task] : lab.tasks.flatMap(({ id }) => (own.includes(id) ? [] : id))
+      return { ...nothing, solving: [{ lab, tasks, earned: [] }] }
+    }
+    case 'rebuild':
+      return nothing
+  }
+}
+
+/** @throws call errors where there is nothing to restore, or a lab may not be solved now */
+export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false): ChangePlan => {
+  const way = findWay(scan, request)
+  for (const { lab } of way.solving) {
+    if (isInExam(scan.study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+    const closed = closureError(scan.study, lab.id)
+    if (closed !== undefined) throw closed
+  }
+  return { ...scan, ...way, request, isInDrill }
+}

@@ -1,0 +1,130 @@
+// Puts a plan into words, the same for the terminal UI and the command line.
+
+import { type Course, neededFor } from '../../course/course.ts'
+import type { Messages } from '../../i18n/messages.ts'
+import { isUndoPoint } from '../snapshots/snapshot-names.ts'
+import { maxUndoPoints } from '../snapshots/undo-points.ts'
+import { type Contents, noContents } from '../store/contents.ts'
+import { creditIn } from '../study/credit.ts'
+import { requireCourseLab } from '../study/study.ts'
+import { countLost, listWork } from '../study/work.ts'
+import { type ChangePlan, type ChangeRequest, changesNothing } from './plan.ts'
+import { forfeitedChecks } from './way-to-start.ts'
+
+export interface ChangeQuestion {
+  /** Sentences, and below some of them an indented line for each lab. */
+  readonly lines: readonly string[]
+  readonly question: string
+  /** Whether a yes takes points that no `undo` gives back. */
+  readonly forfeits: boolean
+}
+
+const listUnder = (heading: string, items: readonly string[]): readonly string[] =>
+  items.length === 0 ? [] : [heading, ...items.map((item) => `  ${item}`)]
+
+/** The labs in a snapshot, in one line. */
+export const describeContents = (
+  course: Pick<Course, 'labs'>,
+  holds: Contents | undefined,
+  { rollback: words }: Messages
+): string => {
+  if (holds === undefined) return words.holds.unknown
+  const groups = Map.groupBy(listWork(course, holds), ({ state }) => state)
+  const parts = [...groups].map(([state, work]) => words.holds[state](work.map(({ lab }) => lab)))
+  return parts.length === 0 ? words.holds.nothing : words.holds.all(parts)
+}
+
+const describeLosses = (
+  { study, holds, base, request }: ChangePlan,
+  { rollback: words }: Messages
+): readonly string[] => {
+  const {
+    course,
+    timeline: { present }
+  } = study
+  const target = base?.holds ?? noContents
+  const labs = course.labs.filter((lab) => countLost(lab, present, target) > 0)
+  const unchecked = holds === undefined ? [words.unchecked] : []
+  const ids = labs.map(({ id }) => id)
+  if (request.kind === 'rebuild') return [...listUnder(words.losesOn(request.node), ids), ...unchecked]
+  if (base === undefined) return request.kind === 'start' ? [words.stays(request.lab)] : []
+  const restores =
+    base.before === undefined
+      ? words.restores(base.name)
+      : words.restoresBefore({ name: base.name, command: base.before })
+  if (base.holds === undefined) return [restores, ...listUnder(words.mayLose, ids), ...unchecked]
+  const losses = labs.map((lab) =>
+    words.loss({
+      lab: lab.id,
+      isAll: target.labs[lab.id] === undefined,
+      now: creditIn(study, lab, present),
+      after: creditIn(study, lab, target)
+    })
+  )
+  return [
+    restores,
+    ...(losses.length > 0 ? listUnder(words.loses, losses) : holds ? [words.losesNothing] : []),
+    ...unchecked
+  ]
+}
+
+const describeForfeits = ({ study, solving }: ChangePlan, { cli }: Messages): readonly string[] =>
+  solving.flatMap((step) => {
+    const [checks, lab] = [forfeitedChecks(study, step), step.lab.id]
+    const sum = (of: typeof checks): number => of.reduce((total, { points }) => total + points, 0)
+    const reached = sum(checks.filter(({ id }) => study.progress.get(lab)?.passedAt[id] !== undefined))
+    return checks.length === 0 ? [] : cli.solve.loss({ lab, points: sum(checks), reached })
+  })
+
+/** Warns where the undo point that has to make room is the last state with the best result of a lab. */
+const describeExpiry = ({ study, request, base }: ChangePlan, { rollback: words }: Messages): readonly string[] => {
+  const { milestones, present } = study.timeline
+  const oldest = milestones.filter(isUndoPoint).at(-maxUndoPoints)
+  if (
+    oldest?.holds === undefined ||
+    oldest === base ||
+    request.kind === 'rebuild' ||
+    (request.kind === 'undo' && base?.role === 'undo')
+  )
+    return []
+  const { name, holds } = oldest
+  const others = [present, ...milestones.flatMap((other) => (other === oldest ? [] : (other.holds ?? [])))]
+  const labs = study.course.labs.filter((lab) =>
+    others.every((other) => creditIn(study, lab, other) < creditIn(study, lab, holds))
+  )
+  return labs.length === 0 ? [] : [words.expires({ name, labs: labs.map(({ id }) => id) })]
+}
+
+const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string => {
+  if (request.kind === 'start') return rollback.questions.start(request.lab)
+  if (request.kind === 'rebuild') return cli.rebuild.question(request.node)
+  return request.kind === 'solve' ? cli.solve.question : rollback.questions.restore
+}
+
+export const describeChange = (plan: ChangePlan, messages: Messages): ChangeQuestion => {
+  const { request, solving, isInDrill, study } = plan
+  const words = messages.rollback
+  const forfeits = describeForfeits(plan, messages)
+  const solved = request.kind === 'start' ? solving.map(({ lab }) => lab.id) : []
+  const needed = request.kind === 'start' ? neededFor(study.course, requireCourseLab(study.course, request.lab)) : []
+  const solvesMore = request.kind === 'start' && solved.some((id) => !needed.some((lab) => lab.id === id))
+  const undoing = isInDrill ? [words.inDrill] : [words.undoable, ...describeExpiry(plan, messages)]
+  return {
+    lines: [
+      ...describeLosses(plan, messages),
+      ...(solved.length > 0 ? [words.solves(solved)] : []),
+      ...listUnder(messages.cli.solve.forfeit, forfeits),
+      ...(solvesMore ? [words.onlyNeeded(request.lab)] : []),
+      ...(changesNothing(plan) ? [] : undoing)
+    ],
+    question: questionOf(request, messages),
+    forfeits: forfeits.length > 0
+  }
+}
+
+/** The sentence after the work. */
+export const describeResult = ({ request, base }: ChangePlan, { cli, rollback }: Messages): string => {
+  if (request.kind === 'start') return cli.goto.done(request.lab)
+  if (request.kind === 'solve') return cli.solve.done(request.lab)
+  return request.kind === 'undo' ? rollback.undone(base?.before ?? '') : cli.snapshot.restored(base?.name ?? '')
+}

@@ -1,0 +1,141 @@
+// Chooses how the controllers get to the start of a lab, by what the snapshots hold.
+
+import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { gradedLabs } from '../../course/exam.ts'
+import type { CheckDefinition } from '../../course/schema/check.ts'
+import { environmentError } from '../../errors.ts'
+import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
+import { type LabWork, noContents } from '../store/contents.ts'
+import { findDoneTasks, findEarnedTasks } from '../study/own-tasks.ts'
+import type { Study } from '../study/study.ts'
+import { countBroken, countLost, isGreen, isOfStandalone } from '../study/work.ts'
+
+/**
+ * - `earlier`: all earlier labs of the course have to pass
+ * - `needed`: only those that the lab needs
+ * - `reset`: the needed labs stay as the learner had them, passed or not
+ */
+export type StartKind = 'earlier' | 'needed' | 'reset'
+
+/** Tasks that the reference solution is to do. */
+export interface Solving {
+  readonly lab: CourseLab
+  readonly tasks: readonly string[]
+  /** Those of them that cost nothing, because the learner has earned their points before. */
+  readonly earned: readonly string[]
+}
+
+export interface Way {
+  /** The snapshot to restore; none where the controllers are the best state to go on from. */
+  readonly base: Milestone | undefined
+  readonly solving: readonly Solving[]
+  /** The labs that have to pass at the end. */
+  readonly required: readonly CourseLab[]
+}
+
+/** The checks whose points a solution takes for good. */
+export const forfeitedChecks = (
+  { course, progress }: Study,
+  { lab, tasks, earned }: Solving
+): readonly CheckDefinition[] => {
+  const free = [...earned, ...(progress.get(lab.id)?.solved ?? [])]
+  const isGraded = gradedLabs(course).some(({ id }) => id === lab.id)
+  return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !free.includes(task)) : []
+}
+
+export const missingTasks = (lab: CourseLab, work: LabWork | undefined): readonly string[] => {
+  if (isGreen(lab, work)) return []
+  const done = findDoneTasks(lab, work?.passing ?? [])
+  return lab.tasks.flatMap(({ id }) => (done.includes(id) ? [] : id))
+}
+
+const isStartOf = (lab: CourseLab, base: Milestone | undefined): boolean =>
+  base?.role === 'start' && base.lab === lab.id
+
+const wantedLabs = ({ course, timeline }: Study, lab: CourseLab, kind: StartKind): readonly CourseLab[] => {
+  const { labs: begun } = timeline.present
+  // A learner who returns to a lab has chosen an order already.
+  const isFirstVisit = !isStandalone(course, lab) && !timeline.milestones.some((base) => isStartOf(lab, base))
+  const earlier = course.labs.slice(
+    0,
+    course.labs.findIndex(({ id }) => id === lab.id)
+  )
+  const labs =
+    kind === 'earlier' && isFirstVisit
+      ? earlier.filter((other) => !isStandalone(course, other))
+      : neededFor(course, lab)
+  const wasSkipped = ({ id }: CourseLab): boolean =>
+    kind === 'reset' && begun[lab.id] !== undefined && begun[id] === undefined
+  return labs.filter((other) => !isOfQuestions(other) && !wasSkipped(other))
+}
+
+const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, base: Milestone | undefined): Way => {
+  const holds = base === undefined ? study.timeline.present : base.holds
+  const required = wanted.filter(({ id }) => kind !== 'reset' || holds?.labs[id] === undefined)
+  // What an unchecked snapshot seems to hold is believed here, and checked after its restore.
+  const solving = (holds === undefined ? [] : required).flatMap((lab) => {
+    const work = holds?.labs[lab.id]
+    const believed = base === undefined || base.isChecked ? [] : (work?.solved ?? [])
+    const tasks = missingTasks(lab, work).filter((task) => !believed.includes(task))
+    return tasks.length === 0 ? [] : { lab, tasks, earned: findEarnedTasks(lab, study.progress.get(lab.id)) }
+  })
+  return { base, solving, required }
+}
+
+const isUsable = ({ course }: Study, lab: CourseLab, base: Milestone): boolean => {
+  if (base.holds === undefined) return isStartOf(lab, base)
+  const savedFor = base.role === 'learner' ? undefined : course.labs.find(({ id }) => id === base.lab)
+  const isOtherCluster = savedFor ? isStandalone(course, savedFor) : isOfStandalone(course, base.holds)
+  return isOfHomework(base) && !isOtherCluster && base.holds.labs[lab.id] === undefined
+}
+
+const sumOver = <T>(items: readonly T[], count: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + count(item), 0)
+
+/** The disadvantages of a way, the most important first. */
+const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way): readonly number[] => {
+  const { course, timeline } = study
+  const holds = base === undefined ? timeline.present : (base.holds ?? noContents)
+  return [
+    sumOver(
+      solving.flatMap((step) => forfeitedChecks(study, step)),
+      ({ points }) => points
+    ),
+    // A solution expects a clean start, and may fail on a service that is broken.
+    sumOver(required, (other) => countBroken(other, holds.labs[other.id])),
+    sumOver(course.labs, (other) => countLost(other, timeline.present, holds)),
+    sumOver(solving, ({ tasks }) => tasks.length),
+    sumOver(Object.values(holds.labs), ({ solved }) => solved.length),
+    // The present state and undo points may hold damage that no check sees.
+    base === undefined ? 3 : base.role === 'undo' ? 2 : isStartOf(lab, base) ? 0 : 1,
+    base?.isPassed ? 0 : 1,
+    // So may a snapshot from the middle of this lab, before its first check passed.
+    base?.role === 'learner' && base.lab === lab.id ? 1 : 0
+  ]
+}
+
+/** @param isChecked whether the present state has just been checked */
+export const findWayToStart = (study: Study, lab: CourseLab, kind: StartKind, isChecked: boolean): Way => {
+  const {
+    course,
+    timeline: { milestones, present }
+  } = study
+  const first = milestones.find(({ role }) => role === 'untouched')
+  if (first === undefined) throw environmentError('lab-absent', {})
+  if (isStandalone(course, lab)) {
+    const start = milestones.findLast((base) => isStartOf(lab, base))
+    return start
+      ? { base: start, solving: [], required: [] }
+      : wayFrom(study, wantedLabs(study, lab, 'needed'), 'needed', first)
+  }
+  const isDamaged = kind === 'reset' && course.labs.some((other) => countBroken(other, present.labs[other.id]) > 0)
+  const mayStay = isChecked && !isDamaged && present.labs[lab.id] === undefined && !isOfStandalone(course, present)
+  const wanted = wantedLabs(study, lab, kind)
+  return [...milestones.filter((base) => isUsable(study, lab, base)), ...(mayStay ? [undefined] : [])]
+    .map((base) => wayFrom(study, wanted, kind, base))
+    .map((way) => ({ way, costs: costsOf(study, lab, way) }))
+    .reduce((best, newer) => {
+      const difference = newer.costs.map((cost, index) => cost - (best.costs[index] ?? 0)).find(Boolean) ?? 0
+      return difference > 0 ? best : newer
+    }).way
+}

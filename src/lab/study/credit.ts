@@ -1,0 +1,90 @@
+// The points that a hand-in would get, with the controllers as they are or in another state.
+
+import type { Course, CourseLab } from '../../course/course.ts'
+import { isInExam } from '../../course/exam.ts'
+import type { CheckDefinition } from '../../course/schema/check.ts'
+import { remember } from '../../runtime/remember.ts'
+import { isOfHomework, type Timeline } from '../snapshots/timeline.ts'
+import type { Briefing } from '../store/classroom.ts'
+import type { Contents } from '../store/contents.ts'
+import type { JournalLine } from '../store/journal-line.ts'
+import type { LabProgress } from './progress.ts'
+import { creditOf, hundredths, reductionsOf } from './reductions.ts'
+import { countedChecks } from './work.ts'
+
+interface Learner {
+  readonly course: Course
+  readonly journal: readonly JournalLine[]
+  readonly briefing: Briefing | undefined
+}
+
+/** @returns a function that gives the points of a lab, with its questions, if these checks pass */
+const creditCounter = (
+  { course, journal, briefing }: Learner,
+  lab: CourseLab,
+  { solved, hints, answers }: Pick<LabProgress, 'solved' | 'hints' | 'answers'>
+): ((passing: readonly string[] | undefined) => number) => {
+  const own = journal.filter((line) => 'lab' in line && line.lab === lab.id)
+  const allowance = briefing && {
+    ...briefing,
+    due: new Map(Object.entries(briefing.due)),
+    solvedCounts: new Set<string>()
+  }
+  // The clock of an exam is the instructor's, who may grant extra time.
+  const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
+  const creditFor = (
+    { points, task = '' }: { readonly points: number; readonly task?: string | undefined },
+    isSolved: boolean,
+    isFirstPass: (line: JournalLine) => boolean
+  ): number => {
+    const at = own.find(isFirstPass)?.at ?? new Date().toISOString()
+    return creditOf(points, reductionsOf(rules, lab, { at, hints: hints[task] ?? 0, isSolved }))
+  }
+  const ofQuestions = lab.quiz
+    .filter(({ id }) => answers[id] === true)
+    .map((question) => creditFor(question, false, (line) => line.event === 'answered' && line.question === question.id))
+  const ofCheck = remember(
+    (check: CheckDefinition) =>
+      creditFor(
+        check,
+        solved.includes(check.task),
+        (line) => line.event === 'checked' && line.checks[check.id] === 'pass'
+      ),
+    ({ id }) => id
+  )
+  return (passing) => {
+    const counted = countedChecks(lab, passing)
+    const ofChecks = lab.checks.filter(({ id }) => counted.includes(id)).map(ofCheck)
+    return hundredths([...ofChecks, ...ofQuestions].reduce((sum, points) => sum + points, 0))
+  }
+}
+
+/** The points of a lab in a state of the controllers. */
+export const creditIn = (
+  study: Learner & { readonly progress: ReadonlyMap<string, LabProgress> },
+  lab: CourseLab,
+  { labs }: Contents
+): number => {
+  const progress = study.progress.get(lab.id)
+  return progress === undefined ? 0 : creditCounter(study, lab, progress)(labs[lab.id]?.passing)
+}
+
+/** The part of a lab's progress that depends on what the controllers hold. */
+export const findPresentProgress = (
+  learner: Learner,
+  { present, milestones }: Timeline,
+  lab: CourseLab,
+  progress: Pick<LabProgress, 'solved' | 'hints' | 'answers'>
+): Pick<LabProgress, 'pointsNow' | 'better' | 'passing'> => {
+  const countCredit = creditCounter(learner, lab, progress)
+  const passing = countedChecks(lab, present.labs[lab.id]?.passing)
+  const pointsNow = countCredit(passing)
+  // Of equal ones, the newest.
+  const better = milestones
+    .filter((milestone) => isOfHomework(milestone) && milestone.holds?.labs[lab.id] !== undefined)
+    .map(({ name, holds }) => ({ snapshot: name, points: countCredit(holds?.labs[lab.id]?.passing) }))
+    .filter(({ points }) => points > pointsNow)
+    .toSorted((first, second) => first.points - second.points)
+    .at(-1)
+  return { pointsNow, better, passing }
+}

@@ -1,0 +1,106 @@
+// Finds the work that no check has seen yet. A learner can work on any lab in any shell, and need not run its checks.
+
+import { evaluate, type Judgement } from '../../check/evaluate.ts'
+import { sumUp } from '../../check/report.ts'
+import { expectedFacts } from '../../check/run.ts'
+import { type CourseLab, factChecksOf, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { isInExam } from '../../course/exam.ts'
+import { fill } from '../../course/variables.ts'
+import type { FactsReader } from '../inspect/facts-reader.ts'
+import { withReaders } from '../snapshots/readiness.ts'
+import { type Contents, noWork } from '../store/contents.ts'
+import { readLiveDrill } from '../store/drill.ts'
+import type { Home } from '../store/home.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { JournalEvent } from '../store/journal-line.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { openStudy, type Study } from './study.ts'
+import { isOfStandalone } from './work.ts'
+
+/** Milliseconds for a scan, to be multiplied by the machine's slowness. A hung cluster must not hold up its own rollback. */
+const scanLimit = 8000
+
+export interface Scan {
+  /** With the results of the scan. */
+  readonly study: Study
+  /** What the controllers hold; undefined where they could not be checked. */
+  readonly holds: Contents | undefined
+}
+
+/** The labs that may have work on these controllers. */
+const labsToScan = (
+  { course, closed, exam, progress, current, timeline: { present } }: Study,
+  also?: string
+): readonly CourseLab[] =>
+  course.labs.filter((lab) => {
+    const isOpened = progress.get(lab.id)?.opened === true
+    // Where the whole course is an exam, the first result starts its clock.
+    if (factChecksOf(lab).length === 0 || closed.has(lab.id) || (isInExam(course, lab.id) && !exam && !isOpened))
+      return false
+    if (exam !== undefined || present.labs[lab.id] !== undefined || [present.wentTo, also].includes(lab.id)) return true
+    if (isStandalone(course, lab)) return false
+    if (lab.id === current.id) return true
+    const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
+    return !isOfStandalone(course, present) && (isOpened || neededFor(course, lab).every(isBegun))
+  })
+
+/** Runs the checks of labs once, without looking for causes. @returns undefined where a controller does not answer */
+export const judgeOnce = async (
+  reader: FactsReader,
+  { values }: Study,
+  labs: readonly CourseLab[]
+): Promise<ReadonlyMap<CourseLab, readonly Judgement[]> | undefined> => {
+  const run = await reader.probe({ facts: expectedFacts(labs), toExplain: [], fillIn: (text) => fill(text, values) })
+  if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply)) return undefined
+  return new Map(labs.map((lab) => [lab, evaluate(factChecksOf(lab), run.facts, values)]))
+}
+
+/** Journals the results that differ from what is known. @returns the study after that */
+export const noteChanges = async (
+  home: Home,
+  study: Study,
+  judged: ReadonlyMap<CourseLab, readonly Judgement[]>
+): Promise<Study> => {
+  const events = [...judged].flatMap(([lab, judgements]): JournalEvent[] => {
+    const { passing } = study.timeline.present.labs[lab.id] ?? noWork
+    if (judgements.every(({ check, outcome }) => passing.includes(check.id) === (outcome === 'pass'))) return []
+    const scores = judgements.map(({ check, outcome }) => ({
+      outcome,
+      points: outcome === 'pass' ? check.points : 0,
+      possible: check.points
+    }))
+    const checks = Object.fromEntries(judgements.map(({ check, outcome }) => [check.id, outcome]))
+    return [{ event: 'checked', lab: lab.id, ...sumUp(scores), checks }]
+  })
+  if (events.length === 0) return study
+  await appendJournal(home, ...events)
+  return openStudy(home, study.course.folder)
+}
+
+interface ScanOptions {
+  /** The ids of labs that have just been checked. */
+  readonly known?: readonly string[]
+  /** The id of the lab that a command is about. It is checked even if it seems out of reach. */
+  readonly also?: string | undefined
+}
+
+/** Checks all labs that may have work on the controllers, and journals what has changed. */
+export const scanWork = (open: OpenLab, courseFolder: string, { known = [], also }: ScanOptions = {}): Promise<Scan> =>
+  withReaders(open, async ({ facts }) => {
+    let study = await openStudy(open.home, courseFolder)
+    // The results would give the fault away.
+    if ((await readLiveDrill(open.home)) !== undefined) return { study, holds: undefined }
+    // Work that is found in one lab can make the next one possible.
+    for (const scanned = [...known]; ; ) {
+      const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
+      if (labs.length === 0) return { study, holds: study.timeline.present }
+      const late = Promise.withResolvers<undefined>()
+      const timer = setTimeout(() => late.resolve(undefined), scanLimit * slownessOf(open))
+      const judged = await Promise.race([judgeOnce(facts, study, labs), late.promise]).finally(() =>
+        clearTimeout(timer)
+      )
+      if (judged === undefined) return { study, holds: undefined }
+      study = await noteChanges(open.home, study, judged)
+      scanned.push(...labs.map(({ id }) => id))
+    }
+  })

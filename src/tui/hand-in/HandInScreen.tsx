@@ -1,0 +1,97 @@
+import { type ReactElement, useEffect, useRef, useState } from 'react'
+import { Dialog } from '../frame/Dialog.tsx'
+import { type HandInPreview, useUi } from '../frame/ui.ts'
+import { useWork } from '../work/useWork.ts'
+import { WorkScreen } from '../work/WorkScreen.tsx'
+
+export interface HandInScreenProps {
+  /** The ids of the labs; none for all that count. */
+  readonly labs: readonly string[]
+  readonly isVisible: boolean
+  /** Called before the grade, which restarts the controllers. */
+  readonly onBegin: () => void
+  readonly onClose: (hasBegun: boolean) => void
+}
+
+const maxIdLength = 100
+
+/** Lists the open points, asks for the learner's id, and writes the submission. */
+export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreenProps): ReactElement | undefined => {
+  const ui = useUi()
+  const { language } = ui
+  const words = language.messages.handIn
+  const [preview, setPreview] = useState<HandInPreview>()
+  const [student, setStudent] = useState('')
+  const [step, setStep] = useState<string>()
+  const [result, setResult] = useState<readonly string[]>()
+  const hasBegun = useRef(false)
+  const { work, begin, stop } = useWork()
+
+  const look = (): void => {
+    setStep(undefined)
+    begin(async (job) => {
+      const found = await (await ui.handIn()).preview(labs, language, job)
+      setPreview(found)
+      setStudent((typed) => typed || (found.student ?? ''))
+    }, ui.refreshProgress)
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, when the screen opens
+  useEffect(look, [])
+  const close = (): void => onClose(hasBegun.current)
+  const perform = (): void => {
+    hasBegun.current = true
+    onBegin()
+    setStep(words.working)
+    begin(async (job) => {
+      await ui.machines.drop().catch(() => undefined)
+      setResult(await (await ui.handIn()).perform({ labs, student, onStep: setStep }, language, job))
+    }, ui.refreshProgress)
+  }
+  const onKey = (key: string): void => {
+    if (key === 'escape' || key === 'ctrl+c' || (result !== undefined && ['return', 'q'].includes(key))) close()
+    else if (key === 'return' && student.trim() !== '') perform()
+    else if (key === 'ctrl+u') setStudent('')
+    else if (key === 'backspace') setStudent(Array.from(student).slice(0, -1).join(''))
+    else if (/^\P{C}$/u.test(key)) setStudent((student + key).slice(0, maxIdLength))
+  }
+
+  if (!isVisible) return undefined
+  if (work !== undefined) {
+    const { rollback, tui } = language.messages
+    return (
+      <WorkScreen
+        scope="snapshots"
+        title={words.title}
+        heading={step ?? rollback.ui.checking}
+        work={work}
+        failedKeys={tui.work.again}
+        onStop={stop}
+        onRetry={look}
+        onGiveUp={close}
+      />
+    )
+  }
+  if (result !== undefined)
+    return (
+      <Dialog
+        title={words.title}
+        lines={result.slice(0, -1)}
+        prompt={result.at(-1) ?? ''}
+        keys={words.doneKeys}
+        onKey={onKey}
+      />
+    )
+  const lines = preview && [...preview.warnings, ...preview.lines]
+  return (
+    lines && (
+      <Dialog
+        title={words.title}
+        lines={lines}
+        prompt={`${words.askStudent} ${student}`}
+        hasCursor
+        keys={words.keys}
+        onKey={onKey}
+      />
+    )
+  )
+}

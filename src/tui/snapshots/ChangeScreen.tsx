@@ -1,0 +1,107 @@
+import { type ReactElement, useEffect, useRef, useState } from 'react'
+import { fill } from '../../course/variables.ts'
+import { Interrupted, type QuorateError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
+import type { ChangeHooks } from '../../lab/rollback/change.ts'
+import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
+import { describeChange } from '../../lab/rollback/question.ts'
+import { requireTask } from '../../lab/study/study.ts'
+import { stripControl } from '../../text/control.ts'
+import { Dialog } from '../frame/Dialog.tsx'
+import { useUi } from '../frame/ui.ts'
+import type { ShellDeck } from '../shell/deck.ts'
+import { useWork } from '../work/useWork.ts'
+import { WorkScreen } from '../work/WorkScreen.tsx'
+import { changeUntilShells } from './until-shells.ts'
+
+export interface ChangeScreenProps {
+  readonly request: ChangeRequest
+  readonly shells: Pick<ShellDeck, 'running' | 'end'> | undefined
+  readonly isVisible: boolean
+  /** `failed` also means that the controllers may have changed. */
+  readonly onClose: (end: 'done' | 'failed' | 'cancelled') => void
+}
+
+/** The present state cannot be saved, and the work waits for the learner's answer. */
+interface Unsaved {
+  readonly reason: QuorateError
+  readonly answer: PromiseWithResolvers<void>
+}
+
+/** Says what a restore, an undo or the way to the start of a lab loses, asks, and does it. */
+export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScreenProps): ReactElement | undefined => {
+  const ui = useUi()
+  const { locale, messages } = ui.language
+  const words = messages.rollback
+  const [plan, setPlan] = useState<ChangePlan>()
+  const [unsaved, setUnsaved] = useState<Unsaved>()
+  const [solving, setSolving] = useState<string>()
+  const hasBegun = useRef(false)
+  const { work, begin, stop } = useWork()
+
+  const preview = (): void => {
+    setPlan(undefined)
+    setSolving(undefined)
+    begin(async (job) => setPlan(await ui.changes.preview(request, job)), ui.refreshProgress)
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, when the screen opens
+  useEffect(preview, [])
+  const leave = (): void => onClose(hasBegun.current ? 'failed' : 'cancelled')
+  const perform = (agreed: ChangePlan): void => {
+    hasBegun.current = true
+    const task = async (job: Job): Promise<void> => {
+      // Connections to the controllers are closed before these are switched off.
+      shells?.end()
+      await ui.machines.drop().catch(() => undefined)
+      const hooks: ChangeHooks = {
+        onSolve: (lab, id) =>
+          setSolving(messages.cli.goto.solving(lab.id, fill(requireTask(lab, id).title[locale], ui.study.values))),
+        onUnsaved: (reason) => {
+          const answer = Promise.withResolvers<void>()
+          // Leaving the screen aborts the job, which is the answer no.
+          job.signal.addEventListener('abort', () => answer.reject(new Interrupted()))
+          setUnsaved({ reason, answer })
+          return answer.promise.finally(() => setUnsaved(undefined))
+        }
+      }
+      ui.say(await changeUntilShells(ui, agreed, job, hooks))
+    }
+    begin(task, () => onClose('done'))
+  }
+  /** Not Enter, which has opened the question: a double Enter must not answer it. */
+  const onYes = (act: () => void) => (key: string) => {
+    if (key === 'y') act()
+    else if (['escape', 'q', 'n', 'ctrl+c'].includes(key)) leave()
+  }
+
+  if (!isVisible) return undefined
+  const dialog = { title: words.ui.title, keys: words.ui.keys }
+  if (unsaved !== undefined) {
+    const lines = [words.unsaved(stripControl(unsaved.reason.render(messages).message))]
+    return <Dialog {...dialog} lines={lines} prompt={words.questions.unsaved} onKey={onYes(unsaved.answer.resolve)} />
+  }
+  if (work !== undefined) {
+    const doing =
+      request.kind === 'start'
+        ? words.ui.going(request.lab)
+        : messages.tui.snapshots.working.restore(plan?.base?.name ?? '')
+    return (
+      <WorkScreen
+        scope="snapshots"
+        title={words.ui.title}
+        heading={plan === undefined ? words.ui.checking : (solving ?? doing)}
+        work={work}
+        failedKeys={messages.tui.work.again}
+        onStop={stop}
+        onRetry={preview}
+        onGiveUp={leave}
+      />
+    )
+  }
+  if (plan === undefined) return undefined
+  const { lines, question } = describeChange(plan, messages)
+  const running = shells?.running ?? []
+  const programs =
+    running.length === 0 ? [] : [messages.tui.snapshots.running(new Intl.ListFormat(locale).format(running))]
+  return <Dialog {...dialog} lines={[...lines, ...programs]} prompt={question} onKey={onYes(() => perform(plan))} />
+}

@@ -1,0 +1,30 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { writeSubmissionFile } from '../../src/cli/submission-file.ts'
+import { loadSigningKey } from '../../src/grade/key.ts'
+import { type OpenedSubmission, seal, unseal } from '../../src/grade/seal.ts'
+import { defaultFileName } from '../../src/grade/student.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { folderWith } from '../dev/folder.ts'
+
+it('a submission keeps every earlier file of its name, and warns where that has more points', async () => {
+  const folder = folderWith({ 'work.quorate': 'notes' })
+  const key = await loadSigningKey(homeOf({ QUORATE_HOME: folder }))
+  const { submission } = unseal(readFileSync('test/fixtures/released/submission-1.quorate')) as OpenedSubmission
+  const withCredit = (credit: number) => seal({ ...submission, claimed: { ...submission.claimed, credit } }, key)
+  const write = (credit: number) => writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en)
+  expect(await write(31)).toHaveLength(1)
+  expect((await write(2))[1]).toContain('work.earlier-2.quorate has more points for the same labs (31)')
+  const files = ['work.earlier-1', 'work.earlier-2', 'work'].map((name) =>
+    readFileSync(join(folder, `${name}.quorate`))
+  )
+  expect(files).toEqual([Buffer.from('notes'), withCredit(31), withCredit(2)])
+})
+
+it('the default name of a submission is never a path or an option', () => {
+  expect(['s123', '../a b', '-x', '王芳'].map((id) => defaultFileName(id, ['galera']))).toEqual(
+    ['s123', '_a_b', '_x', '王芳'].map((id) => `${id}-galera.quorate`)
+  )
+})

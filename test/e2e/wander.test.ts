@@ -1,0 +1,71 @@
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { openEngine } from '../../src/engine/open.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { nodeNames } from '../../src/topology.ts'
+import { folderWith } from '../dev/folder.ts'
+import { begin, environment, program, quorate, testPrefix, withControllers } from '../dev/program.ts'
+import { courseFolder, type System, wander } from '../wander/model.ts'
+
+const home = homeOf(environment)
+
+/** About as many lines as a rollback prints. */
+const mostLines = 12
+
+const forgetLab = async () => {
+  await quorate(['destroy', '--yes'])
+  await rm(home.journal, { force: true })
+}
+afterAll(forgetLab)
+
+const onAll = async (script: string) => {
+  let printed: string[] = []
+  await withControllers(async (controllers) => {
+    const results = await Promise.all(nodeNames.map((node) => controllers.exec(node, ['bash', '-c', script])))
+    expect(results).toMatchObject(nodeNames.map(() => ({ exitCode: 0 })))
+    printed = results.map(({ stdout }) => stdout)
+  })
+  return printed
+}
+
+const newSystem = async (folder: string): Promise<System> => {
+  await forgetLab()
+  expect(await quorate(['up', '--prefix', testPrefix])).toMatchObject({ code: 0 })
+  const out = await mkdtemp(join(folder, 'out-'))
+  return {
+    context: {
+      home,
+      courseFolder,
+      program,
+      command: 'quorate',
+      engine: undefined,
+      connect: (kind) => openEngine(kind, home)
+    },
+    quorate: (args, killAt) => {
+      const more = args[0] === 'submit' ? ['--student', 's1', '--out', join(out, 'work.quorate')] : []
+      const { child, done } = begin([...args, ...more, '--yes', '--course', courseFolder])
+      let lines = 0
+      child.stderr?.on('data', (text: string) => {
+        lines += text.split('\n').length - 1
+        // The model has one disk, and a kill between the three scripts of a task would leave different ones.
+        if (killAt !== undefined && !/Solving/.test(text) && lines > killAt * mostLines) child.kill('SIGKILL')
+      })
+      return done
+    },
+    shell: async (script) => void (await onAll(script)),
+    readDisk: async () => {
+      const disks = await onAll('cd /srv/wander || exit 0; for file in $(ls); do echo "$file $(cat "$file")"; done')
+      expect(new Set(disks).size, `the controllers are at one point in time: ${disks}`).toBe(1)
+      return Object.fromEntries((disks[0]?.match(/.+/g) ?? []).map((line) => line.split(' ')))
+    },
+    countSubmissions: async () => (await readdir(out)).filter((name) => name.endsWith('.quorate')).length
+  }
+}
+
+it('a learner who wanders on real controllers loses neither work nor points unasked', {
+  timeout: 15 * 60_000 * Number(process.env['QUORATE_WANDER_RUNS'] ?? 1)
+}, () => {
+  const folder = folderWith({})
+  return wander(() => newSystem(folder), { seed: 1, numRuns: 1, minLength: 15, endOnFailure: true })
+})

@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest'
+import { loadCourse } from '../../../src/course/loader.ts'
+import { en } from '../../../src/i18n/en/index.ts'
+import { type ChangeRequest, planChange } from '../../../src/lab/rollback/plan.ts'
+import { describeChange } from '../../../src/lab/rollback/question.ts'
+import type { StartKind } from '../../../src/lab/rollback/way-to-start.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { appendJournal } from '../../../src/lab/store/journal.ts'
+import type { JournalEvent } from '../../../src/lab/store/journal-line.ts'
+import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
+import { folderWith } from '../../dev/folder.ts'
+
+const course = await loadCourse('labs')
+const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
+const machines = { controller1: machine, controller2: machine, controller3: machine }
+
+const checked = (lab: string, ids: readonly string[]): JournalEvent => ({
+  event: 'checked',
+  lab,
+  outcome: 'pass',
+  points: 0,
+  possible: 0,
+  checks: Object.fromEntries(ids.map((id) => [id, 'pass']))
+})
+const done = (lab: string) =>
+  checked(
+    lab,
+    requireCourseLab(course, lab).checks.map(({ id }) => id)
+  )
+const restored = (name: string): JournalEvent => ({ event: 'snapshot-restored', name })
+
+/** Plans in a home of a released version, whose snapshots say nothing of themselves. A text is the name of a saved one. */
+const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEvent | string)[]) => {
+  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const all = ['untouched', ...history]
+  const snapshots = all
+    .filter((name) => typeof name === 'string')
+    .map((name) => ({ name, key: name, createdAt: '', machines, lab: /^(.*)\/(?:start|done)/.exec(name)?.[1] }))
+  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots })
+  await appendJournal(
+    home,
+    ...all.map((name): JournalEvent => (typeof name === 'string' ? { event: 'snapshot-saved', name } : name))
+  )
+  const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
+  const plan = planChange({ study, holds: study.timeline.present }, request)
+  const { lines, forfeits } = describeChange(plan, en)
+  return { way: [plan.base?.name, ...plan.solving.map(({ lab }) => lab.id)], text: lines.join('\n'), forfeits }
+}
+const to = (lab: string, how: StartKind = 'earlier') => ({ kind: 'start', lab, how }) as const
+const wayAfter = async (...call: Parameters<typeof planAfter>) => (await planAfter(...call)).way
+
+describe('the way to where a lab starts', () => {
+  it('begins where the labs before it were passed', async () => {
+    expect(await wayAfter(to('memcached'), done('lab-tour'), 'ntp/start', done('ntp'), 'ntp/done')).toEqual([
+      'ntp/done'
+    ])
+  })
+
+  it('solves all earlier labs, or with --needed only those that the lab needs', async () => {
+    expect(await planAfter(to('galera'))).toMatchObject({
+      way: ['untouched', 'lab-tour', 'ntp', 'memcached'],
+      text: expect.stringContaining('goto galera --needed')
+    })
+    expect(await wayAfter(to('haproxy', 'needed'))).toEqual(['untouched', 'galera', 'pacemaker'])
+  })
+
+  it('does not believe the name of a snapshot', async () => {
+    expect(await wayAfter(to('keystone'), 'galera/start')).toContain('memcached')
+    const others = ['galera', 'rabbitmq', 'pacemaker', 'haproxy'].map(done)
+    expect(await wayAfter(to('keystone'), ...others, 'keystone/start')).toEqual(['keystone/start', 'memcached'])
+  })
+
+  it('passes over a start from an early look, and over snapshots with work on the lab itself', async () => {
+    const history = ['memcached/start', done('ntp'), 'ntp/done', done('memcached'), done('galera'), 'galera/done']
+    const { way, text } = await planAfter(to('memcached', 'reset'), ...history)
+    expect(way).toEqual(['ntp/done'])
+    expect(text.match(/(?<=^ {2})\w+(?=: all work)/gm)).toEqual(['memcached', 'galera'])
+  })
+
+  it("goes on from the learner's own work, also if no snapshot has it or it was rolled back", async () => {
+    expect(await wayAfter(to('haproxy', 'needed'), done('galera'))).toEqual([undefined, 'pacemaker'])
+    expect(await wayAfter(to('haproxy', 'needed'), done('galera'), 'mine', restored('untouched'))).toEqual([
+      'mine',
+      'pacemaker'
+    ])
+  })
+
+  it('never begins at a saved exam', async () => {
+    expect(await wayAfter(to('haproxy', 'needed'), done('galera'), 'midterm/end', restored('untouched'))).toContain(
+      'untouched'
+    )
+  })
+})
+
+describe('a standalone lab', () => {
+  it("starts on untouched controllers with the labs that it needs, and never from the learner's own work", async () => {
+    expect(await wayAfter(to('capstone'), done('galera'), 'galera/done')).toEqual(['untouched'])
+    expect(await wayAfter(to('takeover'), done('capstone'), 'capstone/done')).toEqual(['untouched', 'capstone'])
+  })
+
+  it('takes no points that the learner has earned', async () => {
+    expect(await planAfter(to('two-nodes'), done('galera'), done('pacemaker'))).toMatchObject({ forfeits: false })
+    expect(await planAfter(to('two-nodes'), done('galera'))).toMatchObject({ forfeits: true })
+  })
+
+  it('is no base for other labs', async () => {
+    const history = [{ event: 'went-to', lab: 'capstone' } as const, done('galera'), 'mine', 'capstone/done']
+    expect(await wayAfter(to('haproxy', 'needed'), ...history)).toEqual(['untouched', 'galera', 'pacemaker'])
+  })
+})
+
+it('a reference solution says which points it takes, without those that are lost already', async () => {
+  const solving = (task: string) =>
+    planAfter(
+      { kind: 'solve', lab: 'memcached', task },
+      { event: 'solved', lab: 'memcached', task: 'install' },
+      checked('memcached', ['port'])
+    )
+  expect((await solving('install')).forfeits).toBe(false)
+  expect((await solving('address')).text).toContain('memcached: 5 points, of which you have reached 1 yourself')
+})

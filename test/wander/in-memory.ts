@@ -1,0 +1,213 @@
+// Runs the real commands, with the modules that reach disk, clock and controllers replaced.
+
+import { setImmediate } from 'node:timers/promises'
+import { assert, vi } from 'vitest'
+import { run as check } from '../../src/cli/commands/check.ts'
+import { run as goTo } from '../../src/cli/commands/goto.ts'
+import { run as labs } from '../../src/cli/commands/labs.ts'
+import { run as reset } from '../../src/cli/commands/reset.ts'
+import { restore, save } from '../../src/cli/commands/snapshot.ts'
+import { run as solve } from '../../src/cli/commands/solve.ts'
+import { run as submit } from '../../src/cli/commands/submit.ts'
+import { run as undo } from '../../src/cli/commands/undo.ts'
+import type { CliContext } from '../../src/cli/context.ts'
+import { exitCodeOf, QuorateError } from '../../src/errors.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import type { LabContext } from '../../src/lab/machines/session.ts'
+import { saveSnapshot } from '../../src/lab/snapshots/snapshots.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { identityOf, newRecord } from '../../src/lab/store/record.ts'
+import { remember } from '../../src/runtime/remember.ts'
+import { paintFor } from '../../src/terminal/paint.ts'
+import { forEachNode } from '../../src/topology.ts'
+import { beforeChange, memory, newControllers } from './memory.ts'
+import { courseFolder } from './model.ts'
+
+const { write, once } = vi.hoisted(() => ({
+  write: async (path: string, value?: unknown) => {
+    await beforeChange()
+    memory.files.set(path, value)
+    return true
+  },
+  /** The course does not change, so each of its files is read once. */
+  once: <A extends unknown[], R>(read: (...args: A) => R, keyOf = (args: A) => String(args[0])) => {
+    let remembered: ((args: A) => R) | undefined
+    return (...args: A) => {
+      remembered ??= remember((given: A) => read(...given), keyOf)
+      return remembered(args)
+    }
+  }
+}))
+
+vi.mock('node:fs', async (real) => {
+  const fs = await real<typeof import('node:fs')>()
+  return {
+    ...fs,
+    existsSync: (path: string) => (path.startsWith('/out/') ? memory.files.has(path) : fs.existsSync(path))
+  }
+})
+vi.mock('node:fs/promises', async (real) => {
+  const fs = await real<typeof import('node:fs/promises')>()
+  const readFile = once(fs.readFile)
+  return {
+    ...fs,
+    readdir: once(fs.readdir),
+    readFile: async (path: string, encoding: 'utf8') => memory.files.get(path) ?? readFile(path, encoding),
+    stat: async (path: string) =>
+      path.startsWith('/out/') ? { isFile: () => memory.files.has(path), size: 1 } : fs.stat(path)
+  }
+})
+vi.mock(import('../../src/course/loader.ts'), async (real) => {
+  const loader = await real()
+  return { ...loader, loadCourse: once((folder) => loader.loadCourse(folder)) }
+})
+vi.mock('../../src/cli/out.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
+vi.mock('../../src/lab/store/files.ts', async (real) => ({
+  ...(await real<object>()),
+  readJson: async (path: string) => memory.files.get(path),
+  writeJson: write,
+  createJson: write,
+  removeFile: write
+}))
+vi.mock('../../src/lab/store/journal.ts', () => {
+  const lines = () => (memory.files.get('journal') ?? []) as object[]
+  return {
+    readJournal: async () => lines(),
+    appendJournal: (_home: unknown, ...events: object[]) =>
+      write('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
+  }
+})
+vi.mock('../../src/lab/store/lock.ts', () => ({
+  findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),
+  acquire: async (path: string) => {
+    assert(!memory.locks.has(path), 'a command takes a lock twice')
+    memory.locks.add(path)
+    return { release: async () => memory.locks.delete(path) }
+  }
+}))
+vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
+  FactsReader: class {
+    readonly #controllers
+    constructor(controllers: ReturnType<typeof newControllers>['controllers']) {
+      this.#controllers = controllers
+    }
+    async probe(wanted: { facts: string[] }) {
+      const states = await forEachNode((node) => this.#controllers.stateOf(node))
+      if (Object.values(states).some((state) => state !== 'running'))
+        return { recorded: { nodes: [{ reason: 'no-answer' }] } }
+      const probes = wanted.facts.map((fact) => fact.slice(0, fact.lastIndexOf('.')))
+      const facts = await forEachNode(async (node) =>
+        Object.fromEntries(probes.map((probe) => [probe, this.#controllers.running(node).observe(probe)]))
+      )
+      return { facts, explained: async () => facts, recorded: { sections: [], nodes: {} } }
+    }
+    close() {}
+  }
+}))
+vi.mock('../../src/runtime/pause.ts', () => ({
+  pause: async (milliseconds: number) => {
+    memory.now += milliseconds
+  }
+}))
+vi.mock('../../src/lab/store/backups.ts', () => ({ snapshotBackups: async () => undefined }))
+vi.mock('../../src/lab/store/activity.ts', () => ({ noteActivity: async () => undefined }))
+vi.mock('../../src/lab/host-services/host-services.ts', () => ({ ensureHostServices() {}, requestHostServices() {} }))
+vi.mock('../../src/lab/inspect/speed.ts', () => ({ guessSlowness: () => 1, presentSlowness: async () => 1 }))
+vi.mock('../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, isHostOverloaded: () => false }))
+vi.mock('../../src/cli/interruptions.ts', () => ({ remarkOnInterruption() {} }))
+vi.mock('../../src/lab/live/live.ts', () => ({
+  LiveCluster: class {
+    run() {}
+  }
+}))
+vi.mock('../../src/lab/study/differences.ts', () => ({
+  openDifferenceFinder: () => ({ explain: async (report: unknown) => report })
+}))
+vi.mock('../../src/grade/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
+vi.mock('../../src/grade/key.ts', () => ({ loadSigningKey() {} }))
+vi.mock('../../src/grade/seal.ts', () => ({ seal: () => Buffer.from('sealed'), unseal: () => 'not-a-submission' }))
+
+vi.stubGlobal(
+  'Date',
+  class extends Date {
+    constructor(at = memory.now) {
+      super(at)
+    }
+    static override now = () => memory.now
+  }
+)
+performance.now = () => memory.now
+
+const call = (context: CliContext, [command, first = '', second = '']: readonly string[]) => {
+  if (command === 'check') return check(context, [first], { all: first === '--all', behaviour: second !== '' })
+  if (command === 'goto') return goTo(context, first, { needed: second !== '' })
+  if (command === 'snapshot') return (first === 'save' ? save : restore)(context, second)
+  if (command === 'submit') return submit(context, [first], { student: 's1', out: '/out/work.quorate' })
+  if (command === 'solve') return solve(context, first, undefined)
+  return command === 'reset' ? reset(context, first) : (command === 'undo' ? undo : labs)(context)
+}
+
+/** About as many changes as the longest command makes. */
+const mostChanges = 60
+
+const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
+const paint = paintFor(false, true)
+
+export const newSystemInMemory = async () => {
+  memory.files.clear()
+  memory.locks.clear()
+  const record = newRecord('lxd', '10.77')
+  const { controllers, power, all } = newControllers(identityOf(record))
+  const job = { report: () => undefined, signal: new AbortController().signal }
+  await saveSnapshot({ home, record, controllers }, 'untouched', job)
+  const lab = {
+    home,
+    courseFolder,
+    connect: async () => ({ controllers: async () => controllers })
+  } as unknown as LabContext
+  return {
+    context: lab,
+    power,
+    quorate: async (args: readonly string[], killAt = Number.POSITIVE_INFINITY) => {
+      const [stdout, stderr] = [[] as string[], [] as string[]]
+      const output = { print: (text: string) => stdout.push(text), remark: (text: string) => stderr.push(text) }
+      const context = {
+        ...output,
+        messages: en,
+        locale: 'en',
+        home,
+        courseFolder,
+        yes: true,
+        paint,
+        columns: 200,
+        job,
+        lab
+      }
+      const killed = Promise.withResolvers<number>()
+      Object.assign(memory, { changesLeft: killAt ** 2 * mostChanges, onKilled: () => killed.resolve(137) })
+      // A learner takes a minute between two commands.
+      memory.now += 60_000
+      const code = await Promise.race([call(context as unknown as CliContext, args), killed.promise]).catch((error) => {
+        if (!(error instanceof QuorateError)) throw error
+        stderr.push(error.render(en).message)
+        return exitCodeOf[error.kind]
+      })
+      if (code === 137) {
+        // Its parallel calls have to reach their next change, where they hang, too.
+        await setImmediate()
+        memory.locks.clear()
+      }
+      memory.changesLeft = Number.POSITIVE_INFINITY
+      return { code, stdout: stdout.join('\n'), stderr: stderr.join('\n') }
+    },
+    shell: async (script: string) => {
+      for (const machine of all()) machine.run(script)
+    },
+    readDisk: async () => {
+      const disks = all().map(({ files }) => JSON.stringify(files, Object.keys(files).sort()))
+      assert(new Set(disks).size === 1, 'the controllers are not at one point in time')
+      return JSON.parse(disks[0] ?? '')
+    },
+    countSubmissions: async () => [...memory.files.keys()].filter((path) => path.startsWith('/out/')).length
+  }
+}

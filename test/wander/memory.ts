@@ -1,0 +1,101 @@
+// Files, time and controllers in memory, for thousands of sequences. `test/e2e/wander.test.ts` asks the same of real ones.
+
+import type { Controllers, LabIdentity } from '../../src/engine/engine.ts'
+import { environmentError } from '../../src/errors.ts'
+import { type NodeName, nodeNames } from '../../src/topology.ts'
+import { Machines } from '../lab/refusing.ts'
+
+export const memory = {
+  files: new Map<string, unknown>(),
+  locks: new Set<string>(),
+  now: 0,
+  /** How many more changes the running command makes before it is killed. */
+  changesLeft: Number.POSITIVE_INFINITY,
+  onKilled: (): void => undefined
+}
+
+/** Stands before each change of a file or a controller. For a killed command it never returns. */
+export const beforeChange = async (): Promise<void> => {
+  memory.now += 1
+  memory.changesLeft -= 1
+  if (memory.changesLeft >= 0) return
+  memory.onKilled()
+  await new Promise(() => undefined)
+}
+
+type Files = Record<string, string>
+
+/** Understands the commands in the scripts of the course `wander`. */
+class Machine {
+  files: Files = {}
+  store: 'inactive' | 'active' | 'failed' = 'inactive'
+  readonly snapshots = new Map<string, Files>()
+
+  run(script: string) {
+    const changes = script.matchAll(/^(?:echo (\S+) >|(touch)|rm -f) \/srv\/wander\/(\S+)$/gm)
+    for (const [, text, touch, name = ''] of changes) {
+      if (text ?? touch) this.files[name] = text ?? ''
+      else delete this.files[name]
+    }
+    if (script.includes('systemctl stop store')) this.store = 'inactive'
+    const starts = script.includes('systemctl start store')
+    if (starts && this.store !== 'active') this.boot()
+    const hasFailed = this.store === 'failed'
+    const stdout = hasFailed && script.includes('--state=failed') ? 'Id=store.service\nResult=exit-code\n' : ''
+    return { exitCode: starts && hasFailed ? 1 : 0, stdout, stderr: '' }
+  }
+
+  boot() {
+    this.store = 'mistake' in this.files ? 'failed' : 'store.start' in this.files ? 'active' : 'inactive'
+  }
+
+  observe(probe: string) {
+    const facts = { exists: probe.slice('file(/srv/wander/'.length, -1) in this.files, active: this.store === 'active' }
+    return { facts: { kind: 'known', facts }, evidence: {} }
+  }
+}
+
+export const newControllers = (identity: LabIdentity) => {
+  const power = new Machines()
+  const plain = power.bound(identity)
+  const machines = { controller1: new Machine(), controller2: new Machine(), controller3: new Machine() }
+  const running = (node: NodeName) => {
+    if (power.states.get(node) !== 'running') throw environmentError('engine-refused', { detail: 'not running' })
+    return machines[node]
+  }
+  const changing =
+    <A extends unknown[], R>(change: (...args: A) => R) =>
+    async (...args: A): Promise<Awaited<R>> => {
+      await beforeChange()
+      return await change(...args)
+    }
+  const controllers: Controllers & { running: typeof running } = {
+    ...plain,
+    running,
+    withIdentity: () => controllers,
+    freeze: changing(plain.freeze),
+    thaw: changing(plain.thaw),
+    start: changing((nodes) => {
+      for (const node of nodes) if (power.states.get(node) === 'stopped') machines[node].boot()
+      return plain.start(nodes)
+    }),
+    // Not a moment for a kill: the three scripts of a task are sent together, and outlive the command.
+    exec: async (node, command, options) => {
+      const result = running(node).run(command.join('\n'))
+      options?.onOutput?.('stdout', Buffer.from(result.stdout))
+      return result
+    },
+    snapshots: {
+      keys: async (node) => [...machines[node].snapshots.keys()],
+      save: changing((node, key) => void machines[node].snapshots.set(key, { ...machines[node].files })),
+      restore: changing((node, key) => {
+        const saved = machines[node].snapshots.get(key)
+        if (saved === undefined) throw new Error('no such snapshot')
+        machines[node].files = { ...saved }
+        return plain.snapshots.restore(node, key)
+      }),
+      delete: changing((node, key) => void machines[node].snapshots.delete(key))
+    }
+  }
+  return { controllers, power, all: () => nodeNames.map(running) }
+}

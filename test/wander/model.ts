@@ -1,0 +1,331 @@
+// A learner who does things in any order, and the promises that have to hold after each step.
+// The same steps run on controllers in memory and on real ones.
+
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import fc from 'fast-check'
+import { assert } from 'vitest'
+import { connectLab } from '../../src/lab/connection/connection.ts'
+import type { LabContext } from '../../src/lab/machines/session.ts'
+import { readJournal } from '../../src/lab/store/journal.ts'
+import { readRecord } from '../../src/lab/store/record.ts'
+import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import type { Ran } from '../dev/program.ts'
+
+export const courseFolder = resolve('test/fixtures/courses/wander')
+
+const labs = ['clock', 'cache', 'store', 'api']
+const tasks = ['install', 'start']
+const needsOf = (lab: string) => (lab === 'api' ? ['cache', 'store'] : [])
+
+/** The files of /srv/wander. `LAB.TASK` says who did that task. With `mistake`, the store cannot start. */
+export type Disk = Readonly<Record<string, string>>
+
+export interface System {
+  readonly context: LabContext
+  /** Runs a command with `--yes`. With `killAt`, from 0 to 1, it is killed on its way, and ends with 137. */
+  quorate(args: readonly string[], killAt?: number): Promise<Ran>
+  /** Runs a script on all controllers, as in a shell: Quorate does not see it. */
+  shell(script: string): Promise<void>
+  readDisk(): Promise<Disk>
+  countSubmissions(): Promise<number>
+}
+
+const newModel = () => ({
+  disk: {} as Disk,
+  /** Makes each piece of work and each snapshot unique. */
+  count: 0,
+  saved: new Map<string, Disk>(),
+  /** What `undo` has to bring back. */
+  replaced: undefined as Disk | 'unknown' | undefined,
+  /** For each lab, the disk when it was opened, if its work began right then. */
+  starts: new Map<string, Disk>(),
+  /** The labs with work that Quorate has had no chance to see. */
+  unseen: new Set<string>(),
+  forfeited: new Set<string>(),
+  submissions: 0
+})
+type Model = ReturnType<typeof newModel>
+
+const labOf = (file: string) => file.split('.')[0] ?? ''
+const isBegun = (disk: Disk, lab: string) => `${lab}.install` in disk
+const passes = (disk: Disk, lab: string) => `${lab}.start` in disk && !(lab === 'store' && 'mistake' in disk)
+
+/** What a hand-in gets: for the plain checks, and in all. */
+const truePoints = ({ disk, forfeited }: Model, lab: string) => {
+  const [isInstalled, isStarted] = [isBegun(disk, lab), passes(disk, lab)].map(
+    (is, at) => is && !forfeited.has(`${lab}.${tasks[at]}`)
+  )
+  const plain = (isInstalled ? 1 : 0) + (isStarted ? 2 : 0)
+  return { plain, all: plain + (lab === 'store' && isStarted ? 4 : 0) }
+}
+
+const succeed = async (system: System, ...args: string[]) => {
+  const ran = await system.quorate(args)
+  assert.equal(ran.code, 0, `${args.join(' ')}: ${ran.stderr}`)
+  return ran
+}
+
+const readScreen = async (system: System) => {
+  const { stdout } = await succeed(system, 'labs')
+  return (lab: string) => {
+    const [, state, points] = new RegExp(`The ${lab} +(\\w+) +(\\d+)/`).exec(stdout) ?? []
+    return { state, points: Number(points) }
+  }
+}
+
+/** Holds after each step. @param said what the step has told the learner */
+const verify = async (model: Model, system: System, said: string) => {
+  const disk = await system.readDisk()
+  for (const [file, author] of Object.entries(model.disk)) {
+    const isOwn = author.startsWith('own') && !model.forfeited.has(file)
+    const isNamed =
+      said.includes(`\n  ${labOf(file)}: `) ||
+      (disk[file] === 'solution' && new RegExp(`missing tasks of .*${labOf(file)}`).test(said))
+    if (isOwn && disk[file] !== author) assert(isNamed, `work vanished unnamed: ${file}\n${said}`)
+  }
+  assert(!('fault' in disk), 'the fault of an experiment is still there')
+  model.disk = disk
+  for (const line of await readJournal(system.context.home)) {
+    if (line.event !== 'solved' || model.forfeited.has(`${line.lab}.${line.task}`)) continue
+    assert.match(said, new RegExp(`\\n  ${line.lab}: \\d+ points`), 'points were taken unnamed')
+    model.forfeited.add(`${line.lab}.${line.task}`)
+  }
+  const screen = await readScreen(system)
+  // An experiment shows its points only after it has run.
+  for (const lab of labs.filter((id) => !model.unseen.has(id)))
+    assert(
+      Object.values(truePoints(model, lab)).includes(screen(lab).points),
+      `wrong points on the screen: ${lab} ${screen(lab).points}`
+    )
+}
+
+type Act = (model: Model, system: System) => Promise<Ran | undefined>
+
+const step = (name: string, act: Act): fc.AsyncCommand<Model, System> => ({
+  check: () => true,
+  run: async (model, system) => verify(model, system, `\n${(await act(model, system))?.stderr}`),
+  toString: () => name
+})
+
+/** As the terminal UI does it. */
+const open =
+  (id: string): Act =>
+  async (model, { context }) => {
+    const { signal } = new AbortController()
+    const lab = requireCourseLab((await openStudy(context.home, courseFolder)).course, id)
+    const connection = await connectLab(context, courseFolder, { report: () => undefined, signal })
+    try {
+      await connection.begin(lab, () => undefined)
+      await connection.note(await connection.check(lab, 'en', signal))
+    } finally {
+      await connection.close()
+    }
+    model.unseen.delete(id)
+    return undefined
+  }
+
+const scripts = new Map(
+  labs.flatMap((lab, at) =>
+    tasks.map((task, place) => [
+      `${lab}.${task}`,
+      readFileSync(`${courseFolder}/0${at + 1}-${lab}/solution/0${place + 1}-${task}.sh`, 'utf8')
+    ])
+  )
+)
+
+/** Does the next task of a lab by hand, or repairs it. */
+const work =
+  (lab: string, isInUi: boolean): Act =>
+  async (model, system) => {
+    const { disk } = model
+    if (passes(disk, lab) || !needsOf(lab).every((need) => isBegun(disk, need))) return undefined
+    if (isInUi) await open(lab)(model, system)
+    if (isInUi && !isBegun(disk, lab)) model.starts.set(lab, disk)
+    const file = `${lab}.${isBegun(disk, lab) ? 'start' : 'install'}`
+    model.count += 1
+    await system.shell((scripts.get(file) ?? '').replace('solution', disk[file] ?? `own-${model.count}`))
+    model.unseen.add(lab)
+    return undefined
+  }
+
+const check =
+  (lab: string): Act =>
+  async (model, system) => {
+    const ran = await system.quorate(['check', lab])
+    assert.equal(ran.code, passes(model.disk, lab) ? 0 : 1, `check does not answer: ${ran.stdout}${ran.stderr}`)
+    model.unseen.delete(lab)
+    return ran
+  }
+
+const save: Act = async (model, system) => {
+  model.count += 1
+  model.saved.set(`mine-${model.count}`, model.disk)
+  return succeed(system, 'snapshot', 'save', `mine-${model.count}`)
+}
+
+/** Runs a command that replaces the state. @returns also the disk after it */
+const change = async (model: Model, system: System, ...args: string[]) => {
+  const ran = await succeed(system, ...args)
+  const disk = await system.readDisk()
+  if (ran.stderr.includes('is saved first') || JSON.stringify(disk) !== JSON.stringify(model.disk))
+    model.replaced = model.disk
+  model.unseen.clear()
+  model.starts.clear()
+  return { ...ran, disk }
+}
+
+const pickSnapshot = async ({ context }: System, index: number) => {
+  const { snapshots = [] } = (await readRecord(context.home)) ?? {}
+  return snapshots[index % snapshots.length]?.name ?? ''
+}
+
+const restore =
+  (index: number): Act =>
+  async (model, system) => {
+    const name = await pickSnapshot(system, index)
+    const ran = await change(model, system, 'snapshot', 'restore', name)
+    if (model.saved.has(name)) assert.deepEqual(ran.disk, model.saved.get(name))
+    return ran
+  }
+
+const reset =
+  (lab: string): Act =>
+  async (model, system) => {
+    const start = model.starts.get(lab) ?? {}
+    const ran = await change(model, system, 'reset', lab)
+    assert(!isBegun(ran.disk, lab), 'reset has left work on its lab')
+    for (const [file, author] of Object.entries(start))
+      if (author.startsWith('own')) assert.equal(ran.disk[file], author, `reset lost work from before its lab: ${file}`)
+    return ran
+  }
+
+const goTo =
+  (lab: string, options: string[]): Act =>
+  async (model, system) => {
+    const ran = await change(model, system, 'goto', lab, ...options)
+    assert(!isBegun(ran.disk, lab), 'goto has left work on its lab')
+    for (const need of needsOf(lab)) assert(passes(ran.disk, need), `goto ended without a need: ${need}`)
+    assert.notEqual((await readScreen(system))(lab).state, 'locked', 'the lab is locked after goto')
+    const solved = labs.filter((id) => ran.stderr.includes(`Solving ${id}:`))
+    if (options.length > 0) assert.includeMembers(needsOf(lab), solved)
+    const isOwnStart = (disk: Disk) => !isBegun(disk, lab) && needsOf(lab).every((need) => passes(disk, need))
+    if (options.length > 0 && [model.disk, ...model.saved.values()].some(isOwnStart))
+      assert.notInclude(ran.stderr, 'You lose these points', 'goto has preferred a solution to own work')
+    return ran
+  }
+
+const solve =
+  (lab: string): Act =>
+  async (model, system) => {
+    const ran = await change(model, system, 'solve', lab)
+    assert(passes(ran.disk, lab), 'solve has not solved')
+    return ran
+  }
+
+const undo: Act = async (model, system) => {
+  const { replaced } = model
+  if (replaced === undefined) assert.equal((await system.quorate(['undo'])).code, 2)
+  if (replaced === undefined || replaced === 'unknown') return undefined
+  const ran = await change(model, system, 'undo')
+  assert.deepEqual(ran.disk, replaced, 'undo has not brought the state back')
+  return ran
+}
+
+const submit =
+  (lab: string): Act =>
+  async (model, system) => {
+    const ran = await succeed(system, 'submit', lab)
+    const points = truePoints(model, lab).all
+    assert.match(ran.stdout, new RegExp(`^${points} of`, 'm'))
+    assert.equal((await readScreen(system))(lab).points, points, 'shown and handed-in points differ')
+    model.submissions += 1
+    assert.equal(await system.countSubmissions(), model.submissions, 'an earlier submission is gone')
+    return ran
+  }
+
+/** The learner finishes the store first, so that this step is not rare. */
+const experiment =
+  (hasMistake: boolean): Act =>
+  async (model, system) => {
+    for (const _ of tasks) {
+      await work('store', false)(model, system)
+      model.disk = await system.readDisk()
+    }
+    if (hasMistake) await system.shell('touch /srv/wander/mistake')
+    const ran = await system.quorate(['check', 'store', '--behaviour'])
+    const outcome = hasMistake ? 'FAILED' : 'passed'
+    assert.match(
+      ran.stdout,
+      new RegExp(`${outcome} +It is started.*${outcome} +It comes back`, 's'),
+      'wrong report of an experiment'
+    )
+    model.unseen.delete('store')
+    return ran
+  }
+
+const kill =
+  (args: readonly string[], at: number): Act =>
+  async (model, system) => {
+    model.count += 1
+    const name =
+      args[1] === 'save'
+        ? [`cut-${model.count}`]
+        : args[1] === 'restore'
+          ? [await pickSnapshot(system, model.count)]
+          : []
+    const ran = await system.quorate([...args, ...name], at)
+    const next = await system.quorate(['check', '--all'])
+    assert(next.code <= 1, `the command after a kill does not answer: ${next.stderr}`)
+    const isChanged = JSON.stringify(await system.readDisk()) !== JSON.stringify(model.disk)
+    if (isChanged || ran.stderr.includes('is saved first')) model.replaced = isChanged ? model.disk : 'unknown'
+    model.submissions = await system.countSubmissions()
+    model.starts.clear()
+    model.unseen.clear()
+    return ran
+  }
+
+const lab = fc.constantFrom(...labs)
+const killable = fc.oneof(
+  fc.tuple(fc.constantFrom('reset', 'goto', 'solve', 'submit'), lab),
+  fc.constantFrom(['undo'], ['snapshot', 'save'], ['snapshot', 'restore'], ['check', 'store', '--behaviour'])
+)
+const working = fc
+  .tuple(lab, fc.boolean())
+  .map(([id, isInUi]) => step(`work ${id}${isInUi ? ' in the UI' : ''}`, work(id, isInUi)))
+
+const steps = fc.oneof(
+  { arbitrary: working, weight: 5 },
+  lab.map((id) => step(`open ${id}`, open(id))),
+  lab.map((id) => step(`check ${id}`, check(id))),
+  fc.constant(step('save', save)),
+  fc.nat(11).map((index) => step(`restore ${index}`, restore(index))),
+  lab.map((id) => step(`reset ${id}`, reset(id))),
+  fc
+    .tuple(lab, fc.subarray(['--needed']))
+    .map(([id, options]) => step(['goto', id, ...options].join(' '), goTo(id, options))),
+  lab.map((id) => step(`solve ${id}`, solve(id))),
+  fc.constant(step('undo', undo)),
+  lab.map((id) => step(`submit ${id}`, submit(id))),
+  fc.boolean().map((fails) => step(fails ? 'failing experiment' : 'experiment', experiment(fails))),
+  fc
+    .tuple(killable, fc.nat(99))
+    .map(([args, percent]) => step(`kill ${args.join(' ')} at ${percent} %`, kill(args, percent / 100)))
+)
+
+/** Runs sequences of steps, each on a new system. `QUORATE_WANDER_SEED` and `QUORATE_WANDER_RUNS` choose others. */
+export const wander = (
+  newSystem: () => Promise<System>,
+  { minLength, ...run }: { seed: number; numRuns: number; minLength: number; endOnFailure?: boolean }
+) =>
+  fc.assert(
+    fc.asyncProperty(fc.array(steps, { minLength, maxLength: 15, size: 'max' }), (sequence) =>
+      fc.asyncModelRun(async () => ({ model: newModel(), real: await newSystem() }), sequence)
+    ),
+    {
+      ...run,
+      unbiased: true,
+      seed: Number(process.env['QUORATE_WANDER_SEED'] ?? run.seed),
+      numRuns: Number(process.env['QUORATE_WANDER_RUNS'] ?? run.numRuns)
+    }
+  )
