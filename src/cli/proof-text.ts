@@ -1,10 +1,15 @@
 import type { LabProof, MistakeProof, Proof } from '../prove/proofs.ts'
+import { mistakeState, routeState, type State } from '../prove/states.ts'
 import type { CliContext } from './context.ts'
 
 type Page = Pick<CliContext, 'messages' | 'paint'>
 
-export const proofMark = ({ messages, paint }: Page, ok: boolean): string =>
+const proofMark = ({ messages, paint }: Page, ok: boolean): string =>
   ok ? paint('good', messages.cli.verify.proved) : paint('bad', messages.cli.verify.notProved)
+
+/** The start of a line. A carried recording with the right result has its own mark, because it is no proof of today's course. */
+export const proofColumn = (page: Page, ok: boolean, isCarried = false): string =>
+  ok && isCarried ? `${page.messages.recordings.carried} ` : `${proofMark(page, ok)}  `
 
 /** `19 pass, 1 fail`. If the proof failed, also the names of the checks: `1 fail (peers)`. */
 const outcomesText = ({ ok, outcomes }: Proof): string =>
@@ -13,26 +18,32 @@ const outcomesText = ({ ok, outcomes }: Proof): string =>
     .join(', ')
 
 /** The proof of a lab, with a line for each state. */
-export const proofText = (page: Page, proof: LabProof, title: string = proof.id): string => {
+export const proofText = (
+  page: Page,
+  proof: LabProof,
+  title: string = proof.id,
+  carried: readonly State[] = []
+): string => {
   const texts = page.messages.cli.verify
-  const lines = (name: string, state: Proof | undefined): readonly string[] =>
+  const mark = (ok: boolean, state: State): string => proofColumn(page, ok, carried.includes(state))
+  const lines = (id: State, name: string, state: Proof | undefined): readonly string[] =>
     state === undefined
       ? []
       : [
-          `  ${proofMark(page, state.ok)}  ${name}: ${outcomesText(state)}`,
+          `  ${mark(state.ok, id)}${name}: ${outcomesText(state)}`,
           ...(state.ok ? [] : Object.entries(state.observed).map(([check, observed]) => `      ${check}: ${observed}`))
         ]
   const mistake = ({ name, ok, expected, diagnosis = '-', caught, diagnosed = '-', notShown }: MistakeProof): string =>
-    `  ${proofMark(page, ok)}  ${texts.mistake(name)}: ${texts.caught(caught.join(', '), diagnosed)}${
+    `  ${mark(ok, mistakeState(name))}${texts.mistake(name)}: ${texts.caught(caught.join(', '), diagnosed)}${
       ok ? '' : ` ${texts.expected(texts.caught(expected.join(', '), diagnosis))}`
     }${notShown === undefined ? '' : ` ${texts.notShown(notShown)}`}`
   return [
     `${page.paint('strong', title)}: ${proofMark(page, proof.ok)} (${Math.round(proof.durationMs / 1000)} s)`,
-    ...lines(texts.red, proof.red),
-    ...lines(texts.green, proof.green),
-    ...lines(texts.againRed, proof.again?.red),
-    ...lines(texts.againGreen, proof.again?.green),
-    ...proof.routes.flatMap(({ name, green }) => lines(texts.route(name), green)),
+    ...lines('start', texts.red, proof.red),
+    ...lines('solved', texts.green, proof.green),
+    ...lines('start-again', texts.againRed, proof.again?.red),
+    ...lines('solved-again', texts.againGreen, proof.again?.green),
+    ...proof.routes.flatMap(({ name, green }) => lines(routeState(name), texts.route(name), green)),
     ...proof.mistakes.map(mistake)
   ].join('\n')
 }

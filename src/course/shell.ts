@@ -26,7 +26,7 @@ const filesWrittenBy = (redirections: readonly Redirection[]): readonly string[]
   )
 
 /** The parser limits how deep everything is nested except functions; thousands of those exhaust the stack. */
-const parseOrGiveUp = (text: string): ParsedScript | undefined => {
+export const parseOrGiveUp = (text: string): ParsedScript | undefined => {
   try {
     return parse(text)
   } catch (error) {

@@ -166,7 +166,7 @@ const tasks = {
   lint: { needs: [packagesStep], argv: [...typescript, 'src/dev/lint.ts'] },
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
   bench: { needs: [packagesStep, buildStep], argv: [...typescript, 'test/bench/bench.ts'] },
-  prove: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/prove.ts'] },
+  prove: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/prove/prove.ts'] },
   causes: { needs: [packagesStep], argv: [...typescript, 'src/dev/causes.ts'] },
   captures: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/captures.ts'] }
 }

@@ -5,12 +5,17 @@ import type { OpenLab } from '../lab/store/open-lab.ts'
 import { applySolution } from '../lab/study/solve.ts'
 import { type ProofContext, passes } from './observe.ts'
 import type { ProofPart } from './part.ts'
-import { digest, digestOfSolution } from './recording/digests.ts'
+import { digest } from './recording/digests.ts'
+import { solutionPart } from './recording/parts.ts'
+import { stampsOf } from './recording/stamps.ts'
 
 /** Prefix for snapshots of `verify`, which learners cannot use in names. */
 const ownPrefix = 'verify/'
 
 const beforeProving = `${ownPrefix}before`
+
+/** Points of solutions that have changed are never used again, and would fill the disk. */
+const maxPoints = 24
 
 export type OnPart = (lab: CourseLab, part: ProofPart) => void
 
@@ -20,6 +25,8 @@ export class Checkpoints {
   readonly #onPart: OnPart
   /** A rollback may create controllers anew. */
   #open: OpenLab
+  /** The time that was spent on solving labs to reach points. */
+  buildingMs = 0
 
   constructor(context: Omit<ProofContext, 'onPart'>, onPart: OnPart) {
     this.#context = context
@@ -37,6 +44,10 @@ export class Checkpoints {
     const name = await this.#nameOf(solved)
     await this.#delete(name)
     await this.#save(name)
+    const points = this.#open.record.snapshots.filter(
+      (point) => point.name.startsWith(ownPrefix) && point.name !== beforeProving
+    )
+    for (const oldest of points.slice(0, -maxPoints)) await this.#delete(oldest.name)
     // A cluster may have to form again after all its members were frozen for the snapshot.
     for (const lab of solved.slice(-1)) await passes(this.contextFor(lab), lab)
   }
@@ -47,18 +58,23 @@ export class Checkpoints {
    */
   async reach(solved: readonly CourseLab[]): Promise<boolean> {
     const { study, job } = this.#context
-    const candidates = [solved, ...solved.map((lab) => [...neededFor(study.course, lab), lab])]
+    const candidates = solved.flatMap((lab, at) => [solved.slice(0, at + 1), [...neededFor(study.course, lab), lab]])
     let nearest: readonly CourseLab[] = []
     for (const labs of candidates) {
       if (labs.length > nearest.length && this.#has(await this.#nameOf(labs))) nearest = labs
     }
     await this.#restore(await this.#nameOf(nearest))
     const missing = solved.filter((lab) => !nearest.includes(lab))
-    for (const lab of missing) {
+    const began = performance.now()
+    for (const [at, lab] of missing.entries()) {
       const onTask = (name: string): void => this.#onPart(lab, { kind: 'solve', name })
       await applySolution(this.#open, lab, study.values, job, { onTask })
+      const later = missing.slice(at + 1)
+      // With the point before the last lab, a change of that lab's solution does not build the others again.
+      if (later.length <= (this.#context.records ? 1 : 0))
+        await this.save(solved.filter((other) => !later.includes(other)))
     }
-    if (missing.length > 0) await this.save(solved)
+    this.buildingMs += performance.now() - began
     return missing.length === 0
   }
 
@@ -77,7 +93,7 @@ export class Checkpoints {
   async #nameOf(solved: readonly CourseLab[]): Promise<string> {
     const last = solved.at(-1)
     if (last === undefined) return untouched
-    const solutions = await Promise.all(solved.map((lab) => digestOfSolution(lab, this.#context.study.values)))
+    const solutions = stampsOf(await Promise.all(solved.map(solutionPart)), this.#context.study.values)
     return `${ownPrefix}${last.id}-${digest(solutions).slice(0, 8)}`
   }
 

@@ -21,8 +21,9 @@ import { forEachNode } from '../topology.ts'
 import { addDifferences, checkLab } from './check-state.ts'
 import type { ProofPart } from './part.ts'
 import { type Checked, nameOf } from './proofs.ts'
-import { digestOfExperiment } from './recording/digests.ts'
 import { Outputs } from './recording/outputs.ts'
+import { experimentPart } from './recording/parts.ts'
+import { stampOf } from './recording/stamps.ts'
 import { experimentsIn, mistakesIn, type State } from './states.ts'
 
 export interface ProofContext {
@@ -107,7 +108,7 @@ const observeOnce = async (
     const laboratory = { home, controllers, values: study.values, slowness, signal, onStep: () => {}, onResults }
     const end = await runExperiment(laboratory, check)
     experiments.set(check.id, {
-      sent: digestOfExperiment(check, study.values),
+      sent: stampOf(experimentPart(check), study.values),
       steps,
       undone: end.kind !== 'not-undone'
     })

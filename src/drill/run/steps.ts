@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { type Kept, lastLineOf, lastLinesOf, selectNodes } from '../../check/experiment.ts'
+import type { Course } from '../../course/course.ts'
 import { drillFiles } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import { fill } from '../../course/variables.ts'
@@ -23,10 +24,9 @@ export interface Stage {
 
 /** The script of a step, with the learner's values. */
 export const scriptOfStep = async (
-  { course, values }: Pick<Study, 'course' | 'values'>,
+  course: Course,
   step: Extract<DrillStep, { run: string } | { script: string }>
-): Promise<string> =>
-  fill('run' in step ? step.run : await readFile(drillFiles(course).script(step.script), 'utf8'), values)
+): Promise<string> => ('run' in step ? step.run : readFile(drillFiles(course).script(step.script), 'utf8'))
 
 const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
   const { home, controllers } = lab
@@ -42,7 +42,8 @@ const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept):
     return kept
   }
   const context = { controllers, signal: job.signal, slowness: slownessOf(lab) }
-  const results = await runUntilHeld(context, nodes, await scriptOfStep(study, step), kept, step.within ?? 0)
+  const script = fill(await scriptOfStep(study.course, step), study.values)
+  const results = await runUntilHeld(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {
     const detail = stripControl(lastLinesOf(failed.printed)).replaceAll('\n', ' ').slice(-300)

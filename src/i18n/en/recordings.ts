@@ -1,4 +1,5 @@
 import type { RecordingFault } from '../../prove/recording/fault.ts'
+import type { StatusCounts } from '../../prove/recording/status.ts'
 
 /** Recorded proofs: `verify --record` and `verify --replay`. */
 export const recordings = {
@@ -7,8 +8,11 @@ export const recordings = {
   title: (lab: string, release: number) => `${lab} on Debian ${release}`,
   fault: (fault: RecordingFault) =>
     fault.kind === 'stale'
-      ? `the recording is stale. Changed: ${fault.changed.join(', ')}`
+      ? `the recording is stale${fault.awaitsSolved ? ' until the solved state has passed again' : ''}. Changed: ${fault.changed.join(', ')}`
       : { missing: 'not recorded', edited: 'the recording was edited or is damaged' }[fault.kind],
+  carried: 'carried',
+  counts: ({ fresh, carried, stale }: StatusCounts) =>
+    `Recordings: ${fresh} fresh, ${carried} carried${stale === 0 ? '' : `, ${stale} stale`}.${carried === 0 ? '' : " A carried recording tests the checks, but is no proof of today's course."}`,
   recordWith: (command: string) => `Record what is missing or stale: ${command}`,
   readWith: (command: string) => `See what a learner would read: ${command}`,
   refused: (name: string) =>

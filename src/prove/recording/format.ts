@@ -20,6 +20,8 @@ const common = {
   version: z.literal(1),
   release: z.literal(releases),
   at: z.iso.datetime(),
+  /** The time to record it, with its rollback, but without building its starting point. */
+  tookMs: z.int().optional(),
   /** Seed and prefix give the values of the lab that was made for the recording. */
   seed: z.string(),
   prefix: z.string(),
@@ -69,3 +71,5 @@ export const rehearsalRecordingSchema = z.strictObject({
 export type RehearsalRecording = z.infer<typeof rehearsalRecordingSchema>
 
 export type AnyRecording = LabRecording | RehearsalRecording
+
+export type RecordingTimes = Pick<AnyRecording, 'at' | 'seed' | 'tookMs'>

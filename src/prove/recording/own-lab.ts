@@ -38,11 +38,18 @@ export const withOwnLab = async (
     const image = await digestOfImage(release)
     const imageFile = join(folder, 'image.json')
     // An earlier run may have kept its controllers, or was killed.
-    if ((await readJson(imageFile, z.string())) !== image) await remove()
-    await writeJson(imageFile, image)
+    const isKept = (await readJson(imageFile, z.string())) === image
+    const engine = author.engine ?? (await readRecord(author.home))?.engine
+    const start = (): Promise<unknown> => up(context, () => chooseEngine(engine), { release }, job)
+    const create = async (): Promise<void> => {
+      job.signal.throwIfAborted()
+      await remove()
+      await writeJson(imageFile, image)
+      await start()
+    }
     try {
-      const engine = author.engine ?? (await readRecord(author.home))?.engine
-      await up(context, () => chooseEngine(engine), { release }, job)
+      // A run that was interrupted during a mistake may have left controllers that do not come up.
+      await (isKept ? start().catch(create) : create())
       await use(context, await openStudy(home, author.courseFolder))
     } finally {
       if (!keeps) await remove()

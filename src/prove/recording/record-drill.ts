@@ -7,10 +7,11 @@ import type { Study } from '../../lab/study/study.ts'
 import { nodeNames, topologyOf } from '../../topology.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
 import { type DrillProof, nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../prove-drills.ts'
-import { digestsOfRehearsal } from './digests.ts'
 import type { RehearsalRecording } from './format.ts'
 import { Outputs } from './outputs.ts'
+import { partsOfRehearsal } from './parts.ts'
 import { fileOfRehearsal, replayRun } from './replay-drill.ts'
+import { stampsOf } from './stamps.ts'
 
 /** Everything of a run that a proof judges. */
 const verdictOf = ({ ok, score, recording }: DrillProof): string => JSON.stringify([ok, score, recording?.unpassed])
@@ -31,7 +32,8 @@ const recordRehearsal = async (
 ): Promise<boolean> => {
   const { release, prefix } = await requireRecord(context)
   // Taken first: a script that the author changes during the run must not count as recorded.
-  const madeBy = await digestsOfRehearsal(study, release, rehearsal)
+  const madeBy = stampsOf(await partsOfRehearsal(study, release, rehearsal), study.values)
+  const began = performance.now()
   const outputs = new Outputs()
   const live = await rehearse(context, study, rehearsal, job, ({ sections, nodes }) => {
     for (const node of nodeNames) outputs.note(node, sections, nodes[node])
@@ -47,6 +49,7 @@ const recordRehearsal = async (
     rehearsal: nameOfRehearsal(rehearsal),
     release,
     at: new Date().toISOString(),
+    tookMs: Math.round(performance.now() - began),
     seed,
     prefix,
     madeBy,
@@ -75,7 +78,7 @@ export const recordRehearsals = async (
     const { drill } = rehearsal
     if (ready !== drill) {
       await withLab(context, 'exclusively', job, (open) =>
-        new Checkpoints({ open, study, job, locale: 'en', records: false }, onPart).reach(
+        new Checkpoints({ open, study, job, locale: 'en', records: true }, onPart).reach(
           labsOfDrill(study.course, drill)
         )
       )

@@ -6,26 +6,29 @@ import type { Release } from '../../release.ts'
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
 import type { Observed, ProofContext } from '../observe.ts'
-import { judgeLab, listShownLines, nameOf } from '../proofs.ts'
+import { listShownLines, nameOf } from '../proofs.ts'
 import { type State, statesToProve } from '../states.ts'
 import { makeStates } from '../verify.ts'
-import { type Digests, digestOfDescription, digestOfDetails, digestOfSystems, digestsOfState } from './digests.ts'
+import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
 import type { LabRecording } from './format.ts'
+import { partsOfState } from './parts.ts'
 import { type LabReplay, readLabRecordings, replayRecording } from './replay-lab.ts'
+import { type Stamps, stampsOf } from './stamps.ts'
 
 /**
- * The states that have to be recorded: those without a valid recording, those that their recording does not prove, and the named
- * ones. Mistakes that share a file are recorded again together.
+ * The states that have to be recorded: the missing and stale ones, those with a wrong result, and the named ones. Mistakes that
+ * share a file are recorded again together, so they are in one list.
  */
 export const statesToRecord = (
-  lab: CourseLab,
-  { unrecorded, replayed }: LabReplay,
+  { unrecorded, all }: LabReplay,
   named: readonly State[]
-): readonly State[] => [
-  ...unrecorded.map(({ state }) => state),
-  ...replayed
-    .filter((one) => one.states.some((state) => named.includes(state)) || !judgeLab(lab, one.states, [one]).ok)
-    .flatMap(({ states }) => states)
+): readonly (readonly State[])[] => [
+  ...unrecorded.flatMap(({ state, kind }) => (kind === 'stale' ? [] : [[state]])),
+  ...all
+    .filter(
+      ({ states, status, holds }) => status === 'stale' || !holds || states.some((state) => named.includes(state))
+    )
+    .map(({ states }) => states)
 ]
 
 /** The time after the first probe run until each check passed, as on the reference machine. */
@@ -48,7 +51,7 @@ const recordingOf = (
   { open, study }: ProofContext,
   lab: CourseLab,
   { states, result, outputs, experiments, described }: Observed,
-  madeBy: Digests
+  { madeBy, tookMs }: Pick<LabRecording, 'madeBy' | 'tookMs'>
 ): LabRecording => {
   const { release, prefix } = open.record
   const { topology } = open.controllers.identity
@@ -59,6 +62,7 @@ const recordingOf = (
     states,
     release,
     at: new Date().toISOString(),
+    tookMs,
     seed,
     prefix,
     madeBy,
@@ -93,8 +97,8 @@ export const storeRecording = async (
   recording: LabRecording,
   live: LabResult
 ): Promise<boolean> => {
-  const { result, changed } = await replayRecording(course, lab, recording, locale)
-  if (changed.length > 0 || verdictOf(result) !== verdictOf(live)) return false
+  const { result, changes } = await replayRecording(course, lab, recording, locale)
+  if (changes.size > 0 || verdictOf(result) !== verdictOf(live)) return false
   const folder = labFolder(course, recording.release, lab.id)
   const [name = ''] = recording.states
   await writeRecording(folder, name, recording)
@@ -114,11 +118,16 @@ export const recordStates = async (
 ): Promise<void> => {
   const { open, study, locale } = points.contextFor(lab)
   // Taken first: a script that the author changes during the run must not count as recorded.
-  const digests = new Map<State, Digests>()
-  for (const state of states) digests.set(state, await digestsOfState(study, open.record.release, lab, [state]))
+  const stamps = new Map<State, Stamps>()
+  for (const state of states) {
+    stamps.set(state, stampsOf(await partsOfState(study, open.record.release, lab, [state]), study.values))
+  }
+  const elapsed = (): number => Math.round(performance.now() - points.buildingMs)
+  let began = elapsed()
   await makeStates(points, lab, states, async (observed) => {
-    const madeBy = Object.fromEntries(observed.states.flatMap((state) => Object.entries(digests.get(state) ?? {})))
-    const recording = recordingOf(points.contextFor(lab), lab, observed, madeBy)
+    const madeBy = Object.fromEntries(observed.states.flatMap((state) => Object.entries(stamps.get(state) ?? {})))
+    const recording = recordingOf(points.contextFor(lab), lab, observed, { madeBy, tookMs: elapsed() - began })
+    began = elapsed()
     const isStored = await storeRecording({ course: study.course, locale }, lab, recording, observed.result)
     if (!isStored) onRefused(observed.states)
   })

@@ -1,4 +1,4 @@
-import type { Course } from '../../course/course.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import { drillFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
 import { checksAtEnd } from '../../drill/run/health.ts'
@@ -6,13 +6,20 @@ import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
 import { type DrillProof, judgeRehearsal, nameOfRehearsal, type Rehearsal } from '../prove-drills.ts'
 import { mainRelease } from '../states.ts'
-import { changedParts, digestsOfRehearsal } from './digests.ts'
 import type { RecordingFault } from './fault.ts'
-import { type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
+import { staleFault } from './fault.ts'
+import { type RecordingTimes, type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
 import { answerFrom } from './outputs.ts'
-import { settingOf } from './replay-lab.ts'
+import { partsOfRehearsal } from './parts.ts'
+import { hasSolvedPassed, settingOf } from './replay-lab.ts'
+import { findChanges } from './stamps.ts'
+import { type RecordingStatus, statusOfRecording } from './status.ts'
 
-export type DrillReplay = DrillProof & { readonly unrecorded?: RecordingFault }
+export type DrillReplay = DrillProof & {
+  readonly unrecorded?: RecordingFault
+  /** If there is a recording. */
+  readonly recorded?: { readonly status: RecordingStatus; readonly holds: boolean; readonly times: RecordingTimes }
+}
 
 /** The name of a rehearsal's recording in the folder of its drill. */
 export const fileOfRehearsal = ({ cause, repair }: Rehearsal): string => `${cause.id}.${repair.name}`
@@ -24,6 +31,19 @@ const unrecorded = (rehearsal: Rehearsal, fault: RecordingFault): DrillReplay =>
   unrecorded: fault
 })
 
+/** All runs of all drills ask for the same few labs. */
+const passedLabs = new WeakMap<Course, Map<CourseLab, Promise<boolean>>>()
+
+const haveLabsPassed = async (course: Course, { drill }: Rehearsal): Promise<boolean> => {
+  const known = passedLabs.get(course) ?? new Map<CourseLab, Promise<boolean>>()
+  passedLabs.set(course, known)
+  for (const lab of labsOfDrill(course, drill)) {
+    if (!known.has(lab)) known.set(lab, hasSolvedPassed(course, lab, mainRelease(course)))
+    if (!(await known.get(lab))) return false
+  }
+  return true
+}
+
 /** Judges a recorded run with today's checks and today's scoring. */
 export const replayRun = async (
   course: Course,
@@ -31,9 +51,10 @@ export const replayRun = async (
   recording: RehearsalRecording
 ): Promise<DrillReplay> => {
   const setting = settingOf(course, recording, 'en')
-  const today = await digestsOfRehearsal(setting, mainRelease(course), rehearsal)
-  const changed = new Set(changedParts(recording.madeBy, today))
-  const ask = answerFrom(recording.sections, setting.topology, (part) => changed.add(part))
+  const today = await partsOfRehearsal(setting, mainRelease(course), rehearsal)
+  const changes = await findChanges(setting, today, recording.madeBy)
+  // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
+  const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
   const labs = await checkLabs(setting, labsOfDrill(course, rehearsal.drill), {
     // Only the outcomes of the checks count in a drill.
     collect: async (wanted) => {
@@ -42,9 +63,13 @@ export const replayRun = async (
     },
     signal: new AbortController().signal
   })
-  if (changed.size > 0) return unrecorded(rehearsal, { kind: 'stale', changed: [...changed] })
   const run = { ...recording.run, ...checksAtEnd(labs.flatMap(({ checks }) => checks)) }
-  return judgeRehearsal({ ...rehearsal, draw: recording.draw }, run, recording.unhealthy)
+  const proof = judgeRehearsal({ ...rehearsal, draw: recording.draw }, run, recording.unhealthy)
+  const status = statusOfRecording(changes, proof.ok, changes.size === 0 || (await haveLabsPassed(course, rehearsal)))
+  const { at, seed, tookMs } = recording
+  const recorded = { status, holds: proof.ok, times: { at, seed, tookMs } }
+  if (status === 'fresh' || status === 'carried') return { ...proof, recorded }
+  return { ...unrecorded(rehearsal, staleFault(status, [...changes.keys()])), recorded }
 }
 
 /** Proves a repair of a drill by its recording. It needs no controllers. */

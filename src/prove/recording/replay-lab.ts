@@ -3,8 +3,8 @@ import type { LabResult } from '../../check/outcome.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import type { ExperimentOptions } from '../../check/run.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
-import { type Course, type CourseLab, factChecksOf } from '../../course/course.ts'
-import { labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
+import { type Course, type CourseLab, factChecksOf, isOfQuestions } from '../../course/course.ts'
+import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
 import { drawValues, fill, type Values } from '../../course/variables.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
@@ -13,17 +13,14 @@ import { topologyOf } from '../../topology.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
 import { type Checked, judgeLab, type LabProof } from '../proofs.ts'
 import { experimentsIn, type State, statesToProve } from '../states.ts'
-import {
-  changedParts,
-  digestOfDescription,
-  digestOfDetails,
-  digestOfExperiment,
-  digestOfSystems,
-  digestsOfState
-} from './digests.ts'
+import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
 import type { RecordingFault } from './fault.ts'
-import { type AnyRecording, type LabRecording, labRecordingSchema } from './format.ts'
+import { staleFault } from './fault.ts'
+import { type AnyRecording, type LabRecording, labRecordingSchema, type RecordingTimes } from './format.ts'
 import { answerFrom } from './outputs.ts'
+import { experimentPart, partsOfState } from './parts.ts'
+import { findChanges, isUnchanged } from './stamps.ts'
+import { type Changes, type RecordingStatus, statusOfRecording } from './status.ts'
 
 /** The values and addresses of the lab on which a recording was made. */
 export const settingOf = (course: Course, { seed, prefix }: AnyRecording, locale: Locale): Setting => {
@@ -33,8 +30,18 @@ export const settingOf = (course: Course, { seed, prefix }: AnyRecording, locale
 
 export interface Replayed extends Checked {
   readonly values: Values
-  /** The parts that would be sent differently today. With any, the result proves nothing. */
-  readonly changed: readonly string[]
+  readonly changes: Changes
+  readonly times: RecordingTimes
+}
+
+/** The parts of the description of the controllers that today's checks would read, and that a recording does not have. */
+const lackingDescription = (lab: CourseLab, { description, states }: LabRecording): readonly string[] => {
+  if (description === undefined) return states.some(isOfRightSetup) ? ['description'] : []
+  return [
+    ...(description.sent === digestOfDescription(lab) ? [] : ['description']),
+    ...(description.systems === digestOfSystems(lab) ? [] : ['description of systems']),
+    ...(description.details === digestOfDetails(lab) ? [] : ['description of details'])
+  ]
 }
 
 /** Runs today's checks, diagnoses and comparisons of a lab over a recording. */
@@ -45,19 +52,20 @@ export const replayRecording = async (
   locale: Locale,
   right?: RightSetups
 ): Promise<Replayed> => {
-  const { release, description, experiments, waited } = recording
+  const { release, description, experiments, waited, at, seed, tookMs } = recording
   const setting = settingOf(course, recording, locale)
   const { topology, values } = setting
   const states = statesToProve(lab, release, 'full').filter((state) => recording.states.includes(state))
-  const changed = new Set(changedParts(recording.madeBy, await digestsOfState(setting, release, lab, states)))
-  for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changed.add(`within ${id}`)
-  const ask = answerFrom(recording.sections, topology, (part) => changed.add(part))
+  const changes = await findChanges(setting, await partsOfState(setting, release, lab, states), recording.madeBy)
+  for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
+  const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
   const run: ExperimentOptions['run'] = async (_lab, check) => {
     const recorded = experiments[check.id]
     const experiment = check.experiment.map((step) => ({ ...step, run: fill(step.run, values) }))
-    const isCurrent = recorded?.sent === digestOfExperiment(check, values)
+    const part = experimentPart(check)
+    const isCurrent = recorded !== undefined && (await isUnchanged(setting, part, { [part.name]: recorded.sent }))
     const end = isCurrent ? judgeRecordedExperiment({ ...check, experiment }, recorded, values) : undefined
-    if (end === undefined) changed.add(`experiment ${check.id}`)
+    if (end === undefined) changes.set(part.name, part.kind)
     return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }
   }
   let result: LabResult = await checkLab(setting, lab, {
@@ -65,40 +73,65 @@ export const replayRecording = async (
     experiments: { ...experimentsIn(lab, states), run },
     signal: new AbortController().signal
   })
-  if (description !== undefined) {
-    if (description.sent !== digestOfDescription(lab)) changed.add('description')
-    if (description.systems !== undefined && description.systems !== digestOfSystems(lab)) changed.add('description')
-    if (description.details !== undefined && description.details !== digestOfDetails(lab)) changed.add('description')
-    result = addDifferences(setting, lab, result, description.nodes, right)
-  }
-  return { states, result, values, changed: [...changed] }
+  for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')
+  if (description !== undefined) result = addDifferences(setting, lab, result, description.nodes, right)
+  return { states, result, values, changes, times: { at, seed, tookMs } }
 }
 
-/** The recordings of a lab on a release by their names; undefined for one that was edited, renamed or copied there. */
+/** @returns undefined for a recording that was edited, renamed or copied there */
+const readInPlace = async (
+  course: Course,
+  lab: CourseLab,
+  release: Release,
+  name: string
+): Promise<LabRecording | undefined> => {
+  const recording = await readRecording(labFolder(course, release, lab.id), name, labRecordingSchema)
+  return recording?.lab === lab.id && recording.release === release && recording.states[0] === name
+    ? recording
+    : undefined
+}
+
+/** The recordings of a lab on a release by their names; undefined for one that does not count. */
 export const readLabRecordings = async (
   course: Course,
   lab: CourseLab,
   release: Release
 ): Promise<ReadonlyMap<string, LabRecording | undefined>> => {
-  const folder = labFolder(course, release, lab.id)
   const found = new Map<string, LabRecording | undefined>()
-  for (const name of await recordingsIn(folder)) {
-    const recording = await readRecording(folder, name, labRecordingSchema)
-    const isInPlace = recording?.lab === lab.id && recording.release === release && recording.states[0] === name
-    found.set(name, isInPlace ? recording : undefined)
+  for (const name of await recordingsIn(labFolder(course, release, lab.id))) {
+    found.set(name, await readInPlace(course, lab, release, name))
   }
   return found
 }
 
-export interface LabReplay {
-  readonly proof: LabProof
-  /** The wanted states that have no valid recording. */
-  readonly unrecorded: readonly (RecordingFault & { readonly state: State })[]
-  /** The results of the valid recordings. */
-  readonly replayed: readonly Replayed[]
+/** Whether the solved state of a lab has passed on controllers with today's image, solutions and experiments. */
+export const hasSolvedPassed = async (course: Course, lab: CourseLab, release: Release): Promise<boolean> => {
+  if (isOfQuestions(lab)) return true
+  if (!(await recordingsIn(labFolder(course, release, lab.id))).includes('solved')) return false
+  const recording = await readInPlace(course, lab, release, 'solved')
+  if (recording === undefined) return false
+  const { result, changes } = await replayRecording(course, lab, recording, 'en')
+  return result.outcome === 'pass' && [...changes.values()].every((kind) => kind === 'evidence')
 }
 
-/** Proves states of a lab by its recordings. It needs no controllers. */
+export interface RatedRecording extends Replayed {
+  readonly status: RecordingStatus
+  /** Whether the replay has the result that its states require. */
+  readonly holds: boolean
+}
+
+export interface LabReplay {
+  /** By the fresh and the carried recordings. */
+  readonly proof: LabProof
+  /** The wanted states that have neither a fresh nor a carried recording. */
+  readonly unrecorded: readonly (RecordingFault & { readonly state: State })[]
+  /** The fresh and the carried recordings. */
+  readonly replayed: readonly RatedRecording[]
+  /** Also the stale ones. */
+  readonly all: readonly RatedRecording[]
+}
+
+/** Judges states of a lab by its recordings. It needs no controllers. */
 export const replayLab = async (
   course: Course,
   lab: CourseLab,
@@ -106,18 +139,23 @@ export const replayLab = async (
 ): Promise<LabReplay> => {
   const began = performance.now()
   const recordings = await readLabRecordings(course, lab, release)
-  const all: Replayed[] = []
+  const hasPassed = await hasSolvedPassed(course, lab, release)
+  const all: RatedRecording[] = []
   for (const recording of recordings.values()) {
     if (recording === undefined || !states.some((state) => recording.states.includes(state))) continue
-    all.push(await replayRecording(course, lab, recording, locale))
+    const replayed = await replayRecording(course, lab, recording, locale)
+    const holds = judgeLab(lab, replayed.states, [replayed]).ok
+    const status = statusOfRecording(replayed.changes, holds, hasPassed)
+    const awaitsItself = status === 'awaits-solved' && replayed.states.includes('solved')
+    all.push({ ...replayed, holds, status: awaitsItself ? 'stale' : status })
   }
-  const replayed = all.filter(({ changed }) => changed.length === 0)
+  const replayed = all.filter(({ status }) => status === 'fresh' || status === 'carried')
   const unrecorded = states.flatMap((state): LabReplay['unrecorded'] => {
-    const hasState = (one: Replayed): boolean => one.states.includes(state)
+    const hasState = (recording: Replayed): boolean => recording.states.includes(state)
     if (replayed.some(hasState)) return []
     const stale = all.find(hasState)
-    if (stale !== undefined) return [{ state, kind: 'stale', changed: stale.changed }]
+    if (stale !== undefined) return [{ state, ...staleFault(stale.status, [...stale.changes.keys()]) }]
     return [{ state, kind: recordings.has(state) ? 'edited' : 'missing' }]
   })
-  return { proof: judgeLab(lab, states, replayed, performance.now() - began), unrecorded, replayed }
+  return { proof: judgeLab(lab, states, replayed, performance.now() - began), unrecorded, replayed, all }
 }

@@ -86,7 +86,7 @@ describe('a recording is stale', () => {
     append(lab, 'mistakes', 'overwritten.sh')
     const found = await replay(course, lab)
     expect(stale(found)).toEqual({ 'mistake.overwritten': ['mistake overwritten'] })
-    expect(statesToRecord(lab, found, [])).toEqual(['mistake.overwritten'])
+    expect(statesToRecord(found, []).flat()).toEqual(['mistake.overwritten'])
   })
 
   it('for a route whose script has changed', async () => {
@@ -137,8 +137,8 @@ describe('a recording is stale', () => {
     const recording = await recordingOf(tour, 'solved')
     const { 'site.api': _, ...sections } = recording.sections
     const madeBy = { ...recording.madeBy, image: await digestOfImage(12) }
-    const { changed } = await replayRecording(original, tour, { ...recording, madeBy, sections }, 'en')
-    expect(changed).toEqual(['image', 'section site.api'])
+    const { changes } = await replayRecording(original, tour, { ...recording, madeBy, sections }, 'en')
+    expect(Object.fromEntries(changes)).toMatchObject({ image: 'below', 'section site.api': 'evidence' })
   })
 
   it('where a check gets less time than it needed on the controllers', async () => {
@@ -151,9 +151,9 @@ describe('a recording is stale', () => {
           recording,
           'en'
         )
-      ).changed
-    expect(await changedWithin(5000)).toEqual([])
-    expect(await changedWithin(4000)).toEqual(['within banner'])
+      ).changes.get('within banner')
+    expect(await changedWithin(5000)).toBeUndefined()
+    expect(await changedWithin(4000)).toBe('own')
   })
 })
 
@@ -219,10 +219,10 @@ describe('storing a recording', () => {
 
   it('is due for nothing while all is proved, and for all mistakes of a file if one of them is named', async () => {
     const found = await replay(original, tour)
-    expect(statesToRecord(tour, found, [])).toEqual([])
+    expect(statesToRecord(found, [])).toEqual([])
     const { states } = await recordingOf(tour, 'mistake.one-network')
     expect(states.length).toBeGreaterThan(1)
-    expect(statesToRecord(tour, found, ['mistake.one-network']).toSorted()).toEqual(states.toSorted())
+    expect(statesToRecord(found, ['mistake.one-network']).flat().toSorted()).toEqual(states.toSorted())
   })
 
   it('leaves no file of a route that the lab does not have', async () => {

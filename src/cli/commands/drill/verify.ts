@@ -10,14 +10,15 @@ import { nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../..
 import { withOwnLab } from '../../../prove/recording/own-lab.ts'
 import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../../prove/recording/record-drill.ts'
 import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
+import { countStatuses } from '../../../prove/recording/status.ts'
 import { mainRelease } from '../../../prove/states.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { proofMark } from '../../proof-text.ts'
+import { proofColumn } from '../../proof-text.ts'
 
 const proofText = (
   context: CliContext,
-  { rehearsal, ok, unhealthy, error, recording, score, unrecorded }: DrillReplay
+  { rehearsal, ok, unhealthy, error, recording, score, unrecorded, recorded }: DrillReplay
 ): string => {
   const { messages } = context
   const words = messages.drill
@@ -30,7 +31,7 @@ const proofText = (
     ...(unhealthy.length === 0 ? [] : [words.prove.unhealthy(unhealthy.join(', '))])
   ]
   const kind = rehearsal.isRight ? words.prove.right : words.prove.wrong
-  return `${proofMark(context, ok)}  ${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
+  return `${proofColumn(context, ok, recorded?.status === 'carried')}${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
 }
 
 const maxRounds = 20
@@ -127,15 +128,18 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
     context.remark(context.messages.recordings.recordWith('quorate drill verify --record'))
   }
   const ok = isRecorded && proofs.every((proof) => proof.ok)
-  const printed = proofs.map(({ rehearsal: { drill, cause, repair, isRight, draw }, error, ...proof }) => ({
+  const printed = proofs.map(({ rehearsal: { drill, cause, repair, isRight, draw }, error, recorded, ...proof }) => ({
     drill: drill.id,
     cause: cause.id,
     repair: repair.name,
     isRight,
     seed: draw.seed,
     ...proof,
+    isCarried: recorded && recorded.status === 'carried',
     error: error?.code
   }))
-  if (context.json) context.printJson({ rehearsals: printed, ok })
+  const recordings = isLive ? undefined : countStatuses(proofs.flatMap(({ recorded }) => recorded?.status ?? []))
+  if (context.json) context.printJson({ rehearsals: printed, recordings, ok })
+  else if (recordings !== undefined) context.print(context.messages.recordings.counts(recordings))
   return ok ? 0 : 1
 }

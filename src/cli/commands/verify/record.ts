@@ -21,7 +21,7 @@ export const record = async (
   const due: Target[] = []
   for (const target of targets) {
     const { lab, named } = target
-    const states = statesToRecord(lab, await replayLab(course, lab, { ...target, locale }), named)
+    const states = statesToRecord(await replayLab(course, lab, { ...target, locale }), named).flat()
     if (states.length > 0) due.push({ ...target, states })
   }
   const count = due.flatMap(({ states }) => states).length

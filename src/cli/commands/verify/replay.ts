@@ -1,11 +1,12 @@
 import type { Course, CourseLab } from '../../../course/course.ts'
 import { nameOf } from '../../../prove/proofs.ts'
 import { type LabReplay, type Replayed, replayLab } from '../../../prove/recording/replay-lab.ts'
+import { countStatuses, type RecordingStatus } from '../../../prove/recording/status.ts'
 import { mistakesIn, nameOfState, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import { checkText } from '../../check-text.ts'
 import type { CliContext } from '../../context.ts'
-import { proofMark, proofText } from '../../proof-text.ts'
+import { proofColumn, proofText } from '../../proof-text.ts'
 
 /** What `quorate check` would print in a state, without the failures of other mistakes in the same recording. */
 const learnerText = (
@@ -23,15 +24,27 @@ const learnerText = (
   return [checkText(context, report, [lab], values), ...note, ''].join('\n')
 }
 
+const carriedIn = ({
+  replayed
+}: LabReplay): readonly { readonly state: State; readonly changed: readonly string[] }[] =>
+  replayed
+    .filter(({ status }) => status === 'carried')
+    .flatMap(({ states, changes }) => states.map((state) => ({ state, changed: [...changes.keys()] })))
+
 const replayText = (context: CliContext, { lab, release, named }: Target, found: LabReplay): string => {
   const texts = context.messages.recordings
   const byFault = Map.groupBy(found.unrecorded, texts.fault)
   return [
     ...(named.length === 0 ? [] : found.replayed.map((replayed) => learnerText(context, lab, named, replayed))),
-    proofText(context, found.proof, texts.title(lab.id, release)),
+    proofText(
+      context,
+      found.proof,
+      texts.title(lab.id, release),
+      carriedIn(found).map(({ state }) => state)
+    ),
     ...[...byFault].map(
       ([fault, all]) =>
-        `  ${proofMark(context, false)}  ${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
+        `  ${proofColumn(context, false)}${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
     )
   ].join('\n')
 }
@@ -52,18 +65,22 @@ const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, f
 export const replay = async (context: CliContext, course: Course, targets: readonly Target[]): Promise<number> => {
   const labs: { readonly ok: boolean }[] = []
   const advice: string[] = []
+  const statuses: RecordingStatus[] = []
   for (const target of targets) {
     const found = await replayLab(course, target.lab, { ...target, locale: context.locale })
     const { release, named } = target
     const checked =
       named.length === 0 ? {} : { checked: found.replayed.map(({ states, result }) => ({ states, ...result })) }
-    const document = { ...found.proof, release, unrecorded: found.unrecorded, ...checked }
+    const document = { ...found.proof, release, unrecorded: found.unrecorded, carried: carriedIn(found), ...checked }
     labs.push(document)
+    statuses.push(...found.all.map(({ status }) => status))
     advice.push(...adviceText(context, target, found))
     if (!context.json) context.print(replayText(context, target, found))
   }
   const ok = labs.every((lab) => lab.ok)
-  if (context.json) context.printJson({ labs, ok })
+  const recordings = countStatuses(statuses)
+  if (context.json) context.printJson({ labs, recordings, ok })
+  else context.print(context.messages.recordings.counts(recordings))
   for (const line of advice) context.remark(line)
   return ok ? 0 : 1
 }

@@ -1,0 +1,97 @@
+// Divides the work of a proof among sets of controllers and machines, and estimates its time.
+
+import type { RecordingStatus } from '../../prove/recording/status.ts'
+import type { Release } from '../../release.ts'
+
+/** One recording, or one that is missing. */
+export interface ProofItem {
+  readonly kind: 'lab' | 'drill'
+  /** Of its lab or drill. */
+  readonly id: string
+  readonly release: Release
+  /** For the command line, such as `galera/solved`. */
+  readonly names: readonly string[]
+  /** The labs that are solved at its starting point. */
+  readonly below: readonly string[]
+  readonly status: RecordingStatus | 'missing'
+  /** Whether it has to be recorded before a change can land. */
+  readonly isDue: boolean
+  readonly at: string
+  readonly ms: number
+}
+
+/** One call of `quorate`. */
+export type ProofJob = Pick<ProofItem, 'kind' | 'id' | 'release' | 'names' | 'below' | 'ms'>
+
+/** A proof spends much time waiting for clusters. A drill measures time, and two cores carry no more than two of them. */
+export const setsFor = { lab: 3, drill: 2 } as const
+
+const minute = 60_000
+/** To start a set of controllers and to roll it back. */
+const startMs = minute / 2
+/** To solve one lab of a starting point. */
+const solveMs = minute
+/** Short items of a lab share a job up to this time, because mistakes can follow each other without a rollback. */
+const longestJobMs = 10 * minute
+
+/** The longest job comes first, so that all sets finish together. */
+export const jobsOf = (items: readonly ProofItem[]): readonly ProofJob[] => {
+  const jobs: ProofJob[] = []
+  for (const { kind, id, release, names, below, ms } of items) {
+    const at = jobs.findIndex(
+      (job) => job.kind === kind && job.id === id && job.release === release && job.ms + ms <= longestJobMs
+    )
+    const job = jobs[at]
+    if (job === undefined) jobs.push({ kind, id, release, names, below, ms: startMs + ms })
+    else
+      jobs[at] = {
+        ...job,
+        names: [...job.names, ...names],
+        below: [...new Set([...job.below, ...below])],
+        ms: job.ms + ms
+      }
+  }
+  return jobs.toSorted((first, second) => timeOnOneSet([second]) - timeOnOneSet([first]))
+}
+
+/** Each lab of the starting points is solved once. */
+export const timeOnOneSet = (jobs: readonly ProofJob[]): number =>
+  jobs.reduce((sum, { ms }) => sum + ms, 0) +
+  solveMs * new Set(jobs.flatMap(({ release, below }) => below.map((lab) => `${release} ${lab}`))).size
+
+/** Gives each job to the share that has the least work so far. */
+export const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonly ProofJob[])[] => {
+  const shares = Array.from({ length: count }, (): ProofJob[] => [])
+  for (const job of jobs) {
+    const times = shares.map(timeOnOneSet)
+    shares[times.indexOf(Math.min(...times))]?.push(job)
+  }
+  return shares
+}
+
+/** The time by the clock on one machine: first the labs, then the drills. */
+export const estimateMs = (jobs: readonly ProofJob[]): number => {
+  const timeOf = (kind: ProofJob['kind']): number =>
+    Math.max(
+      ...divideJobs(
+        jobs.filter((job) => job.kind === kind),
+        setsFor[kind]
+      ).map(timeOnOneSet)
+    )
+  return timeOf('lab') + timeOf('drill')
+}
+
+/** The jobs of each machine: all that is due, and the oldest carried recordings that fit into `refreshMs`. */
+export const planShares = (
+  items: readonly ProofItem[],
+  machines: number,
+  refreshMs = 0
+): readonly (readonly ProofJob[])[] => {
+  const chosen = items.filter(({ isDue }) => isDue)
+  const carried = refreshMs === 0 ? [] : items.filter(({ isDue, status }) => !isDue && status !== 'fresh')
+  for (const item of carried.toSorted((first, second) => first.at.localeCompare(second.at))) {
+    if (divideJobs(jobsOf([...chosen, item]), machines).every((share) => estimateMs(share) <= refreshMs))
+      chosen.push(item)
+  }
+  return divideJobs(jobsOf(chosen), machines)
+}

@@ -1,0 +1,71 @@
+// The sets of controllers of `npm run prove`. They stay between runs, stopped, with the snapshots of their starting points.
+
+import { appendFileSync, existsSync, mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { runProgram } from '../../process/run.ts'
+import { type Release, releases } from '../../release.ts'
+import { rootFolder } from '../../root.ts'
+import { environmentOf, programFile } from '../program.ts'
+import { type ProofJob, setsFor, timeOnOneSet } from './schedule.ts'
+
+const cache = join(rootFolder, '.cache')
+const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
+
+/** Controllers run one release, so a set has a home for each. */
+const homeOf = (set: string, release: Release): string => `${set}-debian-${release}`
+const logOf = (set: string): string => join(cache, `${set}.log`)
+
+export const withElapsedTime = (text: string): string =>
+  `${String(Math.round(performance.now() / 1000)).padStart(5)} s  ${text}`
+
+const quorate = (set: string, home: string, call: readonly string[]): ReturnType<typeof runProgram> =>
+  runProgram(process.execPath, [programFile, ...call, '--yes'], {
+    environment: environmentOf(home) as Record<string, string>,
+    onLine: (line) => appendFileSync(logOf(set), `${withElapsedTime(line)}\n`)
+  })
+
+const endSet = async (set: string, command: 'down' | 'destroy'): Promise<void> => {
+  for (const release of releases) {
+    const home = join(homeOf(set, release), 'recording')
+    if (existsSync(join(cache, home))) await quorate(set, home, [command])
+  }
+}
+
+export const destroySets = (): Promise<unknown> => Promise.all(sets.map((set) => endSet(set, 'destroy')))
+
+/**
+ * @param mayStart is asked before each job, with the time that the job needs on the free set
+ * @returns whether all jobs that started have succeeded
+ */
+export const runJobs = async (
+  jobs: readonly ProofJob[],
+  mayStart: (job: ProofJob, ms: number) => boolean
+): Promise<boolean> => {
+  mkdirSync(cache, { recursive: true })
+  for (const set of sets) rmSync(logOf(set), { force: true })
+  let hasSucceeded = true
+  let fixed: Promise<unknown> = Promise.resolve()
+  const work = async (set: string, waiting: ProofJob[]): Promise<void> => {
+    const done: ProofJob[] = []
+    for (let job = waiting.shift(); job !== undefined; job = waiting.shift()) {
+      if (!mayStart(job, timeOnOneSet([...done, job]) - timeOnOneSet(done))) continue
+      const home = homeOf(set, job.release)
+      // One at a time: the first may install the engine, and each further lab may need higher limits of the kernel.
+      fixed = fixed.then(() => quorate(set, home, ['doctor', '--fix']))
+      await fixed
+      const command = job.kind === 'lab' ? ['verify', '--release', String(job.release)] : ['drill', 'verify']
+      const ended = await quorate(set, home, [...command, '--record', '--keep', ...job.names])
+      const isRecorded = ended.kind === 'ended' && ended.exitCode === 0
+      const result = isRecorded ? 'ok' : `NOT OK, see ${logOf(set)}`
+      console.log(withElapsedTime(`${job.names.join(', ')} on Debian ${job.release}: ${result}`))
+      hasSucceeded &&= isRecorded
+      done.push(job)
+    }
+    if (done.length > 0) await endSet(set, 'down')
+  }
+  for (const kind of ['lab', 'drill'] as const) {
+    const waiting = jobs.filter((job) => job.kind === kind)
+    await Promise.all(sets.slice(0, setsFor[kind]).map((set) => work(set, waiting)))
+  }
+  return hasSucceeded
+}

@@ -1,0 +1,110 @@
+import { type Course, type CourseLab, neededFor } from '../../course/course.ts'
+import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
+import { nameOfRehearsal, planRehearsals } from '../../prove/prove-drills.ts'
+import type { RecordingTimes } from '../../prove/recording/format.ts'
+import { statesToRecord } from '../../prove/recording/record-lab.ts'
+import { replayRehearsal } from '../../prove/recording/replay-drill.ts'
+import { replayLab } from '../../prove/recording/replay-lab.ts'
+import type { State } from '../../prove/states.ts'
+import { mainRelease, nameOfState } from '../../prove/states.ts'
+import { recordedTargets } from '../../prove/targets.ts'
+import type { ProofItem } from './schedule.ts'
+
+type Untimed = Omit<ProofItem, 'at' | 'ms'> & {
+  readonly times: RecordingTimes | undefined
+  /** Items of one class take a similar time. */
+  readonly timeClass: string
+}
+
+/** The named labs and drills with all that needs one of the labs; without names, everything. */
+export const withDependants = (
+  course: Course,
+  drills: readonly Drill[],
+  names: readonly string[]
+): { readonly labs: readonly CourseLab[]; readonly drills: readonly Drill[] } => {
+  const isNamed = ({ id }: { readonly id: string }): boolean => names.length === 0 || names.includes(id)
+  const concerned = drills.filter((drill) => [drill, ...labsOfDrill(course, drill)].some(isNamed))
+  // The recordings of a drill are carried by the solved states of its labs.
+  const ofDrills = drills.filter(isNamed).flatMap((drill) => labsOfDrill(course, drill))
+  const labs = course.labs.filter((lab) => [lab, ...neededFor(course, lab)].some(isNamed) || ofDrills.includes(lab))
+  return { labs, drills: concerned }
+}
+
+const labItems = async (course: Course, labs: readonly CourseLab[]): Promise<readonly Untimed[]> => {
+  const items: Untimed[] = []
+  for (const target of await recordedTargets(
+    course,
+    labs.map((lab) => ({ lab, named: [] }))
+  )) {
+    const { lab, release } = target
+    const found = await replayLab(course, lab, { ...target, locale: 'en' })
+    const due = statesToRecord(found, []).flat()
+    const add = (states: readonly State[], status: Untimed['status'], times?: RecordingTimes): void => {
+      const runsSolution = states.some((state) => state === 'solved' || state.startsWith('route.'))
+      const startsSolved = !runsSolution && !states.some((state) => state.startsWith('start'))
+      items.push({
+        kind: 'lab',
+        id: lab.id,
+        release,
+        names: states.map((state) => `${lab.id}/${nameOfState(state)}`),
+        below: [...neededFor(course, lab), ...(startsSolved ? [lab] : [])].map(({ id }) => id),
+        status,
+        isDue: states.some((state) => due.includes(state)),
+        times,
+        timeClass: `${lab.id} ${runsSolution}`
+      })
+    }
+    for (const { states, status, times } of found.all) add(states, status, times)
+    for (const { state, kind } of found.unrecorded) if (kind !== 'stale') add([state], 'missing')
+  }
+  return items
+}
+
+const drillItems = async (course: Course, drills: readonly Drill[]): Promise<readonly Untimed[]> => {
+  const items: Untimed[] = []
+  for (const rehearsal of drills.flatMap((drill) => planRehearsals(drill, 1, ''))) {
+    const { recorded } = await replayRehearsal(course, rehearsal)
+    items.push({
+      kind: 'drill',
+      id: rehearsal.drill.id,
+      release: mainRelease(course),
+      names: [nameOfRehearsal(rehearsal)],
+      below: labsOfDrill(course, rehearsal.drill).map(({ id }) => id),
+      status: recorded?.status ?? 'missing',
+      isDue: !recorded?.holds || recorded.status === 'stale',
+      times: recorded?.times,
+      timeClass: rehearsal.drill.id
+    })
+  }
+  return items
+}
+
+/** For a lab or drill of which nothing is known. */
+const defaultMs = 5 * 60_000
+/** A longer gap between two recordings was a pause. */
+const longestGapMs = 30 * 60_000
+
+/** Recordings of earlier releases have no duration. For them it is the time since the one before on the same controllers. */
+const durationOf = ({ times }: Untimed, all: readonly Untimed[]): number | undefined => {
+  if (times === undefined || times.tookMs !== undefined) return times?.tookMs
+  const before = all.flatMap((other) =>
+    other.times?.seed === times.seed && other.times.at < times.at ? Date.parse(other.times.at) : []
+  )
+  const gap = Date.parse(times.at) - Math.max(...before)
+  return gap <= longestGapMs ? gap : undefined
+}
+
+/** Replays the recordings of some labs and drills, and tells the status and the duration of each. */
+export const surveyRecordings = async (
+  course: Course,
+  { labs, drills }: ReturnType<typeof withDependants>
+): Promise<readonly ProofItem[]> => {
+  const all = [...(await labItems(course, labs)), ...(await drillItems(course, drills))]
+  const timed = all.map((item) => ({ ...item, ms: durationOf(item, all) }))
+  return timed.map(({ times, timeClass, ms, ...item }) => {
+    const similar = timed
+      .flatMap((other) => (other.timeClass === timeClass ? (other.ms ?? []) : []))
+      .sort((a, b) => a - b)
+    return { ...item, at: times?.at ?? '', ms: ms ?? similar[Math.floor(similar.length / 2)] ?? defaultMs }
+  })
+}

@@ -1,0 +1,150 @@
+// The parts of a course that make a recorded state. A recording has a stamp for each.
+
+import { readFile } from 'node:fs/promises'
+import { relative, sep } from 'node:path'
+import { type CourseLab, neededFor } from '../../course/course.ts'
+import { drawDefects } from '../../course/defects.ts'
+import { labsOfDrill } from '../../course/drills/drills.ts'
+import type { DrillStep } from '../../course/drills/schema.ts'
+import type { BehaviourCheck } from '../../course/schema/check.ts'
+import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
+import { noteCommands } from '../../drill/run/commands.ts'
+import { clientSettings } from '../../drill/run/recorder.ts'
+import { scriptOfStep } from '../../drill/run/steps.ts'
+import type { Release } from '../../release.ts'
+import type { Setting } from '../check-state.ts'
+import type { Rehearsal } from '../prove-drills.ts'
+import { mistakeState, mistakesIn, routeIn } from '../states.ts'
+import { digest, digestOfImage } from './digests.ts'
+
+export interface Script {
+  /** Without the values filled in. */
+  readonly text: string
+  /** For a file of a lab: the id of the lab, and the path in its folder. */
+  readonly path?: string
+}
+
+export interface Part {
+  /** Such as `solution galera`. It is shown to people. */
+  readonly name: string
+  /** `below`: it makes the cluster on which the state's own scripts run. */
+  readonly kind: 'own' | 'below'
+  /** @param textOf gives each script in the form that is hashed */
+  readonly stamp: (textOf: (script: Script) => string) => string
+  /** Earlier releases had one stamp for a route together with the scripts that it takes from the solution. */
+  readonly earlier?: { readonly part: Part; readonly ignored: readonly Script[] }
+}
+
+const readScript = async (lab: CourseLab, file: string): Promise<Script> => ({
+  text: await readFile(file, 'utf8'),
+  path: `${lab.id}/${relative(lab.folder, file).replaceAll(sep, '/')}`
+})
+
+const readSolution = async (lab: CourseLab, route?: string): Promise<readonly Script[]> =>
+  Promise.all((await solutionScripts(lab, route)).map(({ file }) => readScript(lab, file)))
+
+const solutionOf = (lab: CourseLab, scripts: readonly Script[]): Part => {
+  const rebuilt = lab.tasks.flatMap(({ id, rebuilds }) => (rebuilds === undefined ? [] : [[id, rebuilds]]))
+  return {
+    name: `solution ${lab.id}`,
+    kind: 'below',
+    stamp: (textOf) => digest([lab.packages, scripts.map(textOf), ...rebuilt])
+  }
+}
+
+export const solutionPart = async (lab: CourseLab): Promise<Part> => solutionOf(lab, await readSolution(lab))
+
+const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[]> => {
+  const scripts = await readSolution(lab, route)
+  const shared = scripts.filter(({ path }) => path?.startsWith(`${lab.id}/solution/`))
+  const name = `route ${route}`
+  const part = { ...solutionOf(lab, scripts), name }
+  return [
+    { ...solutionOf(lab, shared), earlier: { part, ignored: [] } },
+    {
+      name,
+      kind: 'own',
+      stamp: (textOf) => digest(scripts.filter((script) => !shared.includes(script)).map(textOf)),
+      earlier: { part, ignored: shared }
+    }
+  ]
+}
+
+const baseParts = async (solved: readonly CourseLab[], release: Release): Promise<readonly Part[]> => {
+  const image = await digestOfImage(release)
+  return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(solutionPart)))]
+}
+
+/** Everything that makes a state of a lab. */
+export const partsOfState = async (
+  { course, values }: Pick<Setting, 'course' | 'values'>,
+  release: Release,
+  lab: CourseLab,
+  states: readonly string[]
+): Promise<readonly Part[]> => {
+  const route = routeIn(lab, states)
+  const isSolved = route === undefined && !states.includes('start') && !states.includes('start-again')
+  const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
+    async ({ name, on }): Promise<Part> => {
+      const script = await readScript(lab, mistakeScript(lab, name))
+      const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
+      return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
+    }
+  )
+  return [
+    ...(await baseParts([...neededFor(course, lab), ...(isSolved ? [lab] : [])], release)),
+    ...(route === undefined ? [] : await routeParts(lab, route)),
+    ...(await Promise.all(mistakes))
+  ]
+}
+
+/** Everything that makes a run of a drill. */
+export const partsOfRehearsal = async (
+  { course, values }: Pick<Setting, 'course' | 'values'>,
+  release: Release,
+  { drill, cause, repair }: Rehearsal
+): Promise<readonly Part[]> => {
+  const phases: readonly (readonly DrillStep[])[] = [
+    [noteCommands, ...drill.prepare],
+    ...(cause.kind === 'work' ? [cause.prepare, cause.done] : []),
+    ...(cause.kind === 'fault' ? [cause.prepare, cause.inject, cause.after, cause.again?.steps ?? []] : [])
+  ]
+  const texts = new Map<DrillStep, string>()
+  for (const step of [...phases.flat(), ...repair.steps]) {
+    if (!('power' in step || 'bmc' in step)) texts.set(step, await scriptOfStep(course, step))
+  }
+  const sent = (steps: readonly DrillStep[], textOf: (script: Script) => string): readonly unknown[] =>
+    steps.map((step) =>
+      'power' in step || 'bmc' in step
+        ? step
+        : [step.on, textOf({ text: texts.get(step) ?? '' }), step.within, step.keep]
+    )
+  const watched = cause.kind === 'fault' ? [cause.shows, cause.again?.watch] : []
+  return [
+    ...(await baseParts(labsOfDrill(course, drill), release)),
+    { name: 'client', kind: 'own', stamp: () => digest([drill.operations, clientSettings(drill.common, values)]) },
+    {
+      name: `cause ${cause.id}`,
+      kind: 'own',
+      stamp: (textOf) => digest([phases.map((steps) => sent(steps, textOf)), watched])
+    },
+    { name: `repair ${repair.name}`, kind: 'own', stamp: (textOf) => digest(sent(repair.steps, textOf)) }
+  ]
+}
+
+export const experimentPart = ({ id, experiment }: BehaviourCheck): Part => ({
+  name: `experiment ${id}`,
+  kind: 'own',
+  stamp: (textOf) =>
+    digest(
+      experiment.map(({ on, run, undo, within, keep, keepEach, client }) => [
+        on,
+        textOf({ text: run }),
+        undo && textOf({ text: undo }),
+        within,
+        keep,
+        ...(client === undefined ? [] : [client]),
+        ...(keepEach === undefined ? [] : [keepEach])
+      ])
+    )
+})

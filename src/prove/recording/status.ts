@@ -1,0 +1,33 @@
+/** The differences between a recording and today's course, by name. `evidence`: today's checks collect it, and it is not recorded. */
+export type Changes = Map<string, 'own' | 'below' | 'evidence'>
+
+/**
+ * Only a `fresh` recording proves today's course. A `carried` one is still replayed. The two others are stale, but one that
+ * `awaits-solved` need not be recorded again: it is carried as soon as the solved state of its lab has passed.
+ */
+export type RecordingStatus = 'fresh' | 'carried' | 'awaits-solved' | 'stale'
+
+/**
+ * @param holds whether the replay has the required result
+ * @param hasSolvedPassed whether the solved state has passed with today's scripts
+ */
+export const statusOfRecording = (changes: Changes, holds: boolean, hasSolvedPassed: boolean): RecordingStatus => {
+  const kinds = new Set(changes.values())
+  if (kinds.size === 0) return 'fresh'
+  if (kinds.has('own')) return 'stale'
+  // Without the output of a section, a wrong result says nothing about the checks.
+  if (!holds && [...changes.keys()].some((name) => name.startsWith('section '))) return 'stale'
+  return kinds.has('below') && !hasSolvedPassed ? 'awaits-solved' : 'carried'
+}
+
+export interface StatusCounts {
+  readonly fresh: number
+  readonly carried: number
+  readonly stale: number
+}
+
+export const countStatuses = (statuses: readonly RecordingStatus[]): StatusCounts => {
+  const count = (...wanted: readonly RecordingStatus[]): number =>
+    statuses.filter((status) => wanted.includes(status)).length
+  return { fresh: count('fresh'), carried: count('carried'), stale: count('stale', 'awaits-solved') }
+}
