@@ -76,8 +76,8 @@ defaults
 
 listen database
     bind {{vip}}:{{customerDbPort}}
-    # With retries, HAProxy 3.0 may keep sessions open after their server has stopped.
-    retries 0
+    # Without a filter, HAProxy 3.0 can leave a client waiting for ever after its server has stopped.
+    filter trace quiet
     option httpchk GET /
     default-server port 9200 inter 3s fastinter 1s rise 2 fall 2 on-marked-down shutdown-sessions
     server controller1 {{controller1}}:3306 check on-marked-up shutdown-backup-sessions

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Galera with mariabackup, a health check in Python, and HAProxy with its usual retries.
+# Galera with mariabackup, a health check in Python, and HAProxy with a frontend and a backend.
 set -euo pipefail
 
 apt-get update -qq
@@ -98,6 +98,7 @@ frontend mariadb_front
     default_backend mariadb_back
 
 backend mariadb_back
+    filter trace quiet
     option srvtcpka
     timeout server 3600s
     option httpchk GET /
