@@ -82,7 +82,13 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
       lab: 'ntp'
     })
     const { lines, brokenAt } = parseJournal(readFileSync(desk.journal, 'utf8'))
-    expect(lines.map(({ event }) => event)).toEqual(['answered', 'passed', 'lab-created', 'opened'])
+    expect(lines.map(({ event }) => event)).toEqual([
+      'answered',
+      'passed',
+      'lab-created',
+      'snapshot-restored',
+      'opened'
+    ])
     expect(brokenAt).toBeUndefined()
     expect(await readRecord(desk)).toEqual(newLab)
     expect(await readRecordings(desk)).toEqual([recording])

@@ -57,6 +57,8 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await instructor.succeed('class', 'look', 'ada')).stdout).toContain('controller2')
     const rebuild = 'quorate rebuild controller3 --yes && quorate exec controller3 -- test ! -e /usr/bin/memcached'
     expect(await desk(rebuild)).toMatchObject({ code: 0 })
+    const undo = 'quorate undo --yes && quorate exec controller3 -- test -e /usr/bin/memcached'
+    expect(await desk(undo)).toMatchObject({ code: 0 })
     expect(await desk('quorate snapshot restore good --yes && quorate check first')).toMatchObject({ code: 0 })
   })
 

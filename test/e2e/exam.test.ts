@@ -19,11 +19,13 @@ describe("an exam on a learner's own machine", () => {
     }
     await succeed('exec', 'all', '--', 'touch', '/root/homework')
     await succeed('snapshot', 'save', 'homework')
+    await succeed('snapshot', 'restore', 'homework', '--yes')
     const lesson = (await quorate(['read', 'memcached'])).stdout
 
     expect(await succeed('exam', '--yes')).toContain('60 minutes left')
     expect(await run('exec', 'all', '--', 'test', '-e', '/root/homework')).toMatchObject({ code: 1 })
     expect(await run('snapshot', 'restore', 'homework', '--yes')).toMatchObject({ code: 2 })
+    expect(await run('undo', '--yes')).toMatchObject({ code: 2 })
     expect(await succeed('read', 'memcached')).not.toBe(lesson)
     const install =
       'apt-get update -qq; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached; systemctl disable memcached'

@@ -9,8 +9,11 @@ interface Snapshots {
   readonly snapshots: readonly { readonly name: string; readonly createdAt: string }[]
 }
 
+/** Without the points of `undo`. */
 const names = async (): Promise<string[]> =>
-  ((await json(['snapshot', 'list'])) as unknown as Snapshots).snapshots.map(({ name }) => name)
+  ((await json(['snapshot', 'list'])) as unknown as Snapshots).snapshots.flatMap(({ name }) =>
+    name.startsWith('undo/') ? [] : name
+  )
 
 /** The content of a marker file on each controller. */
 const marks = async (): Promise<string[]> => {
@@ -47,7 +50,7 @@ beforeAll(async () => {
 })
 
 describe('a snapshot', () => {
-  it('takes all three back to one point in time, and is listed and deleted', async () => {
+  it('takes all three back to one point in time, which can be undone, and is listed and deleted', async () => {
     await mark('one')
     expect(await quorate(['snapshot', 'save', '第一次'])).toMatchObject({ code: 0 })
     await mark('two')
@@ -57,6 +60,8 @@ describe('a snapshot', () => {
     expect(await quorate(['snapshot', 'restore', '第一次', '--yes'])).toMatchObject({ code: 0 })
     expect(existsSync(earlier), 'failed checks are not compared with a setup from before the restore').toBe(false)
     expect(await marks()).toEqual(['one', 'one', 'one'])
+    expect(await quorate(['undo', '--yes'])).toMatchObject({ code: 0 })
+    expect(await marks()).toEqual(['two', 'two', 'two'])
     expect(await quorate(['snapshot', 'delete', '第一次', '--yes'])).toMatchObject({ code: 0 })
     expect(await names()).toEqual(['untouched'])
   })

@@ -97,7 +97,7 @@ describe('for a screen reader, every screen', () => {
     await window.shows('Read, then answer.')
     window.press('a', key.right, 'b')
     await window.shows('a) Yes\nb) No (marked) (chosen)')
-    window.press(key.enter)
+    window.press(key.enter, 'y')
     await window.shows(/b\) No \(marked\)\n\nRight\.\nOnly one side may\./)
     window.press('q', 'q')
     await window.shows('Ideas first, open, 10 min, 1/4 points (chosen)')

@@ -289,7 +289,7 @@ describe('a lab', () => {
     const window = await Window.open({ lab: 'quorum' })
     window.machines.outcomes = { debian: 'pass', bound: 'pass', memory: 'pass', running: 'pass', port: 'pass' }
     await window.shows('10/11 points')
-    window.press('a', '2', key.enter)
+    window.press('a', '2', key.enter, 'y')
     await window.shows('✔ Right.')
     window.press(key.enter)
     await window.shows('Three nodes', '11/11 points')
@@ -344,12 +344,12 @@ describe('a lab of questions', () => {
     await window.shows('Ideas first · Questions', 'Question 1 of 2 · 2 points · The majority of 5', 'How many of 5')
     window.press(key.enter)
     await window.shows('Please give a number')
-    window.press('5', key.enter)
+    window.press('5', key.enter, 'y')
     await window.shows('✖ Not right.', 'That is all of them.', '[✖] ○', '0/4 points')
     // The first answer counts; the question comes again at the end of the round.
     window.press(key.enter)
     await window.shows('Question 2 of 2', '› [ ] a) Yes', '[ ] b) No')
-    window.press(key.down, key.enter)
+    window.press(key.down, ' ', key.enter, 'y')
     await window.shows('[x] b) No', '✔ Right.', 'Only one side may.', '1/3 right · 1/4 points')
     window.press(key.enter)
     await window.shows('Question 1 of 2', 'You answered this before')
@@ -359,7 +359,7 @@ describe('a lab of questions', () => {
     await window.shows('2 of 3 questions answered correctly; 1 of 4 points.', 'more than half decide')
     window.press('n')
     await window.shows('is a promise')
-    window.press('a', '5', '2', '5', '.', '6', key.enter)
+    window.press('a', '5', '2', '5', '.', '6', key.enter, 'y')
     await window.shows(
       'Question 1 of 1',
       '✔ Right.',
@@ -407,12 +407,30 @@ describe('a lab of questions', () => {
     await window.shows('Question 2 of 3')
   })
 
-  it('takes one answer, however often Enter is pressed, and all choices that are marked', async () => {
+  it('takes no answer without a mark, and none by a double Enter or an attempt to search', async () => {
     const window = await open()
     await window.shows('Read, then answer.')
     window.press(key.right, 'a', key.right)
     await window.shows('[ ] b) No')
-    window.press(' ', 'b', key.enter, key.enter)
+    window.press(key.enter, key.enter)
+    await window.shows('Nothing is marked.')
+    window.press('y', '/', 'a', key.enter, key.enter, key.enter)
+    await window.shows('Your answer is a. Press y')
+    window.press(key.escape)
+    await window.waitFor(() => !window.screen.text.includes('Press y'))
+    window.press('y', 'a', 'b', key.enter, 'y')
+    await window.shows('✔ Right.')
+    expect((await readJournal(window.home)).filter(({ event }) => event === 'answered')).toMatchObject([
+      { answer: 'b' }
+    ])
+  })
+
+  it('takes one answer, however often it is confirmed, and all choices that are marked', async () => {
+    const window = await open()
+    await window.shows('Read, then answer.')
+    window.press(key.right, 'a', key.right)
+    await window.shows('[ ] b) No')
+    window.press(' ', 'b', key.enter, 'y', 'y')
     await window.shows(/✖ Not right\.\s+a\) Both halves would say so\.\s+b\) Only one side may\./)
     const answered = (await readJournal(window.home)).filter(({ event }) => event === 'answered')
     expect(answered).toMatchObject([{ answer: 'a,b', right: false }])
@@ -427,7 +445,7 @@ describe('the questions of a lab with checks', () => {
     await window.shows('How many of three decide?')
     const { runs } = window.machines
     await window.waitFor(() => window.machines.runs > runs)
-    window.press('2', key.enter)
+    window.press('2', key.enter, 'y')
     await window.shows('✔ Right.', '1/11 points')
     window.press(key.enter)
     await window.shows('1 of 1 questions answered correctly; 1 of 11 points.', 'Three nodes')

@@ -286,7 +286,7 @@ describe('the keys of a lab', () => {
     await window.shows('you could not undo this', 'Go on without saving it?')
     expect(window.acts).toEqual([])
     window.press('y')
-    await window.shows('The controllers are where quorum starts.')
+    await window.shows('The controllers are where quorum starts')
     expect(window.acts).toEqual([{ kind: 'restore', name: 'quorum/start' }])
   })
 
@@ -298,7 +298,7 @@ describe('the keys of a lab', () => {
     window.press(key.enter)
     await window.shows('The state from before «reset quorum»')
     window.press('y')
-    await window.shows('The controllers are as they were before «reset quorum».')
+    await window.shows('The controllers are as they were before «reset quorum»')
   })
 
   it('hand it in with H, but not without an id', async () => {

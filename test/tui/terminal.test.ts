@@ -105,7 +105,7 @@ describe('in a real terminal, the UI', () => {
     const { terminal, folder } = await openUi()
     terminal.press('a')
     await terminal.until((text) => text.includes('Question 1'), timeout)
-    terminal.press('158', '\r')
+    terminal.press('158', '\r', 'y')
     await terminal.until((text) => text.includes('Enter goes on'), timeout)
     const pid = programIn(terminal)
     terminal.kill('SIGHUP')

@@ -58,7 +58,7 @@ const seenIn = {
     actions: 'Part of the name',
     course: 'A course to look at',
     timeline: 'now, based on',
-    restore: 'Enter restores it',
+    restore: 'y does it',
     naming: 'Enter saves',
     setUp: 'What Quorate will do'
   },
@@ -77,7 +77,7 @@ const seenIn = {
     actions: '输入名称的一部分',
     course: '用来看的课程',
     timeline: '现在',
-    restore: 'Enter 恢复，',
+    restore: 'y 确定，',
     naming: 'Enter 保存，',
     setUp: 'Quorate 将要做的事'
   }
@@ -112,7 +112,7 @@ export const walk = async (
   await at(words.code, 'q')
   await at(words.hint, 'h')
   await at(words.question, 'q', 'a')
-  await at(words.right, '2', key.enter)
+  await at(words.right, '2', key.enter, 'y')
   await at(words.keys, 'q', '?')
   await at(words.actions, 'x', ':')
   window.press(key.escape)

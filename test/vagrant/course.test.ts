@@ -83,6 +83,9 @@ describe('the course on virtual machines', () => {
     await must('exec', 'all', '--', 'sh', '-c', 'echo lost > /root/since; systemctl stop memcached')
     await must('snapshot', 'restore', 'solved')
     expect((await quorate(['exec', 'controller1', '--', 'test', '-e', '/root/since'])).code).toBe(1)
+    await must('undo')
+    await must('exec', 'all', '--', 'test', '-e', '/root/since')
+    await must('undo')
     await must('check', 'memcached', 'galera')
   })
 

@@ -147,6 +147,15 @@ describe('the launcher', { timeout: 300_000 }, () => {
     expect(await quorate('labs')).toMatchObject({ code: 0, stderr: expect.stringContaining('Only 2.5 GB') })
   })
 
+  it('brings out a submission that has the default name', async () => {
+    const { quorate, file, environment } = newComputer('lima')
+    await quorate('up')
+    cpSync('test/fixtures/released/state-1', file(homeInside), { recursive: true })
+    const call = [program, 'submit', 'concepts', '--student', 'ada', '--yes']
+    execFileSync(process.execPath, call, { env: environment, cwd: file(''), stdio: 'pipe' })
+    expect(globSync('**/*.quorate', { cwd: file('') })).toEqual(['ada-concepts.quorate'])
+  })
+
   it('leaves a call with --engine vagrant on this computer', async () => {
     const { quorate, calls } = newComputer('lima')
     await quorate('up')

@@ -120,6 +120,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const known = options.student === undefined ? await readStudent(context.home) : parseStudent(options.student)
   if (known === undefined && !context.interactive) throw callError('option-missing', { name: '--student <id>' })
   if (options.out !== undefined) await requireWritable(options.out)
+  if (known !== undefined) await writeStudent(context.home, known)
   const { lines, warnings } = await previewHandIn(context, labIds)
   for (const line of lines) context.remark(line)
   if (warnings.length > 0 && context.interactive) {

@@ -21,7 +21,7 @@ export const rollback = {
   mayLose: '这个快照的内容未知。控制节点可能失去以下实验的成果：',
   losesNothing: '检查发现的成果都不会丢失。',
   loss: (p: { lab: string; isAll: boolean; now: number; after: number }) =>
-    `${p.lab}：${p.isAll ? '全部成果' : '快照中没有的那部分成果'}${p.now === p.after ? '' : `（现在 ${p.now} 分，之后 ${p.after} 分）`}`,
+    `${p.lab}：${p.isAll ? '全部' : '快照中没有的那部分'}成果${p.now === p.after ? '' : `（现在 ${p.now} 分，之后 ${p.after} 分）`}`,
   unchecked: '现在无法检查控制节点。尚未检查过的成果也可能丢失。',
   solves: (labs: Names) => `${labs.join('、')} 中未完成的任务将由参考解答完成。`,
   onlyNeeded: (lab: string) => `如果只想补齐 ${lab} 依赖的实验：quorate goto ${lab} --needed`,

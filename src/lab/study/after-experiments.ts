@@ -16,7 +16,7 @@ const findFailedExperiment = (lab: CourseLab, { checks }: LabResult): CheckResul
   )
 
 /** Replaces the results of the plain checks with later ones. A passed experiment waits again if a check that it needs now fails. */
-export const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): LabResult => {
+const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): LabResult => {
   const hasPassed = (id: string): boolean => first.checks.some((check) => check.id === id && check.outcome === 'pass')
   const leftFailing = later.checks.flatMap(({ id, outcome }) =>
     (outcome === 'fail' || outcome === 'error') && hasPassed(id) ? id : []

@@ -37,7 +37,7 @@ export const changeUntilShells = (ui: Ui, plan: ChangePlan, job: Job, hooks: Cha
       if (broken.length > 0) notices.push(messages.rollback.broken(broken))
       if (saved !== undefined) notices.push(messages.rollback.ui.undoKey)
       const show = said === '' ? resolve : ui.say
-      show(notices.join(' · '))
+      show(notices.map((notice) => notice.replace(/[.。]$/, '')).join(' · '))
     },
     (error: unknown) => (said === '' ? reject : ui.sayProblem)(error)
   )

@@ -70,16 +70,16 @@ describe('the questions that are asked', () => {
 describe('an answer', () => {
   const choice = choiceOf('Which?', 'first', 'second', 'third')
 
-  it('is the choice at the cursor, unless others are marked', () => {
+  it('is the marked choices, never the one at the cursor', () => {
     const moved = reduceQuiz(opened, { type: 'move', cursor: 1, scroll: 0 })
-    expect(answerOf(moved, choice)).toBe('b')
+    expect(answerOf(moved, choice)).toBe('')
     const marked = [2, 0].reduce((quiz, at) => reduceQuiz(quiz, { type: 'mark', choice: at }), moved)
     expect(answerOf(marked, choice)).toBe('a,c')
     expect(answerOf(reduceQuiz(marked, { type: 'mark', choice: 0 }), choice)).toBe('c')
   })
 
   it('shows what it was, and leads on from the question that it was for', () => {
-    expect(reduceQuiz(opened, { type: 'give', question: 'two', given: right })).toMatchObject({
+    expect(reduceQuiz({ ...opened, marked: [0] }, { type: 'give', question: 'two', given: right })).toMatchObject({
       given: right,
       marked: [0]
     })

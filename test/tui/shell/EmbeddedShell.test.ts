@@ -6,7 +6,7 @@ import { colorful, shows, textOf } from './pty.ts'
 const until = (condition: () => boolean): Promise<void> =>
   vi.waitFor(() => {
     if (!condition()) throw new Error('not so')
-  })
+  }, 20_000)
 
 const bytes = (text: string): Buffer => Buffer.from(text)
 

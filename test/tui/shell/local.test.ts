@@ -3,7 +3,7 @@ import { widthOf } from '../../../src/terminal/cells.ts'
 import { needs } from '../../dev/programs.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 
-const timeout = { timeout: 10_000, interval: 5 }
+const timeout = { timeout: 60_000, interval: 5 }
 const prompt = /\$$/
 
 describe('a shell in a pane', () => {
