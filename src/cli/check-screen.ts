@@ -23,6 +23,10 @@ const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined 
       outcome === 'fail' && (diagnoses ?? ownWords ?? differences ?? settings ?? options ?? files) !== undefined
   )
 
+/** The one check that the report in a terminal shows in full. */
+export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
+  findExplained(checks) ?? findUrgent(checks) ?? checks.find(({ ownWords }) => ownWords !== undefined)
+
 /** The order in which blocks get room, after the title, the best candidate and the first cause. */
 const byImportance: readonly (readonly Block['kind'][])[] = [['values'], ['cause', 'quotation'], ['why'], ['evidence']]
 
@@ -85,7 +89,7 @@ export const layOutScreen = (
 ): Screen => {
   const page = createPage(context, values)
   const all = report.labs.flatMap(({ checks }) => checks)
-  const urgent = findExplained(all) ?? findUrgent(all) ?? all.find(({ ownWords }) => ownWords !== undefined)
+  const urgent = findShownCheck(all)
   const shown = report.labs.find(({ checks }) => urgent && checks.includes(urgent)) ?? report.labs.at(-1)
   const lab = labs.find(({ id }) => id === shown?.id)
   if (shown === undefined || lab === undefined) return { overview: [], detail: [], end: [] }

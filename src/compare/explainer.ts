@@ -98,8 +98,10 @@ export const explainerOf = (comparison: Comparison): ((report: CheckReport) => C
     if (scope === undefined || lab === undefined || known === undefined || lastPassOf(id) !== undefined) return []
     // The right setups have only the files of their own lab.
     const recorded = patternsOf(subjectOf([lab]))
-    const isConcerned = (place: string): boolean =>
-      scope.isConcerned(place) && (isState(place) || matchesPattern(recorded, place))
+    const isConcerned = remember(
+      (place: string) => scope.isConcerned(place) && (isState(place) || matchesPattern(recorded, place)),
+      String
+    )
     return scope.nodes.map((node) => fromRightSetups(node, { settings: settingsOn(node), values }, known, isConcerned))
   })
 

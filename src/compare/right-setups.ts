@@ -43,6 +43,7 @@ const entryOf = (setting: Setting): Entry => ({
 class Way {
   readonly entries: readonly Entry[]
   readonly #blocks: ReadonlyMap<string, readonly Entry[]>
+  readonly #nameLengths = new Map<Entry, number>()
   readonly #isSame: (right: string, word: string) => boolean
 
   constructor({ values, nodes }: RightSetup, node: NodeName, own: Values) {
@@ -58,6 +59,12 @@ class Way {
 
   /** The number of words that name a setting: one for `bind-address`, two for `option httpchk` beside other options. */
   lengthOfName(entry: Entry): number {
+    const length = this.#nameLengths.get(entry) ?? this.#measureName(entry)
+    this.#nameLengths.set(entry, length)
+    return length
+  }
+
+  #measureName(entry: Entry): number {
     const others = this.in(entry.block).filter(({ words }) => words.join() !== entry.words.join())
     const length = entry.words.findIndex((_, at) =>
       others.every(({ words }) => words.slice(0, at + 1).join() !== entry.words.slice(0, at + 1).join())

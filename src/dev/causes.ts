@@ -72,8 +72,8 @@ for (const [index, lab] of course.labs.entries()) {
     // Only experiments catch the others.
     if (mistake === undefined || (mistake.diagnosis ?? mistake.shows) === undefined) continue
     const diagnoses = course.diagnoses.filter(({ code }) => code !== mistake.diagnosis)
-    const { result, values } = await replayRecording({ ...course, diagnoses }, lab, recording, 'en', right)
-    const failed = result.checks.find(({ outcome }) => outcome === 'fail')
+    const { comparedWith, values } = await replayRecording({ ...course, diagnoses }, lab, recording, 'en')
+    const failed = comparedWith(right).checks.find(({ outcome }) => outcome === 'fail')
     if (failed === undefined) continue
     const own = findWords(await readScript(lab, mistake.name))
     const words = findTellingWords(own, wordsByLab[index] ?? [], wordsByLab.flat())

@@ -203,7 +203,13 @@ export const layers: Readonly<Record<string, Layer>> = {
   terminal: { job: 'knows what terminals show', imports: [] },
   i18n: {
     job: 'has the texts for people',
-    imports: ['course/problem.ts', 'grade/finding.ts', 'prove/part.ts', 'prove/recording/fault.ts']
+    imports: [
+      'course/problem.ts',
+      'grade/finding.ts',
+      'prove/part.ts',
+      'prove/recording/fault.ts',
+      'prove/recording/status.ts'
+    ]
   },
   text: { job: 'cleans and compares texts', imports: [] },
   runtime: { job: 'knows this process: its memory, window, pauses and command', imports: [] },

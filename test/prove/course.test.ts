@@ -1,15 +1,18 @@
 // The proof of the course: today's checks, diagnoses and scoring over what real controllers printed.
 
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { proofText } from '../../src/cli/proof-text.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { readRightSetups } from '../../src/lab/study/right-setups.ts'
 import { nameOfRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
 import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.ts'
+import { countStatuses, type RecordingStatus } from '../../src/prove/recording/status.ts'
 import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
 import { plainPage } from './copy.ts'
+import { firstEvidence } from './first-evidence.ts'
 
 const course = await loadCourse('labs')
 const targets = await recordedTargets(course, select(course, []))
@@ -31,6 +34,9 @@ const replayOf = (target: Target): Promise<LabReplay> => {
 const notRecorded = ['chrony.clock-neglected', 'corosync.small-buffers', 'host.disk-full']
 
 describe('the recordings of the course', () => {
+  const statuses: RecordingStatus[] = []
+  afterAll(() => void process.stdout.write(`${en.recordings.counts(countStatuses(statuses))}\n`))
+
   it('cover on Debian 12 all labs that README promises there', () => {
     expect(targets.flatMap(({ lab, release }) => (release === 12 ? lab.id : []))).toEqual([
       'lab-tour',
@@ -44,13 +50,26 @@ describe('the recordings of the course', () => {
   })
 
   it.each(targets.map((target) => [target.lab.id, target.release, target] as const))(
-    'prove the lab %s on Debian %i',
+    'are fresh or carried, and have the right results for %s on Debian %i',
     async (id, _release, target) => {
-      const { proof, unrecorded } = await replayOf(target)
+      const { proof, unrecorded, all } = await replayOf(target)
+      statuses.push(...all.map(({ status }) => status))
       const faults = unrecorded.map((one) => `${one.state}: ${en.recordings.fault(one)}`)
       expect(faults, `Record it again: npm run prove -- ${id}`).toEqual([])
       const lines = proofText(plainPage, proof).split('\n')
       expect(proof.ok, lines.filter((line) => !line.startsWith('  ok')).join('\n')).toBe(true)
+    }
+  )
+
+  it.each(targets.filter(({ release }) => release === 13).map((target) => [target.lab.id, target] as const))(
+    'show the reviewed evidence first for each mistake of %s',
+    async (id, target) => {
+      const text = firstEvidence(
+        target.lab,
+        (await replayOf(target)).all,
+        await readRightSetups(course, target.lab, 13)
+      )
+      await expect(text).toMatchFileSnapshot(`first-evidence/${id}.txt`)
     }
   )
 
@@ -63,9 +82,10 @@ describe('the recordings of the course', () => {
   })
 
   it.each(rehearsals.map((rehearsal) => [nameOfRehearsal(rehearsal), rehearsal] as const))(
-    'prove the repair %s',
+    'are fresh or carried, and have the right result for the repair %s',
     async (name, rehearsal) => {
-      const { ok, unrecorded } = await replayRehearsal(course, rehearsal)
+      const { ok, unrecorded, recorded } = await replayRehearsal(course, rehearsal)
+      if (recorded) statuses.push(recorded.status)
       expect(unrecorded, `Record it again: npm run prove -- ${rehearsal.drill.id}`).toBeUndefined()
       expect(ok, `See why: npm start -- drill verify --replay ${name}`).toBe(true)
     }

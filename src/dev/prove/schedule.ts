@@ -35,7 +35,7 @@ const solveMs = minute
 const longestJobMs = 10 * minute
 
 /** The longest job comes first, so that all sets finish together. */
-export const jobsOf = (items: readonly ProofItem[]): readonly ProofJob[] => {
+const jobsOf = (items: readonly ProofItem[]): readonly ProofJob[] => {
   const jobs: ProofJob[] = []
   for (const { kind, id, release, names, below, ms } of items) {
     const at = jobs.findIndex(
@@ -60,7 +60,7 @@ export const timeOnOneSet = (jobs: readonly ProofJob[]): number =>
   solveMs * new Set(jobs.flatMap(({ release, below }) => below.map((lab) => `${release} ${lab}`))).size
 
 /** Gives each job to the share that has the least work so far. */
-export const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonly ProofJob[])[] => {
+const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonly ProofJob[])[] => {
   const shares = Array.from({ length: count }, (): ProofJob[] => [])
   for (const job of jobs) {
     const times = shares.map(timeOnOneSet)

@@ -57,14 +57,15 @@ export const solutionPart = async (lab: CourseLab): Promise<Part> => solutionOf(
 const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[]> => {
   const scripts = await readSolution(lab, route)
   const shared = scripts.filter(({ path }) => path?.startsWith(`${lab.id}/solution/`))
+  const own = scripts.filter((script) => !shared.includes(script))
   const name = `route ${route}`
   const part = { ...solutionOf(lab, scripts), name }
   return [
-    { ...solutionOf(lab, shared), earlier: { part, ignored: [] } },
+    { ...solutionOf(lab, shared), earlier: { part, ignored: own } },
     {
       name,
       kind: 'own',
-      stamp: (textOf) => digest(scripts.filter((script) => !shared.includes(script)).map(textOf)),
+      stamp: (textOf) => digest(own.map(textOf)),
       earlier: { part, ignored: shared }
     }
   ]

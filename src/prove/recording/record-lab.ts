@@ -14,6 +14,7 @@ import type { LabRecording } from './format.ts'
 import { partsOfState } from './parts.ts'
 import { type LabReplay, readLabRecordings, replayRecording } from './replay-lab.ts'
 import { type Stamps, stampsOf } from './stamps.ts'
+import { changedScripts } from './status.ts'
 
 /**
  * The states that have to be recorded: the missing and stale ones, those with a wrong result, and the named ones. Mistakes that
@@ -98,7 +99,7 @@ export const storeRecording = async (
   live: LabResult
 ): Promise<boolean> => {
   const { result, changes } = await replayRecording(course, lab, recording, locale)
-  if (changes.size > 0 || verdictOf(result) !== verdictOf(live)) return false
+  if (changedScripts(changes).length > 0 || verdictOf(result) !== verdictOf(live)) return false
   const folder = labFolder(course, recording.release, lab.id)
   const [name = ''] = recording.states
   await writeRecording(folder, name, recording)

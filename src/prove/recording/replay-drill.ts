@@ -69,7 +69,7 @@ export const replayRun = async (
   const { at, seed, tookMs } = recording
   const recorded = { status, holds: proof.ok, times: { at, seed, tookMs } }
   if (status === 'fresh' || status === 'carried') return { ...proof, recorded }
-  return { ...unrecorded(rehearsal, staleFault(status, [...changes.keys()])), recorded }
+  return { ...unrecorded(rehearsal, staleFault(status, changes)), recorded }
 }
 
 /** Proves a repair of a drill by its recording. It needs no controllers. */

@@ -30,6 +30,8 @@ export const settingOf = (course: Course, { seed, prefix }: AnyRecording, locale
 
 export interface Replayed extends Checked {
   readonly values: Values
+  /** The result as a learner gets it. `result` has no comparison with right setups, so that a proof needs only its own file. */
+  readonly comparedWith: (right: RightSetups) => LabResult
   readonly changes: Changes
   readonly times: RecordingTimes
 }
@@ -49,8 +51,7 @@ export const replayRecording = async (
   course: Course,
   lab: CourseLab,
   recording: LabRecording,
-  locale: Locale,
-  right?: RightSetups
+  locale: Locale
 ): Promise<Replayed> => {
   const { release, description, experiments, waited, at, seed, tookMs } = recording
   const setting = settingOf(course, recording, locale)
@@ -68,14 +69,15 @@ export const replayRecording = async (
     if (end === undefined) changes.set(part.name, part.kind)
     return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }
   }
-  let result: LabResult = await checkLab(setting, lab, {
+  const checked = await checkLab(setting, lab, {
     collect: (wanted) => runProbes(ask, topology, wanted),
     experiments: { ...experimentsIn(lab, states), run },
     signal: new AbortController().signal
   })
   for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')
-  if (description !== undefined) result = addDifferences(setting, lab, result, description.nodes, right)
-  return { states, result, values, changes, times: { at, seed, tookMs } }
+  const comparedWith = (right?: RightSetups): LabResult =>
+    description === undefined ? checked : addDifferences(setting, lab, checked, description.nodes, right)
+  return { states, result: comparedWith(), comparedWith, values, changes, times: { at, seed, tookMs } }
 }
 
 /** @returns undefined for a recording that was edited, renamed or copied there */
@@ -154,7 +156,7 @@ export const replayLab = async (
     const hasState = (recording: Replayed): boolean => recording.states.includes(state)
     if (replayed.some(hasState)) return []
     const stale = all.find(hasState)
-    if (stale !== undefined) return [{ state, ...staleFault(stale.status, [...stale.changes.keys()]) }]
+    if (stale !== undefined) return [{ state, ...staleFault(stale.status, stale.changes) }]
     return [{ state, kind: recordings.has(state) ? 'edited' : 'missing' }]
   })
   return { proof: judgeLab(lab, states, replayed, performance.now() - began), unrecorded, replayed, all }

@@ -1,6 +1,10 @@
 /** The differences between a recording and today's course, by name. `evidence`: today's checks collect it, and it is not recorded. */
 export type Changes = Map<string, 'own' | 'below' | 'evidence'>
 
+/** Without the parts of the description, whose lack makes no recording stale. */
+export const changedScripts = (changes: Changes): readonly string[] =>
+  [...changes.keys()].filter((name) => !name.startsWith('description'))
+
 /**
  * Only a `fresh` recording proves today's course. A `carried` one is still replayed. The two others are stale, but one that
  * `awaits-solved` need not be recorded again: it is carried as soon as the solved state of its lab has passed.

@@ -15,7 +15,7 @@ describe('the recorded right setups', () => {
   it('show the wrong setting first, where all three have it and no rule knows it', async () => {
     const recording = (await readLabRecordings(course, pacemaker, 13)).get('mistake.host-list-with-domain')!
     const right = await readRightSetups(course, pacemaker, 13)
-    const { result } = await replayRecording({ ...course, diagnoses: [] }, pacemaker, recording, 'en', right)
+    const result = (await replayRecording({ ...course, diagnoses: [] }, pacemaker, recording, 'en')).comparedWith(right)
     const failed = result.checks.find(({ outcome }) => outcome === 'fail')!
     expect(rankCandidates(failed, { messages: en, locale: 'en' }).best[0]?.lines).toEqual([
       'primitive fence-controller2: pcmk_host_list=controller2.lab.example'
@@ -59,7 +59,9 @@ describe('the recorded right setups', () => {
   it("let a lab's own files be compared, except one in which the founder of the cluster has to differ", async () => {
     const ovn = requireCourseLab(course, 'ovn')
     const recording = (await readLabRecordings(course, ovn, 13)).get('mistake.northd-local')!
-    const { result } = await replayRecording(course, ovn, recording, 'en', await readRightSetups(course, ovn, 13))
+    const result = (await replayRecording(course, ovn, recording, 'en')).comparedWith(
+      await readRightSetups(course, ovn, 13)
+    )
     expect(result.checks.flatMap(({ differences = [] }) => differences)).toMatchObject([
       { node: 'controller2', place: '/etc/ovn/ovn-northd-db-params.conf' }
     ])

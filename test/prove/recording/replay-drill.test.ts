@@ -49,6 +49,14 @@ describe('the proof of a drill', () => {
     })
   })
 
+  it('is stale after a change of a solution, but waits only for the solved state of that lab', async () => {
+    const labs = original.labs.map((lab) => (lab.id === 'rabbitmq' ? { ...lab, packages: ['tmux'] } : lab))
+    expect(await replayRehearsal({ ...original, labs }, named(right))).toMatchObject({
+      ok: false,
+      unrecorded: { kind: 'stale', awaitsSolved: true, changed: ['solution rabbitmq'] }
+    })
+  })
+
   it('stays valid after a change of its texts', async () => {
     const title = { en: 'Other', 'zh-CN': '其他' }
     expect(await replayRehearsal(original, named(right, { title }))).toMatchObject({ ok: true })

@@ -1,4 +1,5 @@
 import type { Course, CourseLab } from '../../../course/course.ts'
+import { readRightSetups } from '../../../lab/study/right-setups.ts'
 import { nameOf } from '../../../prove/proofs.ts'
 import { type LabReplay, type Replayed, replayLab } from '../../../prove/recording/replay-lab.ts'
 import { countStatuses, type RecordingStatus } from '../../../prove/recording/status.ts'
@@ -31,11 +32,21 @@ const carriedIn = ({
     .filter(({ status }) => status === 'carried')
     .flatMap(({ states, changes }) => states.map((state) => ({ state, changed: [...changes.keys()] })))
 
-const replayText = (context: CliContext, { lab, release, named }: Target, found: LabReplay): string => {
+const replayText = async (
+  context: CliContext,
+  course: Course,
+  { lab, release, named }: Target,
+  found: LabReplay
+): Promise<string> => {
+  const right = named.length === 0 ? undefined : await readRightSetups(course, lab, release)
   const texts = context.messages.recordings
   const byFault = Map.groupBy(found.unrecorded, texts.fault)
   return [
-    ...(named.length === 0 ? [] : found.replayed.map((replayed) => learnerText(context, lab, named, replayed))),
+    ...(right === undefined
+      ? []
+      : found.replayed.map((replayed) =>
+          learnerText(context, lab, named, { ...replayed, result: replayed.comparedWith(right) })
+        )),
     proofText(
       context,
       found.proof,
@@ -75,7 +86,7 @@ export const replay = async (context: CliContext, course: Course, targets: reado
     labs.push(document)
     statuses.push(...found.all.map(({ status }) => status))
     advice.push(...adviceText(context, target, found))
-    if (!context.json) context.print(replayText(context, target, found))
+    if (!context.json) context.print(await replayText(context, course, target, found))
   }
   const ok = labs.every((lab) => lab.ok)
   const recordings = countStatuses(statuses)

@@ -1,0 +1,80 @@
+import { globSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { proofText } from '../../../src/cli/proof-text.ts'
+import { writeRecording } from '../../../src/course/recordings.ts'
+import { partsOfState } from '../../../src/prove/recording/parts.ts'
+import { statesToRecord } from '../../../src/prove/recording/record-lab.ts'
+import { type LabReplay, readLabRecordings, settingOf } from '../../../src/prove/recording/replay-lab.ts'
+import { stampsOf } from '../../../src/prove/recording/stamps.ts'
+import { statusOfRecording } from '../../../src/prove/recording/status.ts'
+import { copyOf, editFile, plainPage, replay } from '../copy.ts'
+
+const statuses = ({ all }: LabReplay) => Object.fromEntries(all.map(({ states, status }) => [states[0], status]))
+const stampedChanges = ({ all }: LabReplay) =>
+  all.flatMap(({ changes }) => [...changes].filter(([, kind]) => kind !== 'evidence'))
+
+/** A copy of a lab in which every script of the solution has one more command. */
+const withChangedSolution = () => {
+  const copy = copyOf('lab-tour')
+  for (const file of globSync(join(copy.lab.folder, 'solution/*'))) editFile(file, (text) => `${text}true\n`)
+  return copy
+}
+
+/** Writes into the copy what a new run of `solved` would leave, with the output of a recorded state. */
+const recordSolved = async ({ course, lab, recordings }: ReturnType<typeof copyOf>, outputOf: string) => {
+  const recording = (await readLabRecordings(course, lab, 13)).get(outputOf)
+  if (recording === undefined) throw new Error(`no recording of ${outputOf}`)
+  const setting = settingOf(course, recording, 'en')
+  const madeBy = stampsOf(await partsOfState(setting, 13, lab, ['solved']), setting.values)
+  await writeRecording(recordings, 'solved', { ...recording, states: ['solved'], madeBy })
+}
+
+describe('after a change of a solution', () => {
+  it('only the solved state has to be recorded, and the others are stale until then', async () => {
+    const { course, lab } = withChangedSolution()
+    const found = await replay(course, lab)
+    expect(statesToRecord(found, [])).toEqual([['solved']])
+    expect(statuses(found)).toMatchObject({
+      solved: 'stale',
+      'mistake.overwritten': 'awaits-solved',
+      'route.by-name': 'awaits-solved'
+    })
+    expect(found.proof.ok).toBe(false)
+  })
+
+  it('they are carried when it has passed again, except one whose own script has changed', async () => {
+    const copy = withChangedSolution()
+    await recordSolved(copy, 'solved')
+    const found = await replay(copy.course, copy.lab)
+    expect(found).toMatchObject({ proof: { ok: true }, unrecorded: [] })
+    expect(statuses(found)).toMatchObject({ 'mistake.overwritten': 'carried', 'route.by-name': 'carried' })
+    expect(proofText(plainPage, found.proof, '', ['mistake.overwritten'])).toMatch(/^ {2}carried .*overwritten/m)
+    editFile(join(copy.lab.folder, 'mistakes/overwritten.sh'), (text) => `${text}true\n`)
+    expect(statesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.overwritten']])
+  })
+
+  it('they stay stale if it has failed', async () => {
+    const copy = withChangedSolution()
+    await recordSolved(copy, 'mistake.overwritten')
+    expect(statuses(await replay(copy.course, copy.lab))).toMatchObject({ 'route.by-name': 'awaits-solved' })
+  })
+})
+
+it('changed comments change nothing, for stamps of earlier releases and for new ones', async () => {
+  const copy = copyOf('lab-tour')
+  await recordSolved(copy, 'solved')
+  for (const file of globSync(join(copy.lab.folder, '{solution,mistakes,routes/*}/*.sh'))) {
+    editFile(file, (text) => `${text.replace(/\n# .*/, '\n# Other words.')}\n# One more.\n`)
+  }
+  const found = await replay(copy.course, copy.lab)
+  expect(stampedChanges(found)).toEqual([])
+  expect(found.proof.ok).toBe(true)
+})
+
+it("a recording that lacks evidence of today's checks is carried, unless its result needs that evidence", () => {
+  expect(statusOfRecording(new Map(), true, false)).toBe('fresh')
+  expect(statusOfRecording(new Map([['description of details', 'evidence']]), true, false)).toBe('carried')
+  expect(statusOfRecording(new Map([['section site.api', 'evidence']]), true, true)).toBe('carried')
+  expect(statusOfRecording(new Map([['section site.api', 'evidence']]), false, true)).toBe('stale')
+})
