@@ -1,14 +1,23 @@
-import { availableParallelism } from 'node:os'
+import { globSync, readFileSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { LongFilesFirst } from './dev/sequencer.ts'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
 
 const all = 'test/**/*.test.{js,ts,tsx}'
 
 /**
- * Unit tests that change no module and no global state. Their files share the loaded modules, which takes a minute less than
- * loading them for each. `npm test -- --project unit` includes them.
+ * Unit tests that replace a module, or measure memory, get a process of their own. The others share the loaded modules, because
+ * loading them takes longer than most tests. `npm test -- --project unit` includes both.
  */
-const pure = 'test/{check,client,compare,course,drill,grade,probe}/**/*.test.ts'
+const isolated = globSync(all, { cwd: root }).filter((file) =>
+  /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|memoryUsage|in-memory\.ts/.test(readFileSync(join(root, file), 'utf8'))
+)
+
+const browser = 'test/grade/report/browser.test.ts'
 
 const endToEnd = 'test/e2e/**/*.test.ts'
 
@@ -25,6 +34,15 @@ const alone = 'test/tui/soak.test.ts'
 const endToEndLimit = 15 * 60_000
 
 const withoutControllers = {
+  env: {
+    // Users get this build of React, and it draws faster.
+    NODE_ENV: 'production',
+    // At a lower level, Bash takes the pipes of Node for a remote login, and runs the developer's `.bashrc` for each script.
+    SHLVL: '2',
+    QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
+  },
+  globalSetup: ['test/dev/course-cache.setup.ts'],
+  unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
   // By default one core is left free, which is half of a small machine. Many tests wait for a timer or a program.
@@ -44,8 +62,10 @@ const onControllers = {
 }
 
 export default defineConfig({
+  oxc: { jsx: { development: false } },
   test: {
-    root: fileURLToPath(new URL('..', import.meta.url)),
+    root,
+    sequence: { sequencer: LongFilesFirst },
     // With `--coverage`.
     coverage: {
       include: ['src/**/*.{js,ts,tsx}'],
@@ -60,11 +80,16 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: [all],
-          exclude: [endToEnd, smoke, ...onRequest, alone, pure],
+          exclude: [endToEnd, smoke, ...onRequest, alone, browser, ...isolated],
+          isolate: false,
           ...withoutControllers
         }
       },
-      { extends: true, test: { name: 'pure', include: [pure], isolate: false, ...withoutControllers } },
+      {
+        extends: true,
+        test: { name: 'isolated', include: isolated, exclude: [endToEnd, ...onRequest, alone], ...withoutControllers }
+      },
+      { extends: true, test: { name: 'browser', include: [browser], ...withoutControllers } },
       { extends: true, test: { name: 'smoke', include: [smoke], ...onControllers, sequence: { groupOrder: 2 } } },
       { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 3 } } },
       { extends: true, test: { name: 'e2e', include: [endToEnd], ...onControllers, sequence: { groupOrder: 4 } } }

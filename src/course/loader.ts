@@ -26,7 +26,9 @@ interface CachedCourse {
 export const loadCourse = async (folder: string, cache?: CourseCache): Promise<Course> => {
   const bytes = await readCourseBytes(folder)
   const digest = hashCourse(bytes, cache?.version)
-  const file = cache && join(cache.folder, `course-${sha256(resolve(folder)).slice(0, 16)}.json`)
+  // The tests make hundreds of homes, and let them share one cache.
+  const cacheFolder = cache && (process.env['QUORATE_COURSE_CACHE'] || cache.folder)
+  const file = cacheFolder && join(cacheFolder, `course-${sha256(`${resolve(folder)} ${folder}`).slice(0, 16)}.json`)
   const kept = file === undefined ? undefined : await readCache(file)
   if (kept?.digest === digest) return kept.course
 

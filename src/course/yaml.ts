@@ -1,6 +1,7 @@
 import { type Document, isAlias, isMap, isNode, isScalar, LineCounter, type Node, parse, parseDocument } from 'yaml'
 import * as z from 'zod'
 import { messageOf } from '../errors.ts'
+import { remember } from '../runtime/remember.ts'
 import { nearest } from '../text/nearest.ts'
 import {
   type Expected,
@@ -43,9 +44,15 @@ export const readYaml = <T>(source: SourceFile, schema: z.ZodType<T>): Reading<T
   return written.ok ? validateYaml(source, written.value, schema) : written
 }
 
+/** Parsing takes most of the time of reading a course, and commands such as `lint` and `class up` read it more than once. */
+const parseOnce = remember(
+  (text: string): unknown => parse(text, options),
+  (text) => text
+)
+
 export const parseYaml = (source: SourceFile): Reading<unknown> => {
   try {
-    return { ok: true, value: parse(source.text, options) }
+    return { ok: true, value: structuredClone(parseOnce(source.text)) }
   } catch {
     return { ok: false, problems: syntaxProblems(source) }
   }

@@ -121,12 +121,22 @@ const biome = 'node_modules/@biomejs/biome/bin/biome'
  */
 const testTask = (projects) => ({
   needs: [packagesStep, buildStep],
-  argv: [...vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${testReport}`],
+  argv: [
+    ...vitest,
+    '--reporter=minimal',
+    '--reporter=./test/dev/progress.reporter.ts',
+    '--reporter=json',
+    `--outputFile.json=${testReport}`
+  ],
   prepare: async (typed) => {
-    const { extra, mayInstall, needsEngine } = readTestArguments(typed, projects, process.env)
+    const { extra, mayInstall, needsEngine, needsBrowser } = readTestArguments(typed, projects, process.env)
     // A run of only the unit tests asks nothing: it is repeated often.
     const isPrepared = mayInstall || (needsEngine && process.stdin.isTTY)
-    const options = [...(mayInstall ? ['--yes'] : []), ...(needsEngine ? ['--engine'] : [])]
+    const options = [
+      ...(mayInstall ? ['--yes'] : []),
+      ...(needsEngine ? ['--engine'] : []),
+      ...(needsBrowser ? ['--browser'] : [])
+    ]
     const answer = isPrepared
       ? await run(node, [...typescript, 'test/dev/prepare.ts', ...options], { cwd: root, env: environment })
       : 1
@@ -156,7 +166,7 @@ const onRequest = (configuration, ...options) => ({
 const tasks = {
   start: { needs: [packagesStep, buildStep], argv: ['dist/bin.js', 'start'], conclude: restoreTerminal },
   test: testTask(['unit', 'smoke']),
-  'test:full': testTask(['unit', 'smoke', 'alone', 'e2e']),
+  'test:full': testTask(['unit', 'browser', 'smoke', 'alone', 'e2e']),
   'test:class': onRequest('test/class.config.ts'),
   'test:vagrant': onRequest('test/vagrant.config.ts'),
   'test:hosts': onRequest('test/hosts.config.ts', '--exclude=test/engines/**', '--bail=1'),

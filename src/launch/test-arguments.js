@@ -6,7 +6,7 @@ const onControllers = ['smoke', 'e2e']
  * @param {readonly string[]} typed
  * @param {readonly string[]} projects those that run unless `--project` names others
  * @param {NodeJS.ProcessEnv} environment
- * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean }} `extra` are the arguments for Vitest
+ * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean, needsBrowser: boolean }} `extra` are the arguments for Vitest
  */
 export const readTestArguments = (typed, projects, environment) => {
   const own = typed.filter((word) => word !== '--yes' && word !== '-y')
@@ -15,11 +15,12 @@ export const readTestArguments = (typed, projects, environment) => {
   )
   const chosen = named.length > 0 ? named : projects
   // The unit tests are two projects of Vitest.
-  const added = [...(named.length > 0 ? [] : projects), ...(chosen.includes('unit') ? ['pure'] : [])]
+  const added = [...(named.length > 0 ? [] : projects), ...(chosen.includes('unit') ? ['isolated'] : [])]
   return {
     extra: [...added.map((project) => `--project=${project}`), ...own],
     // npm takes the option of `npm test --yes` for its own, and passes it on in the environment.
     mayInstall: own.length < typed.length || environment.npm_config_yes === 'true' || environment.CI === 'true',
-    needsEngine: chosen.some((project) => onControllers.includes(project))
+    needsEngine: chosen.some((project) => onControllers.includes(project)),
+    needsBrowser: chosen.includes('browser') || chosen.includes('e2e')
   }
 }

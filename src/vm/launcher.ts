@@ -1,8 +1,7 @@
 // Makes the virtual machine, keeps Quorate in it up to date, and runs commands there.
 
-import { createHash } from 'node:crypto'
-import { existsSync, globSync, statSync } from 'node:fs'
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
 import { join, posix } from 'node:path'
 import * as z from 'zod'
@@ -14,37 +13,12 @@ import { commandLine, type ForegroundOptions, runInForeground } from '../process
 import { runProgram } from '../process/run.ts'
 import { rootFolder } from '../root.ts'
 import { foldersOfPath } from '../runtime/invocation.ts'
+import { copyPackage, stampOf } from './package.ts'
 import { printClasses, printProgress, readProgress, takeProgress, writeProgress } from './progress.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
 /** The digests of the program and the course that were last copied into the machine. */
 const copiedSchema = z.object({ program: z.string().optional(), course: z.string().optional() })
-
-/** Changes when a file in one of the folders does. */
-const stampOf = (...folders: readonly string[]): string => {
-  const digest = createHash('sha256')
-  for (const cwd of folders) {
-    for (const name of globSync('**', { cwd }).sort()) {
-      const { size, mtimeMs } = statSync(join(cwd, name))
-      digest.update(`${cwd} ${name} ${size} ${mtimeMs}\n`)
-    }
-  }
-  return digest.digest('hex').slice(0, 12)
-}
-
-const manifestSchema = z.looseObject({ files: z.array(z.string()) })
-
-/** Copies the package without its scripts. npm 10 runs `prepare` in spite of `--ignore-scripts`, and only a clone has its files. */
-const copyPackage = async (to: string): Promise<void> => {
-  const manifest = manifestSchema.parse(JSON.parse(await readFile(join(rootFolder, 'package.json'), 'utf8')))
-  const find = (patterns: string[]) => globSync(patterns, { cwd: rootFolder })
-  const leftOut = find(manifest.files.flatMap((one) => (one.startsWith('!') ? one.slice(1) : [])))
-  const paths = new Set(leftOut.map((name) => join(rootFolder, name)))
-  const filter = (path: string): boolean => !paths.has(path)
-  for (const name of find(['LICENSE', 'README*', ...manifest.files.filter((one) => !one.startsWith('!'))]))
-    await cp(join(rootFolder, name), join(to, name), { recursive: true, filter })
-  await writeFile(join(to, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2))
-}
 
 /** On Windows npm is a batch file, and cmd.exe would read the paths once more. So Node runs the script behind it. */
 const npm = (): Call => {
@@ -145,7 +119,7 @@ export class Launcher {
     if (isFirst) for (const call of manager.prepare) await this.demand(call)
     await this.#inTemporaryFolder(async (folder) => {
       const [copy, progress] = [join(folder, 'package'), join(folder, 'progress')]
-      await copyPackage(copy)
+      copyPackage(copy)
       await this.demand([...npm(), 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder, copy])
       const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz')) ?? ''
       await this.#send('root', join(folder, packed), 'cat >/root/quorate.tgz')

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -33,7 +34,7 @@ describe('the course of a class', () => {
 
   it('names the time zone in which its dates were read, which desks do not have', async () => {
     const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
-    const folder = courseWith('{ opens: { ntp: 2027-03-01 } }')
+    const folder = courseWith('{ opens: { ntp: 2027-03-01 } }', copyFirstLabs)
     await keepCourse(home, { folder, assumedZone: 'Asia/Shanghai' })
     expect((await loadCourse(keptCourse(home) ?? '')).file.grading?.opens).toEqual({ ntp: '2027-03-01T00:00:00+08:00' })
   })

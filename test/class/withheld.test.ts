@@ -5,7 +5,8 @@ import { courseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { closedLabs } from '../../src/lab/study/schedule.ts'
-import { courseWith, openExam } from '../course/with-grading.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
+import { courseWith, linkLabs, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const squeezed = (text: string): string => text.replace(/[\s'"\\]/g, '')
@@ -18,15 +19,15 @@ const textIn = (folder: string): string =>
       .join()
   )
 
-const forDesks = async (grading: string, held?: string) => {
-  const course = await loadCourse(courseWith(grading))
+const forDesks = async (grading: string, held?: string, copy = copyFirstLabs) => {
+  const course = await loadCourse(courseWith(grading, copy))
   const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course, held)
   return { course, folder, onDesks: await loadCourse(folder) }
 }
 
 describe('the course on desks', () => {
   it('keeps the scripts of the defects that an exam starts with, but not their repairs', async () => {
-    const { folder, onDesks } = await forDesks(openExam('takeover'), 'midterm')
+    const { folder, onDesks } = await forDesks(openExam('takeover'), 'midterm', linkLabs)
     const names = onDesks.labs.find(({ id }) => id === 'takeover')?.mistakes.map(({ name }) => `mistakes/${name}.sh`)
     expect(names).toHaveLength(20)
     expect(globSync('**/*.sh', { cwd: join(folder, '14-takeover') }).sort()).toEqual(names?.sort())
@@ -58,7 +59,7 @@ describe('the course on desks', () => {
   })
 
   it('has the gaps of a lesson in an exam, without their answers', async () => {
-    const { folder } = await forDesks(openExam('keystone'), 'midterm')
+    const { folder } = await forDesks(openExam('keystone'), 'midterm', linkLabs)
     for (const lesson of ['lesson.en.md', 'lesson.zh-CN.md']) {
       const text = readFileSync(join(folder, '09-keystone', lesson), 'utf8')
       expect(text).toContain('____')
@@ -72,9 +73,9 @@ describe('the course on desks', () => {
   })
 
   it('has a lab that is not taught only during its exam', async () => {
-    const grading = openExam('monitoring', 'taught: false')
-    expect(globSync(join((await forDesks(grading)).folder, '*monitoring'))).toEqual([])
-    expect((await forDesks(grading, 'midterm')).onDesks.file.labs).toContain('monitoring')
+    const grading = openExam('galera', 'taught: false')
+    expect(globSync(join((await forDesks(grading)).folder, '*galera'))).toEqual([])
+    expect((await forDesks(grading, 'midterm')).onDesks.file.labs).toContain('galera')
   })
 
   it('has no solutions where the whole course is an exam', async () => {

@@ -6,6 +6,7 @@ import { loadCourse } from '../../src/course/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
+import { remember } from '../../src/runtime/remember.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { topologyOf } from '../../src/topology.ts'
@@ -14,12 +15,12 @@ const course = await loadCourse('labs')
 const columns = 80
 const context = { messages: await loadMessages('en'), locale: 'en', columns, paint: paintFor(false, true) } as const
 
-const replay = async (id: string) => {
+const replay = remember(async (id: string) => {
   const lab = course.labs.find((one) => one.id === id)
   if (lab === undefined) throw new Error(`no lab ${id}`)
   const recordings = [...(await readLabRecordings(course, lab, 13)).values()].filter((one) => one !== undefined)
   return Promise.all(recordings.map((recording) => replayRecording(course, lab, recording, 'en')))
-}
+}, String)
 
 const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0, labs: [result] })
 const withoutSpace = (text: string): string => text.replace(/\s/g, '')

@@ -1,6 +1,7 @@
-import { cpSync, readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { cpSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { linkLabs } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 import { editFile } from '../prove/copy.ts'
@@ -23,7 +24,10 @@ describe('quorate verify', () => {
 
   it('names a stale recording, what has changed, and the command that records it', async () => {
     const course = folderWith({})
-    cpSync('labs', course, { recursive: true })
+    linkLabs(course)
+    rmSync(join(course, '02-lab-tour'))
+    cpSync('labs/02-lab-tour', join(course, '02-lab-tour'), { recursive: true })
+    symlinkSync(resolve('labs/recordings'), join(course, 'recordings'))
     editFile(join(course, '02-lab-tour/mistakes/overwritten.sh'), (text) => `${text}true\n`)
     const { code, stdout, stderr } = await verify('--replay', 'lab-tour', '--course', course, '--json')
     expect(code).toBe(1)

@@ -9,13 +9,15 @@ import { readSources } from '../../src/course/sources.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { topologyOf } from '../../src/topology.ts'
-import { courseWith, openExam } from './with-grading.ts'
+import { courseWith, linkLabs, openExam } from './with-grading.ts'
+
+const linkedWith = (grading: string) => courseWith(grading, linkLabs)
 
 const problemsIn = async (folder: string) => parseCourse(await readSources(folder)).problems.map(en.course.problem)
 
 describe('an exam', () => {
   it('is graded beside the labs, with the points of its own labs', async () => {
-    const course = await loadCourse(courseWith(openExam('ntp, memcached')))
+    const course = await loadCourse(linkedWith(openExam('ntp, memcached')))
     const graded = gradedLabs(course)
     const pointsOf = (id: string) => graded.find((lab) => lab.id === id)?.points ?? 0
     expect(graded.map(({ id }) => id)).toEqual([...course.file.labs.slice(0, 10), 'midterm'])
@@ -25,18 +27,18 @@ describe('an exam', () => {
   })
 
   it('on labs that are not taught leaves them out of the homework', async () => {
-    const course = await loadCourse(courseWith(openExam('monitoring', 'taught: false')))
+    const course = await loadCourse(linkedWith(openExam('monitoring', 'taught: false')))
     expect(gradedLabs(course).map(({ id }) => id)).not.toContain('monitoring')
   })
 
   it('counts a lab that does not count as homework', async () => {
-    const course = await loadCourse(courseWith(openExam('recovery')))
+    const course = await loadCourse(linkedWith(openExam('recovery')))
     expect(gradedLabs(course).map(({ id }) => id)).not.toContain('recovery')
     expect(gradedLabs(course).at(-1)?.points).toBe(course.labs.find(({ id }) => id === 'recovery')?.points)
   })
 
   it('starts with the labs solved that its own need', async () => {
-    const course = await loadCourse(courseWith(openExam('haproxy, pacemaker')))
+    const course = await loadCourse(linkedWith(openExam('haproxy, pacemaker')))
     const [exam] = course.file.grading?.exams ?? []
     const solved = exam && startingLabs(course, exam).map(({ id }) => id)
     expect(solved).toContain('galera')
@@ -67,19 +69,19 @@ describe('a mistake in the dates of a course', () => {
     ['{ timeZone: Berlin }', 'such as Europe/Berlin'],
     ['{ exam: { labs: [ntp], minutes: "20" } }', 'found «"20"», expected a number']
   ])('%s gives one problem', async (grading, text) => {
-    expect(await problemsIn(courseWith(grading))).toEqual([expect.stringContaining(text)])
+    expect(await problemsIn(linkedWith(grading))).toEqual([expect.stringContaining(text)])
   })
 })
 
 it('a course names the time zone that it assumes, unless it has one or needs none', async () => {
-  const zoneOf = async (grading: string) => (await loadCourse(courseWith(grading))).assumedZone
+  const zoneOf = async (grading: string) => (await loadCourse(linkedWith(grading))).assumedZone
   expect(await zoneOf('{ late: { due: 2027-03-01 23:59, perDay: 1 } }')).toEqual(expect.any(String))
   expect(await zoneOf('{ late: { due: 2027-03-01T23:59+01:00, perDay: 1 } }')).toBeUndefined()
   expect(await zoneOf('{ timeZone: Asia/Tokyo, late: { due: 2027-03-01, perDay: 1 } }')).toBeUndefined()
 })
 
 it('course.yaml is read with lines that end in CR, and with a no-break space after a key', async () => {
-  const file = join(courseWith('{}'), 'course.yaml')
+  const file = join(linkedWith('{}'), 'course.yaml')
   writeFileSync(file, readFileSync(file, 'utf8').replace('id: ', 'id:\u00a0').replaceAll('\n', '\r'))
   expect(await problemsIn(join(file, '..'))).toEqual([])
 })

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { loadCourse } from '../../src/course/loader.ts'
 import { parseCourse, parseWholeCourse } from '../../src/course/parse.ts'
 import { forDisplay } from '../../src/course/problem.ts'
@@ -277,6 +277,7 @@ describe('any damage to a file', () => {
 describe('a course that was read before', () => {
   let folder = ''
   beforeEach(async () => {
+    vi.stubEnv('QUORATE_COURSE_CACHE', '')
     folder = await mkdtemp(join(tmpdir(), 'quorate-course-'))
   })
   afterEach(() => rm(folder, { recursive: true }))

@@ -1,9 +1,17 @@
-import { appendFileSync, cpSync } from 'node:fs'
-import { join } from 'node:path'
+import { appendFileSync, cpSync, readdirSync, symlinkSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { folderWith } from '../dev/folder.ts'
 
 const copyAll = (folder: string): void =>
   cpSync('labs', folder, { recursive: true, filter: (path) => !path.endsWith('recordings') })
+
+/** For tests that change nothing but `course.yaml`: links are much faster than copies of a thousand files. */
+export const linkLabs = (folder: string): void => {
+  for (const name of readdirSync('labs').filter((name) => name !== 'recordings')) {
+    if (name === 'course.yaml') cpSync(join('labs', name), join(folder, name))
+    else symlinkSync(resolve('labs', name), join(folder, name))
+  }
+}
 
 /** A copy of the built-in course with these rules of grading. */
 export const courseWith = (grading: string, copy = copyAll): string => {

@@ -1,5 +1,5 @@
 // Installs what the tests need on this machine, with permission. It runs before Vitest, which would draw over a question,
-// also over that of sudo. `--yes` is the permission; `--engine` includes the engine. Exit code 0 means that it was given.
+// also over that of sudo. `--yes` is the permission; exit code 0 means that it was given. `--engine` and `--browser` include those.
 
 import { createInterface } from 'node:readline/promises'
 import { thisHost } from '../../src/engine/host.ts'
@@ -39,7 +39,7 @@ const install = async (packages: readonly string[]): Promise<void> => {
   return runOrGoOn('sudo', [...(process.stdin.isTTY ? [] : ['-n']), 'sh', '-c', script])
 }
 
-const packages = packagesToInstall()
+const packages = packagesToInstall().filter((name) => name !== 'chromium' || process.argv.includes('--browser'))
 const ofEngine = process.argv.includes('--engine') ? await engineChanges() : []
 const changes = [
   ...(packages.length > 0 ? [`Install programs that the tests run, as root: ${packages.join(' ')}.`] : []),

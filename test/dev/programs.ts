@@ -54,7 +54,8 @@ export const needs = (...programs: readonly Program[]): TestOptions => {
   const missing = programs.filter((name) => !isThere(name))
   const canInstall = missing.every(isInstallable)
   if (missing.length === 0 || (canInstall && process.env['CI'] === 'true')) return {}
-  const advice = canInstall ? ' To install them: npm test -- --yes' : ''
+  const command = missing.includes('chromium') ? 'npm run test:full' : 'npm test'
+  const advice = canInstall ? ` To install them: ${command} -- --yes` : ''
   return skippedFor(`These programs are missing: ${missing.join(', ')}.${advice}`)
 }
 

@@ -11,7 +11,7 @@ const sealed = seal(await honest('s-1'), newKey())
 
 let folder = ''
 const files: string[] = []
-const pool = { program: resolve('src/bin.ts'), courseFolder: 'labs', locale: 'en', isBrief: true } as const
+const pool = { program: resolve('dist/bin.js'), courseFolder: 'labs', locale: 'en', isBrief: true } as const
 const never = new AbortController().signal
 
 beforeAll(async () => {

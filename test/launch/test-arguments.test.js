@@ -7,9 +7,10 @@ const read = (typed, environment = {}) => readTestArguments(typed, ['unit', 'smo
 describe('the arguments of npm test', () => {
   it('allow no installation by default', () => {
     expect(read([], { CI: 'false' })).toEqual({
-      extra: ['--project=unit', '--project=smoke', '--project=pure'],
+      extra: ['--project=unit', '--project=smoke', '--project=isolated'],
       mayInstall: false,
-      needsEngine: true
+      needsEngine: true,
+      needsBrowser: false
     })
   })
 
@@ -20,7 +21,7 @@ describe('the arguments of npm test', () => {
   ])('allow it with %j and %j, and Vitest gets no option that it does not know', (typed, environment) => {
     expect(read(typed, environment)).toMatchObject({
       mayInstall: true,
-      extra: ['--project=unit', '--project=smoke', '--project=pure']
+      extra: ['--project=unit', '--project=smoke', '--project=isolated']
     })
   })
 
@@ -29,6 +30,6 @@ describe('the arguments of npm test', () => {
     [['a.test.ts', '--project=unit'], false],
     [['--project', 'unit', '--project=e2e'], true]
   ])('%j replace the projects; an engine is needed: %s', (typed, needsEngine) => {
-    expect(read(typed)).toMatchObject({ extra: ['--project=pure', ...typed], needsEngine })
+    expect(read(typed)).toMatchObject({ extra: ['--project=isolated', ...typed], needsEngine })
   })
 })

@@ -15,7 +15,7 @@ export const computerWith = (kind: 'lima' | 'wsl', folder: string, inside: reado
     mkdirSync(dirname(file(name)), { recursive: true })
     writeFileSync(file(name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   }
-  const standIn = `exec '${process.execPath}' '${join(import.meta.dirname, 'stand-in.js')}'`
+  const standIn = `NODE_OPTIONS= exec '${process.execPath}' '${join(import.meta.dirname, 'stand-in.js')}'`
   if (kind === 'lima') addProgram('bin/limactl', `${standIn} lima "$@"`)
   else {
     addProgram('bin/wsl.exe', `${standIn} wsl-starter "$@"`)

@@ -1,0 +1,44 @@
+// The files that go into the virtual machine. Every command looks at them, and Node's `glob` and `cp` take a second for so many.
+
+import { createHash } from 'node:crypto'
+import { copyFileSync, globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import * as z from 'zod'
+import { rootFolder } from '../root.ts'
+
+/** Changes when a file in one of the folders does. Hidden files, such as those of git, do not count. */
+export const stampOf = (...folders: readonly string[]): string => {
+  const digest = createHash('sha256')
+  const add = (folder: string): void => {
+    for (const entry of readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))) {
+      const path = join(folder, entry.name)
+      const { size, mtimeMs } = statSync(path)
+      digest.update(`${path} ${size} ${mtimeMs}\n`)
+      if (entry.isDirectory()) add(path)
+    }
+  }
+  for (const folder of folders) if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) add(folder)
+  return digest.digest('hex').slice(0, 12)
+}
+
+const manifestSchema = z.looseObject({ files: z.array(z.string()) })
+
+/** Copies the package without its scripts. npm 10 runs `prepare` in spite of `--ignore-scripts`, and only a clone has its files. */
+export const copyPackage = (to: string): void => {
+  const manifest = manifestSchema.parse(JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')))
+  const find = (patterns: string[]): readonly string[] => globSync(patterns, { cwd: rootFolder })
+  const leftOut = new Set(find(manifest.files.flatMap((pattern) => (pattern.startsWith('!') ? pattern.slice(1) : []))))
+  const copy = (name: string): void => {
+    const from = join(rootFolder, name)
+    if (leftOut.has(name)) return
+    if (statSync(from).isDirectory()) {
+      mkdirSync(join(to, name), { recursive: true })
+      for (const inner of readdirSync(from)) copy(join(name, inner))
+    } else copyFileSync(from, join(to, name))
+  }
+  for (const name of find(['LICENSE', 'README*', ...manifest.files.filter((pattern) => !pattern.startsWith('!'))])) {
+    mkdirSync(dirname(join(to, name)), { recursive: true })
+    copy(name)
+  }
+  writeFileSync(join(to, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2))
+}
