@@ -14,7 +14,8 @@ const run = (program: string, ...argv: readonly string[]) =>
 /** An interrupted run leaves its lab, which takes up to a quarter of an hour to solve again. */
 const solveOnce = async (last: string, solved: readonly string[]): Promise<void> => {
   if ((await run(programFile, 'snapshot', 'list')).stdout.includes(`bench-${last}`)) return
-  await run(programFile, 'goto', last)
+  // The time that chrony needs after a start varies too much for a short rollback.
+  await run(programFile, 'goto', last, ...(last === 'memcached' ? ['--needed'] : []))
   for (const lab of solved) await run(programFile, 'solve', lab)
   await run(programFile, 'snapshot', 'save', `bench-${last}`)
 }
