@@ -77,14 +77,18 @@ vi.mock('../../src/lab/store/journal.ts', () => {
       write('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
   }
 })
-vi.mock('../../src/lab/store/lock.ts', () => ({
-  findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),
-  acquire: async (path: string) => {
+vi.mock('../../src/lab/store/lock.ts', () => {
+  const acquire = async (path: string) => {
     assert(!memory.locks.has(path), 'a command takes a lock twice')
     memory.locks.add(path)
     return { release: async () => memory.locks.delete(path) }
   }
-}))
+  return {
+    findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),
+    acquire,
+    acquireAutomatic: acquire
+  }
+})
 vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
   FactsReader: class {
     readonly #controllers

@@ -91,7 +91,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   }
   let experiment: Promise<unknown> = Promise.resolve()
 
-  /** Work that may save a snapshot. Controllers are frozen meanwhile, and a frozen one opens no shell. */
+  /** Work that may save a snapshot. Controllers are frozen meanwhile, and a frozen one runs no shell or check. */
   let saving: Promise<unknown> = Promise.resolve()
   const maySave = <Result>(work: Promise<Result>): Promise<Result> => {
     saving = Promise.allSettled([saving, work])
@@ -130,6 +130,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     },
     experiment: async (lab, asked, locale, signal, onStep, passed = []) => {
       await refuseDuringDrill(home)
+      await saving
       const { values } = study
       const laboratory = { home, controllers, values, slowness: open.slowness, signal }
       const experiments: ExperimentOptions = {

@@ -16,7 +16,9 @@ const holderSchema = z.object({
   /** Tells the process from a later one with the same number: see `ownMark`. */
   born: z.string(),
   command: z.string().max(200),
-  since: z.string()
+  since: z.string(),
+  /** Nobody has asked for its work, so other commands wait for it and are not refused. */
+  isAutomatic: z.literal(true).optional()
 })
 
 /** The process that holds a lock. */
@@ -49,14 +51,15 @@ export const findHolder = async (path: string): Promise<Holder | undefined> => {
 }
 
 /** Tries once. Replaces the lock of a process that has ended. @returns the lock, or the process that holds it */
-const takeLock = async (path: string, command: string): Promise<Lock | Holder> => {
+const takeLock = async (path: string, command: string, isAutomatic?: true): Promise<Lock | Holder> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const unique = `${path}.${process.pid}.${randomBytes(6).toString('hex')}`
   const holder: Holder = {
     pid: process.pid,
     born: await ownMark(),
     command,
-    since: new Date().toISOString()
+    since: new Date().toISOString(),
+    isAutomatic
   }
   const text = JSON.stringify(holder)
   try {
@@ -118,9 +121,23 @@ const keepTrying = async (path: string, command: string, whenHeld: (by: Holder) 
 const busy = ({ pid, command, since }: Holder, more: { readonly isUi?: true } = {}): QuorateError =>
   environmentError('lab-busy', { pid, command, since, ...more })
 
-/** Takes a lock without waiting. @throws environment error `lab-busy` with the process that holds it */
+/** The longest wait for an automatic snapshot, in milliseconds. */
+const automaticLimit = 120_000
+
+/** Takes a lock. It waits only for automatic work. @throws environment error `lab-busy` with the process that holds it */
 export const acquire = (path: string, command: string): Promise<Lock> =>
-  keepTrying(path, command, (holder) => Promise.reject(busy(holder)))
+  keepTrying(path, command, (holder) =>
+    holder.isAutomatic && Date.now() < Date.parse(holder.since) + automaticLimit
+      ? setTimeout(50)
+      : Promise.reject(busy(holder))
+  )
+
+/** Takes a lock for short work that nobody has asked for. @throws environment error `lab-busy` */
+export const acquireAutomatic = async (path: string, command: string): Promise<Lock> => {
+  const result = await writingState(path, () => takeLock(path, command, true))
+  if (isLock(result)) return result
+  throw busy(result)
+}
 
 /** Takes the lock of the terminal UI. @throws environment error `lab-busy` that says that a UI is open */
 export const acquireUi = (path: string, command: string): Promise<Lock> =>

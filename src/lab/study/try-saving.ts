@@ -1,6 +1,6 @@
 import { QuorateError } from '../../errors.ts'
 import { isRollbackDue } from '../snapshots/rollback.ts'
-import { acquire, type Lock } from '../store/lock.ts'
+import { acquireAutomatic, type Lock } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { readRecord } from '../store/record.ts'
@@ -16,7 +16,7 @@ export const trySaving = async (
 ): Promise<boolean> => {
   let lock: Lock | undefined
   try {
-    lock = await acquire(open.home.lock, command)
+    lock = await acquireAutomatic(open.home.lock, command)
     const record = (await readRecord(open.home)) ?? open.record
     // Another command was interrupted, or a drill runs: this state is not the learner's.
     if (isRollbackDue(record) || (await readPending(open.home)) !== undefined) return false

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { watch } from 'node:fs'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { QuorateError } from '../../../src/errors.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import { acquire, acquireUi, findHolder, waitForLock } from '../../../src/lab/store/lock.ts'
+import { acquire, acquireAutomatic, acquireUi, findHolder, waitForLock } from '../../../src/lab/store/lock.ts'
 
 let folder: string
 let path: string
@@ -120,4 +121,19 @@ describe('a lock', () => {
     await first.release()
     await (await second).release()
   })
+})
+
+it('a command waits for an automatic snapshot, and an automatic snapshot gives way to a command', async () => {
+  const snapshot = await acquireAutomatic(path, 'quorate')
+  const attempts = watch(folder)
+  const experiment = acquire(path, 'quorate check --behaviour')
+  // Each try writes a file with a name of its own.
+  const names = new Set<unknown>()
+  const hasTriedAgain = new Promise((resolve) =>
+    attempts.on('change', (_, name) => names.add(name).size > 2 && resolve(true))
+  )
+  await Promise.race([experiment, hasTriedAgain]).finally(() => attempts.close())
+  await snapshot.release()
+  await experiment
+  await expect(acquireAutomatic(path, 'quorate')).rejects.toMatchObject({ code: 'lab-busy' })
 })
