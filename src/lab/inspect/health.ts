@@ -1,6 +1,6 @@
 import { lookUpFact } from '../../check/evaluate.ts'
 import type { FactScalar, FactValue } from '../../probe/probe.ts'
-import { type NodeFacts, probeIds, probeOf } from '../../probe/registry.ts'
+import { type NodeFacts, probeIds, probeOf, probesOf } from '../../probe/registry.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import type { FactsReader } from './facts-reader.ts'
 
@@ -47,7 +47,19 @@ export const readHealth = async (
   return forEachNode(async (node) => healthIn(facts[node], servicesOn(node)))
 }
 
-const healthIn = (facts: NodeFacts, services: readonly string[]): Health =>
+/** The services whose health the probes of these facts can tell in the same run, and the facts for that. */
+export const healthBeside = (
+  facts: readonly string[]
+): { readonly services: readonly string[]; readonly facts: readonly string[] } => {
+  const probes = probesOf(facts)
+  const told = [...signs].filter(([, { healthy }]) => probesOf([healthy[0]]).every((probe) => probes.includes(probe)))
+  return {
+    services: told.map(([service]) => service),
+    facts: told.flatMap(([, sign]) => [sign.healthy[0], ...sign.same])
+  }
+}
+
+export const healthIn = (facts: NodeFacts, services: readonly string[]): Health =>
   Object.fromEntries(
     services.flatMap((service) => {
       const sign = signs.get(service)

@@ -134,7 +134,7 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
   const isFirstWork =
     request.kind === 'solve' && solving && holds && isBeforeWork(study, solving.lab) && hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
-  return saveUndoPoint(started, { before: commandOf(request), holds }, job)
+  return saveUndoPoint(started, { before: commandOf(request), holds, health: plan.health }, job)
 }
 
 /** Carries out a plan that the learner has agreed to. */

@@ -1,42 +1,47 @@
 // The states that commands have replaced, kept for `undo`.
 
 import type { Job } from '../../job.ts'
-import { forEachNode, nodeNames } from '../../topology.ts'
+import { forEachNode, type NodeName } from '../../topology.ts'
+import { type Health } from '../inspect/health.ts'
 import { readJson } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { machinesSchema, type SavedMachines } from '../store/record.ts'
-import { describeMachines, withReaders } from './readiness.ts'
+import { withReaders } from './readiness.ts'
 import { findSnapshot, isUndoPoint, undoPrefix, untouched } from './snapshot-names.ts'
 import { deleteSnapshots, requiredSpace, type SaveOptions, saveSnapshot } from './snapshots.ts'
 
 /** So many are kept while the disk has room. */
 export const maxUndoPoints = 3
 
+type ClusterHealth = Readonly<Record<NodeName, Health>> | undefined
+
 /** Describes controllers that may be off, hung or still booting: these are the states that learners roll back from. */
-const describeAnyState = (lab: OpenLab): Promise<SavedMachines> =>
-  withReaders(lab, async ({ vitals, facts }) => {
+const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMachines> =>
+  withReaders(lab, async ({ vitals }) => {
     const seen = await vitals.readAll()
     const beforeDown = seen.size === 0 && (await readJson(lab.home.stopped, machinesSchema).catch(() => undefined))
     if (beforeDown) return beforeDown
     const { machines } = findSnapshot(lab.record, untouched)
-    // A probe would wait for the controller that does not answer.
-    if (seen.size === nodeNames.length) return describeMachines(facts, seen)
-    return forEachNode(async (node) => ({
-      ...machines[node],
-      services: [...(seen.get(node)?.services ?? [])],
-      health: {}
-    }))
+    return forEachNode(async (node) => {
+      const { machineId, hostName } = seen.get(node) ?? machines[node]
+      const services = [...(seen.get(node)?.services ?? [])]
+      const ofRunning = Object.entries(health?.[node] ?? {}).filter(([service]) => services.includes(service))
+      return { machineId, hostName, services, health: Object.fromEntries(ofRunning) }
+    })
   })
 
 /** @param options `before` names the command that is about to replace the state */
 export const saveUndoPoint = async (
   lab: OpenLab,
-  options: Pick<SaveOptions, 'before' | 'holds'>,
+  { health, ...options }: Pick<SaveOptions, 'before' | 'holds'> & { readonly health: ClusterHealth },
   job: Job
 ): Promise<OpenLab> => {
   const numbers = lab.record.snapshots.filter(isUndoPoint).map(({ name }) => Number(name.slice(undoPrefix.length)))
   const name = `${undoPrefix}${Math.max(0, ...numbers) + 1}`
-  return { ...lab, record: await saveSnapshot(lab, name, job, { ...options, machines: await describeAnyState(lab) }) }
+  return {
+    ...lab,
+    record: await saveSnapshot(lab, name, job, { ...options, machines: await describeAnyState(lab, health) })
+  }
 }
 
 /**

@@ -6,7 +6,9 @@ import { expectedFacts } from '../../check/run.ts'
 import { type CourseLab, factChecksOf, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { fill } from '../../course/variables.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
+import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
@@ -25,6 +27,8 @@ export interface Scan {
   readonly study: Study
   /** What the controllers hold; undefined where they could not be checked. */
   readonly holds: Contents | undefined
+  /** Of the services of the scanned labs. With it, a rollback needs no second probe run for its undo point. */
+  readonly health?: Readonly<Record<NodeName, Health>> | undefined
 }
 
 /** The labs that may have work on these controllers. */
@@ -46,7 +50,7 @@ const labsToScan = (
 
 /** Runs the checks of labs once, without looking for causes. @returns undefined where a controller does not answer */
 export const judgeOnce = async (
-  reader: FactsReader,
+  reader: Pick<FactsReader, 'probe'>,
   { values }: Study,
   labs: readonly CourseLab[]
 ): Promise<ReadonlyMap<CourseLab, readonly Judgement[]> | undefined> => {
@@ -90,13 +94,21 @@ export const scanWork = (open: OpenLab, courseFolder: string, { known = [], also
     let study = await openStudy(open.home, courseFolder)
     // The results would give the fault away.
     if ((await readLiveDrill(open.home)) !== undefined) return { study, holds: undefined }
+    const health = await forEachNode(async (): Promise<Health> => ({}))
+    const probe: FactsReader['probe'] = async (wanted) => {
+      const beside = healthBeside(wanted.facts)
+      const run = await facts.probe({ ...wanted, facts: [...wanted.facts, ...beside.facts] })
+      for (const node of beside.services.length > 0 ? nodeNames : [])
+        Object.assign(health[node], healthIn(run.facts[node], beside.services))
+      return run
+    }
     // Work that is found in one lab can make the next one possible.
     for (const scanned = [...known]; ; ) {
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
-      if (labs.length === 0) return { study, holds: study.timeline.present }
+      if (labs.length === 0) return { study, holds: study.timeline.present, health }
       const late = Promise.withResolvers<undefined>()
       const timer = setTimeout(() => late.resolve(undefined), scanLimit * slownessOf(open))
-      const judged = await Promise.race([judgeOnce(facts, study, labs), late.promise]).finally(() =>
+      const judged = await Promise.race([judgeOnce({ probe }, study, labs), late.promise]).finally(() =>
         clearTimeout(timer)
       )
       if (judged === undefined) return { study, holds: undefined }
