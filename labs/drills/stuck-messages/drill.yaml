@@ -11,7 +11,7 @@ symptom:
   zh-CN: |
     “API 接受了我的请求，可云主机一直是 BUILD，云硬盘一直是 creating。这正常吗？”
 
-    客户端通过队列 `quorate.drill` 发送消息。它还扮演一个应答调用的服务：调用经过交换机 `quorate` 和队列 `quorate.compute` 到达该服务。要重启这个服务，请用 `rabbitmqctl` 关闭它的连接。
+    客户端通过队列 `quorate.drill` 发送消息。它还扮演一个应答调用的服务：调用经过交换器 `quorate` 和队列 `quorate.compute` 到达该服务。要重启这个服务，请用 `rabbitmqctl` 关闭它的连接。
 needs: [rabbitmq]
 operations: [message, call]
 budget: 10m
