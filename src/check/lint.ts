@@ -1,3 +1,4 @@
+import { isInherited } from '../course/built-in.ts'
 import { expectationsOfChecks, isBehaviour } from '../course/course.ts'
 import { lintContent } from '../course/lint.ts'
 import { lintPlaceholders } from '../course/lint-texts.ts'
@@ -30,7 +31,10 @@ export const lintCourse = async (folder: string): Promise<readonly Problem[]> =>
   const parsed = parseCourse(sources)
   // Without course.yaml every lab would look unused, and every variable unknown.
   if (parsed.file === undefined) return forDisplay(parsed.problems)
-  return forDisplay([...parsed.problems, ...(await lintContent(parsed)), ...lintFacts(parsed)])
+  const { content: file } = parsed.file
+  // Inherited diagnoses also name labs that this course has not chosen.
+  const isOwn = ({ place, code }: Problem): boolean => code === 'exam-gap' || !isInherited({ file }, place.file)
+  return forDisplay([...parsed.problems, ...[...(await lintContent(parsed)), ...lintFacts(parsed)].filter(isOwn)])
 }
 
 /** Checks and diagnoses may only name facts that exist, and matchers that fit their types. */

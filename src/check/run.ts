@@ -10,8 +10,9 @@ import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type Wanted
 import { type BehaviourJudgement, type ExperimentEnd, outcomeOf, stepsToRun } from './experiment.ts'
 import type { CheckReport, CheckResult, LabResult, Outcome } from './outcome.ts'
 import { type JudgedBehaviour, type JudgedCheck, reportBehaviour, reportLab, reportLabs } from './report.ts'
-import { type Clock, type Settled, type SettleOptions, settle } from './retry.ts'
+import { type Clock, type SettleOptions, settle } from './retry.ts'
 import { findUnusual } from './unusual.ts'
+import type { Settled } from './waiting.ts'
 
 export interface CheckRun {
   readonly course: Course

@@ -1,0 +1,174 @@
+// Decides after each probe run whether checks are waited for. It reads no clock and asks no controller.
+
+import type { FactCheck } from '../course/schema/check.ts'
+import { type ClusterFacts, hasGivenUp, type Judgement, sinceChange } from './evaluate.ts'
+import { addTally, extend, type History, isUnconfirmed, withoutLuckyPass } from './history.ts'
+import { findProgress, mayStillPass, type Progress } from './progress.ts'
+
+export interface WaitingRules {
+  /**
+   * How many times slower than expected this machine is; multiplies all time limits. At least 1, or 0 to never wait.
+   */
+  readonly slowness: number
+  /**
+   * For a person who waits: a check is waited for only while something shows progress, and all waiting ends after this time,
+   * ms. Without it, as in grading, each check gets all of its `within`.
+   */
+  readonly patience?: number
+  /**
+   * Tells whether the judgements are those that the caller waits for. The waiting then ends when this is true twice in
+   * a row, or when the time of each check is over, however long it has been failing before.
+   */
+  readonly isEnough?: (judgements: readonly Judgement[]) => boolean
+  /** Checks that Quorate itself has disturbed. They are waited for until this time from the start, ms, even with a slowness of 0. */
+  readonly recovery?: { readonly checks: readonly FactCheck[]; readonly until: number } | undefined
+}
+
+/** The result of one probe run. */
+interface Sample {
+  readonly facts: ClusterFacts
+  readonly judgements: readonly Judgement[]
+  /** Its end, ms from the start. */
+  readonly now: number
+  readonly took: number
+}
+
+/** The newest sample, and what the earlier ones add to it. */
+export interface Waiting extends Sample {
+  readonly rules: WaitingRules
+  readonly runs: number
+  readonly histories: readonly History[]
+  /** For each check, the time until which it may still pass, ms from the start. Not known at first. */
+  readonly deadlines: readonly number[] | undefined
+  /** The number of samples in a row for which `isEnough` was true. */
+  readonly timesEnough: number
+}
+
+/** The last facts and judgements. */
+export interface Settled {
+  /** Where a check failed, with the facts that may explain it. */
+  readonly facts: ClusterFacts
+  readonly judgements: readonly Judgement[]
+  /** For each judgement, the time from the start until its outcome was final, ms. */
+  readonly knownAfter: readonly number[]
+  /** With `patience`: for each judgement, why it may still pass. */
+  readonly progress: readonly (Progress | undefined)[]
+}
+
+/** Pause between probe runs, ms. It starts short, because most services are up at once. */
+const firstPause = 150
+const maxPause = 1000
+
+/** Pause before a result that the caller waits for is confirmed, ms: long enough for a passing state to end. */
+const confirmingPause = 1000
+
+/**
+ * A probe run takes processor time from the services that have to start. After a slow one the pause is twice its duration,
+ * but no longer than this, ms.
+ */
+const maxRest = 3000
+
+export const isRed = ({ outcome }: Judgement): boolean => outcome === 'fail' || outcome === 'error'
+
+const limitOf = ({ check }: Judgement, { slowness }: WaitingRules): number => (check.within ?? 0) * slowness
+
+const timeLeft = ({ rules, now }: Waiting): number => (rules.patience ?? Number.POSITIVE_INFINITY) - now
+
+const isRecovering = ({ rules: { recovery }, now, judgements }: Waiting): boolean =>
+  recovery !== undefined &&
+  now < recovery.until &&
+  judgements.some((judgement) => isRed(judgement) && recovery.checks.includes(judgement.check))
+
+const needsConfirmation = ({ rules, histories }: Waiting, index: number): boolean => {
+  const history = histories[index]
+  return rules.isEnough === undefined && history !== undefined && isUnconfirmed(history)
+}
+
+const progressOf = (judgement: Judgement, { rules, facts }: Waiting): Progress | undefined =>
+  rules.patience === undefined ? undefined : findProgress(judgement, facts, rules.slowness)
+
+export const afterProbeRun = (rules: WaitingRules, before: Waiting | undefined, sample: Sample): Waiting => {
+  // Failures that Quorate itself has caused do not count against a check.
+  const earlier = before === undefined || isRecovering(before) ? [] : before.histories
+  const histories = sample.judgements.map((judgement, index) => extend(earlier[index], judgement, sample.now))
+  const judgements = sample.judgements.map((judgement, index) => addTally(judgement, histories[index]))
+  const timesEnough = rules.isEnough?.(judgements) ? (before?.timesEnough ?? 0) + 1 : 0
+  return {
+    ...sample,
+    rules,
+    judgements,
+    histories,
+    timesEnough,
+    runs: (before?.runs ?? 0) + 1,
+    deadlines: before?.deadlines
+  }
+}
+
+/** @param facts with the time of each system's last change, from which the deadlines follow */
+export const withExplanation = (waiting: Waiting, facts: ClusterFacts): Waiting => ({
+  ...waiting,
+  facts,
+  deadlines: waiting.judgements.map((judgement) => {
+    const limit = hasGivenUp(judgement, facts) ? 0 : limitOf(judgement, waiting.rules)
+    // A service that restarts in a loop changes all the time, so the time from the start is limited too.
+    return Math.min(limit, waiting.now + limit - sinceChange(judgement.check, facts))
+  })
+})
+
+export const isOver = (waiting: Waiting): boolean => {
+  const { rules, judgements, deadlines, now, took } = waiting
+  if (timeLeft(waiting) < took) return true
+  if (isRecovering(waiting)) return false
+  if (waiting.timesEnough > 1) return true
+  const hasTime = (judgement: Judgement, index: number): boolean =>
+    (deadlines?.[index] ?? (rules.isEnough ? limitOf(judgement, rules) : 0)) > now
+  const isWorthWaiting = (judgement: Judgement): boolean =>
+    rules.patience === undefined
+      ? mayStillPass(judgement)
+      : (progressOf(judgement, waiting)?.kind ?? 'time-left') !== 'time-left'
+  if (judgements.some((judgement, index) => isWorthWaiting(judgement) && hasTime(judgement, index))) return false
+  // After its time, one failure of a check that comes and goes decides.
+  if (judgements.some((judgement, index) => judgement.tally !== undefined && !hasTime(judgement, index))) return true
+  return !judgements.some((_, index) => needsConfirmation(waiting, index))
+}
+
+export const resultSoFar = (waiting: Waiting): Settled => ({
+  facts: waiting.facts,
+  judgements: waiting.judgements,
+  knownAfter: waiting.histories.map(({ at }) => at),
+  progress: waiting.judgements.map((judgement) => progressOf(judgement, waiting))
+})
+
+/** A learner's patience may end before a pass is confirmed. A grade has no such limit, and has to follow from its last facts. */
+export const finalResult = (waiting: Waiting): Settled => {
+  const { rules, judgements, histories } = waiting
+  if (rules.patience === undefined || rules.isEnough) return resultSoFar(waiting)
+  return resultSoFar({
+    ...waiting,
+    judgements: judgements.map((judgement, index) => withoutLuckyPass(judgement, histories[index]))
+  })
+}
+
+/** A text that changes when something else is waited for. There is none while the learner need not be told. */
+export const reasonsToWait = (waiting: Waiting): string | undefined =>
+  isRecovering(waiting) || !waiting.judgements.some(mayStillPass)
+    ? undefined
+    : JSON.stringify(resultSoFar(waiting).progress.filter((progress) => progress !== undefined && 'system' in progress))
+
+/** @param now is later than the sample where the explanation of a failure has used a part of the pause */
+export const nextProbeRun = (
+  waiting: Waiting,
+  now: number
+): { readonly checks: 'all' | readonly FactCheck[]; readonly pause: number } => {
+  const { judgements, runs, took } = waiting
+  // The confirming probe run covers all checks, because others may have changed too.
+  if (waiting.timesEnough > 0) return { checks: 'all', pause: confirmingPause }
+  const growing = Math.min(maxPause, firstPause * 1.5 ** (runs - 1))
+  const pause = Math.min(Math.max(growing, Math.min(2 * took, maxRest)), timeLeft(waiting) - took)
+  return {
+    checks: judgements.flatMap(({ outcome, check }, index) =>
+      outcome !== 'pass' || needsConfirmation(waiting, index) ? check : []
+    ),
+    pause: Math.max(0, pause - (now - waiting.now))
+  }
+}
