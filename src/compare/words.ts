@@ -17,16 +17,20 @@ export const splitWords = (text: string): Words =>
 /** An address is one part, so that its numbers are not taken for drawn ones. */
 const splitAtNumbers = (word: string): readonly string[] => word.split(/(\d+(?:\.\d+){3}|\d+)/)
 
+/** A file may have a drawn number in another unit, such as days in seconds. */
+const unitFactors = [1, 60, 1000, 1024, 3600, 86_400]
+
 /** @returns whether a normalized word of the other lab is the learner's word, but for the values that each has drawn */
 export const comparerFor = (theirs: Values, own: Values): ((right: string, word: string) => boolean) => {
   const pairs = Object.entries(theirs).flatMap(([name, one]) => (one === own[name] ? [] : [[one, own[name]] as const]))
   const texts = pairs.flatMap(([one, other]) =>
     typeof one === 'string' ? [[normalize(one), normalize(String(other))] as const] : []
   )
-  // A file may have a number in another unit, such as days in seconds.
   const isSameNumber = (right: number, found: number): boolean =>
     pairs.some(
-      ([one, other]) => typeof one === 'number' && right % one === 0 && (right / one) * Number(other) === found
+      ([one, other]) =>
+        typeof one === 'number' &&
+        unitFactors.some((factor) => one * factor === right && Number(other) * factor === found)
     )
   return (right, word) => {
     if (right === word || texts.some(([one, other]) => right.replaceAll(one, other) === word)) return true

@@ -1,5 +1,7 @@
 // Reads the setups that are known to be right from the recorded proofs of a lab.
 
+import { readdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import * as z from 'zod'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
 import { fromOthers } from '../../compare/differences.ts'
@@ -10,7 +12,7 @@ import { isInExam } from '../../course/exam.ts'
 import { hideAnswers } from '../../course/gaps.ts'
 import { readLesson } from '../../course/lesson.ts'
 import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
-import { drawValues } from '../../course/variables.ts'
+import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import type { Release } from '../../release.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
@@ -25,6 +27,13 @@ const schema = z.object({
 
 const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g))
 
+/** The variables that the solution of a lab uses. The desk of a class may lack the solution. */
+const variablesOfSolution = async (lab: CourseLab): Promise<readonly string[]> => {
+  const folder = join(lab.folder, 'solution')
+  const scripts = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.sh'))
+  return (await Promise.all(scripts.map((name) => readFile(join(folder, name), 'utf8')))).flatMap(findPlaceholders)
+}
+
 const readSetups = async (
   course: Course,
   lab: CourseLab,
@@ -36,6 +45,7 @@ const readSetups = async (
   const names = (await recordingsIn(folder)).filter(isOfRightSetup).sort().reverse().slice(0, most)
   const recordings = await Promise.all(names.map((name) => readRecording(folder, name, schema)))
   const { variables } = course.file
+  const used = (await Promise.all([lab, ...neededFor(course, lab)].map(variablesOfSolution))).flat()
   const setups = recordings
     .filter((one) => one !== undefined)
     .map(async ({ seed, prefix, description }) => {
@@ -51,7 +61,13 @@ const readSetups = async (
       const unequal = nodeNames
         .flatMap((node) => fromOthers(node, own, isOwn, topologyOf(prefix)))
         .map(({ place }) => place)
-      return { values, unequal, nodes: await forEachNode(async (node) => listSettings(description.nodes[node], mask)) }
+      // Other numbers, such as those of questions, would make different settings look equal by chance.
+      const inSetup = Object.entries(values).filter(([name, value]) => typeof value === 'string' || used.includes(name))
+      return {
+        values: Object.fromEntries(inSetup),
+        unequal,
+        nodes: await forEachNode(async (node) => listSettings(description.nodes[node], mask))
+      }
     })
   return Promise.all(setups)
 }

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { rankCandidates } from '../../../src/compare/candidates.ts'
 import { fromRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
+import { drawValues } from '../../../src/course/variables.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../../src/lab/study/right-setups.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
-import { nodeNames } from '../../../src/topology.ts'
+import { nodeNames, topologyOf } from '../../../src/topology.ts'
 
 const course = await loadCourse('labs')
 const pacemaker = requireCourseLab(course, 'pacemaker')
@@ -35,6 +36,29 @@ describe('the recorded right setups', () => {
       }
     }
   )
+
+  it.each([
+    ['timeout client 90m', 'timeout client 60m'],
+    ['maxconn 4000', 'maxconn 2000'],
+    ['fall 2', 'fall 5']
+  ])('tell %s from %s, whatever values the learner has drawn', async (right, wrong) => {
+    const all = await readRightSetups(course, requireCourseLab(course, 'haproxy'), 13)
+    const solution = all.setups[0]!
+    const settings = solution.nodes.controller1.map((setting) => ({
+      ...setting,
+      text: setting.text.replace(right, wrong)
+    }))
+    for (let seed = 0; seed < 50; seed++) {
+      const values = drawValues(course.file.variables, `seed-${seed}`, topologyOf(String(solution.values['prefix'])))
+      const found = fromRightSetups(
+        'controller1',
+        { settings, values },
+        { setups: [solution], isToFind: all.isToFind },
+        (place) => place.endsWith('haproxy.cfg')
+      )
+      expect(found.flatMap(({ lines }) => lines).join('\n')).toContain(wrong)
+    }
+  })
 
   it('do not blame what a later lab has added', async () => {
     const { values, nodes } = (await readRightSetups(course, requireCourseLab(course, 'haproxy'), 13)).setups[0]!
