@@ -106,7 +106,9 @@ export const startClient = async (
       const [rows, messages] = [[...acknowledged.row], [...acknowledged.message]]
       const stored = database ? await storedRows(database, loopback) : new Set()
       if (stored === undefined) return notServed()
-      await waitFor(() => messages.every((key) => received.has(key)))
+      const areDelivered = await waitFor(() => messages.every((key) => received.has(key)))
+      // Without the relay, messages cannot arrive, although the broker may have them.
+      if (!areDelivered && relay.hasEnded()) return notServed()
       return {
         outageMs: measureOutage(timeline.tracks, timeline.marks.fault ?? 0, findLastEnd(timeline)),
         acknowledged: rows.length + messages.length,
