@@ -32,6 +32,14 @@ describe('npm run prove', () => {
     expect(estimateMs(jobs) / minute).toBeCloseTo(20, -1)
   })
 
+  it('plans large clusters one after the other, with one starting point', () => {
+    const [jobs = []] = planShares(
+      ['x', 'y', 'z'].map((id) => ({ ...due(id, 9.5), below: [...'abcde'] })),
+      1
+    )
+    expect(estimateMs(jobs) / minute).toBe(35)
+  })
+
   it('refreshes the oldest carried recordings that fit beside what is due, and no fresh one', () => {
     const fresh = { ...carried('fresh', '2020'), status: 'fresh' } as const
     const items = [carried('new', '2026'), carried('oldest', '2024'), fresh, carried('old', '2025'), due('due', 9)]

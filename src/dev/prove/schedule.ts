@@ -26,6 +26,12 @@ export type ProofJob = Pick<ProofItem, 'kind' | 'id' | 'release' | 'names' | 'be
 /** A proof spends much time waiting for clusters. A drill measures time, and two cores carry no more than two of them. */
 export const setsFor = { lab: 3, drill: 2 } as const
 
+/**
+ * A cluster with so many labs needs two cores for itself. Beside others of its size, a right solution misses the time limits of its
+ * experiments. So the first set does all such jobs, and it builds their starting point only once.
+ */
+export const needsFirstSet = ({ kind, below }: ProofJob): boolean => kind === 'lab' && below.length >= 5
+
 const minute = 60_000
 /** To start a set of controllers and to roll it back. */
 const startMs = minute / 2
@@ -78,7 +84,7 @@ export const estimateMs = (jobs: readonly ProofJob[]): number => {
         setsFor[kind]
       ).map(timeOnOneSet)
     )
-  return timeOf('lab') + timeOf('drill')
+  return Math.max(timeOf('lab'), timeOnOneSet(jobs.filter(needsFirstSet))) + timeOf('drill')
 }
 
 /** The jobs of each machine: all that is due, and the oldest carried recordings that fit into `refreshMs`. */

@@ -6,7 +6,7 @@ import { runProgram } from '../../process/run.ts'
 import { type Release, releases } from '../../release.ts'
 import { rootFolder } from '../../root.ts'
 import { environmentOf, programFile } from '../program.ts'
-import { type ProofJob, setsFor, timeOnOneSet } from './schedule.ts'
+import { needsFirstSet, type ProofJob, setsFor, timeOnOneSet } from './schedule.ts'
 
 const cache = join(rootFolder, '.cache')
 const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
@@ -47,7 +47,14 @@ export const runJobs = async (
   let fixed: Promise<unknown> = Promise.resolve()
   const work = async (set: string, waiting: ProofJob[]): Promise<void> => {
     const done: ProofJob[] = []
-    for (let job = waiting.shift(); job !== undefined; job = waiting.shift()) {
+    const takeJob = (): ProofJob | undefined => {
+      const at =
+        set === sets[0]
+          ? Math.max(0, waiting.findIndex(needsFirstSet))
+          : waiting.findIndex((job) => !needsFirstSet(job))
+      return at < 0 ? undefined : waiting.splice(at, 1)[0]
+    }
+    for (let job = takeJob(); job !== undefined; job = takeJob()) {
       if (!mayStart(job, timeOnOneSet([...done, job]) - timeOnOneSet(done))) continue
       const home = homeOf(set, job.release)
       // One at a time: the first may install the engine, and each further lab may need higher limits of the kernel.
