@@ -4,6 +4,8 @@ import type { NodeName } from './topology.ts'
 export interface ProgressEvent {
   readonly step: ProgressStep
   readonly node?: NodeName
+  /** Tells the repetitions of a step apart, such as the id of a lab. */
+  readonly subject?: string
   /** The finished fraction, from 0 to 1, where it is known. */
   readonly done?: number
   /** The size of a download. */
@@ -46,6 +48,7 @@ export const progressSteps = [
   'fetch-packages',
   'copy-packages',
   'copy-program',
+  'ship-packages',
   'check-again',
   'check-health',
   'prepare-drill',

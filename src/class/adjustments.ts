@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Course } from '../course/course.ts'
-import { callError } from '../errors.ts'
-import { readAdjustments } from '../grade/adjustments.ts'
+import type { QuorateError } from '../errors.ts'
+import { readAdjustments } from '../grade/adjustments-file.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { gradedParts } from '../grade/parts.ts'
 import type { Enrolled } from '../grade/roster.ts'
@@ -17,18 +17,25 @@ export const adjustmentsFile = (home: Home): string | undefined =>
 
 export type AdjustmentsOf = (learner: Enrolled) => readonly Adjustment[]
 
-/** @throws call errors for a mistake in the file, such as a student who is not in the class */
+export interface ClassAdjustments {
+  readonly adjustmentsOf: AdjustmentsOf
+  /** The wrong entries, such as one for a student who is not in the class. The others hold. */
+  readonly problems: readonly QuorateError[]
+}
+
 export const readClassAdjustments = async (
   { home, record }: Pick<OpenClass, 'home' | 'record'>,
   course: Course,
   language: Language
-): Promise<AdjustmentsOf> => {
+): Promise<ClassAdjustments> => {
   const path = adjustmentsFile(home)
-  if (path === undefined) return () => []
-  const all = await readAdjustments(path, gradedParts(course, language), course.file.grading?.timeZone)
+  if (path === undefined) return { adjustmentsOf: () => [], problems: [] }
   const find = findStudentIn(record.learners)
-  const unknown = all.find(({ student }) => find(student) === undefined)
-  if (unknown !== undefined)
-    throw callError('class-adjustment-student', { path, student: unknown.student.slice(0, 100) })
-  return (learner) => all.filter(({ student }) => find(student)?.student === learner.student)
+  const { adjustments, problems } = await readAdjustments(path, {
+    parts: gradedParts(course, language),
+    timeZone: course.file.grading?.timeZone,
+    isKnown: (student) => find(student) !== undefined
+  })
+  const byStudent = Map.groupBy(adjustments, ({ student }) => find(student)?.student)
+  return { adjustmentsOf: ({ student }) => byStudent.get(student) ?? [], problems }
 }

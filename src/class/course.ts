@@ -1,12 +1,12 @@
 // A class keeps a copy of its course, so that a command without `--course` cannot replace it.
 
 import { existsSync } from 'node:fs'
-import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
+import { copyCourse } from '../course/copy.ts'
 import type { Course } from '../course/course.ts'
-import { isOnlyForAuthors } from '../course/recordings.ts'
 import type { Home } from '../lab/store/home.ts'
 import { classFile } from './store.ts'
 
@@ -15,21 +15,6 @@ const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 /** Undefined without a class, and for one of an earlier release until its next `class add`. */
 export const keptCourse = (home: Home): string | undefined =>
   existsSync(classFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
-
-/** Copies a course, lets `change` work on the copy, and then replaces the folder. */
-export const copyCourse = async (
-  source: string,
-  folder: string,
-  change: (copy: string) => Promise<void>
-): Promise<void> => {
-  const aside = `${folder}.new`
-  await rm(aside, { recursive: true, force: true })
-  const isCopied = (path: string): boolean => path !== '.git' && !isOnlyForAuthors(path)
-  await cp(source, aside, { recursive: true, dereference: true, filter: (path) => isCopied(relative(source, path)) })
-  await change(aside)
-  await rm(folder, { recursive: true, force: true })
-  await rename(aside, folder)
-}
 
 /** Replaces the class's copy. It names the time zone that its dates were read in here, because desks have UTC. */
 export const keepCourse = (

@@ -6,8 +6,9 @@ import { comparable } from '../grade/names.ts'
 import type { Enrolled } from '../grade/roster.ts'
 import { makeCertificate } from '../host-services/certificate.ts'
 import { fetchCapacity } from './servers/capacity.ts'
+import { ensureMeasuringPool } from './servers/disk.ts'
 import { type Capacity, place, seatsLeft } from './servers/placement.ts'
-import type { Site } from './servers/reach.ts'
+import { onServer, type Site } from './servers/reach.ts'
 import type { Learner, Seat } from './store.ts'
 import type { ClassWork } from './work.ts'
 
@@ -42,7 +43,9 @@ export const chooseSites = async (
   }
   const sites = await Promise.all(record.servers.map((server) => serverPool.sitesOf(server).catch(note)))
   for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await fetchCapacity(serverPool, site, record).then((capacity) => capacities.set(site, capacity), note)
+    await onServer(site.name, () => ensureMeasuringPool(serverPool, site, record))
+      .then(() => fetchCapacity(serverPool, site, record))
+      .then((capacity) => capacities.set(site, capacity), note)
   const chosen = place(capacities, count, record)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]

@@ -11,7 +11,7 @@ import { fetchWork, withDesk } from './acts.ts'
 import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
 import { GradingPlace } from './copies/place.ts'
-import { type ClassAttempt, errorOfAttempt, keptHome, writeClassAttempt } from './exam/attempt.ts'
+import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
 import { adoptAttempt, savedOriginal } from './exam/save.ts'
 import { maxSlowness } from './limits.ts'
 import { copyHome } from './seats/home-copy.ts'
@@ -36,9 +36,12 @@ export class Grader {
   readonly #work: ClassWork
   readonly #needsControllers: boolean
   readonly #onTrouble: OnTrouble
+  readonly #firstTurn: number
   readonly #turns = new Turns()
 
-  constructor(work: ClassWork, needsControllers: boolean, onTrouble: OnTrouble) {
+  /** @param firstTurn the number of its first place on each machine */
+  constructor(work: ClassWork, needsControllers: boolean, onTrouble: OnTrouble, firstTurn = 0) {
+    this.#firstTurn = firstTurn
     this.#work = work
     this.#needsControllers = needsControllers
     this.#onTrouble = onTrouble
@@ -82,7 +85,7 @@ export class Grader {
     const attempt = await adoptAttempt({ work, seat, learner, exam }, found)
     const { seat: where = learner.seat, running = {} } = attempt
     const kept = keptHome(work.open.home, learner, exam)
-    const result = await this.#inPlace(where, learner, examine, async (place) => {
+    return this.#inPlace(where, learner, examine, async (place) => {
       const saved = await readRecord(kept)
       if (saved === undefined) throw environmentError('class-exam-lost', { exam })
       const record = { ...saved, snapshots: [], homework: undefined, slowness: Math.min(saved.slowness, maxSlowness) }
@@ -92,8 +95,6 @@ export class Grader {
       // A service that the learner was restarting in the last second must not cost everything.
       return { record, running, stopsOthers: false }
     })
-    await writeClassAttempt(work.open.home, learner, exam, { ...attempt, gradedAt: new Date().toISOString() })
-    return result
   }
 
   #inPlace<T>(
@@ -109,7 +110,7 @@ export class Grader {
       const { available } = await fetchCapacity(serverPool, site, open.record)
       const places = Math.max(1, Math.min(atOnce, Math.floor(available / open.record.memory)))
       return this.#turns.take(machineOf(where), places, async (turn) => {
-        const place = new GradingPlace(work, site, turn)
+        const place = new GradingPlace(work, site, this.#firstTurn + turn)
         const warn = (isLeft: boolean) => (error: unknown) =>
           this.#onTrouble(learner, explained(error, open.home.folder), isLeft)
         // A copy that is left there has the same addresses as the next one.

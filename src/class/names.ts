@@ -10,6 +10,9 @@ export const classProject = (classId: string): string => `quorate-class-${classI
 /** The rules of the server's packet filter for all bridges of a class. */
 export const classFilter = (classId: string): string => `quorate-${classId}`
 
+/** An empty pool of plain folders. Only such a pool tells how much room the real disk of a server has. */
+export const measuringPool = (classId: string): string => `quorate-disk-${classId}`
+
 /** The project with the template. In a cluster each member has its own, because volumes stay on their member. */
 export const templateProject = (member: string | undefined): string =>
   member === undefined ? projectName : `${projectName}-${member}`

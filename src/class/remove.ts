@@ -4,18 +4,20 @@ import { rename } from 'node:fs/promises'
 import { fingerprintOf } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
 import { QuorateError } from '../errors.ts'
+import { sittingKey } from '../lab/snapshots/snapshot-names.ts'
 import { removeFile } from '../lab/store/files.ts'
 import { readJournal } from '../lab/store/journal.ts'
-import { listClassAttempts } from './exam/attempt.ts'
+import { type ClassAttempt, changeClassAttempt, listBegunExams, listClassAttempts } from './exam/attempt.ts'
+import { sittingOf } from './exam/clock.ts'
 import { removeSaved } from './exam/save.ts'
-import { classFilter, classProject, gradingNetworks, programVolume } from './names.ts'
+import { classFilter, classProject, gradingNetworks, measuringPool, programVolume } from './names.ts'
 import { dropBridges } from './seats/parts.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
 import { onServer } from './servers/reach.ts'
 import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
 import { webFiles } from './web/logins.ts'
-import { atOnce, atSeat, type ClassWork } from './work.ts'
+import { atSeat, type ClassWork, shellTurn } from './work.ts'
 
 /** Whether the fetched journal has work on a lab or a drill from after the last grade. */
 export const hasUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<boolean> =>
@@ -38,9 +40,24 @@ export const ungradedExams = async ({ home }: OpenClass, learner: Learner): Prom
 export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
   const { open } = work
   // Those on a machine that the learner has left go with the class.
-  await removeSaved(work, seat.site, learner)
+  await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
   await open.change({ learners: open.record.learners.filter(({ id }) => id !== learner.id) })
+}
+
+/** Frees the disk that a learner's exam takes. Its record and its submissions stay. */
+export const removeExam = async (
+  work: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  exam: string,
+  attempt: ClassAttempt
+): Promise<void> => {
+  // First, so that nothing grades a part of it.
+  await changeClassAttempt(work.open.home, learner, exam, { isRemoved: true })
+  await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSaved(work, site, learner, [exam]))
+  for (let sitting = sittingOf(attempt); sitting > 0; sitting -= 1)
+    await seat.removeSnapshots(sittingKey(exam, sitting))
 }
 
 /** Removes the seats that learners have left, where their machines answer again. @returns why some stay */
@@ -72,8 +89,9 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
       }
       if (site !== sites.at(-1)) return
       await drop(shared, `/1.0/projects/${name}`, signal)
-      for (let turn = 0; turn < atOnce; turn += 1)
+      for (let turn = 0; turn <= shellTurn; turn += 1)
         await dropBridges(shared, gradingNetworks(open.record.id, turn), signal)
+      await drop(shared, `/1.0/storage-pools/${measuringPool(open.record.id)}`, signal)
       await drop(shared, `/1.0/network-acls/${classFilter(open.record.id)}`, signal)
       await drop(shared, `/1.0/certificates/${fingerprintOf(open.record.certificate)}`, signal)
     })

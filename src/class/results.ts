@@ -3,13 +3,16 @@
 import { existsSync } from 'node:fs'
 import type { Course } from '../course/course.ts'
 import { findExam } from '../course/exam.ts'
+import { allowanceOf } from '../grade/adjustments.ts'
 import type { ComparedSubmission } from '../grade/compare.ts'
+import type { Finding } from '../grade/finding.ts'
 import type { Gradebook, GradebookRow } from '../grade/gradebook.ts'
 import { loadSigningKey, publicKeyOf } from '../grade/key.ts'
 import { type Enrolled, findStudentIn } from '../grade/roster.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
-import { errorOfAttempt, readClassAttempt } from './exam/attempt.ts'
+import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
+import { findUnusedMinutes } from './exam/clock.ts'
 import { type ClassRecord, fetchedHome, type Learner, readClass } from './store.ts'
 
 /** The learners without their logins. */
@@ -21,7 +24,10 @@ export const rosterOf = ({ learners }: ClassRecord): readonly Enrolled[] =>
     ...(username && { username })
   }))
 
-/** A file that the instructor's machine wrote is not from a learner with another course, also if the course has changed since. */
+const isUsualInClass = (finding: Finding): boolean =>
+  finding.code === 'other-content' || (finding.code === 'twice' && finding.counts !== undefined)
+
+/** Files that the instructor's machine wrote need no remark that the course has changed since, or that a lab was graded again. */
 export const withOwnFiles = async (
   home: Home,
   all: readonly ComparedSubmission[]
@@ -30,7 +36,7 @@ export const withOwnFiles = async (
   const keys = (await Promise.all(homes.filter(({ key }) => existsSync(key)).map(loadSigningKey))).map(publicKeyOf)
   return all.map((one) =>
     one.kind === 'graded' && keys.includes(one.regraded.fingerprints.key)
-      ? { ...one, findings: one.findings.filter(({ code }) => code !== 'other-content') }
+      ? { ...one, findings: one.findings.filter((finding) => !isUsualInClass(finding)) }
       : one
   )
 }
@@ -49,14 +55,29 @@ const whyNoResult = async (
   lab: string
 ): Promise<string | undefined> => {
   const exam = findExam(course, lab)
-  const attempt = exam && (await readClassAttempt(home, learner, lab))
+  const attempt = exam && (await readAttemptOrError(home, learner, lab))
   if (exam && attempt === undefined)
     return Date.now() < Date.parse(exam.closes) ? undefined : messages.class.exam.notTaken
   const text = attempt && errorOfAttempt(lab, attempt)?.render(messages)
   return text ? messages.cli.sentences([text.message, text.fix]) : learner.ungraded?.[lab]
 }
 
-/** Adds to each learner's row why a result is missing, where the class knows that. */
+/** The remarks on a saved exam. @param extraMinutes as the adjustments have them now */
+export const remarksOnExam = (
+  attempt: ClassAttempt,
+  extraMinutes: number | undefined,
+  { class: { exam: words } }: Messages
+): readonly string[] => {
+  const unused = findUnusedMinutes(attempt, extraMinutes)
+  return [
+    ...(attempt.isPartial ? [words.partial] : []),
+    ...(attempt.isThawedEarly ? [words.thawedEarly] : []),
+    ...(unused > 0 ? [words.unusedMinutes(unused)] : []),
+    ...(attempt.reopenings ?? []).map(words.wasReopened)
+  ]
+}
+
+/** Adds to each learner's row why a result is missing, and what has happened in exams. */
 export const withReasons = async (gradebook: Gradebook, record: ClassRecord, asked: Asked): Promise<Gradebook> => {
   const find = findStudentIn(record.learners)
   const explain = async (row: GradebookRow): Promise<GradebookRow> => {
@@ -71,7 +92,17 @@ export const withReasons = async (gradebook: Gradebook, record: ClassRecord, ask
     const findings = [...Map.groupBy(lacking, (_, index) => reasons[index])].flatMap(([why, labs]) =>
       why === undefined ? [] : ({ code: 'no-result', student, labs, why } as const)
     )
-    return { ...row, findings: [...row.findings, ...findings] }
+    const extra = allowanceOf(
+      row.findings.flatMap((finding) => (finding.code === 'adjusted' ? finding.adjustment : []))
+    )?.extraMinutes
+    const remarks = (learner ? await listClassAttempts(asked.home, learner) : [])
+      .filter(({ exam }) => asked.labs.includes(exam))
+      .flatMap(({ exam, ...attempt }) =>
+        remarksOnExam(attempt, extra, asked.messages).map(
+          (remark) => ({ code: 'exam-remark', student, exam, remark }) as const
+        )
+      )
+    return { ...row, findings: [...row.findings, ...findings, ...remarks] }
   }
   return { ...gradebook, rows: await Promise.all(gradebook.rows.map(explain)) }
 }

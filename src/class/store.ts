@@ -90,6 +90,12 @@ export type ClassRecord = z.infer<typeof classSchema>
 
 export const classFile = (home: Home): string => join(home.folder, 'class', 'class.json')
 
+/** Held while `class exam` runs. */
+export const examLock = (home: Home): string => join(home.folder, 'class-exam.lock')
+
+/** Held while `class shell` has its copy. */
+export const shellLock = (home: Home): string => join(home.folder, 'class-shell.lock')
+
 /** The copy of a learner's home, as it was fetched last. It outlives the class. */
 export const fetchedHome = (home: Home, learner: Pick<Learner, 'id'>): Home => ({
   ...homeOf({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
@@ -146,13 +152,13 @@ export class OpenClass {
 export const withClassLock = async <T>(
   home: Home,
   command: string,
-  use: () => Promise<T>,
+  use: (release: () => Promise<void>) => Promise<T>,
   waiting?: Waiting
 ): Promise<T> => {
   const path = join(home.folder, 'class.lock')
   const lock = await (waiting ? acquireWhenFree(path, command, waiting) : acquire(path, command))
   try {
-    return await use()
+    return await use(lock.release)
   } finally {
     await lock.release()
   }

@@ -26,6 +26,9 @@ export type Done<T> =
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
 export const atOnce = 3
 
+/** Grading numbers its places from 0. The copy for `class shell` has the place after them. */
+export const shellTurn = atOnce
+
 /** Tells the machines of a class apart. */
 export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
 

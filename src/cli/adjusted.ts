@@ -1,42 +1,83 @@
+// The instructor's exceptions, the same for `gradebook` and `regrade`.
+
+import { adjustmentsFile } from '../class/adjustments.ts'
+import { rosterOf } from '../class/results.ts'
+import { type ClassRecord, readClass } from '../class/store.ts'
 import { callError } from '../errors.ts'
 import { allowanceOf } from '../grade/adjustments.ts'
+import { readAdjustments, withoutProblems } from '../grade/adjustments-file.ts'
 import { type ComparedSubmission, studentOf } from '../grade/compare.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { gradeSubmission } from '../grade/intake.ts'
 import { comparable } from '../grade/names.ts'
+import { gradedParts } from '../grade/parts.ts'
 import type { GradingContext } from '../grade/regrade.ts'
-import type { FindStudent } from '../grade/roster.ts'
+import { type Enrolled, type FindStudent, findStudentIn } from '../grade/roster.ts'
+import type { Home } from '../lab/store/home.ts'
 
-/**
- * Grades the files of students with another deadline or the like once more. A thread has graded each of them already, so none
- * hangs. Their findings stay, because a file's own claims are by the rules of the course.
- * @param path of the adjustments
- * @param isKnown finds the learners of a class, who need not have a file here
- * @throws call error `adjustment-student`: a mistyped id would silently lose an extension
- */
-export const withAllowances = async (
-  judged: readonly ComparedSubmission[],
-  {
-    path,
-    adjustments,
-    isKnown
-  }: { readonly path: string; readonly adjustments: readonly Adjustment[]; readonly isKnown?: FindStudent },
+export interface Exceptions {
+  readonly path: string
+  readonly adjustments: readonly Adjustment[]
+  readonly ownClass: ClassRecord | undefined
+  /** Of the roster, or else of the class in this home. */
+  readonly students: readonly Enrolled[] | undefined
+  readonly find: FindStudent
+  /** Those of the student that a submission names. */
+  readonly of: (student: string) => readonly Adjustment[]
+}
+
+/** @param named the value of `--adjustments`. Without it, the file of this home's class is read */
+export const loadExceptions = async (
+  home: Home,
   grading: GradingContext,
-  find: FindStudent | undefined
-): Promise<readonly ComparedSubmission[]> => {
-  const keyOf = studentOf(find)
-  const submitters = new Set(judged.flatMap((one) => (one.kind === 'graded' ? keyOf(one) : [])))
+  named: string | undefined,
+  roster: readonly Enrolled[] | undefined
+): Promise<Exceptions> => {
+  const [path, ownClass] = [named ?? adjustmentsFile(home), await readClass(home)]
+  const rules = { parts: gradedParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
+  const written = path === undefined ? [] : withoutProblems(await readAdjustments(path, rules)).adjustments
+  const students = roster ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
+  const [find, inClass] = [findStudentIn(students ?? []), findStudentIn(ownClass?.learners ?? [])]
+  const adjustments = written.map((entry) => ({ ...entry, student: inClass(entry.student)?.student ?? entry.student }))
+  const keyOf = (student: string): string => comparable(find(student)?.student ?? student)
+  const byStudent = Map.groupBy(adjustments, ({ student }) => keyOf(student))
+  return {
+    path: path ?? '',
+    adjustments,
+    ownClass,
+    students,
+    find,
+    of: (student) => byStudent.get(keyOf(student)) ?? []
+  }
+}
+
+/** @throws call error `adjustment-student`: a mistyped id would silently lose an extension */
+export const requireKnownStudents = (
+  judged: readonly ComparedSubmission[],
+  { path, adjustments, ownClass, find }: Exceptions
+): void => {
+  const submitters = new Set(judged.flatMap((file) => (file.kind === 'graded' ? studentOf(find)(file) : [])))
+  const inClass = findStudentIn(ownClass?.learners ?? [])
   const unknown = adjustments.find(
-    ({ student }) => !find?.(student) && !isKnown?.(student) && !submitters.has(comparable(student))
+    ({ student }) => !find(student) && !inClass(student) && !submitters.has(comparable(student))
   )
   if (unknown !== undefined) throw callError('adjustment-student', { path, student: unknown.student })
-  const byStudent = Map.groupBy(adjustments, ({ student }) => comparable(find?.(student)?.student ?? student))
-  return Promise.all(
-    judged.map(async (one) => {
-      const allowance = one.kind === 'graded' && allowanceOf(byStudent.get(keyOf(one)) ?? [])
-      if (one.kind !== 'graded' || !allowance) return one
-      const again = await gradeSubmission(one.file, { ...grading, allowance })
-      return again.kind === 'graded' ? { ...one, regraded: { ...one.regraded, grade: again.regraded.grade } } : one
+}
+
+/**
+ * Grades the files of students with exceptions once more. A thread has graded each of them already, so none hangs. Their
+ * findings stay, because a file's own claims are by the rules of the course.
+ */
+export const withAllowances = (
+  judged: readonly ComparedSubmission[],
+  exceptions: Pick<Exceptions, 'of'>,
+  grading: GradingContext
+): Promise<readonly ComparedSubmission[]> =>
+  Promise.all(
+    judged.map(async (submission) => {
+      const own = submission.kind === 'graded' ? exceptions.of(submission.regraded.student) : []
+      if (submission.kind !== 'graded' || own.length === 0) return submission
+      const again = await gradeSubmission(submission.file, { ...grading, allowance: allowanceOf(own) })
+      return again.kind === 'graded' ? { ...submission, regraded: again.regraded } : submission
     })
   )
-}

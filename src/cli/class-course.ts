@@ -1,5 +1,6 @@
 import { compareCourses, keepCourse, keptCourse } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
+import { builtInFolder } from '../course/built-in.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam } from '../course/exam.ts'
 import { loadCourse } from '../course/loader.ts'
@@ -23,7 +24,11 @@ export const withClassCourse = (context: CliContext): CliContext =>
  */
 export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
   const texts = context.messages.class.course
-  const source = context.isCourseNamed ? context.courseFolder : (open.record.course ?? context.courseFolder)
+  // A later `course use` is for the instructor's own work, and must not change the course of a class.
+  const isNew = open.record.learners.length === 0
+  const source = context.isCourseNamed
+    ? context.courseFolder
+    : (open.record.course ?? (isNew ? context.courseFolder : builtInFolder))
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
   const { exam } = open.record
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
@@ -37,6 +42,7 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
     if (context.interactive && !(await confirm(context, texts.question))) return false
   }
   await keepCourse(context.home, course)
-  if (context.isCourseNamed) await open.change({ course: source })
+  const own = source === builtInFolder ? undefined : source
+  if (own !== open.record.course) await open.change({ course: own })
   return true
 }

@@ -93,7 +93,23 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/exec.ts')).run
   },
   { syntax: 'labs', help: 'labs', load: async () => (await import('./commands/labs.ts')).run },
-  { syntax: 'read [lab]', help: 'read', load: async () => (await import('./commands/read.ts')).run },
+  {
+    syntax: 'course',
+    help: 'course',
+    load: async () => (await import('./commands/course.ts')).show,
+    subcommands: [
+      { syntax: 'use <path>', help: 'courseUse', load: async () => (await import('./commands/course.ts')).use }
+    ]
+  },
+  {
+    syntax: 'read [lab]',
+    help: 'read',
+    options: [
+      { flags: '--html <file>', help: 'lessonPage' },
+      { flags: '--handout', help: 'handout' }
+    ],
+    load: async () => (await import('./commands/read.ts')).run
+  },
   {
     syntax: 'check [lab...]',
     help: 'check',
@@ -245,6 +261,11 @@ export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'regrade <file...>',
     help: 'regrade',
+    options: [
+      { flags: '--adjustments <file>', help: 'adjustments' },
+      { flags: '--roster <file>', help: 'roster' },
+      { flags: '--student-column <name>', help: 'studentColumn' }
+    ],
     load: async () => (await import('./commands/regrade.ts')).run
   },
   {

@@ -1,6 +1,7 @@
 // Passes a call on to the Quorate in the virtual machine.
 
 import { resolve } from 'node:path'
+import { builtInFolder } from '../course/built-in.ts'
 import { environmentError, exitCodeOf, QuorateError } from '../errors.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
@@ -25,10 +26,11 @@ export interface TypedCall {
 const passedOn = ['NO_COLOR', 'COLORTERM', 'COLORFGBG', 'INK_SCREEN_READER']
 
 /** The call of Quorate in the machine. Its advice names what has to be typed out here. */
-export const quorateInside = ({ locale }: CliContext, args: readonly string[]): readonly string[] => [
+export const quorateInside = ({ locale, courseFolder }: CliContext, args: readonly string[]): readonly string[] => [
   'env',
   'LC_ALL=C.UTF-8',
   `QUORATE_LAUNCHER=${ownInvocation()}`,
+  ...(courseFolder === builtInFolder ? [] : [`QUORATE_COURSE_SOURCE=${courseFolder}`]),
   ...passedOn.flatMap((name) => (process.env[name] ? `${name}=${process.env[name]}` : [])),
   ...['quorate', '--lang', locale, ...args]
 ]
@@ -101,10 +103,14 @@ export const runInVm = async (
   const lowDisk = await launcher.lowDisk()
   if (lowDisk) context.remark(context.paint('warning', context.messages.vm.lowDisk(lowDisk)))
   await launcher.ensure(state)
-  const hasCourse = globals.some((arg) => arg.split('=')[0] === '--course')
+  const hasCourse = context.isCourseNamed || context.courseFolder !== builtInFolder
   const course = hasCourse ? await launcher.provideCourse(context.courseFolder) : ''
   const { args, outputs } = redirectOutputs(rest)
-  const options = [...(state === 'absent' ? ['--yes'] : []), ...changeOptions(globals, ['--course'], () => course)]
+  const options = [
+    ...(state === 'absent' ? ['--yes'] : []),
+    ...(hasCourse && !context.isCourseNamed ? ['--course', course] : []),
+    ...changeOptions(globals, ['--course'], () => course)
+  ]
   const exitCode = await launcher.runInside(quorateInside(context, [...options, ...args]))
   const unnamed =
     ['submit', 'learn', 'start'].includes(command) && outputs.length === 0 ? await listOutbox(launcher) : []

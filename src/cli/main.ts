@@ -1,11 +1,13 @@
-import { join, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { CommanderError } from 'commander'
+import { builtInFolder } from '../course/built-in.ts'
+import { courseFolderOf } from '../course/origin.ts'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../errors.ts'
 import { setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { homeOf } from '../lab/store/home.ts'
-import { rootFolder } from '../root.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { windowSizeOf } from '../runtime/window-size.ts'
@@ -23,6 +25,16 @@ import { progressOn } from './progress.ts'
 
 /** The exit code of an interrupted program in a shell: 128 + SIGINT. */
 const interruptedCode = 130
+
+/** The commands that show the total of a course, or grade by it. */
+const showPoints = ['start', 'learn', 'labs', 'course', 'grade', 'submit', 'regrade', 'gradebook', 'lint']
+
+const findCourseFolder = async (named: string | undefined): Promise<string> => {
+  if (named !== undefined) return courseFolderOf(named)
+  const home = homeOf(process.env)
+  const choice = existsSync(home.course) ? await (await import('./chosen-course.ts')).readCourseChoice(home) : undefined
+  return choice?.folder ?? builtInFolder
+}
 
 /** Runs the program. @returns its exit code */
 export const main = async (argv: readonly string[]): Promise<number> => {
@@ -47,9 +59,15 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     print: (text) => output.print(text.replace(/\n$/, '')),
     execute: async (handler, parameters, options) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
-      const context = contextFor({ options, caller, messages, locale, unicode, output, signal })
+      // `course use` has to work also where the last choice is damaged.
+      const isChoosing = rest[0] === 'course' && rest[1] === 'use'
+      const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
+      const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
+      // The command itself reports a course that cannot be read.
+      if (courseFolder !== builtInFolder && showPoints.includes(command))
+        await (await import('./chosen-course.ts')).warnOfChangedPoints(context).catch(() => undefined)
       const inVm = manager && (await (await import('./in-vm.ts')).runInVm(context, manager, { command, globals, rest }))
       exitCode = inVm ?? (await handler(context, ...parameters))
     }
@@ -104,6 +122,7 @@ const interruptionSignal = (): AbortSignal => {
 
 interface Surroundings {
   readonly options: GlobalOptions
+  readonly courseFolder: string
   /** The file that was started, and the command line as it was typed. */
   readonly caller: { readonly program: string; readonly command: string }
   readonly messages: Messages
@@ -114,7 +133,7 @@ interface Surroundings {
 }
 
 const contextFor = (surroundings: Surroundings): CliContext => {
-  const { options, caller, messages, locale, unicode, output, signal } = surroundings
+  const { options, courseFolder, caller, messages, locale, unicode, output, signal } = surroundings
   const { env, stdin, stdout, stderr } = process
   const json = options.json === true
   const color = options.color && !env['NO_COLOR'] && !json
@@ -130,7 +149,6 @@ const contextFor = (surroundings: Surroundings): CliContext => {
   output.clearWith(progress.clear)
   setEngine(options.engine)
   const home = homeOf(env)
-  const courseFolder = options.course === undefined ? join(rootFolder, 'labs') : resolve(options.course)
   return {
     messages,
     locale,

@@ -45,7 +45,7 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
   let timer: NodeJS.Timeout | undefined
   return {
     report: (event) => {
-      const isNew = event.step !== last?.step
+      const isNew = event.step !== last?.step || event.subject !== last.subject
       if (isNew) began = Date.now()
       const hasFirstNames = Boolean(event.awaited?.length) && last?.awaited === undefined
       last = event

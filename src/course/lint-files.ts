@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { type Locale, locales } from '../i18n/messages.ts'
 import { defaultPrefix, topologyOf } from '../topology.ts'
+import { builtInFolder, isInherited } from './built-in.ts'
 import { isOfQuestions, type Lesson, languagesOf } from './course.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from './lesson.ts'
 import { knownCommands, lintCode, lintSameCode } from './lint-code.ts'
@@ -15,8 +16,12 @@ import { builtInVariables, findPlaceholders } from './variables.ts'
 /** Checks lessons and scripts, and finds files that nothing uses. */
 export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Promise<void> => {
   const listed = parsed.file?.content.labs ?? []
+  const file = parsed.file?.content ?? {}
+  const isExtending = parsed.file?.content.extends !== undefined
   for (const name of await namesIn(parsed.folder)) {
     const lab = /^\d\d-(?<id>.+)$/.exec(name)?.groups?.['id']
+    // Rosters and grades may lie beside the one file of such a course. They are never copied with it.
+    if (isExtending && lab === undefined) continue
     const belongs =
       ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, experimentsFolder, 'drills'].includes(name) ||
       isIgnored(name)
@@ -29,13 +34,18 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
   for (const name of await namesIn(join(parsed.folder, 'drills'))) {
     if (!drills.includes(name) && !isIgnored(name)) stray(join(parsed.folder, 'drills', name), report)
   }
+  if (isExtending && (await namesIn(parsed.folder)).includes(experimentsFolder))
+    stray(join(parsed.folder, experimentsFolder), report)
   await lintExperimentsFiles(parsed, report)
   const variables = [
     ...builtInVariables(topologyOf(defaultPrefix)),
     ...Object.keys(parsed.file?.content.variables ?? {})
   ]
-  const commands = await knownCommands(parsed.folder, report)
-  for (const lab of parsed.labs) {
+  const commands = [
+    ...(isExtending ? await knownCommands(builtInFolder, report) : []),
+    ...(await knownCommands(parsed.folder, report))
+  ]
+  for (const lab of parsed.labs.filter(({ source }) => !isInherited({ file }, source.folder))) {
     // Problems show the path that the user gave, not the absolute one.
     const shown: Shown = (file) =>
       join(parsed.folder, file.slice(lab.lab.folder.length - basename(lab.lab.folder).length))

@@ -47,13 +47,18 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
  * @throws call error `course-absent` where the folder holds no course
  */
 export const courseDigest = async (folder: string): Promise<string> => {
-  const { course, labs, diagnoses, experiments } = await readSources(folder)
+  const { course, base, labs, diagnoses, experiments } = await readSources(folder)
   if (course === undefined) throw callError('course-absent', { folder })
   const ofLabs = labs.map((lab) => [
     lab.id,
     ...[lab, ...Object.values(lab.parts), ...lab.scripts.values()].map(({ text }) => text)
   ])
-  const others = [...diagnoses, ...Object.values(experiments.parts), ...experiments.scripts.values()]
+  const others = [
+    ...(base ? [base] : []),
+    ...diagnoses,
+    ...Object.values(experiments.parts),
+    ...experiments.scripts.values()
+  ]
   const texts = [course.text, ...ofLabs, ...others.map(({ text }) => text)]
   return sha256(JSON.stringify(texts))
 }

@@ -72,7 +72,8 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   const commands = await readFile(commandsFile, 'utf8').catch(() => undefined)
   if (commands !== undefined) change(commandsFile, withCommand({ file: commandsFile, text: commands }))
   // The controllers have the same commands in every course.
-  else add(commandsFile, 'commands', await readFile(join(ownCourse, 'commands.yaml'), 'utf8'))
+  else if (sources.base === undefined)
+    add(commandsFile, 'commands', await readFile(join(ownCourse, 'commands.yaml'), 'utf8'))
 
   // Existing schemas may be from another version.
   for (const [name, schema] of schemas === ownSchemas ? [] : Object.entries(jsonSchemas)) {

@@ -5,6 +5,7 @@ import { withOffsets } from './due.ts'
 import { expandExperiments } from './experiments/expand.ts'
 import { findUnknownNames, findUnknownPromises } from './experiments/names.ts'
 import type { Problem } from './problem.ts'
+import { describeUnknown } from './report-problem.ts'
 import { scheduleProblems } from './schedule-problems.ts'
 import { type CourseFile, courseSchema } from './schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from './schema/diagnosis.ts'
@@ -38,6 +39,16 @@ export interface ParsedExperiments {
   readonly scripts: readonly string[]
 }
 
+/** A lab that is chosen without those that it needs would stay locked. */
+const findUnmetNeeds = (source: SourceFile, order: readonly string[], labs: readonly ParsedLab[]): readonly Problem[] =>
+  labs.flatMap(({ lab: { id, needs } }) => {
+    const index = order.indexOf(id)
+    const unmet = needs.filter((need) => !order.slice(0, index).includes(need))
+    return unmet.length === 0
+      ? []
+      : { code: 'needs-unlisted', id, needs: unmet, place: locateValues(source).of(['labs', index]) }
+  })
+
 /** Parses a course. It continues after a problem, in order to report all of them. */
 export const parseCourse = (sources: CourseSources): ParsedCourse => {
   const problems: Problem[] = [...sources.problems]
@@ -47,7 +58,9 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
     return undefined
   }
 
-  const content = sources.course && accept(readYaml(sources.course, courseSchema))
+  const written = sources.course && accept(readYaml(sources.course, courseSchema))
+  const base = sources.base && accept(readYaml(sources.base, courseSchema))
+  const content = written && base ? { ...written, variables: { ...base.variables, ...written.variables } } : written
   const file = sources.course && content && { content, source: sources.course }
 
   const joined = accept(assembleLab(sources.experiments))
@@ -82,11 +95,13 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 
   for (const [index, id] of (content?.labs ?? []).entries()) {
     if (sources.folders.includes(id) || sources.course === undefined) continue
-    problems.push({ code: 'folder-missing', lab: id, place: locateValues(sources.course).of(['labs', index]) })
+    const problem = base ? describeUnknown('lab', id, base.labs) : ({ code: 'folder-missing', lab: id } as const)
+    problems.push({ ...problem, place: locateValues(sources.course).of(['labs', index]) })
   }
 
   const order = content?.labs ?? []
   const inOrder = order.flatMap((id) => labs.filter(({ source }) => source.id === id))
+  if (file !== undefined && base !== undefined) problems.push(...findUnmetNeeds(file.source, order, inOrder))
   if (file !== undefined && problems.length === 0)
     problems.push(
       ...scheduleProblems(

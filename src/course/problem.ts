@@ -94,6 +94,7 @@ export type ProblemDetail =
   | { readonly code: 'unknown'; readonly of: Referent; readonly id: string; readonly nearest?: string }
   | { readonly code: 'circular'; readonly ids: readonly string[] }
   | { readonly code: 'later-lab'; readonly lab: string }
+  | { readonly code: 'needs-unlisted'; readonly id: string; readonly needs: readonly string[] }
   | { readonly code: 'exam-times' }
   | { readonly code: 'exam-gap'; readonly lab: string }
   | { readonly code: 'points'; readonly found: number; readonly expected: number }

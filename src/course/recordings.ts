@@ -7,16 +7,27 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import writeFileAtomic from 'write-file-atomic'
 import * as z from 'zod'
 import type { Release } from '../release.ts'
+import { builtInFolder, isInherited, pathInCourse } from './built-in.ts'
 import type { Course } from './course.ts'
 import { namesIn, recordingsFolder } from './sources.ts'
 
 const ending = '.json.br'
 
-export const labFolder = ({ folder }: Course, release: Release, lab: string): string =>
-  join(folder, recordingsFolder, `debian-${release}`, lab)
+export const labFolder = (course: Course, release: Release, lab: string): string =>
+  join(
+    course.labs.some(({ id, folder }) => id === lab && isInherited(course, folder)) ? builtInFolder : course.folder,
+    recordingsFolder,
+    `debian-${release}`,
+    lab
+  )
 
-export const drillFolder = ({ folder }: Course, drill: string): string =>
-  join(folder, recordingsFolder, 'drills', drill)
+export const drillFolder = (course: Course, drill: string): string =>
+  join(
+    isInherited(course, pathInCourse(course, 'drills', drill)) ? builtInFolder : course.folder,
+    recordingsFolder,
+    'drills',
+    drill
+  )
 
 /** The names of the recordings in a folder. */
 export const recordingsIn = async (folder: string): Promise<readonly string[]> =>

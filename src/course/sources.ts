@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { builtInFolder } from './built-in.ts'
 import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
@@ -31,6 +32,8 @@ export interface LabSource extends SourceGroup {
 export interface CourseSources {
   readonly folder: string
   readonly course: SourceFile | undefined
+  /** The `course.yaml` of the built-in course, if this one extends it. */
+  readonly base?: SourceFile | undefined
   readonly labs: readonly LabSource[]
   /** The ids of all lab folders, also where `lab.yaml` could not be read. */
   readonly folders: readonly string[]
@@ -54,7 +57,7 @@ const asScript = (text: string): string => text.replace(/^\ufeff/, '').replace(/
 
 /** The folder of a lab, and which of the optional files it has. */
 interface LabListing {
-  readonly name: string
+  readonly path: string
   readonly id: string
   readonly parts: readonly string[]
   readonly scripts: readonly string[]
@@ -64,7 +67,7 @@ const listLab = async (folder: string, name: string, id: string, keys: readonly 
   const names = await namesIn(join(folder, name))
   const scripts = names.includes(scriptsFolder) ? await namesIn(join(folder, name, scriptsFolder)) : []
   return {
-    name,
+    path: join(folder, name),
     id,
     parts: keys.filter((key) => names.includes(`${key}.yaml`)),
     scripts: scripts.filter((script) => /^[^.].*\.sh$/.test(script)).map((script) => `${scriptsFolder}/${script}`)
@@ -74,33 +77,60 @@ const listLab = async (folder: string, name: string, id: string, keys: readonly 
 /** The files of a course as bytes, or why one cannot be read. Decoding them takes most of the time of a cached start. */
 export interface CourseBytes {
   readonly folder: string
+  readonly base: string | undefined
   readonly labs: readonly LabListing[]
   readonly diagnoses: readonly string[]
   readonly experiments: LabListing
   readonly files: ReadonlyMap<string, Buffer | string>
 }
 
-export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
-  const [labNames, diagnosisNames] = await Promise.all([namesIn(folder), namesIn(join(folder, 'diagnoses'))])
-  const labs = await Promise.all(
-    labNames.flatMap((name) => {
-      const id = labFolder.exec(name)?.groups?.['id']
-      return id === undefined ? [] : [listLab(folder, name, id, labParts)]
-    })
-  )
-  const diagnoses = diagnosisNames
-    .filter((name) => name.endsWith('.yaml'))
-    .map((name) => join(folder, 'diagnoses', name))
-  const experiments = await listLab(folder, experimentsFolder, experimentsFolder, experimentsParts)
-  const filesOf = ({ name, parts, scripts }: LabListing): readonly string[] =>
-    [...parts.map((key) => `${key}.yaml`), ...scripts].map((path) => join(folder, name, path))
-  const ofLabs = labs.flatMap((lab) => [join(folder, lab.name, 'lab.yaml'), ...filesOf(lab)])
-  const paths = [join(folder, 'course.yaml'), ...ofLabs, ...diagnoses, ...filesOf(experiments)]
-  const files = await Promise.all(paths.map(async (path) => [path, await readFile(path).catch(codeOf)] as const))
-  return { folder, labs, diagnoses, experiments, files: new Map(files) }
+/** The labs that a course chooses, if it extends the built-in one. Other courses start without loading the parser. */
+const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefined> => {
+  const text = asTyped(await readFile(file, 'utf8').catch(() => ''))
+  if (!/extends["']?\s*:/.test(text)) return undefined
+  const written = (await import('./yaml.ts')).parseYaml({ file, text })
+  const { extends: base, labs } = Object(written.ok && written.value)
+  return base === undefined ? undefined : Array.isArray(labs) ? labs : []
 }
 
-export const decodeSources = ({ folder, labs, diagnoses, experiments, files }: CourseBytes): CourseSources => {
+const listLabs = async (folder: string, isWanted: (id: string) => boolean): Promise<readonly LabListing[]> =>
+  Promise.all(
+    (await namesIn(folder)).flatMap((name) => {
+      const id = labFolder.exec(name)?.groups?.['id']
+      return id === undefined || !isWanted(id) ? [] : [listLab(folder, name, id, labParts)]
+    })
+  )
+
+const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
+  (await namesIn(join(folder, 'diagnoses')))
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => join(folder, 'diagnoses', name))
+
+export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
+  // Such a file may lie among others, for example in a folder of downloads.
+  const chosen = await readChosenLabs(join(folder, 'course.yaml'))
+  const own = await listLabs(folder, (id) => chosen?.includes(id) ?? true)
+  const inherited = chosen
+    ? await listLabs(builtInFolder, (id) => chosen.includes(id) && !own.some((lab) => lab.id === id))
+    : []
+  const labs = [...inherited, ...own]
+  const diagnoses = [...(chosen ? await listDiagnoses(builtInFolder) : []), ...(await listDiagnoses(folder))]
+  const experiments = await listLab(
+    chosen ? builtInFolder : folder,
+    experimentsFolder,
+    experimentsFolder,
+    experimentsParts
+  )
+  const filesOf = ({ path, parts, scripts }: LabListing): readonly string[] =>
+    [...parts.map((key) => `${key}.yaml`), ...scripts].map((name) => join(path, name))
+  const ofLabs = labs.flatMap((lab) => [join(lab.path, 'lab.yaml'), ...filesOf(lab)])
+  const base = chosen && join(builtInFolder, 'course.yaml')
+  const paths = [join(folder, 'course.yaml'), ...(base ? [base] : []), ...ofLabs, ...diagnoses, ...filesOf(experiments)]
+  const files = await Promise.all(paths.map(async (path) => [path, await readFile(path).catch(codeOf)] as const))
+  return { folder, base, labs, diagnoses, experiments, files: new Map(files) }
+}
+
+export const decodeSources = ({ folder, base, labs, diagnoses, experiments, files }: CourseBytes): CourseSources => {
   const problems: Problem[] = []
   const decode = (file: string, mend = asTyped): readonly SourceFile[] => {
     const content = files.get(file) ?? 'ENOENT'
@@ -108,26 +138,23 @@ export const decodeSources = ({ folder, labs, diagnoses, experiments, files }: C
     problems.push({ code: 'unreadable', reason: content, place: { file } })
     return []
   }
-  const decodeGroup = ({ name, parts, scripts }: LabListing): Pick<SourceGroup, 'parts' | 'scripts'> => ({
-    parts: Object.fromEntries(
-      parts.flatMap((key) => decode(join(folder, name, `${key}.yaml`)).map((part) => [key, part]))
-    ),
-    scripts: new Map(
-      scripts.flatMap((path) => decode(join(folder, name, path), asScript).map((script) => [path, script]))
-    )
+  const decodeGroup = ({ path: group, parts, scripts }: LabListing): Pick<SourceGroup, 'parts' | 'scripts'> => ({
+    parts: Object.fromEntries(parts.flatMap((key) => decode(join(group, `${key}.yaml`)).map((part) => [key, part]))),
+    scripts: new Map(scripts.flatMap((path) => decode(join(group, path), asScript).map((script) => [path, script])))
   })
   return {
     folder,
     course: decode(join(folder, 'course.yaml'))[0],
+    base: base === undefined ? undefined : decode(base)[0],
     labs: labs.flatMap((lab) =>
-      decode(join(folder, lab.name, 'lab.yaml')).map((source) => ({
+      decode(join(lab.path, 'lab.yaml')).map((source) => ({
         ...source,
         id: lab.id,
-        folder: resolve(folder, lab.name),
+        folder: resolve(lab.path),
         ...decodeGroup(lab)
       }))
     ),
-    experiments: { file: join(folder, experimentsFolder), text: '{}', ...decodeGroup(experiments) },
+    experiments: { file: experiments.path, text: '{}', ...decodeGroup(experiments) },
     folders: labs.map(({ id }) => id),
     diagnoses: diagnoses.flatMap((file) => decode(file)),
     problems

@@ -202,3 +202,17 @@ const isList = (matcher: WrittenMatcher): matcher is readonly Literal[] => Array
 /** Fills an expectation with a learner's values. */
 export const fillExpectation = (expectation: Expectation, values: Values): Readonly<Record<string, Matcher>> =>
   Object.fromEntries(Object.entries(expectation).map(([fact, matcher]) => [fact, fillMatcher(matcher, values)]))
+
+/** For a text that others will read: each password, or each value, is replaced by its name. Ports are the same for everybody. */
+export const withPlaceholders = (
+  values: Values,
+  definitions: CourseFile['variables'],
+  which: 'secrets' | 'all'
+): Values => {
+  const drawn = { ...definitions, ...serviceVariables }
+  const isHidden = (name: string): boolean =>
+    which === 'all'
+      ? name in drawn || typeof values[name] === 'string'
+      : ['password', 'mysql-hash'].includes(drawn[name]?.kind ?? '')
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, isHidden(name) ? `‹${name}›` : value]))
+}

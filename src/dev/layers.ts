@@ -119,7 +119,10 @@ export const layers: Readonly<Record<string, Layer>> = {
       'launch'
     ]
   },
-  vm: { job: 'runs Quorate in a Linux virtual machine on Windows and macOS', imports: ['lab/store', 'process'] },
+  vm: {
+    job: 'runs Quorate in a Linux virtual machine on Windows and macOS',
+    imports: ['lab/store', 'course', 'process']
+  },
   grade: {
     job: 'makes and grades submissions',
     imports: ['drill', 'lab', 'check', 'compare', 'course', 'probe', 'engine']

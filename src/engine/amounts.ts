@@ -12,7 +12,8 @@ export const levelOf = (bytes: number, { error, warn }: { error: number; warn: n
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
 /** The name of a step, with the size of its download or the services that it waits for. */
-export const stepText = ({ step, megabytes, awaited = [] }: ProgressEvent, messages: Messages): string =>
+export const stepText = ({ step, subject, megabytes, awaited = [] }: ProgressEvent, messages: Messages): string =>
   messages.engine.steps[step] +
+  (subject === undefined ? '' : ` (${subject})`) +
   (megabytes === undefined ? '' : ` (${megabytes} MB)`) +
   (awaited.length === 0 ? '' : ` (${awaited.join(', ')})`)

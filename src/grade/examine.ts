@@ -51,6 +51,8 @@ export interface ExamineOptions {
   readonly labs: readonly CourseLab[]
   readonly locale: Locale
   readonly job: Job
+  /** For homework in a class. */
+  readonly isByInstructor?: boolean
   /** Called before each step of an experiment. */
   readonly onStep: (check: string, says: LocalizedText) => void
 }
@@ -86,7 +88,7 @@ export const studyToGrade = async (home: Home, study: Study, ids: readonly strin
     // A desk has no right answers of the labs of an exam that is being held.
     const held = examsOf(course).find(({ withheld }) => withheld)
     const lab = held?.labs.find((id) => ids.length === 0 || ids.includes(id))
-    if (held && lab) throw callError('lab-in-exam', { lab, exam: held.id })
+    if (held && lab) throw callError('lab-in-exam', { lab, exam: held.id, isTaken: attempts.has(held.id) })
     return study
   }
   if (ids.length > 1) throw callError('exam-alone', { exam })
@@ -221,7 +223,7 @@ export const examineNow = async (lab: OpenLab, options: ExamineOptions): Promise
     const report = await openDifferenceFinder(lab, study).explain(checked.report)
     const probes = probesOf(factsToGrade(labs))
     const files = await forEachNode(async (node) => [...(await fetchConfiguration(lab.controllers, node, probes))])
-    await noteChecked(lab.home, report)
+    await noteChecked(lab.home, report, options.isByInstructor)
     return { report, at, evidence: { looks: looks.map(writable), experiments, files } }
   } finally {
     reader.close()

@@ -1,16 +1,14 @@
-import { readFile } from 'node:fs/promises'
-import { unseal } from './seal.ts'
+import { basename, dirname, join } from 'node:path'
+import { namesIn } from '../course/sources.ts'
 
-/**
- * A name for a submission of these labs: `BASE.quorate`, `BASE-2.quorate` and so on. It is that of an existing file only if the
- * new one has all of its labs.
- */
-export const fileFor = async (base: string, labs: readonly string[]): Promise<string> => {
-  for (let number = 1; ; number += 1) {
-    const file = `${base}${number === 1 ? '' : `-${number}`}.quorate`
-    const content = await readFile(file).catch(() => undefined)
-    if (content === undefined) return file
-    const opened = unseal(content)
-    if (typeof opened !== 'string' && opened.submission.labs.every((lab) => labs.includes(lab))) return file
-  }
+/** The submissions `BASE.quorate`, `BASE-2.quorate` and so on that exist, and the name for the next one. None is ever replaced. */
+export const filesFor = async (
+  base: string
+): Promise<{ readonly earlier: readonly string[]; readonly next: string }> => {
+  const found = (await namesIn(dirname(base))).flatMap((name) => {
+    const match = name.startsWith(basename(base)) && /^(?:-(\d+))?\.quorate$/.exec(name.slice(basename(base).length))
+    return match ? { file: join(dirname(base), name), number: Number(match[1] ?? 1) } : []
+  })
+  const last = Math.max(0, ...found.map(({ number }) => number))
+  return { earlier: found.map(({ file }) => file), next: `${base}${last === 0 ? '' : `-${last + 1}`}.quorate` }
 }

@@ -9,6 +9,19 @@ export type Adjustment = { readonly student: string; readonly reason: string } &
   | { readonly kind: 'credit'; readonly lab: string; readonly credit: number }
 )
 
+/** The kinds of mistakes in an entry of the adjustments. */
+export type AdjustmentMistake =
+  | 'syntax'
+  | 'no-entry'
+  | 'missing'
+  | 'unknown'
+  | 'comma'
+  | 'no-kind'
+  | 'surplus'
+  | 'number'
+  | 'date'
+  | 'true'
+
 /** Why a file is not read as a submission. */
 export type Refusal =
   | 'too-big'
@@ -48,6 +61,20 @@ export type Finding =
   | { readonly code: 'other-controllers'; readonly exam: string }
   /** In a class: why the instructor's machine has no file with this lab. */
   | { readonly code: 'no-result'; readonly student: string; readonly labs: readonly string[]; readonly why: string }
+  /** In a class: what has happened to the clock or the saving of an exam. */
+  | { readonly code: 'exam-remark'; readonly student: string; readonly exam: string; readonly remark: string }
+  /** The newest result of a lab is lower than the `best` one, which `file` has. */
+  | {
+      readonly code: 'fell'
+      readonly student: string
+      readonly lab: string
+      readonly newest: number
+      readonly best: number
+      readonly file: string
+      readonly counts: 'newest' | 'best'
+    }
+  /** The labs of the file had another total in the learner's version of the course. */
+  | { readonly code: 'other-total'; readonly found: number; readonly expected: number }
   /** A submission of another student has the same. */
   | {
       readonly code: 'shared'
@@ -79,6 +106,9 @@ export const weightOf = (finding: Finding): Weight => {
     case 'other-version':
     case 'labs-missing':
     case 'no-result':
+    case 'exam-remark':
+    case 'fell':
+    case 'other-total':
     case 'adjusted':
       return 'note'
     case 'shared':

@@ -1,16 +1,18 @@
+import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
+import { type Counts, findCounted, newestFirst } from './counted.ts'
 import { type CsvValue, toCsv } from './csv.ts'
 import { type Adjustment, type Finding, heaviest } from './finding.ts'
 import { comparable } from './names.ts'
 import type { GradedPart } from './parts.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
-import { addSums, type Grade, type LabGrade } from './score.ts'
+import type { Grade, LabGrade } from './score.ts'
 
 /**
  * The state of a student's grade. `graded`: ready to use; `withheld`: a person has to look first; `missing`: the
- * student submitted nothing that could be graded.
+ * student submitted nothing that could be graded; `excused`: the student is excused from all labs that are asked for.
  */
-export type Standing = 'graded' | 'withheld' | 'missing'
+export type Standing = 'graded' | 'withheld' | 'missing' | 'excused'
 
 /** One student of a class. */
 export interface GradebookRow {
@@ -19,7 +21,7 @@ export interface GradebookRow {
   /** The newest submission that counts. */
   readonly file?: string
   readonly submittedAt?: string
-  /** Of the labs that are asked for, without those that are excused. Missing with the standing `missing`. */
+  /** Of the labs that are asked for, without those that are excused. Missing with the standings `missing` and `excused`. */
   readonly grade?: Grade
   /** The labs of the grade that were handed in, or graded by the instructor. The others have no result, which is not 0. */
   readonly graded: readonly string[]
@@ -42,6 +44,7 @@ export interface Scope {
   /** The labs that are asked for. */
   readonly parts: readonly Pick<GradedPart, 'id' | 'points'>[]
   readonly adjustments: readonly Adjustment[]
+  readonly counts?: Counts | undefined
 }
 
 /** The result of a lab, if it has one. */
@@ -52,7 +55,7 @@ export const labGradeOf = ({ grade, graded }: GradebookRow, lab: string): LabGra
 export const buildGradebook = (
   all: readonly ComparedSubmission[],
   roster: readonly Enrolled[] | undefined,
-  { parts, adjustments }: Scope
+  { adjustments, ...scope }: Scope
 ): Gradebook => {
   const find = findStudentIn(roster ?? [])
   const likely = likelyStudentIn(roster ?? [])
@@ -66,7 +69,7 @@ export const buildGradebook = (
   const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
   const rows = [...(roster ?? []), ...strangers].map((one) => {
     const key = comparable(one.student)
-    return rowOf(one, byStudent.get(key) ?? [], { parts, adjustments: exceptions.get(key) ?? [] })
+    return rowOf(one, byStudent.get(key) ?? [], { ...scope, adjustments: exceptions.get(key) ?? [] })
   })
   // Which labs a student lacks shows only in all files together, and is a finding of the row.
   const judged = compared.map((one) => ({ ...one, findings: one.findings.filter(isOfFile) }))
@@ -97,28 +100,25 @@ const comparedToRoster = (
   return isOther ? { ...one, findings: [...one.findings, { code: 'seed-not-assigned', student }] } : one
 }
 
-/** Takes the newest result of each lab, from whichever file has it. @param scope with the adjustments of this student */
-const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[], scope: Scope): GradebookRow => {
-  const newestFirst = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))
-  const adjustments = scope.adjustments.filter((one) => !('lab' in one) || scope.parts.some(({ id }) => id === one.lab))
-  const ofLab = (id: string) => adjustments.filter((one) => 'lab' in one && one.lab === id)
-  const results = scope.parts
-    .filter(({ id }) => !ofLab(id).some(({ kind }) => kind === 'excused'))
+/** Takes the result of each lab from whichever file has the one that counts. @param scope with the adjustments of this student */
+const rowOf = (
+  enrolled: Enrolled,
+  own: readonly GradedSubmission[],
+  { parts, adjustments, counts }: Scope
+): GradebookRow => {
+  const results = parts
+    .filter(({ id }) => !isExcused(adjustments, id))
     .map(({ id, points: possible }) => {
-      const source = newestFirst.find(({ regraded }) => regraded.handedIn.includes(id))
       const nothing: LabGrade = { id, points: 0, possible, credit: 0, solved: [], hints: {}, items: [] }
-      const found = source?.regraded.grade.labs.find((lab) => lab.id === id) ?? nothing
-      const given = ofLab(id).findLast((one) => one.kind === 'credit')?.credit
-      return {
-        source,
-        hasResult: source !== undefined || given !== undefined,
-        lab: { ...found, credit: given ?? found.credit }
-      }
+      const { source, lab = nothing, findings = [] } = findCounted(own, id, counts) ?? {}
+      const isGiven = givenCredit(adjustments, id) !== undefined
+      return { source, lab, hasResult: source !== undefined || isGiven, findings: isGiven ? [] : findings }
     })
-  const adjusted = adjustments.map((adjustment): Finding => ({ code: 'adjusted', adjustment }))
+  const adjusted = remarksOnAdjustments(adjustments, parts)
+  if (results.length === 0 && parts.length > 0) return { enrolled, standing: 'excused', graded: [], findings: adjusted }
   const graded = results.flatMap(({ hasResult, lab }) => (hasResult ? lab.id : []))
   // A file of another course has none of the labs, and still needs a look.
-  const sources = newestFirst.filter(
+  const sources = newestFirst(own).filter(
     (one) => results.some(({ source }) => source === one) || one.findings.some(({ code }) => code === 'other-course')
   )
   if (graded.length + sources.length === 0) return { enrolled, standing: 'missing', graded, findings: adjusted }
@@ -127,6 +127,7 @@ const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[], scope: Scop
   const findings: readonly Finding[] = [
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
     ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),
+    ...results.flatMap((result) => result.findings),
     ...adjusted
   ]
   const labs = results.map(({ lab }) => lab)
@@ -135,7 +136,7 @@ const rowOf = (enrolled: Enrolled, own: readonly GradedSubmission[], scope: Scop
     enrolled,
     standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded',
     ...(newest && { file: newest.file, submittedAt: newest.regraded.createdAt }),
-    grade: { ...addSums(labs), labs },
+    grade: adjustGrade(labs, adjustments),
     graded,
     findings
   }

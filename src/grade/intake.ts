@@ -5,6 +5,7 @@ import { callError, messageOf } from '../errors.ts'
 import type { Finding } from './finding.ts'
 import { type GradingContext, type Regraded, regrade } from './regrade.ts'
 import { maxBytes, unseal } from './seal.ts'
+import type { Submission } from './submission.ts'
 
 /** A submitted file with its grade, or the reason why there is none. */
 export type SubmissionResult = { readonly file: string } & (
@@ -72,6 +73,13 @@ const readBounded = (path: string): Buffer | Finding => {
   } finally {
     closeSync(file)
   }
+}
+
+/** The content of a file that has been graded. */
+export const readSubmission = (file: string): Submission | undefined => {
+  const content = readBounded(file)
+  const opened = Buffer.isBuffer(content) && unseal(content)
+  return typeof opened === 'object' ? opened.submission : undefined
 }
 
 /** Reads and grades one file. It never throws, so that one bad file does not stop the others. */

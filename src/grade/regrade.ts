@@ -26,7 +26,7 @@ import { asSubmitted } from './earlier-checks.ts'
 import { withWitnesses } from './error-output.ts'
 import { hasSameSections, parseRecordedFacts, wasAsked } from './evidence.ts'
 import { type Finding, uncheckedIn } from './finding.ts'
-import { computeGrade, type Grade } from './score.ts'
+import { addSums, computeGrade, type Grade } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
 import { claimedFacts } from './submit.ts'
@@ -41,7 +41,7 @@ export interface GradingContext {
   /** Time of grading, ms since 1970. */
   readonly now: number
   /** Only for the files of one student. */
-  readonly allowance?: Allowance
+  readonly allowance?: Allowance | undefined
 }
 
 /** Values that no two learners have in common unless they share work. */
@@ -199,14 +199,18 @@ const judgeAgain = async (
   })
 
 const aboutCourse = (
-  { course: { id, digest }, quorate, labs: submitted }: Submission,
+  { course: { id, digest }, quorate, labs: submitted, claimed }: Submission,
   labs: Grade['labs'],
   grading: GradingContext
 ): readonly Finding[] => {
   const expected = grading.course.file.id
   const missing = labs.map((lab) => lab.id).filter((lab) => !submitted.includes(lab))
   if (id !== expected) return [{ code: 'other-course', found: id, expected }]
+  const { possible } = addSums(labs.filter((lab) => submitted.includes(lab.id)))
   return [
+    ...(digest === grading.digest || possible === claimed.possible
+      ? []
+      : [{ code: 'other-total', found: claimed.possible, expected: possible } as const]),
     ...(digest === grading.digest ? [] : [{ code: 'other-content' } as const]),
     ...(quorate === version ? [] : [{ code: 'other-version', found: quorate, expected: version } as const]),
     ...(missing.length === 0 ? [] : [{ code: 'labs-missing', labs: missing } as const])

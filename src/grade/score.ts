@@ -101,7 +101,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
   }
   const results = work.report.labs.find(({ id }) => id === lab.id)?.checks ?? []
   const reached = [
-    ...lab.checks.map((check) => ({ ...checkReached(lab, check, results, own, work.at), task: check.task })),
+    ...lab.checks.map((check) => ({ ...checkReached(lab, check, results, own, work), task: check.task })),
     ...lab.quiz.map((question) => ({ ...answerReached(lab, question, own, work.values), task: question.task }))
   ]
   const items = reached.map(({ at, task, ...item }): Credit => {
@@ -137,18 +137,47 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
 /** Points before reductions, and when they were reached. */
 type Reached = Pick<Credit, 'id' | 'kind' | 'outcome' | 'points' | 'possible'> & { readonly at: string }
 
-/** The last result of a check counts. It was reached when the check passed for the first time. */
+/**
+ * When a check passed for the first time. If only the instructor's grading has seen it pass, that is the earliest time that the
+ * journal allows: after the learner last saw it fail, and after the checks that it needs.
+ */
+const findReachedAt = (lab: CourseLab, name: string, own: readonly JournalLine[], work: GradeInput): string => {
+  const runs = own.filter((line) => line.event === 'checked')
+  const first = runs.find(({ checks }) => checks[name] === 'pass')
+  if (!first?.isByInstructor) return first?.at ?? work.at
+  const needs = lab.checks.find(({ id }) => id === name)?.needs ?? []
+  const ofLearner = runs.filter(({ isByInstructor }) => !isByInstructor)
+  const earlier = [
+    work.journal[0],
+    ofLearner.findLast(({ checks }) => checks[name] !== undefined && checks[name] !== 'error'),
+    ...needs.map((need) => ofLearner.find(({ checks }) => checks[need] === 'pass'))
+  ]
+  return (
+    earlier
+      .flatMap((line) => line?.at ?? [])
+      .sort(byTime)
+      .at(-1) ?? work.at
+  )
+}
+
+/** The last result of a check counts. */
 const checkReached = (
   lab: CourseLab,
   { id: name, points: possible }: CourseLab['checks'][number],
   results: readonly CheckResult[],
   own: readonly JournalLine[],
-  now: string
+  work: GradeInput
 ): Reached => {
   const id = `${lab.id}.${name}`
   const outcome = results.find((result) => result.id === id)?.outcome ?? 'not-checked'
-  const first = own.find((line) => line.event === 'checked' && line.checks[name] === 'pass')
-  return { id, kind: 'check', outcome, points: outcome === 'pass' ? possible : 0, possible, at: first?.at ?? now }
+  return {
+    id,
+    kind: 'check',
+    outcome,
+    points: outcome === 'pass' ? possible : 0,
+    possible,
+    at: findReachedAt(lab, name, own, work)
+  }
 }
 
 /** The first answer counts. It is judged here again; the verdict in the journal is not used. */

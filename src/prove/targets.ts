@@ -1,3 +1,4 @@
+import { isInherited } from '../course/built-in.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
 import { labFolder, recordingsIn } from '../course/recordings.ts'
 import { callError } from '../errors.ts'
@@ -17,7 +18,7 @@ export interface Target extends Selection {
   readonly states: readonly State[]
 }
 
-/** Reads `LAB` and `LAB/NAME`; without names, the whole course. @returns each lab once, in the order of the course */
+/** Reads `LAB` and `LAB/NAME`; without names, all labs that the course does not inherit. @returns each lab once, in the order of the course */
 export const select = (course: Course, names: readonly string[]): readonly Selection[] => {
   const asked = names.map((text): Selection => {
     const [id = '', ...rest] = text.split('/')
@@ -27,7 +28,7 @@ export const select = (course: Course, names: readonly string[]): readonly Selec
   })
   return course.labs.flatMap((lab) => {
     const ofLab = asked.filter((one) => one.lab === lab)
-    if (names.length > 0 && ofLab.length === 0) return []
+    if (ofLab.length === 0 && (names.length > 0 || isInherited(course, lab.folder))) return []
     return [{ lab, named: ofLab.some(({ named }) => named.length === 0) ? [] : ofLab.flatMap(({ named }) => named) }]
   })
 }

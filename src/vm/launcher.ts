@@ -5,6 +5,9 @@ import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:f
 import { availableParallelism, totalmem } from 'node:os'
 import { join, posix } from 'node:path'
 import * as z from 'zod'
+import { builtInFolder } from '../course/built-in.ts'
+import { courseDigest } from '../course/loader.ts'
+import { readCourseBytes } from '../course/sources.ts'
 import { environmentError, Interrupted } from '../errors.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -159,12 +162,20 @@ export class Launcher {
 
   /** Copies a course into the machine, unless it is there. @returns its folder there */
   async provideCourse(folder: string): Promise<string> {
-    const [copied, course] = [await readJson(this.#home.vm, copiedSchema), stampOf(folder)]
+    const { base, labs } = await readCourseBytes(folder)
+    // The one file of a course may lie among others that must stay on this computer.
+    const course =
+      base === undefined
+        ? stampOf(folder)
+        : `${await courseDigest(folder)} ${stampOf(builtInFolder, join(folder, 'drills'), ...labs.map(({ path }) => path))}`
+    const copied = await readJson(this.#home.vm, copiedSchema)
     if (copied?.course === course) return courseInside
     await this.#inTemporaryFolder(async (aside) => {
       const file = join(aside, 'course.tar')
+      const whole = base === undefined ? folder : join(aside, 'course')
+      if (whole !== folder) await (await import('../course/copy.ts')).copyCourse(folder, whole)
       // The tar of Git for Windows would take the C: of a file's name for another host.
-      await this.demand(['tar', '-cf', '-', '--exclude', '.git', '--exclude', '._*', '-C', folder, '.'], { to: file })
+      await this.demand(['tar', '-cf', '-', '--exclude', '.git', '--exclude', '._*', '-C', whole, '.'], { to: file })
       await this.#send(
         'root',
         file,

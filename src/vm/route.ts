@@ -20,7 +20,18 @@ export const managerFor = (platform: NodeJS.Platform, environment: NodeJS.Proces
 }
 
 /** These work on files of this computer, and need neither controllers nor a learner's progress. */
-const localCommands = ['vm', 'lint', 'regrade', 'gradebook', 'grade-worker', 'class', 'box', 'completion', 'complete']
+const localCommands = [
+  'vm',
+  'course',
+  'lint',
+  'regrade',
+  'gradebook',
+  'grade-worker',
+  'class',
+  'box',
+  'completion',
+  'complete'
+]
 
 /**
  * - `here`: on this computer
@@ -69,7 +80,7 @@ export const redirectOutputs = (
   args: readonly string[]
 ): { readonly args: readonly string[]; readonly outputs: readonly Output[] } => {
   const outputs: Output[] = []
-  const changed = changeOptions(args, ['--out', '--junit'], (outside) => {
+  const changed = changeOptions(args, ['--out', '--junit', '--html'], (outside) => {
     if (outside.startsWith('/dev/')) return outside
     outputs.push({ inside: basename(outside), outside })
     return basename(outside)

@@ -1,10 +1,13 @@
-import { cpSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import {
   type ClassAttempt,
   errorOfAttempt,
+  keptHome,
   listClassAttempts,
+  listDamagedAttempts,
+  readClassAttempt,
   refuseWhileFrozen,
   writeClassAttempt
 } from '../../src/class/exam/attempt.ts'
@@ -57,6 +60,24 @@ describe('an exam that is frozen and not saved', () => {
     await take({ stoppedAt: inMinutes(-1), seat: { ...learner.seat, id: '00000000' } })
     expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
     await refuseWhileFrozen(home, learner)
+  })
+})
+
+describe("a damaged record of a learner's exam", () => {
+  it('is read from its second copy', async () => {
+    const { home, learner, take } = await releasedClass()
+    await take({ extraMinutes: 30 })
+    writeFileSync(join(keptHome(home, learner, 'exam-2').folder, 'attempt.json'), '{"begu')
+    expect(await readClassAttempt(home, learner, 'exam-2')).toMatchObject({ extraMinutes: 30 })
+  })
+
+  it('without a second copy is named, and keeps nobody from the next exam', async () => {
+    const { home, open, learner } = await releasedClass()
+    writeFileSync(join(keptHome(home, learner, 'exam-1').folder, 'attempt.json'), '')
+    await open.change({ exam: 'exam-2' })
+    expect(await listDamagedAttempts(home, learner)).toMatchObject([{ exam: 'exam-1' }])
+    expect(await listClassAttempts(home, learner)).toEqual([])
+    expect((await buildBriefing(open, learner, [])).exam).toBe('exam-2')
   })
 })
 

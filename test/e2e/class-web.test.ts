@@ -52,7 +52,7 @@ describe.skipIf(browserProgram === undefined)('a learner of a class, with nothin
     await allowSeats(2)
     stopListening = await listenOnLoopback()
     instructor = await newInstructor('e2e-class-web')
-    const small = ['--memory', '1', '--disk', '1', '--first-port', '22251']
+    const small = ['--memory', '1', '--first-port', '22251']
     await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
     await instructor.succeed('class', 'open')
     desk = await instructor.deskOf('ada')

@@ -3,7 +3,11 @@ import { once } from 'node:events'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
+import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { classProject } from '../../src/class/names.ts'
+import { requireClass } from '../../src/class/store.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
 import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
 import { inventoryOf } from '../class/crash/in-class.ts'
 import {
@@ -17,6 +21,7 @@ import {
   newToken
 } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'
+import { environment, program } from '../dev/program.ts'
 
 let instructor: Instructor
 let desk: Desk
@@ -27,7 +32,7 @@ beforeAll(async () => {
   await allowSeats(3)
   stopListening = await listenOnLoopback()
   instructor = await newInstructor('e2e-class')
-  const small = ['--memory', '1', '--disk', '1', '--first-port', '22201']
+  const small = ['--memory', '1', '--first-port', '22201']
   await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
   await instructor.succeed('class', 'open')
   desk = await instructor.deskOf('ada')
@@ -59,7 +64,11 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(await desk(rebuild)).toMatchObject({ code: 0 })
     const undo = 'quorate undo --yes && quorate exec controller3 -- test -e /usr/bin/memcached'
     expect(await desk(undo)).toMatchObject({ code: 0 })
-    expect(await desk('quorate snapshot restore good --yes && quorate check first')).toMatchObject({ code: 0 })
+    await instructor.succeed('class', 'restore', 'ada', 'good', '--yes')
+    expect(await desk('quorate check first')).toMatchObject({ code: 0 })
+    expect((await desk('quorate messages; quorate snapshot list')).stdout).toMatch(
+      /back to the snapshot good.*undo\/.*restore good/s
+    )
   })
 
   it('leaves no connection in the gate when commands have ended', async () => {
@@ -170,8 +179,8 @@ describe('a learner of a class, with nothing but ssh', () => {
     const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
     appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
     await instructor.succeed('class', 'add')
-    // The saving has ten calls, and begins with the first change of state in the seat or its gate.
-    const crash = crashAt(draw('class exam', 10), '^PUT /1.0/instances/(gate|q)-.*/state')
+    // The saving has thirteen calls, and begins with the first change of state in the seat or its gate.
+    const crash = crashAt(draw('class exam', 13), '^PUT /1.0/instances/(gate|q)-.*/state')
     const holding = instructor.crash(crash, 'class', 'exam', 'midterm').done.then((ran) => {
       expect(crashOf(ran)).toBeDefined()
       return ran.code === 0 ? ran : instructor.run('class', 'exam', 'midterm')
@@ -186,9 +195,15 @@ describe('a learner of a class, with nothing but ssh', () => {
     )
     await desk('quorate exam end --yes')
     expect(await holding).toMatchObject({ code: 0 })
-    expect((await desk('quorate snapshot list; quorate exam')).stdout).toMatch(/good.*ended the exam midterm/s)
+    expect((await desk('quorate snapshot list; quorate exam')).stdout).toMatch(/good.*exam midterm has ended/s)
     expect((await instructor.json('class')).learners).toMatchObject([{ handedIn: { exam: 'midterm', state: 'saved' } }])
     expect((await instructor.run('class', 'remove')).stderr).toContain('midterm of ada has no grade yet')
+    await instructor.succeed('class', 'reopen', 'midterm', 'ada', '--minutes', '10', '--reason', 'fire alarm')
+    const reopened = instructor.run('class', 'exam', 'midterm')
+    await until(async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running: 10 minutes'))
+    expect((await desk('quorate exec controller1 -- systemctl is-enabled memcached')).stdout).toBe('disabled\n')
+    await desk('quorate exec controller2 -- touch /root/continued; quorate exam end --yes')
+    expect(await reopened).toMatchObject({ code: 0 })
     expect(await desk('quorate destroy --yes && quorate up')).toMatchObject({ code: 0 })
     const out = join(instructor.folder, 'submissions')
     await instructor.succeed('class', 'grade', '--lab', 'midterm', 'ada', '--out', out, '--feedback')
@@ -196,6 +211,18 @@ describe('a learner of a class, with nothing but ssh', () => {
       { standing: 'graded', labs: [{ id: 'first', credit: 2 }, { graded: false }, { id: 'midterm', credit: 2 }] }
     ])
     expect((await desk('quorate messages')).stdout).toContain('2 of 3')
+    expect((await instructor.run('gradebook', out)).stderr).toMatch(/reopened on .* for 10 min \(fire alarm\)/)
+  })
+
+  it('has a saved exam that the instructor opens in a copy, and then removes', async () => {
+    const before = await inventoryOf(instructor)
+    const call = [program, 'class', 'shell', 'ada', '--lab', 'midterm']
+    const options = { env: { ...environment, ...instructor.environment }, input: 'ssh controller2 ls /root' }
+    expect((await execa(process.execPath, call, options)).stdout).toContain('continued')
+    expect(await inventoryOf(instructor)).toEqual(before)
+    await instructor.succeed('class', 'remove', '--exam', 'midterm', '--yes')
+    const project = classProject((await requireClass(homeOf(instructor.environment))).id)
+    expect(await lxc(['list', '--project', project, '--format=csv', '-cn'])).not.toContain('exam-')
   })
 })
 

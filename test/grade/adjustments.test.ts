@@ -1,11 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { QuorateError } from '../../src/errors.ts'
-import { allowanceOf, parseAdjustments } from '../../src/grade/adjustments.ts'
+import { allowanceOf } from '../../src/grade/adjustments.ts'
+import { parseAdjustments, withoutProblems } from '../../src/grade/adjustments-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
-const read = (text: string) =>
-  parseAdjustments('a.yaml', text, [{ id: 'galera', title: 'Galera', points: 40, items: [] }])
+const parse = (text: string) =>
+  parseAdjustments('a.yaml', text, {
+    parts: [{ id: 'galera', title: 'Galera', points: 40, items: [] }],
+    isKnown: (student) => student !== 'nobody'
+  })
+const read = (text: string) => withoutProblems(parse(text)).adjustments
 
 const errorOf = (text: string) => {
   try {
@@ -48,6 +53,27 @@ describe('a file of adjustments', () => {
     const error = errorOf(`# spring\n- { student: a, ${entry} }`)
     expect(error.code).toBe(code)
     expect(error.render(en).message).toContain('a.yaml, line 2')
+  })
+
+  it.each([
+    ['- { student: ana, extraMinutes: 2 }', 'line 2: the key «reason» is missing'],
+    [
+      '- { student: ana, extraMinuts: 2, reason: r }',
+      'line 2: there is no key «extraMinuts». Did you mean «extraMinutes»?'
+    ],
+    ['- { student: ana, extraMinutes: 2 min, reason: r }', 'line 2: the value «2 min» of «extraMinutes» is no number'],
+    ['- { student: ana, extraMinutes: 2, reason: ill, has a note }', 'line 2: a comma ends the value of «reason»'],
+    ['- { student: nobody, extraMinutes: 2, reason: r }', 'line 2: the key «student» names nobody'],
+    ['- student: ana\n  lab: galera\n  due: 8.3.2027\n  reason: r', 'line 4: the value «8.3.2027» of «due» is no date'],
+    ['- { student: ana, extraMinutes: 2, reason: r', 'line 2: this is not YAML'],
+    ['- student: ana\n\textraMinutes: 2', 'line 3: this is not YAML'],
+    ['{ student: ana, extraMinutes: 2, reason: r }', 'line 2: this is no entry'],
+    ['student: ana', 'line 2: this is no entry']
+  ])('with %j names the mistake, and keeps the entries around it', (entry, message) => {
+    const right = (student: string) => `- { student: ${student}, extraMinutes: 3, reason: r }`
+    const { adjustments, problems } = parse([right('bo'), entry, right('cy')].join('\n'))
+    expect(adjustments.map(({ student }) => student)).toEqual(['bo', 'cy'])
+    expect(problems.map((problem) => problem.render(en).message)).toEqual([expect.stringContaining(message)])
   })
 
   it('is read or refused, whatever it holds', () => {

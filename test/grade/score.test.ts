@@ -70,6 +70,16 @@ describe('a grade', () => {
     expect(itemOf(made, 'joined')).toMatchObject({ credit: 3, reductions: [{ days: 5, percent: 25 }] })
   })
 
+  it("is not late because of the instructor's grading, only if the learner saw the check fail after the deadline", () => {
+    const creditAfterFailureAt = (minute: number) => {
+      const failed = { ...checkedLine(minute, 'running'), checks: { joined: 'fail' } }
+      const graded = { ...checkedLine(5 * 1440, 'joined'), isByInstructor: true }
+      const journal = [checkedLine(1, 'running', 'enabled'), failed, graded] as JournalLine[]
+      return itemOf(grade({ grading: dueAt('2026-03-01T01:00:00Z', 10), journal }), 'joined')?.credit
+    }
+    expect([creditAfterFailureAt(59), creditAfterFailureAt(61)]).toEqual([4, 3.6])
+  })
+
   it('takes a deadline of the lab before that of the course', () => {
     const grading: Grading = {
       hintCost: 0,

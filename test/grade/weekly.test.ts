@@ -59,6 +59,18 @@ describe('the files of one student', () => {
     )
   })
 
+  it.each([
+    ['newest', 0],
+    ['best', 18]
+  ] as const)('mark a result that fell, and count the %s where the course says so', (counts, credit) => {
+    const files = compare([handIn(1, { galera: 18, concepts: 1 }), handIn(2, { galera: 0, concepts: 2 })])
+    const book = buildGradebook(files, undefined, { parts, adjustments: [], counts })
+    expect(creditsIn(book)).toEqual([2, undefined, credit])
+    expect(book.rows[0]?.findings.filter(({ code }) => code === 'fell')).toMatchObject([
+      { lab: 'galera', best: 18, newest: 0, file: 'week-1' }
+    ])
+  })
+
   it('need no remark if each has other labs', () => {
     const book = bookOf([handIn(1, { memcached: 20 }), handIn(2, { concepts: 4, galera: 1 })])
     expect(book.rows).toMatchObject([{ findings: [], grade: { credit: 25, possible: 60 } }])
@@ -93,6 +105,11 @@ describe("the instructor's adjustment", () => {
     const book = bookOf([handIn(1, { concepts: 20, memcached: 10 })], [{ ...common, kind: 'excused' }])
     expect(book.rows[0]?.grade).toMatchObject({ credit: 30, possible: 40 })
     expect(csvOfGradebook(book, parts, en.grade)).toContain('excused from galera (ill)')
+  })
+
+  it('leaves a student excused, not missing, where no other lab is asked for', () => {
+    for (const files of [[], [handIn(1, { galera: 2 })]])
+      expect(bookOf(files, [{ ...common, kind: 'excused' }], parts.slice(2)).rows[0]?.standing).toBe('excused')
   })
 
   it('gives a lab its credit, with or without a file', () => {

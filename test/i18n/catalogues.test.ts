@@ -69,7 +69,8 @@ describe('the message catalogues', () => {
   it('give for every error what happened and what to do', () => {
     for (const catalogue of [en.errors, zhCN.errors]) {
       for (const [code, render] of Object.entries(catalogue)) {
-        const { message, fix } = (render as (parameters: unknown) => { message: string; fix: string })(anything)
+        const given = code === 'adjustment-form' ? { why: 'missing' } : anything
+        const { message, fix } = (render as (parameters: unknown) => { message: string; fix: string })(given)
         expect(message, code).toMatch(/\S/)
         expect(fix, code).toMatch(/\S/)
       }

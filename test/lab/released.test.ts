@@ -83,7 +83,12 @@ describe('a submission of format 1', () => {
     const checks = taken.regraded.report.labs.flatMap((lab) => lab.checks)
     expect(checks.length).toBeGreaterThan(120)
     expect(checks.filter(({ outcome }) => outcome !== 'pass')).toEqual([])
-    expect(taken.regraded.findings.map(({ code }) => code)).toEqual(['other-content', 'other-version', 'labs-missing'])
+    expect(taken.regraded.findings.map(({ code }) => code)).toEqual([
+      'other-total',
+      'other-content',
+      'other-version',
+      'labs-missing'
+    ])
   })
 })
 

@@ -78,6 +78,14 @@ describe.each(['lima', 'wsl'] as const)('the launcher with %s', { timeout: 300_0
     expect(await quorate('read', 'no-such-lab')).toMatchObject({ code: 2 })
   })
 
+  it('takes the remembered course along', async () => {
+    const { quorate, calls, write, file } = newComputer(kind)
+    write('spring/course.yaml', '{ extends: built-in, id: spring, title: Spring, labs: [concepts] }')
+    await quorate('course', 'use', file('spring'))
+    await quorate('up')
+    expect(calls().join('\n')).toMatch(/tar -x.*QUORATE_COURSE_SOURCE=\S+spring .*--course \/srv\/quorate-course up/s)
+  })
+
   it('names the call that has failed, and goes on from there', async () => {
     const { quorate, calls, file } = newComputer(kind)
     writeFileSync(file('root-fails'), '100')

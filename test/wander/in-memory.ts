@@ -48,7 +48,7 @@ vi.mock('node:fs', async (real) => {
 })
 vi.mock('node:fs/promises', async (real) => {
   const fs = await real<typeof import('node:fs/promises')>()
-  const readFile = once(fs.readFile)
+  const readFile = once(fs.readFile, String)
   return {
     ...fs,
     readdir: once(fs.readdir),

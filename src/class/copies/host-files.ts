@@ -5,7 +5,7 @@ import { copyFile, rename } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { servicePaths } from '../../lab/host-services/paths.ts'
 import { backupPaths } from '../../lab/store/backups.ts'
-import { writingState } from '../../lab/store/files.ts'
+import { removeFile, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
@@ -14,6 +14,8 @@ import type { SeatOnSite } from '../seats/seat.ts'
 const archiveIn = (home: Home): string => join(home.folder, 'lab-host.tar')
 
 export const hasHostFiles = (home: Home): boolean => existsSync(archiveIn(home))
+
+export const removeHostFiles = (home: Home): Promise<void> => removeFile(archiveIn(home))
 
 export const copyHostFiles = async (from: Home, to: Home): Promise<void> => {
   if (hasHostFiles(from)) await copyFile(archiveIn(from), archiveIn(to))

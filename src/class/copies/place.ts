@@ -15,6 +15,7 @@ import { presentSlowness } from '../../lab/inspect/speed.ts'
 import { bootAsItRan } from '../../lab/snapshots/boot.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
+import { findHolder } from '../../lab/store/lock.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { Pending } from '../../lab/store/pending.ts'
 import { identityOf, type LabRecord } from '../../lab/store/record.ts'
@@ -43,8 +44,9 @@ import { judgeKernel, limitsScript } from '../servers/kernel.ts'
 import type { Site } from '../servers/reach.ts'
 import { restrictions } from '../servers/restore-trial.ts'
 import { targetOf } from '../servers/server-pool.ts'
+import { shellLock } from '../store.ts'
 import { Turns } from '../turns.ts'
-import { atSeat, type ClassWork, machineOf } from '../work.ts'
+import { atSeat, type ClassWork, machineOf, shellTurn } from '../work.ts'
 import { copyController, type Original, type Running } from './controllers.ts'
 import { putHostFiles } from './host-files.ts'
 
@@ -244,6 +246,7 @@ export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
   for (const name of await namesIn(placesFolder(work))) {
     try {
       const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
+      if (note?.turn === shellTurn && (await findHolder(shellLock(work.open.home)))) continue
       if (note) await work.serverPool.at(note, (site) => new GradingPlace(work, site, note.turn).remove())
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error

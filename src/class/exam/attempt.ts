@@ -3,20 +3,36 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { namesIn } from '../../course/sources.ts'
-import { environmentError, type QuorateError } from '../../errors.ts'
+import { environmentError, explained, QuorateError } from '../../errors.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
 import { machinesSchema } from '../../lab/store/record.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 
+const reopeningSchema = z.object({
+  at: z.iso.datetime(),
+  minutes: z.number(),
+  reason: z.string(),
+  /** When the learner continued. Until then, the exam stays saved as it was. */
+  begunAt: z.iso.datetime().optional()
+})
+export type Reopening = z.infer<typeof reopeningSchema>
+
 /** Times are by the instructor's clock. Each step of the saving adds a key, so that it goes on where it was interrupted. */
 const attemptSchema = z.object({
   begunAt: z.iso.datetime(),
-  /** Since then the controllers are frozen, and the journal is kept. */
+  /** The extra time that the clock has granted. It outlasts a mistake in the adjustments. */
+  extraMinutes: z.number().optional(),
+  reopenings: z.array(reopeningSchema).optional(),
+  /** When the time ended, or would have. It is noted with `stoppedAt`. */
+  endsAt: z.iso.datetime().optional(),
+  /** Then the controllers were frozen, and the journal was kept. */
   stoppedAt: z.iso.datetime().optional(),
   /** Where that was. Earlier releases have none: their exams are snapshots of the learner's own controllers. */
   seat: z.object({ id: z.string(), server: z.string(), member: z.string().optional() }).optional(),
   running: machinesSchema.partial().optional(),
+  /** Not even a snapshot could be saved at the end, so the learner could go on until the exam was saved. */
+  isThawedEarly: z.literal(true).optional(),
   isCopied: z.literal(true).optional(),
   savedAt: z.iso.datetime().optional(),
   /** The learner had no controllers at the end. */
@@ -25,7 +41,9 @@ const attemptSchema = z.object({
   isPartial: z.literal(true).optional(),
   /** Why the last try to save it failed. */
   trouble: z.string().optional(),
-  gradedAt: z.iso.datetime().optional()
+  gradedAt: z.iso.datetime().optional(),
+  /** The instructor has deleted the saved controllers. */
+  isRemoved: z.literal(true).optional()
 })
 export type ClassAttempt = z.infer<typeof attemptSchema>
 
@@ -37,25 +55,82 @@ export const keptHome = (home: Home, learner: Learner, exam: string): Home =>
 const fileOf = (home: Home, learner: Learner, exam: string): string =>
   join(keptHome(home, learner, exam).folder, 'attempt.json')
 
-export const readClassAttempt = (home: Home, learner: Learner, exam: string): Promise<ClassAttempt | undefined> =>
-  readJson(fileOf(home, learner, exam), attemptSchema)
+/** A learner's time depends on this one file, so it is kept twice. @throws environment error `class-attempt-damaged` */
+export const readClassAttempt = (home: Home, learner: Learner, exam: string): Promise<ClassAttempt | undefined> => {
+  const path = fileOf(home, learner, exam)
+  return readJson(path, attemptSchema).catch(async (error: unknown) => {
+    const backup = await readJson(`${path}.backup`, attemptSchema).catch(() => undefined)
+    if (backup === undefined) throw environmentError('class-attempt-damaged', { path, exam }, error)
+    return backup
+  })
+}
 
-export const writeClassAttempt = (home: Home, learner: Learner, exam: string, attempt: ClassAttempt): Promise<void> =>
-  writeJson(fileOf(home, learner, exam), attempt)
+export const writeClassAttempt = async (
+  home: Home,
+  learner: Learner,
+  exam: string,
+  attempt: ClassAttempt
+): Promise<void> => {
+  await writeJson(`${fileOf(home, learner, exam)}.backup`, attempt)
+  await writeJson(fileOf(home, learner, exam), attempt)
+}
 
-/** All exams that a learner has begun, the latest first. */
-export const listClassAttempts = async (
+const grantFile = (home: Home, learner: Learner, exam: string): string =>
+  join(fetchedHome(home, learner).folder, `extra-time-${exam}.json`)
+
+/** The minutes of extra time that the clock has last read for a learner, who need not have begun. */
+export const readGrant = async (home: Home, learner: Learner, exam: string): Promise<number> =>
+  (await readJson(grantFile(home, learner, exam), z.object({ minutes: z.number() })).catch(() => undefined))?.minutes ??
+  0
+
+export const writeGrant = (home: Home, learner: Learner, exam: string, minutes: number): Promise<void> =>
+  writeJson(grantFile(home, learner, exam), { minutes })
+
+export const changeClassAttempt = async (
+  home: Home,
+  learner: Learner,
+  exam: string,
+  changes: Partial<Omit<ClassAttempt, 'begunAt'>>
+): Promise<void> => {
+  const attempt = await readClassAttempt(home, learner, exam)
+  if (attempt !== undefined) await writeClassAttempt(home, learner, exam, { ...attempt, ...changes })
+}
+
+/** For work on the whole class, which the file of one learner must not stop. */
+export const readAttemptOrError = (
+  home: Home,
+  learner: Learner,
+  exam: string
+): Promise<ClassAttempt | QuorateError | undefined> =>
+  readClassAttempt(home, learner, exam).catch((error: unknown) => explained(error, home.folder))
+
+/** The ids of all exams that a learner has begun. */
+export const listBegunExams = (home: Home, learner: Learner): Promise<readonly string[]> =>
+  namesIn(examsFolder(home, learner))
+
+const readAll = async (home: Home, learner: Learner) =>
+  Promise.all(
+    (await listBegunExams(home, learner)).map(async (exam) => ({
+      exam,
+      read: await readAttemptOrError(home, learner, exam)
+    }))
+  )
+
+export type ListedAttempt = ClassAttempt & { readonly exam: string }
+
+/** The attempts of a learner that can be read, the latest first. */
+export const listClassAttempts = async (home: Home, learner: Learner): Promise<readonly ListedAttempt[]> =>
+  (await readAll(home, learner))
+    .flatMap(({ exam, read }) => (read === undefined || read instanceof QuorateError ? [] : { ...read, exam }))
+    .sort((one, other) => other.begunAt.localeCompare(one.begunAt))
+
+export const listDamagedAttempts = async (
   home: Home,
   learner: Learner
-): Promise<readonly (ClassAttempt & { readonly exam: string })[]> => {
-  const exams = await namesIn(examsFolder(home, learner))
-  const all = await Promise.all(
-    exams.map(async (exam) => ({ exam, read: await readClassAttempt(home, learner, exam) }))
+): Promise<readonly { readonly exam: string; readonly error: QuorateError }[]> =>
+  (await readAll(home, learner)).flatMap(({ exam, read }) =>
+    read instanceof QuorateError ? { exam, error: read } : []
   )
-  return all
-    .flatMap(({ exam, read }) => (read ? { ...read, exam } : []))
-    .sort((one, other) => other.begunAt.localeCompare(one.begunAt))
-}
 
 /** Whether nothing is left to save. */
 export const isSettled = ({ savedAt, isLost }: ClassAttempt): boolean => savedAt !== undefined || isLost === true
@@ -73,7 +148,9 @@ export const refuseWhileFrozen = async (home: Home, learner: Learner): Promise<v
 }
 
 /** The error for an exam that cannot be graded, if it is one. */
-export const errorOfAttempt = (exam: string, attempt: ClassAttempt): QuorateError | undefined => {
+export const errorOfAttempt = (exam: string, attempt: ClassAttempt | QuorateError): QuorateError | undefined => {
+  if (attempt instanceof QuorateError) return attempt
+  if (attempt.isRemoved) return environmentError('class-exam-removed', { exam })
   if (attempt.isLost) return environmentError('class-exam-lost', { exam })
   return attempt.savedAt === undefined ? environmentError('class-exam-unsaved', { ...attempt, exam }) : undefined
 }

@@ -4,15 +4,15 @@
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import { drillPoint } from '../../lab/snapshots/rollback.ts'
-import { endSnapshotName } from '../../lab/snapshots/snapshot-names.ts'
+import { endSnapshotName, sittingKey } from '../../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
-import { type LabRecord, readRecord, type SnapshotRecord, writeRecord } from '../../lab/store/record.ts'
+import { readRecord, type SnapshotRecord, writeRecord } from '../../lab/store/record.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { forEachNode, nodeNames } from '../../topology.ts'
 import { withDesk } from '../acts.ts'
 import { copyController, findLab, type Original, originalOf, type Running, readRunning } from '../copies/controllers.ts'
-import { fetchHostFiles, hasHostFiles } from '../copies/host-files.ts'
+import { fetchHostFiles, hasHostFiles, removeHostFiles } from '../copies/host-files.ts'
 import { classProject, savedName } from '../names.ts'
 import { copyHome, fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
@@ -20,6 +20,7 @@ import type { Site } from '../servers/reach.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import type { ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, listClassAttempts, writeClassAttempt } from './attempt.ts'
+import { sittingOf } from './clock.ts'
 
 /** One learner's exam, and the seat on which it was taken. */
 export interface Sitting {
@@ -70,42 +71,41 @@ export const lookAhead = async ({ work: { open }, seat, learner }: Sitting): Pro
 }
 
 /** Dates the end of an exam whose seat has just been frozen, and keeps its journal. */
-export const stopAttempt = async (
-  sitting: Sitting,
-  { begunAt }: ClassAttempt,
-  running: Running
-): Promise<ClassAttempt> => {
+export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, running: Running): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
   const { home } = work.open
   const kept = keptHome(home, learner, exam)
   const stoppedAt = new Date().toISOString()
+  const { begunAt, endsAt } = attempt
   await copyHome(fetchedHome(home, learner), kept)
+  // They may be those of an earlier sitting.
+  await removeHostFiles(kept)
   const desk: Pick<SeatOnSite, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
   // A desk that is stopped was fetched when it was closed.
   const isWhole = (await seat.deskState()) === 'stopped' || (await succeeds(() => fetchHome(desk, kept)))
-  await appendJournal(kept, { event: 'exam-stopped', exam, begunAt, at: stoppedAt }, { event: 'exam-ended', exam })
-  return store(sitting, { begunAt, stoppedAt, seat: placeOf(learner), running, ...(!isWhole && { isPartial: true }) })
+  await appendJournal(
+    kept,
+    { event: 'exam-stopped', exam, begunAt, endsAt, at: stoppedAt },
+    { event: 'exam-ended', exam }
+  )
+  return store(sitting, {
+    ...attempt,
+    stoppedAt,
+    seat: placeOf(learner),
+    running,
+    ...(!isWhole && { isPartial: true })
+  })
 }
 
 /** A drill that runs at the end has put its fault into the controllers, so the state from before it is the learner's work. */
-const findBeforeDrill = async (
-  { work, seat }: Sitting,
-  kept: Home,
-  record: LabRecord
-): Promise<SnapshotRecord | undefined> => {
+const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SnapshotRecord | undefined> => {
   const said = (await readRecord(kept).catch(() => undefined))?.snapshots.find(({ name }) => name === drillPoint)
-  if (said === undefined || !/^s-[0-9a-f]{10}$/.test(said.key)) return undefined
-  const { project, nameOf } = originalOf(seat, record)
-  const client = work.serverPool.client(seat.site, project)
-  const found = await Promise.all(
-    nodeNames.map((node) => client.find(`/1.0/instances/${nameOf(node)}/snapshots/${said.key}`))
-  )
-  return found.includes(undefined) ? undefined : said
+  return said && /^s-[0-9a-f]{10}$/.test(said.key) && (await seat.hasSnapshots(said.key)) ? said : undefined
 }
 
-const atSnapshot = ({ project, nameOf }: Original, snapshot: SnapshotRecord | undefined): Original => ({
+const atSnapshot = ({ project, nameOf }: Original, snapshot: Pick<SnapshotRecord, 'key'>): Original => ({
   project,
-  nameOf: (node) => (snapshot ? `${nameOf(node)}/${snapshot.key}` : nameOf(node))
+  nameOf: (node) => `${nameOf(node)}/${snapshot.key}`
 })
 
 /** A cluster that was frozen needs a moment to form again, so its health is that from before. */
@@ -115,6 +115,12 @@ const merge = (before: Running, after: Running): Promise<Running> =>
     const health = Object.entries({ ...now?.health, ...before[node]?.health })
     return now && { ...now, health: Object.fromEntries(health.filter(([service]) => now.services.includes(service))) }
   })
+
+/** Whether the learner's controllers still have the end of this sitting. */
+export const hasEndSnapshots = (
+  { seat, exam }: Pick<Sitting, 'seat' | 'exam'>,
+  attempt: ClassAttempt
+): Promise<boolean> => seat.hasSnapshots(sittingKey(exam, sittingOf(attempt)))
 
 /**
  * Saves an exam that is stopped. Its gate stays frozen.
@@ -129,15 +135,19 @@ export const saveAttempt = async (
   const kept = keptHome(work.open.home, learner, exam)
   let attempt: ClassAttempt = { ...stopped, trouble: undefined }
   const record = await findLab(seat, kept, work.open.record.release)
-  const beforeDrill = record && (await findBeforeDrill(sitting, kept, record))
+  const beforeDrill = record && (await findBeforeDrill(sitting, kept))
   if (!attempt.isCopied) {
     if (record === undefined) return store(sitting, { ...attempt, isLost: true })
     await writeRecord(kept, { ...record, snapshots: beforeDrill ? [beforeDrill] : [] })
     const hasFiles = hasHostFiles(kept) || (await succeeds(() => withDesk(seat, () => fetchHostFiles(seat, kept))))
     await inTurn(async () => {
-      // Again, for a controller that was just starting.
-      await seat.freeze()
-      await copyToClass(sitting, atSnapshot(originalOf(seat, record), beforeDrill))
+      const key = sittingKey(exam, sittingOf(attempt))
+      if (!(await seat.hasSnapshots(key))) {
+        // Again, for a controller that was just starting.
+        await seat.freeze()
+        await seat.saveSnapshots(key)
+      }
+      await copyToClass(sitting, atSnapshot(originalOf(seat, record), beforeDrill ?? { key }))
     })
     attempt = await store(sitting, { ...attempt, isCopied: true, ...(!hasFiles && { isPartial: true }) })
   }
@@ -174,11 +184,16 @@ export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: 
   }
 }
 
-/** Removes the saved exams of a learner from one machine. */
-export const removeSaved = async (work: ClassWork, site: Site, learner: Learner): Promise<void> => {
+/** Removes saved exams of a learner from one machine. */
+export const removeSaved = async (
+  work: ClassWork,
+  site: Site,
+  learner: Learner,
+  exams: readonly string[]
+): Promise<void> => {
   const project = classProject(work.open.record.id)
   if ((await work.serverPool.client(site).find(`/1.0/projects/${project}`)) === undefined) return
   const client = work.serverPool.client(site, project)
-  for (const { exam } of await listClassAttempts(work.open.home, learner))
+  for (const exam of exams)
     for (const node of nodeNames) await removeInstance(client, savedName(learner.id, exam, node), work.job.signal)
 }

@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { parse, stringify } from 'yaml'
 import { assembleLab } from '../../course/assemble-lab.ts'
+import { copyCourse, rewriteYaml } from '../../course/copy.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { examsOf } from '../../course/exam.ts'
 import { hideAnswers } from '../../course/gaps.ts'
@@ -14,7 +14,6 @@ import { type LabSource, labParts, readSources, recordingsFolder, scriptsFolder 
 import { callError } from '../../errors.ts'
 import { locales } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { copyCourse } from '../course.ts'
 
 const nothing = { en: '-', 'zh-CN': '-' }
 
@@ -23,10 +22,6 @@ const withoutAnswer = (question: Question): Question =>
   question.kind === 'choice'
     ? { ...question, choices: question.choices.map(({ text }) => ({ text, correct: true, explain: nothing })) }
     : { ...question, answer: 0, tolerance: 0, explain: nothing, misconceptions: [] }
-
-/** Writes a file anew, which also drops its comments. */
-const rewrite = async (file: string, changes: object): Promise<void> =>
-  writeFile(file, stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false }))
 
 /** Puts all parts and scripts of a lab into its `lab.yaml`, so that no other file has what is taken out there. */
 const joinFiles = async (source: LabSource): Promise<void> => {
@@ -46,7 +41,7 @@ const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean): Pr
     await rm(join(folder, name), { recursive: true, force: true })
   for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
     await writeFile(file, hideAnswers(await readFile(file, 'utf8')))
-  await rewrite(join(folder, 'lab.yaml'), {
+  await rewriteYaml(join(folder, 'lab.yaml'), {
     tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
     quiz: hasAnswers ? quiz : quiz.map(withoutAnswer),
     mistakes: kept.map(({ name, on, fails }) => ({ name, on, fails })),
@@ -78,7 +73,7 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
       if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined)
     }
     if (grading?.exams === undefined) return
-    await rewrite(join(copy, 'course.yaml'), {
+    await rewriteYaml(join(copy, 'course.yaml'), {
       labs: course.file.labs.filter((id) => !absent.includes(id)),
       ungraded: course.file.ungraded?.filter((id) => !absent.includes(id)),
       grading: {

@@ -4,6 +4,7 @@
 import * as z from 'zod'
 import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
 import { controllerRecipe } from '../../engine/lxd/template.ts'
+import { sittingKeyPrefix } from '../../lab/snapshots/snapshot-names.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 
 export interface GateSeat {
@@ -30,6 +31,7 @@ export type Decision =
 const controller = 'q-[0-9a-f]{8}-g\\d{1,3}-controller[123]'
 const instance = `/1\\.0/instances/${controller}`
 const snapshotName = '[a-z0-9][a-z0-9-]{0,62}'
+const ownSnapshotName = `(?!${sittingKeyPrefix})${snapshotName}`
 const operation = '/1\\.0/operations/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}'
 
 const whole = (pattern: string): RegExp => new RegExp(`^${pattern}$`)
@@ -101,7 +103,7 @@ const rules: readonly Rule[] = [
     method: 'POST',
     path: `${instance}/snapshots`,
     cost: cost.change,
-    body: () => z.object({ name: z.string().regex(whole(snapshotName)), stateful: z.literal(false) })
+    body: () => z.object({ name: z.string().regex(whole(ownSnapshotName)), stateful: z.literal(false) })
   },
   {
     method: 'PUT',
@@ -109,7 +111,7 @@ const rules: readonly Rule[] = [
     cost: cost.change,
     body: () => z.object({ restore: z.string().regex(whole(snapshotName)) })
   },
-  { method: 'DELETE', path: `${instance}(?:/snapshots/${snapshotName})?`, cost: cost.change }
+  { method: 'DELETE', path: `${instance}(?:/snapshots/${ownSnapshotName})?`, cost: cost.change }
 ]
 
 const refusal: Decision = { kind: 'refuse' }

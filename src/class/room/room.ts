@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import type { Course } from '../../course/course.ts'
-import { endOfExam, findExam } from '../../course/exam.ts'
+import { findExam } from '../../course/exam.ts'
 import { channelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
@@ -12,7 +12,8 @@ import { type Hand, handSchema } from '../../lab/store/classroom.ts'
 import { type JournalLine, parseJournal, readJournal } from '../../lab/store/journal.ts'
 import { stripControl } from '../../text/control.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
-import { listClassAttempts, readClassAttempt } from '../exam/attempt.ts'
+import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
+import { endOfSitting } from '../exam/clock.ts'
 import { deskHome, inside } from '../names.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
@@ -36,6 +37,11 @@ export interface RoomRow extends Standing {
   readonly handedIn?: { readonly exam: string; readonly state: HandedIn; readonly why?: string | undefined } | undefined
   /** Why the last `class grade` wrote no file, by lab. */
   readonly ungraded?: Learner['ungraded']
+}
+
+export interface RoomView {
+  readonly learners: readonly RoomRow[]
+  readonly warnings: readonly string[]
 }
 
 /** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
@@ -109,48 +115,63 @@ export class Room {
 
   /** One row for each learner. A desk that does not answer keeps what it said last. */
   async look(): Promise<readonly RoomRow[]> {
-    const rows = await Promise.all(
+    return Promise.all(
       this.#work.open.record.learners.map(async (learner): Promise<RoomRow> => {
-        const desk = await this.#ask(learner).catch((error: unknown) => {
-          if (error instanceof QuorateError) return 'unreachable' as const
-          throw error
-        })
-        const { journal, hand, drill } = this.#heard.get(learner.id) ?? (await this.#fetched(learner))
+        const { desk, journal, hand, drill } = await this.ask(learner)
         const now = desk === 'running' && { hand, drill }
         const standing = summarizeLearner(this.#course, currentView(journal))
-        const exam = await this.#examOf(learner, journal)
+        const attempts = await listClassAttempts(this.#work.open.home, learner)
+        const exam = this.#examOf(
+          learner,
+          attempts.find((attempt) => attempt.exam === runningAttempt(journal)?.exam)
+        )
         const { student, name, ungraded } = learner
-        return { student, name, desk, ...standing, ...now, exam, handedIn: await this.#handedIn(learner), ungraded }
+        return {
+          student,
+          name,
+          desk,
+          ...standing,
+          ...now,
+          exam,
+          handedIn: this.#handedIn(learner, attempts[0]),
+          ungraded
+        }
       })
     )
-    if (rows.some(({ desk }) => desk === 'unreachable')) this.#work.serverPool.forget()
-    return rows
   }
 
-  /** The journal of a learner, as far as it was heard. */
-  journalOf({ id }: Learner): readonly JournalLine[] {
-    return this.#heard.get(id)?.journal ?? []
+  async ask(learner: Learner): Promise<Heard & { readonly desk: DeskState }> {
+    const desk = await this.#ask(learner).catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error
+      this.#work.serverPool.forget(learner.seat.server)
+      return 'unreachable' as const
+    })
+    return { ...(this.#heard.get(learner.id) ?? (await this.#fetched(learner))), desk }
   }
 
-  async #examOf(learner: Learner, journal: readonly JournalLine[]): Promise<RoomRow['exam']> {
-    const exam = findExam(this.#course, runningAttempt(journal)?.exam)
-    const attempt = exam && (await readClassAttempt(this.#work.open.home, learner, exam.id))
+  #examOf(learner: Learner, attempt: ListedAttempt | undefined): RoomRow['exam'] {
+    const exam = findExam(this.#course, attempt?.exam)
     if (exam === undefined || attempt === undefined) return undefined
-    const end = endOfExam(exam, Date.parse(attempt.begunAt), allowanceOf(this.adjustmentsOf(learner))?.extraMinutes)
-    return { id: exam.id, endsAt: new Date(end).toISOString(), isSaved: attempt.savedAt !== undefined }
+    const extraMinutes = Math.max(
+      attempt.extraMinutes ?? 0,
+      allowanceOf(this.adjustmentsOf(learner))?.extraMinutes ?? 0
+    )
+    const endsAt = attempt.endsAt ?? new Date(endOfSitting(exam, { ...attempt, extraMinutes })).toISOString()
+    return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
   }
 
-  async #handedIn(learner: Learner): Promise<RoomRow['handedIn']> {
-    const [last] = await listClassAttempts(this.#work.open.home, learner)
+  #handedIn(learner: Learner, last: ListedAttempt | undefined): RoomRow['handedIn'] {
     if (last === undefined) return undefined
     const { exam, savedAt, stoppedAt, isLost, trouble: why } = last
     if (savedAt === undefined && !isLost)
       return why === undefined && stoppedAt === undefined ? undefined : { exam, state: why ? 'unsaved' : 'saving', why }
-    return (learner.gradedAt ?? '') > last.begunAt ? undefined : { exam, state: isLost ? 'lost' : 'saved' }
+    return (learner.gradedAt ?? '') > (stoppedAt ?? last.begunAt)
+      ? undefined
+      : { exam, state: isLost ? 'lost' : 'saved' }
   }
 
   async #fetched(learner: Learner): Promise<Heard> {
-    const heard = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)), offset: 0 }
+    const heard = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)).catch(() => []), offset: 0 }
     this.#heard.set(learner.id, heard)
     return heard
   }

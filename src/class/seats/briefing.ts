@@ -7,7 +7,8 @@ import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { stripControl } from '../../text/control.ts'
-import { findUnsaved, readClassAttempt } from '../exam/attempt.ts'
+import { type ClassAttempt, findUnsaved, isSettled, listDamagedAttempts, readClassAttempt } from '../exam/attempt.ts'
+import { findOffer, offerEndsAt, sittingOf } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
 import { fetchedHome, type Learner, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
@@ -49,17 +50,33 @@ export const sendMessage = async (
   return true
 }
 
+const describeReopening = (exam: string, attempt: ClassAttempt): Briefing['reopened'] => {
+  const offer = findOffer(attempt)
+  const reopening = offer ?? (isSettled(attempt) ? undefined : attempt.reopenings?.at(-1))
+  if (reopening === undefined) return undefined
+  const until = new Date(offerEndsAt(reopening)).toISOString()
+  return {
+    exam,
+    sitting: sittingOf(attempt) + (offer ? 1 : 0),
+    minutes: reopening.minutes,
+    until,
+    running: attempt.running
+  }
+}
+
 export const buildBriefing = async (
-  { home, record }: OpenClass,
+  { home, record: { exam } }: OpenClass,
   learner: Learner,
   own: readonly Adjustment[]
 ): Promise<Briefing> => {
   const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
-  const attempt = record.exam === undefined ? undefined : await readClassAttempt(home, learner, record.exam)
+  const attempt = exam === undefined ? undefined : await readClassAttempt(home, learner, exam)
+  const unsaved = (await findUnsaved(home, learner)) ?? (await listDamagedAttempts(home, learner))[0]
   return {
-    // Also after the others are done: going back to the homework would destroy an exam that is not saved.
-    exam: record.exam !== undefined && attempt === undefined ? record.exam : (await findUnsaved(home, learner))?.exam,
-    extraMinutes,
+    // Also after the others are done: going back to the homework would destroy an exam that is not saved, or may not be.
+    exam: exam !== undefined && attempt === undefined ? exam : unsaved?.exam,
+    reopened: exam !== undefined && attempt !== undefined ? describeReopening(exam, attempt) : undefined,
+    extraMinutes: Math.max(extraMinutes, attempt?.extraMinutes ?? 0),
     due: Object.fromEntries(due),
     excused: own.flatMap((one) => (one.kind === 'excused' ? one.lab : []))
   }

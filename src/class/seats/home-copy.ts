@@ -95,7 +95,9 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
   const files = new Map(filesIn(await desk.run(printFiles, { bytes: maxBytes })))
   const fetched = files.get(journal)?.toString() ?? ''
   const [before, now] = [await readJournalText(copy), fetched.slice(0, fetched.lastIndexOf('\n') + 1)]
-  if (!now.startsWith(before) || !isJournal(now)) throw environmentError('class-journal-lost', {})
+  // A copy that was damaged on this machine proves nothing against the desk.
+  if ((!now.startsWith(before) && isJournal(before)) || !isJournal(now))
+    throw environmentError('class-journal-lost', {})
   files.set(journal, Buffer.from(now))
   if (!files.has(record)) await removeFile(copy.record)
   for (const name of surplusOf(await sizesWith(copy, files), now)) {

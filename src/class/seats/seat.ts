@@ -230,6 +230,28 @@ export class SeatOnSite {
     await setFrozen(this.#class, this.#names.gate, false)
   }
 
+  async #snapshotLists(): Promise<readonly string[]> {
+    return (await this.controllers()).map(({ name }) => `/1.0/instances/${name}/snapshots`)
+  }
+
+  /** Whether all three controllers have this snapshot. */
+  async hasSnapshots(key: string): Promise<boolean> {
+    const found = await Promise.all((await this.#snapshotLists()).map((list) => this.#own.find(`${list}/${key}`)))
+    return found.length === nodeNames.length && !found.includes(undefined)
+  }
+
+  /** Replaces what a failed try has left, so that all three are of one instant. */
+  async saveSnapshots(key: string): Promise<void> {
+    await this.removeSnapshots(key)
+    await allOf(
+      (await this.#snapshotLists()).map((list) => this.#own.change('POST', list, { name: key, stateful: false }))
+    )
+  }
+
+  async removeSnapshots(key: string): Promise<void> {
+    await allOf((await this.#snapshotLists()).map((list) => drop(this.#own, `${list}/${key}`, this.#signal)))
+  }
+
   async stopDesk(): Promise<void> {
     for (const name of [this.#names.desk, this.#names.gate]) await switchTo(this.#class, name, 'Stopped')
   }

@@ -1,12 +1,10 @@
 import * as z from 'zod'
 import { gibibyte } from '../../engine/amounts.ts'
-import { poolSpace } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
-import { poolName } from '../../engine/lxd/names.ts'
 import { seatKeys, seatNames } from '../names.ts'
 import type { ClassRecord } from '../store.ts'
-import { isCreated } from './containers.ts'
+import { fetchDisk } from './disk.ts'
 import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
@@ -27,7 +25,6 @@ export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassR
     const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
     const memory = await fetchMemory(machine)
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
-    const hasPool = isCreated(await server.find(`/1.0/storage-pools/${poolName}`))
     const own: readonly string[] = record.learners.flatMap(({ seat }) =>
       seat.server === site.server.fingerprint && seat.member === site.member ? seatNames(seat.id).project : []
     )
@@ -37,7 +34,7 @@ export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassR
     return {
       memory: memory.total / gibibyte,
       available: (memory.total - memory.used) / gibibyte,
-      disk: hasPool ? (await poolSpace(machine)).total / gibibyte : undefined,
+      disk: (await fetchDisk(serverPool, site, record)).size,
       reserved: { memory: reserved('memory'), disk: reserved('disk') }
     }
   })

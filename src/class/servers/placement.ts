@@ -11,7 +11,7 @@ export interface Capacity {
   readonly memory: number
   /** Memory that no program uses now. */
   readonly available: number
-  /** The size of its pool; undefined while there is none, for the pool is then made as large as it has to be. */
+  /** The capacity of its pool. Without it, only memory counts. */
   readonly disk: number | undefined
   /** For the seats that it has, of all classes, whether they run or not. */
   readonly reserved: Amounts

@@ -9,6 +9,7 @@ import { thisHost } from '../../engine/host.ts'
 import { architectureOf, recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
 import { poolName } from '../../engine/lxd/names.ts'
 import { prepare } from '../../engine/lxd/prepare.ts'
+import { templateNames } from '../../engine/lxd/template.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
@@ -16,14 +17,13 @@ import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
 import { releases } from '../../release.ts'
 import { courseForDesks } from '../exam/withheld.ts'
-import { classFilter, classProject, gradingNetworks, templateProject } from '../names.ts'
+import { classFilter, classProject, gradingNetworks, seatNames, templateProject } from '../names.ts'
 import { ensureBridges } from '../seats/parts.ts'
-import type { ClassRecord } from '../store.ts'
-import { atOnce } from '../work.ts'
-import { fetchCapacity } from './capacity.ts'
+import type { ClassRecord, Learner } from '../store.ts'
+import { shellTurn } from '../work.ts'
 import { ensure, ensureOnAll, ensureProject } from './containers.ts'
+import { ensureMeasuringPool, fetchDisk } from './disk.ts'
 import { checkKernel } from './kernel.ts'
-import { spare } from './placement.ts'
 import { type Shipment, shipProgram } from './program.ts'
 import type { Site } from './reach.ts'
 import { findLowLevel, type LowLevel } from './restore-trial.ts'
@@ -47,7 +47,6 @@ export const prepareShipment = async (
   return { course, courseFolder, target, hash, cache: home.cache }
 }
 
-/** The pool is a sparse file, with room for as many learners as the memory of its machine has. */
 const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<void> =>
   ensureOnAll(
     site,
@@ -55,9 +54,8 @@ const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Pr
     { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
     async (member) => {
       if (!site.hasBtrfs) return {}
-      const { memory } = await fetchCapacity(serverPool, { ...site, member }, record)
-      const seats = Math.max(1, Math.floor((memory - spare.memory) / record.memory))
-      return { size: String(Math.ceil(spare.disk + seats * record.disk) * gibibyte) }
+      const { size } = await fetchDisk(serverPool, { ...site, member }, record)
+      return { size: String(Math.floor(size) * gibibyte) }
     }
   )
 
@@ -76,6 +74,7 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { tar
       has: site.architecture,
       own: target.architecture.engine
     })
+  await ensureMeasuringPool(serverPool, site, record)
   await ensurePool(serverPool, site, record)
   const templates = templateProject(site.member)
   await ensureProject(serverPool.client(site), templates, mark, job.signal)
@@ -84,7 +83,8 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { tar
   await ensure(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
   // A cluster makes no bridges while a member is away, and has to grade then, too.
   if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
-    for (let turn = 0; turn < atOnce; turn += 1) await ensureBridges(site, record.id, gradingNetworks(record.id, turn))
+    for (let turn = 0; turn <= shellTurn; turn += 1)
+      await ensureBridges(site, record.id, gradingNetworks(record.id, turn))
   const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
@@ -97,10 +97,32 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { tar
   await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
 }
 
+const learnersOn = (site: Site, { learners }: ClassRecord): readonly Learner[] =>
+  learners.filter(({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member)
+
+/** A seat keeps its first template, also after an update has brought a newer one. */
+const withTemplates = async (
+  serverPool: ServerPool,
+  site: Site,
+  record: ClassRecord,
+  shipment: Shipment
+): Promise<Shipment> => {
+  const newest = `/1.0/instances/${templateNames(shipment.hash).instance}`
+  for (const { seat } of learnersOn(site, record))
+    if (seat.isReady && (await serverPool.client(site, seatNames(seat.id).project).find(newest)) === undefined)
+      return { ...shipment, hasOlderSeats: true }
+  return shipment
+}
+
 /** Brings the program and the course up to date. Seats that exist need no trials, and an exam must not fail for one. */
 export const updateSite: SiteWork<void> = async (serverPool, site, record, shipment, job) => {
   await ensureSharedParts(serverPool, site, record, shipment, job)
-  await shipProgram(serverPool.client(site, classProject(record.id)), site, shipment, job)
+  await shipProgram(
+    serverPool.client(site, classProject(record.id)),
+    site,
+    await withTemplates(serverPool, site, record, shipment),
+    job
+  )
 }
 
 interface PreparedSite {
@@ -115,11 +137,8 @@ export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, reco
   const { hash } = shipment
   await ensureSharedParts(serverPool, site, record, shipment, job)
   const client = serverPool.client(site, classProject(record.id))
-  const here = record.learners.filter(
-    ({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member
-  )
-  const buffersCommand = await checkKernel(client, { site, hash, seats: here.length }, job.signal)
-  await shipProgram(client, site, shipment, job)
+  const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, record).length }, job.signal)
+  await shipProgram(client, site, await withTemplates(serverPool, site, record, shipment), job)
   const project = `${classProject(record.id)}-trial`
   const trial = { project, member: site.member, templates: templateProject(site.member), hash }
   return { lowLevel: await findLowLevel(serverPool.client(site), trial, job.signal), buffersCommand }

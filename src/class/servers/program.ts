@@ -32,6 +32,8 @@ export interface Shipment {
   readonly hash: string
   /** The instructor's folder for files that can be made again. */
   readonly cache: string
+  /** Whether seats of this machine have controllers of an earlier recipe. */
+  readonly hasOlderSeats?: true
 }
 
 const listProgramFiles = (): readonly string[] => [
@@ -99,14 +101,26 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
   await run(`rm -rf ${folder}`)
   await send(run, shipment, [rootFolder, ...listProgramFiles()], folder)
   await run(`cat >${folder}/node; chmod 755 ${folder}/node`, await nodeForDesks(cache))
-  // Desks have no network. A new controller has the least installed, so these packages are enough for any other.
+  // Desks have no network. A new controller has the least installed, so these packages are enough for any other of its template.
+  // One of an older template may need a newer version of any dependency, so it gets all of them.
   const installed = await run('cat /var/lib/dpkg/status')
-  const ofLabs = course.labs.map(({ id, packages }) => ({ file: `packages/${id}.tar`, packages }))
-  for (const { file, packages } of [{ file: deskPackages, packages: ['tmux'] }, ...ofLabs]) {
-    if (packages.length === 0) continue
-    const order = { target, packages, installed, folder: join(cache, 'packages', `debian-${target.release}`) }
-    const archive = await fetchPackages(order, job)
-    job.report({ step: 'copy-program' })
+  const ofLabs = course.labs.map(({ id, packages }) => ({
+    id,
+    file: `packages/${id}.tar`,
+    packages,
+    installed: shipment.hasOlderSeats ? '' : installed
+  }))
+  for (const { id, file, ...wanted } of [
+    { id: 'tmux', file: deskPackages, packages: ['tmux'], installed },
+    ...ofLabs
+  ]) {
+    if (wanted.packages.length === 0) continue
+    const order = { target, ...wanted, folder: join(cache, 'packages', `debian-${target.release}`) }
+    job.report({ step: 'ship-packages', subject: id })
+    const archive = await fetchPackages(order, {
+      ...job,
+      report: (event) => job.report({ ...event, step: 'ship-packages', subject: id })
+    })
     await run(`mkdir -p ${folder}/packages; cat >${folder}/${file}`, archive)
     await rm(archive)
   }

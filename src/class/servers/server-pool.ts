@@ -22,9 +22,9 @@ export class ServerPool {
     return sites
   }
 
-  /** Asks the servers anew from now on. */
-  forget(): void {
-    this.#sites.clear()
+  /** Asks a server anew from now on. */
+  forget(fingerprint: string): void {
+    this.#sites.delete(fingerprint)
   }
 
   /** @throws environment error `class-server-…` where the machine of the seat does not answer */

@@ -4,7 +4,9 @@ import type { ScheduledExam } from '../../course/schema/course.ts'
 import { isInDesk } from '../../desk.ts'
 import { callError, environmentError } from '../../errors.ts'
 import { requireRecord, withLab } from '../../lab/machines/session.ts'
-import { readBriefing } from '../../lab/store/classroom.ts'
+import { sittingKey } from '../../lab/snapshots/snapshot-names.ts'
+import { snapshotBackups } from '../../lab/store/backups.ts'
+import { isHeld, readBriefing } from '../../lab/store/classroom.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
@@ -37,8 +39,11 @@ const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledE
   }
   if (isInDesk()) {
     await stop()
-    if ((await readBriefing(home)).exam === exam.id) context.remark(messages.exam.waiting)
-    while ((await readBriefing(home)).exam === exam.id) await pause(1000, job.signal)
+    const { sitting = 1 } = attempts.get(exam.id) ?? {}
+    if (isHeld(await readBriefing(home), exam.id, sitting)) context.remark(messages.exam.waiting)
+    while (isHeld(await readBriefing(home), exam.id, sitting)) await pause(1000, job.signal)
+    // For the case that the exam is reopened.
+    await snapshotBackups(home, 'save', sittingKey(exam.id, sitting))
   }
   if ((await readRecord(home)) === undefined) {
     await stop()
@@ -94,7 +99,12 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
   if (state?.kind === 'open') {
     await requireRecord(context.lab)
     context.remark(
-      wrapText(texts.rules([...state.exam.labs, ...(state.exam.drills ?? [])].join(', ')), context.columns).join('\n')
+      wrapText(
+        study.attempts.has(state.exam.id)
+          ? texts.reopened
+          : texts.rules([...state.exam.labs, ...(state.exam.drills ?? [])].join(', ')),
+        context.columns
+      ).join('\n')
     )
     if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
     await prepare(context, state.exam, extraMinutes)

@@ -15,7 +15,7 @@ const brief = (taken: SubmissionResult): SubmissionResult =>
 const packed = (taken: SubmissionResult, grading: GradingContext): SubmissionResult => {
   if (taken.kind === 'refused') return taken
   const { regraded } = taken
-  const grade = { ...regraded.grade, labs: [] }
+  const grade = { ...regraded.grade, labs: regraded.grade.labs.map((lab) => ({ ...lab, items: [] })) }
   return {
     ...taken,
     regraded: { ...regraded, grade, report: reportLabs([], 0) },

@@ -1,8 +1,5 @@
-import { adjustmentsFile } from '../../class/adjustments.ts'
-import { rosterOf, withReasons } from '../../class/results.ts'
-import { readClass } from '../../class/store.ts'
+import { withReasons } from '../../class/results.ts'
 import { gradedLabs } from '../../course/exam.ts'
-import { readAdjustments } from '../../grade/adjustments.ts'
 import { labsToGrade } from '../../grade/examine.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook, type GradebookRow } from '../../grade/gradebook.ts'
 import { loadGradingContext } from '../../grade/grading-context.ts'
@@ -15,11 +12,11 @@ import {
   moodleGradebook
 } from '../../grade/platforms.ts'
 import { classPage } from '../../grade/report/class-page.ts'
-import { findStudentIn, parseRoster, type Roster } from '../../grade/roster.ts'
+import { parseRoster, type Roster } from '../../grade/roster.ts'
 import { readTable, readTables, type TableFile, textOfTable } from '../../grade/table/table-file.ts'
 import { fit } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
-import { withAllowances } from '../adjusted.ts'
+import { loadExceptions, requireKnownStudents, withAllowances } from '../adjusted.ts'
 import { withClassCourse } from '../class-course.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { writeOut } from '../out.ts'
@@ -57,8 +54,6 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   if (only !== undefined) labsToGrade({ course }, only)
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)
   if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
-  const path = options.adjustments ?? adjustmentsFile(home)
-  const adjustments = path === undefined ? [] : await readAdjustments(path, all, course.file.grading?.timeZone)
   // Reads and tries all named files first: their faults should show before minutes are spent on grading.
   const [lists, canvas, brightspace, worksheet] = await Promise.all([
     options.roster === undefined ? undefined : readTables(options.roster),
@@ -84,20 +79,12 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 
   const { studentColumn: _, assignment: __, lab: ___, ...files } = options
   const others = Object.values(files)
-  const ownClass = await readClass(home)
-  const students = roster?.students ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
-  const find = students && findStudentIn(students)
-  const judged = await gradeFiles(context, paths, { others, isBrief: true, ...(find === undefined ? {} : { find }) })
-  const inClass = findStudentIn(ownClass?.learners ?? [])
-  const exceptions = {
-    path: path ?? '',
-    adjustments: adjustments.map((one) => ({ ...one, student: inClass(one.student)?.student ?? one.student })),
-    isKnown: inClass
-  }
-  const built = buildGradebook(await withAllowances(judged, exceptions, grading, find), students, {
-    parts,
-    adjustments: exceptions.adjustments
-  })
+  const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students)
+  const { ownClass, students, find, adjustments } = exceptions
+  const judged = await gradeFiles(context, paths, { others, isBrief: true, find })
+  requireKnownStudents(judged, exceptions)
+  const scope = { parts, adjustments, counts: course.file.grading?.counts }
+  const built = buildGradebook(await withAllowances(judged, exceptions, grading), students, scope)
   const asked = { home, course, labs: parts.map(({ id }) => id), messages }
   const gradebook = ownClass ? await withReasons(built, ownClass, asked) : built
   const written: string[] = []
@@ -167,12 +154,17 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
     return
   }
   const { paint } = context
-  const tones = { graded: 'good', withheld: 'warning', missing: 'quiet' } as const
-  const rows = gradebook.rows.map(({ enrolled, standing, grade }) => [
+  const tones = { graded: 'good', withheld: 'warning', missing: 'quiet', excused: 'quiet' } as const
+  const rows = gradebook.rows.map(({ enrolled, standing, grade, findings }) => [
     shortened(enrolled.student),
     shortened(enrolled.name ?? ''),
     paint(tones[standing], texts.class.standings[standing]),
-    grade === undefined ? '' : texts.of(grade)
+    grade === undefined ? '' : texts.of(grade),
+    findings
+      .flatMap((finding) =>
+        finding.code === 'fell' ? paint('warning', `${finding.lab}: ${texts.class.fell(finding)}`) : []
+      )
+      .join(', ')
   ])
   if (rows.length > 0) context.print(table(rows).join('\n'))
   for (const file of written) context.print(texts.written({ file }))
@@ -182,7 +174,7 @@ const show = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void
     context.remark(text({ file, students: absent.map(shortened) }))
   }
   for (const { file, students } of kept) context.remark(texts.kept({ file, students: students.map(shortened) }))
-  for (const finding of gradebook.rows.flatMap((row) => [...adjustedIn(row), ...reasonsIn(row)]))
+  for (const finding of gradebook.rows.flatMap((row) => [...adjustedIn(row), ...reasonsIn(row), ...remarksIn(row)]))
     context.remark(stripControl(texts.finding(finding)))
   for (const line of gradebook.judged.flatMap((one) => findingLines(context, one))) context.remark(line)
   if (roster !== undefined && isOfStrangers(gradebook, roster)) {
@@ -201,6 +193,9 @@ const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>
 const adjustedIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'adjusted')
 
 const reasonsIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'no-result')
+
+const remarksIn = ({ findings }: GradebookRow) =>
+  findings.filter(({ code }) => code === 'fell' || code === 'exam-remark')
 
 const jsonOf = (row: GradebookRow): object => {
   const { enrolled, standing, file, submittedAt, grade, graded } = row
@@ -222,6 +217,7 @@ const jsonOf = (row: GradebookRow): object => {
       graded: graded.includes(id)
     })),
     ...(adjustments.length > 0 && { adjustments }),
-    ...(noResult.length > 0 && { noResult })
+    ...(noResult.length > 0 && { noResult }),
+    ...(remarksIn(row).length > 0 && { remarks: remarksIn(row) })
   }
 }

@@ -2,6 +2,7 @@ import type { CourseLab } from '../../course/course.ts'
 import { shownDate } from '../../course/due.ts'
 import { examsOf } from '../../course/exam.ts'
 import { Localization } from '../../course/localization.ts'
+import { describeSource, ownFolderOf } from '../../course/origin.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
 import type { CommandHandler } from '../context.ts'
@@ -18,6 +19,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: ownDue(study, lab.id) }))
   if (context.json) {
     context.printJson({
+      course: { id: course.file.id, title: localization.text(course.file.title), folder: ownFolderOf(course.folder) },
       labs: rows.map(({ lab, at, due }) => ({
         id: lab.id,
         title: localization.text(lab.title),
@@ -71,6 +73,13 @@ export const run: CommandHandler<[]> = async (context) => {
   const better = rows.flatMap(({ lab, at }) =>
     at?.better ? paint('accent', messages.rollback.betterIn({ lab: lab.id, ...at.better })) : []
   )
-  context.print([paint('strong', localization.text(course.file.title)), ...lines, ...better, ...examLines].join('\n'))
+  context.print(
+    [
+      `${paint('strong', localization.text(course.file.title))} ${paint('quiet', `(${describeSource(course.folder, messages)})`)}`,
+      ...lines,
+      ...better,
+      ...examLines
+    ].join('\n')
+  )
   return 0
 }

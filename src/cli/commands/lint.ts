@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
-import { join, relative, resolve, sep } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { lintCourse } from '../../check/lint.ts'
 import { adviseOnWords } from '../../course/glossary.ts'
 import { loadCourse } from '../../course/loader.ts'
+import { courseFolderOf } from '../../course/origin.ts'
 import { isWarning } from '../../course/problem.ts'
 import { callError } from '../../errors.ts'
 import { loadMessages } from '../../i18n/locale.ts'
@@ -14,7 +15,7 @@ import type { CliContext, CommandHandler } from '../context.ts'
  * change the exit code.
  */
 export const run: CommandHandler<[string | undefined, { new?: string }?]> = async (context, named, options = {}) => {
-  const folder = named === undefined ? context.courseFolder : resolve(named)
+  const folder = named === undefined ? context.courseFolder : courseFolderOf(named)
   if (options.new !== undefined) return begin(context, folder, options.new)
   const { messages, paint } = context
   const found = await lintCourse(folder)

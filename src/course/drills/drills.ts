@@ -1,7 +1,7 @@
-import { join } from 'node:path'
 import { callError } from '../../errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { nearest } from '../../text/nearest.ts'
+import { type CoursePlace, pathInCourse } from '../built-in.ts'
 import { type Course, type CourseLab, neededFor } from '../course.ts'
 import type { DrillCommon, DrillFile } from './schema.ts'
 
@@ -17,11 +17,11 @@ export interface Drills {
 }
 
 /** The paths of the files of drills in a course. */
-export const drillFiles = ({ folder }: Pick<Course, 'folder'>) => ({
-  common: join(folder, 'drills', 'common.yaml'),
-  drill: (id: string): string => join(folder, 'drills', id, 'drill.yaml'),
-  review: (id: string, locale: Locale): string => join(folder, 'drills', id, `review.${locale}.md`),
-  script: (name: string): string => join(folder, 'drills', 'scripts', `${name}.sh`)
+export const drillFiles = (course: CoursePlace) => ({
+  common: pathInCourse(course, 'drills', 'common.yaml'),
+  drill: (id: string): string => pathInCourse(course, 'drills', id, 'drill.yaml'),
+  review: (id: string, locale: Locale): string => pathInCourse(course, 'drills', id, `review.${locale}.md`),
+  script: (name: string): string => pathInCourse(course, 'drills', 'scripts', `${name}.sh`)
 })
 
 /** Finds something of the drills by its id. @throws call error `drill-name-unknown`, which lists the known ones */

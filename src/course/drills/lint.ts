@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { drawnNodes } from '../../draw.ts'
 import { messageOf } from '../../errors.ts'
 import { defaultPrefix, topologyOf } from '../../topology.ts'
+import { isInherited } from '../built-in.ts'
 import type { Course } from '../course.ts'
 import { languagesOf } from '../course.ts'
 import { examsOf, gapsOf } from '../exam.ts'
@@ -61,7 +62,9 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
 export const lintCommon = (course: DrillCourse, common: DrillCommon, source: SourceFile): readonly Problem[] => {
   const { problems, refer, unique, steps } = linterFor(course, source)
   const checks = (course.allLabs ?? course.labs).flatMap((lab) => ids(lab.checks).map((id) => `${lab.id}.${id}`))
-  for (const [index, check] of common.safeguards.entries()) refer('check', check, checks, ['safeguards', index])
+  // A course that extends the built-in one may lack their labs.
+  for (const [index, check] of isInherited(course, source.file) ? [] : common.safeguards.entries())
+    refer('check', check, checks, ['safeguards', index])
   unique('system', common.systems, ['systems'])
   for (const [index, { causes }] of common.systems.entries()) unique('cause', causes, ['systems', index, 'causes'])
   unique('fault', common.faults, ['faults'])
@@ -121,6 +124,9 @@ export const lintDrill = (
   const linter = linterFor(course, source)
   const { problems, places, refer, unique, textOf, steps } = linter
   if (drill.id !== folder) problems.push({ code: 'id-differs', found: drill.id, folder, place: places.of(['id']) })
+  const unmet = drill.needs.filter((lab) => !course.file.labs.includes(lab))
+  if (unmet.length > 0 && isInherited(course, source.file))
+    return [{ code: 'needs-unlisted', id: drill.id, needs: unmet, place: { file: join(course.folder, 'course.yaml') } }]
   for (const [index, lab] of drill.needs.entries()) refer('lab', lab, course.file.labs, ['needs', index])
   for (const exam of examsOf(course).filter(({ drills }) => drills?.includes(drill.id)))
     for (const lab of gapsOf({ labs: course.allLabs ?? course.labs }, exam, [drill]))

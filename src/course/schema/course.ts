@@ -68,6 +68,10 @@ const grading = z
     hintCost: percent
       .default(0)
       .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
+    counts: z
+      .enum(['newest', 'best'])
+      .optional()
+      .describe('Which of several results of a student in one lab counts; the newest by default'),
     drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
     late: z
       .strictObject({
@@ -92,6 +96,10 @@ const grading = z
 
 /** `labs/course.yaml` */
 export const courseSchema = z.strictObject({
+  extends: z
+    .literal('built-in')
+    .optional()
+    .describe('Takes the listed labs and drills, and all variables, from the course that comes with Quorate'),
   id,
   title: text,
   languages: z

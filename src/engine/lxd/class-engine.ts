@@ -1,13 +1,12 @@
 // The engine of a learner in a class, as the learner's desk and the instructor reach it.
 
-import * as z from 'zod'
 import { callError, environmentError, QuorateError } from '../../errors.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
 import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity, Shell } from '../engine.ts'
 import { type EngineTarget, LxdClient } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
-import { poolName } from './names.ts'
+import { poolSpace } from './pool.ts'
 import { controllerRecipe } from './template.ts'
 
 /** The gate makes controllers from its own template, whichever one is named. */
@@ -79,12 +78,6 @@ export class ClassEngine implements Engine {
   belongings = (): Promise<readonly Belonging[]> => Promise.reject(callError('desk-option', { option: '--all' }))
   removeAll = (): Promise<void> => Promise.reject(callError('desk-option', { option: '--all' }))
 }
-
-const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
-
-/** Size and use of the pool, in bytes. */
-export const poolSpace = async (client: LxdClient): Promise<{ readonly used: number; readonly total: number }> =>
-  resourcesSchema.parse(await client.get(`/1.0/storage-pools/${poolName}/resources`)).space
 
 const freeSpace = async (client: LxdClient): Promise<number> => {
   const { total, used } = await poolSpace(client)

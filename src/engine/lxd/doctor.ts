@@ -27,6 +27,7 @@ import { translateErrors } from './failure.ts'
 import { findLimits, inotifyInstances, type LimitFound, raiseLimits, socketBuffers } from './kernel-limits.ts'
 import { keys, poolName, projectName } from './names.ts'
 import { missingBuildPackages, missingEnginePackages } from './packages.ts'
+import { findPoolGrowth, growPool, type PoolGrowth, poolSpace } from './pool.ts'
 import { ensureProjectAndPool } from './prepare.ts'
 import type { SelfTest } from './self-test/self-test.ts'
 import { isTemplateReady, lastSelfTest } from './template.ts'
@@ -52,12 +53,12 @@ const limits = {
 } as const
 
 const poolSchema = z.object({ driver: z.string() })
-const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
 
 /** Things of Quorate's on the daemon. */
 interface Belongings {
   readonly hasProject: boolean
   readonly pool: { readonly driver: string; readonly free: number } | undefined
+  readonly growth?: PoolGrowth | undefined
   readonly hasTemplate: boolean
   readonly selfTest?: SelfTest | undefined
   /** Of all labs. */
@@ -78,24 +79,25 @@ const askPool = async (client: LxdClient): Promise<Belongings['pool']> => {
   const pool = await client.find(path)
   // Daemons answer 500, not 404, for the resources of a pool that does not exist.
   if (pool === undefined) return undefined
-  const { space } = resourcesSchema.parse(await client.get(`${path}/resources`))
+  const space = await poolSpace(client)
   return { driver: poolSchema.parse(pool).driver, free: space.total - space.used }
 }
 
-const belongingsOf = async (daemon: Daemon, hash: string): Promise<Belongings> => {
+const belongingsOf = async (host: Host, daemon: Daemon, hash: string): Promise<Belongings> => {
   if (daemon.state !== 'ready') return nothing
   const client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
   try {
     return await translateErrors(async () => {
       const [project, pool] = await Promise.all([client.find(`/1.0/projects/${projectName}`), askPool(client)])
       const hasProject = project !== undefined
-      if (!hasProject) return { ...nothing, pool }
+      const growth = await findPoolGrowth(client, host)
+      if (!hasProject) return { ...nothing, pool, growth }
       const [hasTemplate, selfTest, controllers] = await Promise.all([
         isTemplateReady(client, hash),
         lastSelfTest(client, hash),
         countControllers(client)
       ])
-      return { hasProject, pool, hasTemplate, selfTest, controllers }
+      return { hasProject, pool, growth, hasTemplate, selfTest, controllers }
     })
   } finally {
     client.close()
@@ -178,7 +180,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     hasLxcfs(host, kind, daemon),
     host.findProgram('apt-get').then((path) => path !== undefined),
     host.freeDiskBytes('socketPath' in daemon ? disksFolder(daemon.socketPath) : '/var/lib'),
-    belongingsOf(daemon, hash)
+    belongingsOf(host, daemon, hash)
   ])
   const packages = (id: DoctorFindingId, missing: readonly string[], level: DoctorFinding['level']): DoctorFinding =>
     missing.length === 0 ? finding(id, 'ok') : finding(id, level, missing.join(' '), hasApt)
@@ -198,7 +200,8 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     findings.push(
       finding('lxd.permission', 'ok'),
       ours.hasProject ? finding('lxd.project', 'ok') : finding('lxd.project', 'warn', undefined, true),
-      ours.pool ? finding('lxd.pool', 'ok', ours.pool.driver) : finding('lxd.pool', 'warn', undefined, true)
+      ours.pool ? finding('lxd.pool', 'ok', ours.pool.driver) : finding('lxd.pool', 'warn', undefined, true),
+      ...(ours.growth ? [finding('lxd.pool-size', 'warn', amount(ours.growth.bytes), true)] : [])
     )
   }
   findings.push(
@@ -226,7 +229,7 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
     throw environmentError('platform-unsupported', { platform: `${host.platform} ${host.architecture}` })
   const found = await findDaemon(host, kind)
   if (found.state === 'forbidden') throw environmentError('engine-group', { group: found.group })
-  const { hasTemplate, controllers } = await belongingsOf(found, hash)
+  const { hasTemplate, controllers, growth } = await belongingsOf(host, found, hash)
   const missing = [
     ...(await missingEnginePackages(host, kind, found)),
     ...(hasTemplate ? [] : await missingBuildPackages(host))
@@ -249,6 +252,7 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
     await translateErrors(() =>
       ensureProjectAndPool({ client, freeBytes: () => host.freeDiskBytes(disksFolder(daemon.socketPath)) }, job)
     )
+    if (growth !== undefined && host.user === 'root') await translateErrors(() => growPool(client, host, growth))
   } finally {
     client.close()
   }

@@ -2,13 +2,13 @@ import { readFile } from 'node:fs/promises'
 import * as z from 'zod'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { gibibyte } from '../amounts.ts'
 import { type BuildContext, type BuiltImage, builtImage, removeOtherImages } from '../image/build.ts'
 import { recipeProperty } from '../image/recipe.ts'
 import type { LxdClient } from './client.ts'
 import { EngineRefusal } from './errors.ts'
 import { translateErrors } from './failure.ts'
 import { madeBy, poolName, projectName } from './names.ts'
+import { poolSize } from './pool.ts'
 import {
   hasArchive,
   isArchiveName,
@@ -35,13 +35,6 @@ export interface Preparation {
 const mark = { 'user.quorate': 'true' }
 
 const markedSchema = z.object({ config: z.record(z.string(), z.string()).nullish() })
-
-/**
- * The size of the storage pool. Its file is sparse and takes only what is written. The pool must not fill the disk of the
- * host, and a course has to fit into it.
- */
-export const poolSize = (freeBytes: number): number =>
-  Math.min(30, Math.max(8, Math.floor((freeBytes * 0.8) / gibibyte))) * gibibyte
 
 /** Whether a project or pool exists. @throws environment error `name-taken` where Quorate did not create it */
 const isPresent = async (client: LxdClient, path: string, name: string): Promise<boolean> => {

@@ -38,10 +38,10 @@ export const formatLine = (
 ): Markup => html`<li><details><summary><span class="row"><span class="what">${what}</span><span class="credit">${text}</span></span><progress class="${tone}" value="${rows.length}" max="${Math.max(of, 1)}"></progress></summary>${namesOf(rows, messages)}</details></li>
 `
 
-/** A text of the course, with `…` for values that differ per learner, and with its code as code. */
+/** A text of the course, with the names of the values that differ per learner, and with its code as code. */
 export const formatCourseText = (text: string): Markup =>
   html`${text
-    .replace(/\{\{[^{}]*\}\}/g, '…')
+    .replace(/\{\{\s*([^{}]*?)\s*\}\}/g, '‹$1›')
     .split('`')
     .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`
 

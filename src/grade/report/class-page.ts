@@ -35,7 +35,7 @@ export const classPage = (made: ClassPage): string => {
     locale,
     html`<h1>${title}</h1>
 <dl><dt>${messages.grade.gradedAt}</dt><dd>${time.format(new Date(at))}</dd>
-${(['graded', 'withheld', 'missing'] as const).map((standing) => standingOf(made, standing))}${
+${(['graded', 'withheld', 'missing', 'excused'] as const).map((standing) => standingOf(made, standing))}${
   refused === 0 ? undefined : html`<dt>${messages.grade.weights.refused}</dt><dd>${refused}</dd>`
 }</dl>
 ${stuckList(
@@ -92,8 +92,27 @@ const stuckAt = ({ labs, locale }: ClassPage, { grade }: GradebookRow): Markup |
   const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
   const [lab, name] = failed?.split('.') ?? []
   const check = labs.find(({ id }) => id === lab)?.checks.find(({ id }) => id === name)
-  return failed === undefined ? undefined : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed)}`
+  return failed === undefined
+    ? undefined
+    : html`<span class="bad">${signs.bad}</span> ${lab}: ${formatCourseText(check?.title[locale] ?? failed)}`
 }
+
+/** Says beside a grade why it is not simply the last result. Without a lab, it is for the sum. */
+const marksOf = (
+  { messages: { grade: words } }: ClassPage,
+  { findings }: GradebookRow,
+  lab?: string
+): readonly Markup[] =>
+  findings.flatMap((finding) => {
+    const mark = (of: string, text: string): readonly Markup[] =>
+      lab === undefined || lab === of
+        ? [html`<br><small class="warning" title="${words.finding(finding)}">${lab ? '' : `${of}: `}${text}</small>`]
+        : []
+    if (finding.code === 'fell') return mark(finding.lab, words.class.fell(finding))
+    const adjustment = finding.code === 'adjusted' ? finding.adjustment : undefined
+    if (adjustment?.kind === 'credit') return mark(adjustment.lab, words.class.byHand)
+    return adjustment?.kind === 'excused' ? mark(adjustment.lab, words.class.standings.excused) : []
+  })
 
 /** Whether a student was graded without having done anything. */
 const hasNotBegun = ({ standing, grade }: GradebookRow): boolean =>
@@ -109,7 +128,9 @@ const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup =
   if (lowest.length === 0) return html``
   return html`<h2>${words.class.lowest}</h2>
 <div class="scroll"><table><thead><tr><th>${words.student}<th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}</thead><tbody>${lowest.map(
-    (row) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}<td>${stuckAt(made, row)}
+    (
+      row
+    ) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}${marksOf(made, row)}<td>${stuckAt(made, row)}
 `
   )}</tbody></table></div>`
 }
@@ -158,7 +179,7 @@ const studentTable = (made: ClassPage): Markup => {
   const { gradebook, messages } = made
   const labs = made.parts
   const words = messages.grade
-  const tones = { graded: 'good', withheld: 'warning', missing: 'quiet' } as const
+  const tones = { graded: 'good', withheld: 'warning', missing: 'quiet', excused: 'quiet' } as const
   return html`<h2>${words.class.students}</h2>
 <div class="scroll long"><table class="credits"><thead><tr><th>${words.student}<th><th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}${labs.map(
     (lab) => html`<th class="number" title="${lab.title}">${lab.id} /${lab.points}`
@@ -167,7 +188,7 @@ const studentTable = (made: ClassPage): Markup => {
       row
     ) => html`<tr><td>${nameOf(row)}<td class="${hasNotBegun(row) ? 'quiet' : tones[row.standing]}">${hasNotBegun(row) ? words.class.notBegun : words.class.standings[row.standing]}<td>${rounded(
       row.grade?.credit
-    )}<td>${stuckAt(made, row)}${labs.map((lab) => html`<td>${rounded(gradeIn(row, lab)?.credit)}`)}
+    )}<td>${stuckAt(made, row)}${labs.map((lab) => html`<td>${rounded(gradeIn(row, lab)?.credit)}${marksOf(made, row, lab.id)}`)}
 `
   )}</tbody></table></div>`
 }
@@ -201,7 +222,9 @@ const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
   const remarks = gradebook.judged.flatMap(({ file, findings }) =>
     findings.map((finding) => ({ file, isNote: weightOf(finding) === 'note', text: words.finding(finding) }))
   )
-  const adjusted = gradebook.rows.flatMap(({ findings }) => findings.filter(({ code }) => code === 'adjusted'))
+  const adjusted = gradebook.rows.flatMap(({ findings }) =>
+    findings.filter(({ code }) => ['adjusted', 'fell', 'exam-remark'].includes(code))
+  )
   if (remarks.length + adjusted.length === 0) return html``
   const troubled = Map.groupBy(
     remarks.filter(({ isNote }) => !isNote),

@@ -1,9 +1,17 @@
+import { plainMoment } from '../../text/moment.ts'
+
 const learners = (count: number): string => (count === 1 ? '1 learner' : `${count} learners`)
 
 const newToken = 'Run on the server: lxc config trust add --name quorate (Incus: incus config trust add quorate).'
 
+const makeRoom =
+  'Remove graded exams (quorate class remove --exam EXAM), or free disk on that server and run `doctor --fix` there.'
+
 export const classes = {
-  steps: { 'copy-program': 'Copying program and course to the server' },
+  steps: {
+    'ship-packages': 'Fetching packages for the server',
+    'copy-program': 'Copying program and course to the server'
+  },
   joined: (server: string) => `The server ${server} trusts this machine.`,
   lowLevel: (server: string) =>
     `The engine of ${server} restores snapshots only in projects that allow low-level settings, so its seats allow them. The gate of each desk still refuses such settings: docs/reference/class-limits.md.`,
@@ -75,11 +83,20 @@ export const classes = {
       `These learners cannot begin, because their seats could not be prepared: ${p.names}. Remove the cause that is named above, press Ctrl-C, and run again: quorate class exam ${p.exam}`,
     watching: (p: { opens: string; closes: string }) =>
       `Learners can begin from ${p.opens} until ${p.closes}. Keep this command running and this machine awake. See the room in another terminal: quorate class`,
-    closed: (date: string) => `Nobody can begin after ${date}. Exams that have begun are still saved.`,
+    closed: (date: string) =>
+      `Nobody can begin after ${date}. Exams that have begun, or that you have reopened, still run and are saved.`,
     begun: (end: string) => `has begun, and has until ${end}`,
     saved: 'the controllers are saved',
     savedLate: (minutes: number) =>
       `the controllers are saved ${minutes} min late, so only checks count that the journal shows as passed in time`,
+    thawedEarly:
+      'The controllers could not be saved at the end of the time. The learner could change them until they were saved.',
+    unusedMinutes: (minutes: number) =>
+      `The learner did not get ${minutes} min of the extra time, because they were entered after the end.`,
+    tooLate: (p: { minutes: number; exam: string; learner: string }) =>
+      `${p.minutes} min of extra time were entered after the end. To give them now, run: quorate class reopen ${p.exam} ${p.learner} --minutes ${Math.ceil(p.minutes)} --reason TEXT`,
+    wasReopened: (p: { at: string; minutes: number; reason: string; begunAt?: string | undefined }) =>
+      `It was reopened on ${plainMoment(p.at)} for ${p.minutes} min (${p.reason}).${p.begunAt ? '' : ' The learner has not continued it.'}`,
     partial:
       'The desk did not give all its files at the end of the exam: the last answers or the backup store may be missing.',
     interrupted: (id: string) =>
@@ -88,6 +105,31 @@ export const classes = {
     restored: 'has the whole course',
     notTaken: 'did not take the exam',
     next: (id: string) => `Grade it: quorate class grade --lab ${id} --out DIR`
+  },
+  reopen: {
+    fromStart:
+      'The controllers of this learner do not have the end of the exam, so the learner would begin at its starting point. The new end replaces the saved exam: grade that first.',
+    question: 'Reopen the exam?',
+    told: (p: { exam: string; minutes: number; within: number }) =>
+      `The exam ${p.exam} is opened again for you, for ${p.minutes} min. Continue it within ${p.within} min, with E in the UI or with the command «exam».`,
+    done: (p: { name: string; minutes: number; within: number }) =>
+      `${p.name} can continue within ${p.within} min, and then has ${p.minutes} min. The gradebook will show your reason.`,
+    next: (exam: string) => `The learner needs your clock, so run now: quorate class exam ${exam}`
+  },
+  restore: {
+    snapshots: (student: string) => `The snapshots of ${student}:`,
+    effects: (student: string) => `${student} would be told this before the same rollback:`,
+    question: (name: string) => `Roll the learner back to ${name}?`,
+    told: (name: string) =>
+      `Your instructor is rolling your controllers back to the snapshot ${name}. Their present state is saved first. U in the UI, or the command «undo», brings it back.`,
+    done: (p: { student: string; name: string }) => `${p.student} is back at ${p.name}, has been told, and can undo it.`
+  },
+  shell: {
+    copying: 'Making a copy of the three controllers, and starting it',
+    told: 'Your instructor is looking at a copy of your controllers. Your own stay as they are.',
+    ready: (node: string) =>
+      `This is a copy of ${node}; ssh reaches the other two. Nothing here changes the learner's work. To end, type exit.`,
+    removing: 'Removing the copy'
   },
   list: {
     columns: ['learner', 'name', 'login', 'fetched'] as readonly string[],
@@ -107,6 +149,9 @@ export const classes = {
   },
   remove: {
     fetching: 'Fetching the latest work',
+    exam: (exam: string) =>
+      `The exam ${exam} can then not be graded again, reopened where it ended, or opened in a shell. Its submissions stay. Remove its saved controllers?`,
+    examRemoved: 'the saved exam is removed',
     unfetched: (names: string) => `The latest work could not be fetched from: ${names}`,
     ungraded: (names: string) =>
       `Work that is not graded yet, and cannot be graded without its controllers (quorate class grade): ${names}`,
@@ -134,6 +179,8 @@ export const classes = {
     hand: (since: string) => `HAND ${since}`,
     drill: (name: string) => `drill ${name}`,
     exam: (left: string) => `exam: ${left} left`,
+    diskFills: (p: { server: string; free: number; size: number }) =>
+      `The disk of ${p.server} is filling up: ${p.free.toFixed(1)} of ${Math.round(p.size)} GiB are free. ${makeRoom}`,
     handedIn: {
       saving: (p: { exam: string }) => `${p.exam} is being saved`,
       saved: (p: { exam: string }) => `${p.exam} is handed in`,
@@ -216,7 +263,7 @@ export const classErrors = {
     message: `There is no room for ${learners(p.count)} with ${p.memory} GiB of memory and ${p.disk} GiB of disk each. ${p.machines
       .map(({ name, left, lacks }) => `${name} has ${lacks} for ${left} more.`)
       .join(' ')}`,
-    fix: 'Nobody was added. Add a server (quorate class add --server TOKEN), enlarge the storage pool, or add fewer learners.'
+    fix: 'Nobody was added. If disk is short, run `doctor --fix` on that server: it grows the storage pool as far as the disk allows. Otherwise add a server (quorate class add --server TOKEN), or add fewer learners.'
   }),
   'class-kernel-limits': (p: { server: string; count: number; limits: string; command: string }) => ({
     message: `The kernel of ${p.server} has limits that are too low for ${learners(p.count)} (${p.limits}): controllers would not boot properly when all run.`,
@@ -299,15 +346,50 @@ export const classErrors = {
   }),
   'class-assist': (_: object) => ({
     message: 'An assistant cannot run this command.',
-    fix: 'Give none to see the room, or one of: look LEARNER, history LEARNER, reply LEARNER TEXT, say TEXT, grade [LAB…], gradebook [LAB…]'
+    fix: 'Give none to see the room, or one of: look LEARNER, history LEARNER, restore LEARNER [SNAPSHOT], reply LEARNER TEXT, say TEXT, grade [LAB…], gradebook [LAB…]'
   }),
-  'class-adjustment-student': (p: { path: string; student: string }) => ({
-    message: `${p.path} names ${p.student}, who is not in the class.`,
+  'class-adjustment-student': (p: { path: string; line: number; student: string }) => ({
+    message: `${p.path}, line ${p.line}: the key «student» names ${p.student}, who is not in the class.`,
     fix: 'Correct or remove that line. See the learners: quorate class list'
   }),
   'class-exam-lost': (p: { exam: string }) => ({
     message: `The learner has removed the controllers of the exam ${p.exam}, so there is nothing to grade.`,
     fix: 'Give the grade by hand, with credit in the adjustments.'
+  }),
+  'pool-not-grown': (p: { detail: string }) => ({
+    message: `The storage pool could not be grown: ${p.detail}`,
+    fix: 'Its contents are unchanged. Remove that cause, and run again: quorate doctor --fix'
+  }),
+  'class-exam-no-room': (p: {
+    each: number
+    machines: readonly { server: string; free: number; needed: number }[]
+  }) => ({
+    message: `The exam has not begun, because there is no room to save it with ${p.each} GiB for each learner. ${p.machines.map(({ server, free, needed }) => `${server} has ${free.toFixed(1)} GiB free, and needs ${needed.toFixed(1)}.`).join(' ')}`,
+    fix: `${makeRoom} An exam with few services needs less; give its size with --disk.`
+  }),
+  'class-exam-removed': (p: { exam: string }) => ({
+    message: `The saved controllers of the exam ${p.exam} were removed after it was graded.`,
+    fix: 'Its submission still has the evidence: quorate regrade --verbose FILE'
+  }),
+  'class-exam-ungraded': (p: { exam: string }) => ({
+    message: `The exam ${p.exam} of this learner has no grade yet, so it is kept.`,
+    fix: `Grade it first: quorate class grade --lab ${p.exam} --out DIR`
+  }),
+  'class-exam-not-begun': (p: { exam: string; known: string }) => ({
+    message: `No exam ${p.exam} was begun by the learners of this command.`,
+    fix: p.known ? `Name one of: ${p.known}` : 'They have begun no exam at all. Check their names: quorate class list'
+  }),
+  'class-exam-running': (p: { exam: string }) => ({
+    message: `The exam ${p.exam} of this learner has not ended.`,
+    fix: 'To give more time, add an entry with extraMinutes to class/adjustments.yaml.'
+  }),
+  'class-attempt-damaged': (p: { path: string; exam: string }) => ({
+    message: `The record of this learner's exam ${p.exam} cannot be read: ${p.path}.`,
+    fix: `Restore the file from a backup. If the learner is still in that exam, you can delete it instead: quorate class exam ${p.exam} then takes the start from the learner's journal.`
+  }),
+  'class-restore-failed': (p: { name: string; detail: string }) => ({
+    message: `The desk of ${p.name} did not complete the rollback. ${p.detail}`.trim(),
+    fix: `See the snapshots with quorate class restore ${p.name}. If you have updated Quorate, first run: quorate class add`
   }),
   'class-exam-unsaved': (p: { exam: string; trouble?: string | undefined }) => ({
     message: `The exam ${p.exam} of this learner is not saved yet.${p.trouble ? ` ${p.trouble}` : ''}`,

@@ -114,9 +114,12 @@ const problems = {
   stray: (p) => `No task, mistake, route or lab uses «${p.name}».`,
   'missing-file': (p) => `The file ${p.name} is missing.`,
   duplicate: (p) => `There is more than one ${referents[p.of]} «${p.id}».`,
-  unknown: (p) => `There is no ${referents[p.of]} «${p.id}».${meant(p.nearest)}`,
+  unknown: (p) =>
+    `There is no ${referents[p.of]} «${p.id}».${meant(p.nearest)}${p.of === 'command' ? ' If controllers have it, add it to commands.yaml in the folder of the course, below its package.' : ''}`,
   circular: (p) => `These need each other in a circle: ${p.ids.join(' -> ')}.`,
   'later-lab': (p) => `The lab «${p.lab}» is needed here but comes later in the course.`,
+  'needs-unlisted': (p) =>
+    `«${p.id}» needs labs that do not come before it in the course. Add them to «labs»: ${p.needs.join(', ')}.`,
   'exam-times': () => 'The exam has to close after it opens.',
   'exam-gap': (p) => `The exam has to include «${p.lab}»: that lab needs one of its labs, and another one needs it.`,
   points: (p) => `The lab says ${p.found} points; its checks and questions add up to ${p.expected}.`,
@@ -202,6 +205,17 @@ const advice = ({ place, avoid, write }: WordAdvice): string =>
 
 export const course = {
   problem,
+  sources: { builtIn: 'built-in course', ofClass: 'course of your class' },
+  inUse: (p: { title: string; source: string; labs: readonly string[]; drills: readonly string[]; points: number }) =>
+    `You use: ${p.title} (${p.source})\nLabs: ${p.labs.join(', ')}\nDrills: ${p.drills.join(', ') || 'none'}\nPoints that count: ${p.points}`,
+  classKeepsItsOwn: (path: string) => `Your class keeps its course until you run: quorate class add --course ${path}`,
+  pointsChanged: (p: { folder: string; labs: readonly { id: string; before: number; after: number }[] }) =>
+    `An update of Quorate has changed the points of this course: ${p.labs.map(({ id, before, after }) => `${id} from ${before} to ${after}`).join(', ')}. Grades now use the new points. To end this warning, run: quorate course use ${p.folder}`,
+  page: {
+    placeholders: (lab: string) =>
+      `A name like ‹this› stands for a value of your own. To see your values, open the lab ${lab} in Quorate. You fill in each ____ yourself.`,
+    onHost: 'on your own computer or desk'
+  },
   example,
   advice
 } as const
@@ -209,7 +223,11 @@ export const course = {
 export const courseErrors = {
   'course-absent': (p: { folder: string }) => ({
     message: `There is no course in ${p.folder}: it has no course.yaml and no lab folder.`,
-    fix: 'Name the folder that holds course.yaml: --course DIR'
+    fix: 'Name the folder that holds course.yaml with --course DIR, or for all commands with quorate course use DIR. For the course that comes with Quorate: quorate course use built-in'
+  }),
+  'course-file-name': (p: { path: string }) => ({
+    message: `${p.path} is a file, but its name is not course.yaml.`,
+    fix: 'Rename it to course.yaml, or unpack it if it is an archive. Keep it in a folder where it can stay for the term.'
   }),
   'course-broken': (p: { problems: readonly Problem[] }) => ({
     message: `The course cannot be read:\n${p.problems.map(problem).join('\n')}`,

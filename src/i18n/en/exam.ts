@@ -2,7 +2,7 @@ const minutes = (count: number): string => (count === 1 ? '1 minute' : `${count}
 
 export const exam = {
   none: 'No exam is open or planned.',
-  taken: (id: string) => `You have ended the exam ${id}. No other exam is open or planned.`,
+  taken: (id: string) => `Your exam ${id} has ended. No other exam is open or planned.`,
   destroyInExam: (id: string) =>
     `Warning: you are in the exam ${id}. This removes your work in it, and the earlier work that was saved at its start. The clock does not stop. To begin again on the same controllers, run: quorate reset`,
   destroySaved: (snapshot: string) =>
@@ -11,6 +11,8 @@ export const exam = {
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
     `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
+  reopened:
+    'Your instructor has opened the exam again for you. You continue where it ended. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.',
   question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,
   preparing: 'Saving your work, and preparing the controllers for the exam',
   running: (p: { id: string; labs: readonly string[]; drills?: readonly string[] | undefined; minutesLeft: number }) =>
@@ -50,9 +52,11 @@ export const examErrors = {
     message: `The lab ${p.lab} opens on ${new Date(p.until).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })}.`,
     fix: 'See the labs that are open: quorate labs'
   }),
-  'lab-in-exam': (p: { lab: string; exam: string }) => ({
+  'lab-in-exam': (p: { lab: string; exam: string; isTaken: boolean }) => ({
     message: `The lab ${p.lab} is closed, because it is part of the exam ${p.exam}.`,
-    fix: 'Begin the exam, or see when it opens: quorate exam'
+    fix: p.isTaken
+      ? 'You have taken that exam. Its labs stay closed at least until it is over for everybody. See the others: quorate labs'
+      : 'Begin the exam, or see when it opens: quorate exam'
   }),
   'exam-running': (p: { exam: string; labs: string }) => ({
     message: `That is not possible during the exam ${p.exam}, which is on: ${p.labs}.`,

@@ -1,5 +1,6 @@
-import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
+import type { Adjustment, AdjustmentMistake, Finding, FindingCode } from '../../grade/finding.ts'
 import type { StartedAgain } from '../../job.ts'
+import { plainMoment } from '../../text/moment.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
@@ -27,7 +28,7 @@ const shared: Record<Extract<Finding, { code: 'shared' }>['what'], string> = {
 
 const adjusted = (one: Adjustment): string => {
   if (one.kind === 'extraMinutes') return `${plural(one.minutes, 'more minute', 'more minutes')} in the exam`
-  if (one.kind === 'due') return `${one.lab} is due on ${one.due}`
+  if (one.kind === 'due') return `${one.lab} is due on ${plainMoment(one.due)}`
   if (one.kind === 'credit') return `${one.lab} is graded with ${one.credit} points`
   return one.kind === 'excused' ? `excused from ${one.lab}` : `${one.lab} counts although the solution was applied`
 }
@@ -65,13 +66,18 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `The result is incomplete: these checks could not look, also when asked again, and have no points: ${p.checks.join(', ')}. Grade again when the controllers answer.`,
   'other-controllers': (p) =>
     `The learner got new controllers during the exam ${p.exam}. These were saved, not those that it was begun on.`,
+  'exam-remark': (p) => `The exam ${p.exam} of ${p.student}: ${p.remark}`,
+  fell: (p) =>
+    `The result of ${p.student} in ${p.lab} fell from ${p.best} points (${p.file}) to ${p.newest}. ${p.counts === 'best' ? 'The best result counts.' : 'The newest result counts.'}`,
+  'other-total': (p) =>
+    `These labs had ${p.found} points in the learner's version of the course, and have ${p.expected} in yours.`,
   'no-result': (p) => `${p.student} has no result for ${p.labs.join(', ')}: ${p.why}`,
   shared: (p) =>
     `${shared[p.what]} ${p.with.join(', ')}${p.more === true ? ' and others' : ''}, submitted under another name.`,
   twice: (p) =>
     p.counts === undefined
       ? `This student submitted several files, signed with different keys or not at all, so none counts: ${p.files.join(', ')}.`
-      : `Several files of this student have the same lab: ${p.files.join(', ')}. The newest result of each lab counts; the newest file is ${p.counts}.`,
+      : `Several files of this student have the same lab: ${p.files.join(', ')}. The newest result of each lab counts, or the best if the course says so; the newest file is ${p.counts}.`,
   adjusted: ({ adjustment: one }) => `Adjusted for ${one.student}: ${adjusted(one)} (${one.reason}).`,
   'not-in-roster': (p) =>
     p.likely === undefined
@@ -161,6 +167,12 @@ export const grade = {
       'It holds your journal, what the probes printed on the three controllers, your configuration files without their secrets, the recordings of your drills with the commands in them, and the seed of your lab, from which the passwords of the lab can be worked out. Hand it to nobody but your instructor.'
   },
   names: (names: readonly string[]) => names.join(', '),
+  evidence: {
+    checks: 'Evidence of the checks',
+    experiment: (id: string) => `Output of the experiment ${id}`,
+    step: (p: { step: number; node: string; exitCode: number | null }) =>
+      `step ${p.step} on ${p.node}, exit code ${p.exitCode ?? '-'}`
+  },
   none: 'No contradictions.',
   weights: { refused: 'refused', withheld: 'look first', note: 'note' },
   finding,
@@ -174,7 +186,9 @@ export const grade = {
     ].join(', '),
   class: {
     title: 'Class',
-    standings: { graded: 'graded', withheld: 'look first', missing: 'missing' },
+    standings: { graded: 'graded', withheld: 'look first', missing: 'missing', excused: 'excused' },
+    fell: (p: { newest: number; best: number }) => `fell from ${p.best} to ${p.newest}`,
+    byHand: 'set by hand',
     distribution: 'Distribution',
     share: (p: { from: number; to: number }) => `${p.from} to ${p.to}%`,
     students: 'Students',
@@ -191,13 +205,52 @@ export const grade = {
     /** Of those who got there. */
     stuckShare: (p: { count: number; of: number }) => `${p.count} of ${p.of}`,
     notBegun: 'not begun',
-    stuckAt: 'Stuck at',
+    stuckAt: 'First check that fails',
     creditOf: (possible: number) => `Credit of ${possible}`,
     matrix: 'Students by checks',
     signs: { good: 'passed or right', bad: 'failed or wrong', open: 'not reached', unknown: 'could not be checked' },
     remarks: 'Remarks'
   }
 } as const
+
+const sampleEntry = '- { student: s1, extraMinutes: 30, reason: approved }'
+
+const adjustmentMistakes: Record<
+  AdjustmentMistake,
+  (key: string, detail: string | undefined) => readonly [message: string, fix: string]
+> = {
+  syntax: (_, detail) => [`this is not YAML (${detail}).`, `Write the entry like this, without tabs: ${sampleEntry}`],
+  'no-entry': () => ['this is no entry of the list.', `Write the entry like this: ${sampleEntry}`],
+  missing: (key) => [`the key «${key}» is missing, or has no value.`, `Add it to the entry, as in «${key}: …».`],
+  unknown: (key, meant) => [
+    `there is no key «${key}».${meant && ` Did you mean «${meant}»?`}`,
+    'Put a colon and a space after each key. The keys are student, reason, lab, due, credit, excused, countSolved and extraMinutes.'
+  ],
+  comma: (key, rest) => [
+    `a comma ends the value of «${key}», and «${rest}» is left over.`,
+    'Put the whole value into quotation marks.'
+  ],
+  'no-kind': () => [
+    'the entry does not say what changes.',
+    'Add one of the keys due, credit, excused, countSolved and extraMinutes.'
+  ],
+  surplus: (key, other) => [
+    `the key «${key}» does not go with «${other}».`,
+    'Remove it. Each exception needs an entry of its own, and extraMinutes holds for all exams.'
+  ],
+  number: (key, value) => [
+    `the value «${value}» of «${key}» is no number.`,
+    'Write it without a sign or a unit, such as 30.'
+  ],
+  date: (key, value) => [
+    `the value «${value}» of «${key}» is no date.`,
+    'Write the year first, such as 2027-03-08 or 2027-03-08 12:00.'
+  ],
+  true: (key, value) => [
+    `the value of «${key}» is «${value}», but can only be true.`,
+    'To take an exception back, delete its entry.'
+  ]
+}
 
 export const gradeErrors = {
   'exam-no-help': (p: { lab: string }) => ({
@@ -285,10 +338,16 @@ export const gradeErrors = {
     message: `${p.path} has no ids of students, or no numeric grade item that is named like a lab or the course. Its items are: ${p.found || 'none'}.`,
     fix: 'Export the grades from Brightspace with Org Defined ID or Username, and with Points grade. Name the item that gets the grade: --assignment NAME'
   }),
-  'adjustment-form': (p: { path: string; line: number }) => ({
-    message: `${p.path}, line ${p.line}: this is no adjustment.`,
-    fix: 'The file is a list. Each entry has student, reason, and one of: lab with due (a date, year first), lab with credit (a number), lab with excused: true, lab with countSolved: true, or extraMinutes (a number).'
-  }),
+  'adjustment-form': (p: {
+    path: string
+    line: number
+    why: AdjustmentMistake
+    key: string
+    detail: string | undefined
+  }) => {
+    const [what, fix] = adjustmentMistakes[p.why](p.key, p.detail)
+    return { message: `${p.path}, line ${p.line}: ${what}`, fix }
+  },
   'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
     message: `${p.path}, line ${p.line}: no lab «${p.lab}» counts in this course.`,
     fix: `These do: ${p.known}.`

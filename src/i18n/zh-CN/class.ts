@@ -1,9 +1,13 @@
+import { plainMoment } from '../../text/moment.ts'
 import type { Messages } from '../messages.ts'
 
 const newToken = '请在服务器上运行：lxc config trust add --name quorate（Incus：incus config trust add quorate）。'
 
+const makeRoom =
+  '请删除已评分的考试（quorate class remove --exam 考试），或者在该服务器上腾出磁盘空间，再在那里运行 `doctor --fix`。'
+
 export const classes: Messages['class'] = {
-  steps: { 'copy-program': '正在把程序和课程复制到服务器' },
+  steps: { 'ship-packages': '正在为服务器获取软件包', 'copy-program': '正在把程序和课程复制到服务器' },
   joined: (server) => `服务器 ${server} 已信任本机。`,
   lowLevel: (server: string) =>
     `${server} 的引擎只在允许底层设置的项目中恢复快照，所以它上面的座位允许这类设置。每张课桌的网关仍然会拒绝它们：docs/reference/class-limits.zh-CN.md。`,
@@ -68,12 +72,41 @@ export const classes: Messages['class'] = {
     begun: (end) => `已开始，${end} 结束`,
     saved: '控制节点已保存',
     savedLate: (minutes) => `控制节点晚了 ${minutes} 分钟才保存，因此只有日志里按时通过的检查才计分`,
+    thawedEarly: '时间结束时未能保存控制节点，学生在保存之前仍可以修改它们。',
+    unusedMinutes: (minutes) => `有 ${minutes} 分钟的加时是在考试结束后才录入的，学生没有得到。`,
+    tooLate: (p) =>
+      `有 ${p.minutes} 分钟的加时是在考试结束后才录入的。要现在补上，请运行：quorate class reopen ${p.exam} ${p.learner} --minutes ${Math.ceil(p.minutes)} --reason 原因`,
+    wasReopened: (p) =>
+      `已于 ${plainMoment(p.at)} 重新开放 ${p.minutes} 分钟（${p.reason}）。${p.begunAt ? '' : '学生没有继续作答。'}`,
     partial: '考试结束时课桌没有交出全部文件：最后的答案或备份存储可能缺失。',
     interrupted: (id) => `考试仍在进行，但到时间后不会保存任何人的控制节点，直到你再次运行：quorate class exam ${id}`,
     restoring: '考试已结束。正在把完整的课程放回课桌',
     restored: '已恢复完整的课程',
     notTaken: '没有参加考试',
     next: (id) => `评分：quorate class grade --lab ${id} --out 目录`
+  },
+  reopen: {
+    fromStart:
+      '这名学生的控制节点上没有考试结束时的状态，所以只能从考试的起点开始。新的结果会替换已保存的考试，请先给它评分。',
+    question: '重新开放考试吗？',
+    told: (p) =>
+      `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。请在 ${p.within} 分钟内继续：在界面中按 E，或使用 exam 命令。`,
+    done: (p) => `${p.name} 可以在 ${p.within} 分钟内继续，之后有 ${p.minutes} 分钟作答。成绩表会显示你写的原因。`,
+    next: (exam) => `考试需要由你的电脑计时，请现在运行：quorate class exam ${exam}`
+  },
+  restore: {
+    snapshots: (student) => `${student} 的快照：`,
+    effects: (student) => `${student} 自己做同样的回滚时，会看到这些提示：`,
+    question: (name) => `把这名学生回滚到 ${name} 吗？`,
+    told: (name) =>
+      `教师正在把你的控制节点回滚到快照 ${name}。当前状态会先被保存；在界面中按 U，或使用 undo 命令，就可以找回。`,
+    done: (p) => `${p.student} 已回到 ${p.name}。学生已收到通知，并且可以撤销。`
+  },
+  shell: {
+    copying: '正在复制并启动三台控制节点',
+    told: '教师正在查看你的控制节点的副本。你自己的控制节点不受影响。',
+    ready: (node) => `这是 ${node} 的副本，用 ssh 可以进入另外两台。这里的操作不会改变学生的作业。输入 exit 结束。`,
+    removing: '正在删除副本'
   },
   list: {
     columns: ['学生', '姓名', '登录', '取回时间'],
@@ -92,6 +125,9 @@ export const classes: Messages['class'] = {
   },
   remove: {
     fetching: '正在取回最新进度',
+    exam: (exam) =>
+      `删除后，考试 ${exam} 就不能再次评分、从结束处继续或在 shell 中打开；提交文件会保留。要删除它所保存的控制节点吗？`,
+    examRemoved: '已删除保存的考试',
     unfetched: (names) => `无法取回这些学生的最新进度：${names}`,
     ungraded: (names) => `这些学生还有尚未评分的作业，删除控制节点后就无法再评分（quorate class grade）：${names}`,
     ungradedExam: (p) =>
@@ -121,6 +157,8 @@ export const classes: Messages['class'] = {
     hand: (since) => `举手 ${since}`,
     drill: (name) => `演习 ${name}`,
     exam: (left) => `考试还剩 ${left}`,
+    diskFills: (p) =>
+      `${p.server} 的磁盘快满了：${Math.round(p.size)} GiB 中还剩 ${p.free.toFixed(1)} GiB。${makeRoom}`,
     handedIn: {
       saving: (p) => `正在保存 ${p.exam}`,
       saved: (p) => `${p.exam} 已交卷`,
@@ -197,7 +235,7 @@ export const classErrors = {
     message: `容不下 ${p.count} 名学生（每人 ${p.memory} GiB 内存、${p.disk} GiB 磁盘）。${p.machines
       .map(({ name, left, lacks }) => `${name} 的${lacks === 'disk' ? '磁盘' : '内存'}还够 ${left} 人。`)
       .join('')}`,
-    fix: '没有添加任何人。请添加服务器（quorate class add --server 令牌）、扩大存储池，或者少添加一些学生。'
+    fix: '没有添加任何人。如果是磁盘不够，请在该服务器上运行 `doctor --fix`，它会把存储池扩大到磁盘允许的大小。否则请添加服务器（quorate class add --server 令牌），或者少添加一些学生。'
   }),
   'class-kernel-limits': (p) => ({
     message: `${p.server} 的内核限额（${p.limits}）不够 ${p.count} 名学生使用：全部运行时，控制节点将无法正常启动。`,
@@ -270,15 +308,47 @@ export const classErrors = {
   }),
   'class-assist': (_) => ({
     message: '助教不能运行这条命令。',
-    fix: '不带命令可查看班级，也可以使用：look 学生、history 学生、reply 学生 内容、say 内容、grade [实验…]、gradebook [实验…]'
+    fix: '不带命令可查看班级，也可以使用：look 学生、history 学生、restore 学生 [快照]、reply 学生 内容、say 内容、grade [实验…]、gradebook [实验…]'
   }),
   'class-adjustment-student': (p) => ({
-    message: `${p.path} 里的 ${p.student} 不在班级中。`,
+    message: `${p.path} 第 ${p.line} 行：键“student”写的 ${p.student} 不在班级里。`,
     fix: '请改正或删除那一行。查看学生名单：quorate class list'
   }),
   'class-exam-lost': (p) => ({
     message: `学生删除了考试 ${p.exam} 的控制节点，因此没有可评分的内容。`,
     fix: '请在调整文件里用 credit 手动给分。'
+  }),
+  'pool-not-grown': (p) => ({
+    message: `未能扩大存储池：${p.detail}`,
+    fix: '其中的内容没有改变。请排除原因后再次运行：quorate doctor --fix'
+  }),
+  'class-exam-no-room': (p) => ({
+    message: `考试没有开始，因为磁盘空间不够为每名学生保存 ${p.each} GiB。${p.machines.map(({ server, free, needed }) => `${server} 还剩 ${free.toFixed(1)} GiB，需要 ${needed.toFixed(1)} GiB。`).join('')}`,
+    fix: `${makeRoom}服务较少的考试占用的空间也较少，可以用 --disk 指定大小。`
+  }),
+  'class-exam-removed': (p) => ({
+    message: `考试 ${p.exam} 所保存的控制节点已在评分后删除。`,
+    fix: '证据仍在提交文件里：quorate regrade --verbose 文件'
+  }),
+  'class-exam-ungraded': (p) => ({
+    message: `这名学生的考试 ${p.exam} 还没有评分，所以予以保留。`,
+    fix: `请先评分：quorate class grade --lab ${p.exam} --out 目录`
+  }),
+  'class-exam-not-begun': (p) => ({
+    message: `这条命令涉及的学生没有开始过考试 ${p.exam}。`,
+    fix: p.known ? `请指定其中之一：${p.known}` : '他们没有开始过任何考试。请核对名单：quorate class list'
+  }),
+  'class-exam-running': (p) => ({
+    message: `这名学生的考试 ${p.exam} 还没有结束。`,
+    fix: '要延长时间，请在 class/adjustments.yaml 里添加一项 extraMinutes。'
+  }),
+  'class-attempt-damaged': (p) => ({
+    message: `无法读取这名学生的考试 ${p.exam} 的记录：${p.path}。`,
+    fix: `请从备份恢复这个文件。如果学生还在这场考试中，也可以删除它：quorate class exam ${p.exam} 会从学生的日志中取得开始时间。`
+  }),
+  'class-restore-failed': (p) => ({
+    message: `${p.name} 的课桌没有完成回滚。${p.detail}`,
+    fix: `用 quorate class restore ${p.name} 可以查看快照。如果你更新过 Quorate，请先运行：quorate class add`
   }),
   'class-exam-unsaved': (p) => ({
     message: `这名学生的考试 ${p.exam} 还没有保存。${p.trouble ?? ''}`,

@@ -114,9 +114,11 @@ const problems = {
   stray: (p) => `没有任何任务、错误示例、替代做法或实验用到“${p.name}”。`,
   'missing-file': (p) => `缺少文件 ${p.name}。`,
   duplicate: (p) => `${referents[p.of]}“${p.id}”出现了不止一次。`,
-  unknown: (p) => `没有${referents[p.of]}“${p.id}”。${meant(p.nearest)}`,
+  unknown: (p) =>
+    `没有${referents[p.of]}“${p.id}”。${meant(p.nearest)}${p.of === 'command' ? '如果控制节点上有这条命令，请把它加到课程目录的 commands.yaml 里，写在所属软件包下面。' : ''}`,
   circular: (p) => `它们循环依赖：${p.ids.join(' -> ')}。`,
   'later-lab': (p) => `这里依赖实验“${p.lab}”，它在课程中却排在后面。`,
+  'needs-unlisted': (p) => `“${p.id}”依赖的实验没有排在它前面。请把它们加到“labs”里：${p.needs.join('、')}。`,
   'exam-times': () => '考试的结束时间必须晚于开放时间。',
   'exam-gap': (p) => `考试必须包含“${p.lab}”：它依赖考试中的一个实验，而考试中的另一个实验又依赖它。`,
   points: (p) => `实验写的是 ${p.found} 分，检查与题目的分数合计为 ${p.expected} 分。`,
@@ -199,6 +201,17 @@ const advice = ({ place, avoid, write }: WordAdvice): string =>
 
 export const course = {
   problem,
+  sources: { builtIn: '内置课程', ofClass: '班级的课程' },
+  inUse: (p: { title: string; source: string; labs: readonly string[]; drills: readonly string[]; points: number }) =>
+    `正在使用：${p.title}（${p.source}）\n实验：${p.labs.join('、')}\n演习：${p.drills.join('、') || '无'}\n计入成绩的总分：${p.points}`,
+  classKeepsItsOwn: (path: string) => `你的班级仍使用原来的课程，直到你运行：quorate class add --course ${path}`,
+  pointsChanged: (p: { folder: string; labs: readonly { id: string; before: number; after: number }[] }) =>
+    `Quorate 的更新改变了这门课程的分值：${p.labs.map(({ id, before, after }) => `${id} 从 ${before} 分变为 ${after} 分`).join('，')}。成绩将按新的分值计算。要取消这条警告，请运行：quorate course use ${p.folder}`,
+  page: {
+    placeholders: (lab: string) =>
+      `像 ‹这样› 的名称代表你自己的取值，在 Quorate 中打开实验 ${lab} 就能看到。每个 ____ 都需要你自己填写。`,
+    onHost: '在你自己的电脑或课桌上'
+  },
   example,
   advice
 } as const
@@ -206,7 +219,11 @@ export const course = {
 export const courseErrors = {
   'course-absent': (p: { folder: string }) => ({
     message: `${p.folder} 里没有课程：既没有 course.yaml，也没有实验文件夹。`,
-    fix: '请指定含有 course.yaml 的文件夹：--course DIR'
+    fix: '请指定含有 course.yaml 的文件夹：--course DIR；要对所有命令生效，请用 quorate course use DIR。改用内置课程：quorate course use built-in'
+  }),
+  'course-file-name': (p: { path: string }) => ({
+    message: `${p.path} 是一个文件，但文件名不是 course.yaml。`,
+    fix: '请把它改名为 course.yaml；如果是压缩包，请先解压。请把它放在整个学期都不会挪动的文件夹里。'
   }),
   'course-broken': (p: { problems: readonly Problem[] }) => ({
     message: `无法读取课程：\n${p.problems.map(problem).join('\n')}`,

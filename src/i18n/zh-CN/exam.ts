@@ -2,7 +2,7 @@ import type { Messages } from '../messages.ts'
 
 export const exam: Messages['exam'] = {
   none: '目前没有已开放或已安排的考试。',
-  taken: (id) => `你已结束考试 ${id}。目前没有其他已开放或已安排的考试。`,
+  taken: (id) => `你的考试 ${id} 已结束。目前没有其他已开放或已安排的考试。`,
   destroyInExam: (id) =>
     `警告：你正在参加考试 ${id}。这会删除你在考试中的作答，以及考试开始时保存的作业。计时不会停止。要在同一组控制节点上重新开始，请运行：quorate reset`,
   destroySaved: (snapshot) => `警告：这也会删除已保存的考试结果（快照 ${snapshot}）。如果还没有提交，请先提交。`,
@@ -10,6 +10,8 @@ export const exam: Messages['exam'] = {
   notHeld: (id) => `教师还没有开始考试 ${id}。`,
   rules: (labs) =>
     `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。你现在的作业会先保存起来，考试结束后恢复。控制节点就绪后才开始计时。`,
+  reopened:
+    '教师为你重新开放了这场考试，你将从结束时的状态继续。当前的作业会被保存，考试结束后恢复。控制节点就绪后开始计时。',
   question: (left) => `考试时间为从现在起 ${left} 分钟。开始吗？`,
   preparing: '正在保存你的作业，并为考试准备控制节点',
   running: (
@@ -50,7 +52,9 @@ export const examErrors = {
   }),
   'lab-in-exam': (p) => ({
     message: `实验 ${p.lab} 是考试 ${p.exam} 的内容，现在不能打开。`,
-    fix: '开始考试，或查看开放时间：quorate exam'
+    fix: p.isTaken
+      ? '你已参加过这场考试。至少要等所有人都考完，其中的实验才会开放。查看其他实验：quorate labs'
+      : '开始考试，或查看开放时间：quorate exam'
   }),
   'exam-running': (p) => ({
     message: `考试 ${p.exam} 期间不能这样做。考试内容：${p.labs}。`,

@@ -1,5 +1,6 @@
-import type { Adjustment, Finding, FindingCode } from '../../grade/finding.ts'
+import type { Adjustment, AdjustmentMistake, Finding, FindingCode } from '../../grade/finding.ts'
 import type { StartedAgain } from '../../job.ts'
+import { plainMoment } from '../../text/moment.ts'
 
 const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',
@@ -25,7 +26,7 @@ const shared: Record<Extract<Finding, { code: 'shared' }>['what'], (files: strin
 
 const adjusted = (one: Adjustment): string => {
   if (one.kind === 'extraMinutes') return `考试延长 ${one.minutes} 分钟`
-  if (one.kind === 'due') return `${one.lab} 的截止时间改为 ${one.due}`
+  if (one.kind === 'due') return `${one.lab} 的截止时间改为 ${plainMoment(one.due)}`
   if (one.kind === 'credit') return `${one.lab} 记 ${one.credit} 分`
   return one.kind === 'excused' ? `免做 ${one.lab}` : `${one.lab} 虽然应用过参考解答，仍然计分`
 }
@@ -61,12 +62,16 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   incomplete: (p) =>
     `结果不完整：这些检查在重试之后仍然无法完成，因此没有得分：${p.checks.join('、')}。请在控制节点能应答时重新评分。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
+  'exam-remark': (p) => `${p.student} 的考试 ${p.exam}：${p.remark}`,
+  fell: (p) =>
+    `${p.student} 在 ${p.lab} 的成绩从 ${p.best} 分（${p.file}）降到了 ${p.newest} 分。${p.counts === 'best' ? '以最好的结果为准。' : '以最新的结果为准。'}`,
+  'other-total': (p) => `这些实验在学生的课程版本中共 ${p.found} 分，在你的版本中共 ${p.expected} 分。`,
   'no-result': (p) => `${p.student} 没有 ${p.labs.join('、')} 的成绩：${p.why}`,
   shared: (p) => shared[p.what](`${p.with.join('、')}${p.more === true ? ' 等文件' : ''}`),
   twice: (p) =>
     p.counts === undefined
       ? `这名学生有多份提交，签名的密钥不同或没有有效签名，都不计分：${p.files.join('、')}。`
-      : `这名学生的多份提交含有同一个实验：${p.files.join('、')}。每个实验以最新的结果为准；最新的一份是 ${p.counts}。`,
+      : `这名学生的多份提交含有同一个实验：${p.files.join('、')}。每个实验以最新的结果为准，课程另有规定时以最好的为准；最新的一份是 ${p.counts}。`,
   adjusted: ({ adjustment: one }) => `已为 ${one.student} 调整：${adjusted(one)}（${one.reason}）。`,
   'not-in-roster': (p) =>
     p.likely === undefined
@@ -155,6 +160,12 @@ export const grade = {
       '文件中有你的日志、探针在三个控制节点上的输出、去掉密码的配置文件、故障演习的记录（含其间输入的命令），以及你这份实验的种子；由种子可以推算出实验中的密码。请只交给你的教师。'
   },
   names: (names: readonly string[]) => names.join('、'),
+  evidence: {
+    checks: '各项检查的证据',
+    experiment: (id: string) => `演练 ${id} 的输出`,
+    step: (p: { step: number; node: string; exitCode: number | null }) =>
+      `第 ${p.step} 步，${p.node}，退出码 ${p.exitCode ?? '-'}`
+  },
   none: '全部相符。',
   weights: { refused: '拒绝', withheld: '待查', note: '说明' },
   finding,
@@ -164,7 +175,9 @@ export const grade = {
     `已评分 ${p.graded} 份，其中待查 ${p.withheld} 份；拒绝 ${p.refused} 份`,
   class: {
     title: '班级',
-    standings: { graded: '已评分', withheld: '待查', missing: '未交' },
+    standings: { graded: '已评分', withheld: '待查', missing: '未交', excused: '免做' },
+    fell: (p: { newest: number; best: number }) => `从 ${p.best} 分降到 ${p.newest} 分`,
+    byHand: '手动给分',
     distribution: '成绩分布',
     share: (p: { from: number; to: number }) => `${p.from}% 至 ${p.to}%`,
     students: '学生',
@@ -181,13 +194,40 @@ export const grade = {
     /** Of those who got there. */
     stuckShare: (p: { count: number; of: number }) => `${p.of} 人中 ${p.count} 人`,
     notBegun: '尚未开始',
-    stuckAt: '卡在',
+    stuckAt: '第一项未通过的检查',
     creditOf: (possible: number) => `得分（满分 ${possible}）`,
     matrix: '学生与检查对照',
     signs: { good: '通过或正确', bad: '未通过或错误', open: '尚未做到', unknown: '无法检查' },
     remarks: '备注'
   }
 } as const
+
+const sampleEntry = '- { student: s1, extraMinutes: 30, reason: approved }'
+
+const adjustmentMistakes: Record<
+  AdjustmentMistake,
+  (key: string, detail: string | undefined) => readonly [message: string, fix: string]
+> = {
+  syntax: (_, detail) => [`这不是有效的 YAML（${detail}）。`, `请照这样写，不要用制表符：${sampleEntry}`],
+  'no-entry': () => ['这不是列表中的一项。', `请照这样写：${sampleEntry}`],
+  missing: (key) => [`缺少键“${key}”，或者它没有值。`, `请在这一项里加上“${key}: …”。`],
+  unknown: (key, meant) => [
+    `没有“${key}”这个键。${meant && `是不是想写“${meant}”？`}`,
+    '每个键后面都要有冒号和空格。可用的键有 student、reason、lab、due、credit、excused、countSolved 和 extraMinutes。'
+  ],
+  comma: (key, rest) => [`逗号结束了“${key}”的值，多出了“${rest}”。`, '请给整个值加上引号。'],
+  'no-kind': () => [
+    '这一项没有说明要调整什么。',
+    '请加上 due、credit、excused、countSolved、extraMinutes 中的一个键。'
+  ],
+  surplus: (key, other) => [
+    `键“${key}”不能和“${other}”写在一起。`,
+    '请删除它。每条调整都要单独写一项，extraMinutes 对所有考试都有效。'
+  ],
+  number: (key, value) => [`“${key}”的值“${value}”不是数字。`, '请不要带符号或单位，例如写 30。'],
+  date: (key, value) => [`“${key}”的值“${value}”不是日期。`, '请把年份写在前面，例如 2027-03-08 或 2027-03-08 12:00。'],
+  true: (key, value) => [`“${key}”的值是“${value}”，但它只能是 true。`, '要撤销一条调整，请删除这一项。']
+}
 
 export const gradeErrors = {
   'exam-no-help': (p: { lab: string }) => ({
@@ -275,10 +315,16 @@ export const gradeErrors = {
     message: `${p.path} 没有学号，或者没有与实验或课程同名的数值成绩项。它的成绩项有：${p.found || '无'}。`,
     fix: '请从 Brightspace 导出成绩，勾选 Org Defined ID 或 Username，以及 Points grade。用 --assignment 名称 指定要填写的成绩项。'
   }),
-  'adjustment-form': (p: { path: string; line: number }) => ({
-    message: `${p.path} 第 ${p.line} 行：这不是一条有效的调整。`,
-    fix: '这个文件是一个列表。每一项都有 student、reason，以及下列之一：lab 和 due（日期，年份在前），lab 和 credit（数字），lab 和 excused: true，lab 和 countSolved: true，或者 extraMinutes（数字）。'
-  }),
+  'adjustment-form': (p: {
+    path: string
+    line: number
+    why: AdjustmentMistake
+    key: string
+    detail: string | undefined
+  }) => {
+    const [what, fix] = adjustmentMistakes[p.why](p.key, p.detail)
+    return { message: `${p.path} 第 ${p.line} 行：${what}`, fix }
+  },
   'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
     message: `${p.path} 第 ${p.line} 行：本课程中没有计分的实验“${p.lab}”。`,
     fix: `计分的有：${p.known}。`

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { callError } from '../../errors.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
@@ -21,6 +22,12 @@ export const isUndoPoint = ({ name }: { readonly name: string }): boolean => nam
 
 /** The name of the snapshot that an exam is graded on. */
 export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
+
+/** In a class, the instructor saves the end of each sitting under such a key. A desk can restore it, but not make or delete it. */
+export const sittingKeyPrefix = 'exam-'
+
+export const sittingKey = (exam: string, sitting: number): string =>
+  `${sittingKeyPrefix}${hash('sha256', exam).slice(0, 8)}-${sitting}`
 
 export const isEndOfExam = (name: string): boolean => name.endsWith(endSnapshotName({ id: '' }))
 

@@ -8,7 +8,12 @@ export interface Attempt {
   readonly begunAt: string
   readonly extraMinutes: number | undefined
   /** When the controllers were saved for the grade. */
-  readonly stoppedAt?: string
+  readonly stoppedAt?: string | undefined
+  /** In the instructor's copy of a journal: when the time ended, with all that was granted. */
+  readonly endsAt?: string | undefined
+  /** 1, and one more each time that the learner has continued a reopened exam. */
+  readonly sitting: number
+  readonly sittingBegunAt: string
   /** Whether the learner is back at the homework. */
   readonly isEnded: boolean
 }
@@ -19,9 +24,28 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
   for (const line of journal) {
     if (!('exam' in line)) continue
     const extraMinutes = line.event === 'exam-begun' ? line.extraMinutes : undefined
-    const known = attempts.get(line.exam) ?? { exam: line.exam, begunAt: line.at, extraMinutes, isEnded: false }
-    const stop = line.event === 'exam-stopped' && { stoppedAt: line.at, begunAt: line.begunAt ?? known.begunAt }
-    attempts.set(line.exam, { ...known, ...stop, isEnded: line.event === 'exam-ended' || (known.isEnded && !!stop) })
+    const known = attempts.get(line.exam)
+    const before = known ?? {
+      exam: line.exam,
+      begunAt: line.at,
+      extraMinutes,
+      sitting: 1,
+      sittingBegunAt: line.at,
+      isEnded: false
+    }
+    const again = line.event === 'exam-begun' &&
+      known?.isEnded && { sitting: known.sitting + 1, sittingBegunAt: line.at, stoppedAt: undefined }
+    const stop = line.event === 'exam-stopped' && {
+      stoppedAt: line.at,
+      begunAt: line.begunAt ?? before.begunAt,
+      endsAt: line.endsAt
+    }
+    attempts.set(line.exam, {
+      ...before,
+      ...again,
+      ...stop,
+      isEnded: line.event === 'exam-ended' || (before.isEnded && !!stop)
+    })
   }
   return attempts
 }
@@ -40,12 +64,15 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
 /** The name of a drill of an exam in the journal for grades, where it is no run of the homework. */
 export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
 
-/** The lines of one exam, rewritten for the lab that stands for it in grades (`examAsLab`). */
-const asOneLab = (exam: string, lines: readonly JournalLine[]): readonly JournalLine[] => {
+/**
+ * The lines of one sitting, rewritten for the lab that stands for its exam in grades (`examAsLab`).
+ * @param all the lines of all sittings of that exam
+ */
+const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly JournalLine[]): readonly JournalLine[] => {
   const named = (lab: string, name: string): string => `${lab}-${name}`
   // The learner is not told whether an answer is right, and may change it.
   const lastAnswers = new Map(
-    lines.flatMap((line) => (line.event === 'answered' ? [[named(line.lab, line.question), line] as const] : []))
+    all.flatMap((line) => (line.event === 'answered' ? [[named(line.lab, line.question), line] as const] : []))
   )
   let checks: Extract<JournalLine, { event: 'checked' }>['checks'] = {}
   return lines.flatMap((line): readonly JournalLine[] => {
@@ -70,21 +97,33 @@ const asOneLab = (exam: string, lines: readonly JournalLine[]): readonly Journal
   })
 }
 
-/** The journal for grades: the work in an exam belongs to that exam, not to the homework in the same labs. */
-export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] => {
-  const parts: { readonly exam?: string; readonly lines: JournalLine[] }[] = [{ lines: [] }]
+/** A sitting of an exam, or the homework between two. */
+interface JournalPart {
+  readonly exam?: string
+  readonly lines: JournalLine[]
+}
+
+const splitAtExams = (journal: readonly JournalLine[]): readonly JournalPart[] => {
+  const parts: JournalPart[] = [{ lines: [] }]
   for (const line of journal) {
     if (line.event === 'exam-begun') parts.push({ exam: line.exam, lines: [] })
     parts.at(-1)?.lines.push(line)
     if (line.event === 'exam-ended') parts.push({ lines: [] })
   }
-  return parts.flatMap(({ exam, lines }) => (exam === undefined ? lines : asOneLab(exam, lines)))
+  return parts
 }
 
-/** During an exam, the lines from its start on: earlier work does not count. Otherwise the journal for grades. */
+const linesOfExam = (parts: readonly JournalPart[], id: string): readonly JournalLine[] =>
+  parts.flatMap(({ exam, lines }) => (exam === id ? lines : []))
+
+/** The journal for grades: the work in an exam belongs to that exam, not to the homework in the same labs. */
+export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
+  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
+    exam === undefined ? lines : asOneLab(exam, lines, linesOfExam(parts, exam))
+  )
+
+/** During an exam, only its own lines: earlier work does not count. Otherwise the journal for grades. */
 export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const running = runningAttempt(journal)
-  return running === undefined
-    ? withExamsAsLabs(journal)
-    : journal.slice(journal.findIndex((line) => 'exam' in line && line.exam === running.exam))
+  return running === undefined ? withExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
 }

@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises'
 import * as z from 'zod'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
+import { machinesSchema } from './record.ts'
 
 const maxQuestionLength = 200
 
@@ -31,12 +32,27 @@ export const watchedFor = 15_000
 const briefingSchema = z.object({
   /** The exam that the instructor holds, until this learner's controllers are saved. */
   exam: z.string().optional(),
+  /** An exam that the instructor has opened again for this learner, who can continue it `until` some time. */
+  reopened: z
+    .object({
+      exam: z.string(),
+      sitting: z.int(),
+      minutes: z.number(),
+      until: z.iso.datetime(),
+      /** The services that ran at the end of the last sitting. */
+      running: machinesSchema.partial().optional()
+    })
+    .optional(),
   extraMinutes: z.number().default(0),
   /** The learner's own deadlines, by lab. */
   due: z.record(z.string(), z.string()).default({}),
   excused: z.array(z.string()).default([])
 })
 export type Briefing = z.infer<typeof briefingSchema>
+
+/** Whether the instructor keeps the time of a sitting, and has not saved it yet. */
+export const isHeld = ({ exam, reopened }: Briefing, id: string, sitting: number): boolean =>
+  exam === id || (reopened?.exam === id && reopened.sitting === sitting)
 
 /** It only informs: grades go by the instructor's own files. */
 export const readBriefing = async (home: Home): Promise<Briefing> =>

@@ -12,6 +12,8 @@ export interface Home {
   readonly record: string
   /** The learner's progress, one event a line. */
   readonly journal: string
+  /** The course of `course use`, and the points of courses that extend the built-in one. */
+  readonly course: string
   /** Where the learner was reading. */
   readonly places: string
   /** Setups of the controllers from times when checks passed. */
@@ -73,6 +75,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     key: file('signing-key.json'),
     record: file('lab.json'),
     journal: file('journal.jsonl'),
+    course: file('course.json'),
     places: file('places.json'),
     earlier: file('earlier.json'),
     pending: file('pending.json'),

@@ -12,7 +12,9 @@ const eventSchema = z.discriminatedUnion('event', [
     outcome,
     points: z.number(),
     possible: z.number(),
-    checks: z.record(z.string(), outcome)
+    checks: z.record(z.string(), outcome),
+    /** `class grade` ran these checks on a copy, so the time of this line says nothing about the learner. */
+    isByInstructor: z.literal(true).optional()
   }),
   z.object({ event: z.literal('passed'), lab: z.string() }),
   z.object({ event: z.literal('hint'), lab: z.string(), task: z.string(), rung: z.int().min(1).max(3) }),
@@ -36,8 +38,13 @@ const eventSchema = z.discriminatedUnion('event', [
   }),
   /** Extra time is only for the learner's clock: the grade goes by the instructor's adjustments. */
   z.object({ event: z.literal('exam-begun'), exam: z.string(), extraMinutes: z.number().optional() }),
-  /** The controllers are saved for the grade. In a class, the instructor's copy has the start by the instructor's clock. */
-  z.object({ event: z.literal('exam-stopped'), exam: z.string(), begunAt: z.iso.datetime().optional() }),
+  /** The controllers are saved for the grade. In a class, the instructor's copy has the start and the end of the time by the instructor's clock. */
+  z.object({
+    event: z.literal('exam-stopped'),
+    exam: z.string(),
+    begunAt: z.iso.datetime().optional(),
+    endsAt: z.iso.datetime().optional()
+  }),
   /** The learner is back at the homework. */
   z.object({ event: z.literal('exam-ended'), exam: z.string() }),
   z.object({ event: z.literal('snapshot-saved'), name: z.string() }),

@@ -17,7 +17,7 @@ const holderSchema = z.object({
   born: z.string(),
   command: z.string().max(200),
   since: z.string(),
-  /** Nobody has asked for its work, so other commands wait for it and are not refused. */
+  /** The user did not start it, so other commands wait for it and are not refused. */
   isAutomatic: z.literal(true).optional()
 })
 

@@ -7,12 +7,13 @@ import { courseInExam, startingLabs } from '../../course/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { Job } from '../../job.ts'
-import { nodeNames, topologyOf } from '../../topology.ts'
+import { forEachNode, nodeNames, topologyOf } from '../../topology.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { examPoint, rollBack } from '../snapshots/rollback.ts'
-import { endSnapshotName, findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
+import { endSnapshotName, findSnapshot, sittingKey, untouched } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import { runningAttempt } from '../store/attempts.ts'
+import { type Briefing, readBriefing } from '../store/classroom.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
@@ -45,6 +46,20 @@ const startAll = async (open: OpenLab, job: Job): Promise<void> => {
 
 /** The setups of the homework would be shown as differences in the exam, with the right lines in them. */
 const asideOf = ({ home }: OpenLab): string => `${home.earlier}.homework`
+
+/** Brings back the end of the last sitting, if these controllers still have it. */
+const restoreLastSitting = async (
+  open: OpenLab,
+  { exam, sitting, running }: NonNullable<Briefing['reopened']>,
+  job: Job
+): Promise<void> => {
+  const key = sittingKey(exam, sitting - 1)
+  const keys = await Promise.all(nodeNames.map((node) => open.controllers.snapshots.keys(node)))
+  if (!keys.every((ofNode) => ofNode.includes(key))) return
+  const first = findSnapshot(open.record, untouched)
+  const machines = await forEachNode(async (node) => running?.[node] ?? first.machines[node])
+  await restoreSnapshot(open, { ...first, name: endSnapshotName({ id: exam }), key, machines }, job)
+}
 
 /**
  * Saves the homework, builds the starting point with the values of the exam, and starts the clock. If it is interrupted, the next
@@ -81,6 +96,8 @@ export const beginExam = async (
       await makeDefects(fresh, lab, values, job)
     }
     const { record } = await withSnapshot(fresh, startPoint, job)
+    const { reopened } = await readBriefing(home)
+    if (reopened?.exam === exam.id) await restoreLastSitting({ ...fresh, record }, reopened, job)
     // First, because only the end of an exam brings back the homework that is set aside below.
     await startClock()
     await rename(home.earlier, asideOf(before)).catch(() => undefined)

@@ -49,8 +49,11 @@ export const reductionsOf = (
   const reached = Date.parse(at)
   const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
   if (scheduled !== undefined) {
-    const { begunAt = scheduled.opens, stoppedAt = at } = attemptsOf(journal).get(lab.id) ?? {}
-    const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
+    const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
+    const end = Math.max(
+      endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes),
+      endsAt ? Date.parse(endsAt) : 0
+    )
     // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
     const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
     return isInTime

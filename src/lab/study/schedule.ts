@@ -4,7 +4,7 @@ import type { Course } from '../../course/course.ts'
 import { endOfExam, examsOf, findExam } from '../../course/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Attempt } from '../store/attempts.ts'
-import type { Briefing } from '../store/classroom.ts'
+import { type Briefing, isHeld } from '../store/classroom.ts'
 
 /** Why a lab cannot be worked on as homework now. */
 export type Closure =
@@ -43,22 +43,25 @@ export interface Calendar {
 
 export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
   const attempt = attempts.get(exam.id)
-  const isHeld = briefing === undefined || briefing.exam === exam.id
-  const end = endOfExam(
-    exam,
-    attempt === undefined ? now : Date.parse(attempt.begunAt),
-    (briefing ?? attempt)?.extraMinutes
-  )
+  const hasClock = briefing === undefined || isHeld(briefing, exam.id, attempt?.sitting ?? 1)
+  const reopened = briefing?.reopened?.exam === exam.id ? briefing.reopened : undefined
+  const end =
+    attempt && reopened?.sitting === attempt.sitting
+      ? Date.parse(attempt.sittingBegunAt) + reopened.minutes * 60_000
+      : endOfExam(exam, attempt === undefined ? now : Date.parse(attempt.begunAt), (briefing ?? attempt)?.extraMinutes)
   const minutesLeft = Math.ceil((end - now) / 60_000)
-  if (attempt?.isEnded) return { exam, kind: 'done' }
-  if (attempt !== undefined) {
-    // In a class the instructor's clock ends it, which also knows of extra time that this desk has not heard of.
-    const isOver = attempt.stoppedAt !== undefined || !isHeld || (briefing === undefined && minutesLeft <= 0)
-    return isOver ? { exam, kind: 'over' } : { exam, kind: 'running', minutesLeft: Math.max(0, minutesLeft) }
-  }
   // Where the instructor could not prepare the server, its desks still have the solutions.
   const isPrepared = briefing === undefined || exam.withheld === true || exam.labs.length === 0
-  if (isOpenAt(exam, now) && isHeld && isPrepared) return { exam, kind: 'open', minutesLeft }
+  if (attempt?.isEnded)
+    return reopened && reopened.sitting > attempt.sitting && now < Date.parse(reopened.until) && isPrepared
+      ? { exam, kind: 'open', minutesLeft: Math.ceil(reopened.minutes) }
+      : { exam, kind: 'done' }
+  if (attempt !== undefined) {
+    // In a class the instructor's clock ends it, which also knows of extra time that this desk has not heard of.
+    const isOver = attempt.stoppedAt !== undefined || !hasClock || (briefing === undefined && minutesLeft <= 0)
+    return isOver ? { exam, kind: 'over' } : { exam, kind: 'running', minutesLeft: Math.max(0, minutesLeft) }
+  }
+  if (isOpenAt(exam, now) && hasClock && isPrepared) return { exam, kind: 'open', minutesLeft }
   return { exam, kind: now < Date.parse(exam.closes) ? 'planned' : 'missed' }
 }
 

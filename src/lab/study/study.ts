@@ -102,12 +102,12 @@ const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: V
   })
 
 /** The error for a lab that is closed now. */
-export const closureError = ({ closed, course }: Study, lab: string): QuorateError | undefined => {
+export const closureError = ({ closed, course, attempts }: Study, lab: string): QuorateError | undefined => {
   const closure = closed.get(lab)
   if (closure === undefined) return undefined
   return closure.why === 'not-yet'
     ? callError('lab-not-open', { lab, until: closure.until, timeZone: course.file.grading?.timeZone })
-    : callError('lab-in-exam', { lab, exam: closure.exam })
+    : callError('lab-in-exam', { lab, exam: closure.exam, isTaken: attempts.has(closure.exam) })
 }
 
 /** A lab to work on. @throws call errors where it is unknown, closed, or not part of the exam that runs */

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import * as z from 'zod'
+import { builtInFolder } from '../../course/built-in.ts'
 import type { Course } from '../../course/course.ts'
 import { readRecording } from '../../course/recordings.ts'
 import { recordingsFolder } from '../../course/sources.ts'
@@ -29,7 +30,7 @@ const earlierScripts = new WeakMap<Course, Promise<EarlierScripts | undefined>>(
  * computed after a comment has changed. It cannot make a stamp fit: a script counts only if it has today's commands.
  */
 const readEarlierScripts = async (course: Course): Promise<EarlierScripts> => {
-  const folder = join(course.folder, recordingsFolder)
+  const folder = join(course.file.extends ? builtInFolder : course.folder, recordingsFolder)
   const read =
     earlierScripts.get(course) ??
     readRecording(folder, 'earlier-scripts', z.record(z.string(), z.string())).catch(() => undefined)

@@ -1,6 +1,6 @@
 import { Box, render, Text, useApp, useInput, useWindowSize } from 'ink'
 import { type ReactElement, useEffect, useState } from 'react'
-import type { RoomRow } from '../../class/room/room.ts'
+import type { RoomRow, RoomView } from '../../class/room/room.ts'
 import { byUrgency, roomLines } from '../../class/room/rows.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -12,7 +12,7 @@ import { keysIn } from '../frame/keys.ts'
 import { formatError } from '../frame/notice.ts'
 
 export interface RoomAccess {
-  look(): Promise<readonly RoomRow[]>
+  look(): Promise<RoomView>
   lowerHand(student: string): Promise<void>
   /** Sends a message to one learner, or to all. */
   say(text: string, student: string | undefined): Promise<void>
@@ -29,20 +29,21 @@ interface RoomProps {
 /** Pause between two rounds of questions to the desks, in milliseconds. */
 const period = 5000
 
-const useRows = (access: RoomAccess, onProblem: (error: unknown) => void): readonly RoomRow[] | undefined => {
-  const [rows, setRows] = useState<readonly RoomRow[]>()
+const useView = (access: RoomAccess, onProblem: (error: unknown) => void): RoomView | undefined => {
+  const [view, setView] = useState<RoomView>()
   useEffect(() => {
     const stop = new AbortController()
     const follow = async (): Promise<void> => {
       for (;;) {
-        setRows(byUrgency(await access.look(), Date.now()))
+        const { learners, warnings } = await access.look()
+        setView({ learners: byUrgency(learners, Date.now()), warnings })
         await pause(period, stop.signal)
       }
     }
     follow().catch((error: unknown) => stop.signal.aborted || onProblem(error))
     return () => stop.abort()
   }, [access, onProblem])
-  return rows
+  return view
 }
 
 /** The checks of one learner as text, or why there are none. */
@@ -73,7 +74,9 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const words = messages.class.room
   const { exit } = useApp()
   const { columns, rows: height } = useWindowSize()
-  const rows = useRows(access, exit)
+  const { learners: rows, warnings = [] } = useView(access, exit) ?? {}
+  // The learners keep most of the window.
+  const warningRows = warnings.flatMap((warning) => wrapText(warning, columns)).slice(0, Math.floor(height / 3))
   // By name: the order changes when a hand goes up.
   const [chosen, setChosen] = useState<string>()
   const [watched, setWatched] = useState<string>()
@@ -83,7 +86,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const lab = useLab(props, watched, columns)?.split('\n') ?? [words.asking]
   const index = Math.max(0, rows?.findIndex(({ student }) => student === chosen) ?? 0)
   const row = rows?.[index]
-  const room = Math.max(1, height - 4)
+  const room = Math.max(1, height - 4 - warningRows.length)
 
   const steps: Readonly<Record<string, number>> = {
     up: -1,
@@ -148,6 +151,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const body = watched === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
   const lines = [
     paint('strong', fit(title, columns)),
+    ...warningRows.map((warning) => paint('bad', warning)),
     ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
     paint('warning', fit(problem ?? row?.hand?.question ?? '', columns)),
     draft === undefined

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
+import { describeSource } from '../../course/origin.ts'
 import { closureError } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -86,7 +87,7 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   return (
     <Frame
       scope="course"
-      title={file.title[locale]}
+      title={`${file.title[locale]} (${describeSource(study.course.folder, messages)})`}
       aside={messages.cli.labs.points(total.points, total.possible)}
       notice={said}
       foot={file.drills?.length ? ['open', 'move', 'drills', 'language'] : ['open', 'move', 'language']}

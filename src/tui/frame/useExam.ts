@@ -17,7 +17,7 @@ const period = 2000
 export const useExam = (home: Home, study: Study, isHandedOver: boolean): ExamState | undefined => {
   const { exit } = useApp()
   const [state, setState] = useState(() => presentExam(study, Date.now()))
-  const [held, setHeld] = useState(study.briefing?.exam)
+  const [held, setHeld] = useState(study.briefing?.exam ?? study.briefing?.reopened?.exam)
   const atStart = useRef({ kind: state?.kind, held })
   const { course, attempts } = study
   const isInDesk = study.briefing !== undefined
@@ -26,7 +26,7 @@ export const useExam = (home: Home, study: Study, isHandedOver: boolean): ExamSt
     const update = async (): Promise<void> => {
       const briefing = isInDesk ? await readBriefing(home) : undefined
       const now = presentExam({ course, attempts, briefing }, Date.now())
-      setHeld(briefing?.exam)
+      setHeld(briefing?.exam ?? briefing?.reopened?.exam)
       setState((before) => (JSON.stringify(before) === JSON.stringify(now) ? before : now))
     }
     const timer = setInterval(update, period)

@@ -66,5 +66,5 @@ ip -n qr${name} address add ${address}/24 dev eth0; ip -n qr${name} link set eth
     await stop()
     throw error
   }
-  return { environmentOf, kill, stop }
+  return { environmentOf, kill, stop, pidOf: (name: string) => running.get(name)?.pid }
 }

@@ -97,7 +97,7 @@ describe('in a class, the homework and the exam outlive a crash at any call', { 
     await allowSeats(2)
     stopListening = await listenOnLoopback()
     instructor = await newInstructor('crash-class', (course) => writeSmallCourse(course, exams))
-    const small = ['--memory', '1', '--disk', '1', '--first-port', '22401']
+    const small = ['--memory', '1', '--first-port', '22401']
     await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken({}, 'quorate-crash'))
     await instructor.succeed('class', 'open')
     desk = await instructor.deskOf('ada')

@@ -4,7 +4,8 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { classProject, idFrom, seatNames } from '../../../src/class/names.ts'
 import { requireClass } from '../../../src/class/store.ts'
-import { atOnce } from '../../../src/class/work.ts'
+import { shellTurn } from '../../../src/class/work.ts'
+import { sittingKeyPrefix } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { type Instructor, lxc } from '../instructor.ts'
 
@@ -26,14 +27,20 @@ export const inventoryOf = async ({ environment }: Instructor): Promise<readonly
   const named = await Promise.all(['projects', 'certificates'].map((all) => query<Instance>(`/1.0/${all}?recursion=1`)))
   // Other classes on this engine have places for grading, too.
   const places = learners.flatMap(({ seat }) =>
-    Array.from({ length: atOnce }, (_, turn) => idFrom(id, seat.server, seat.member, turn))
+    Array.from({ length: shellTurn + 1 }, (_, turn) => idFrom(id, seat.server, seat.member, turn))
   )
   const ofClass = new RegExp(`^quorate-(?:(?:copy|grader)-(?:${places.join('|')})|class-${id}-)`)
   return [
     ...instances
       .flat()
       .filter(({ name }) => !name.startsWith('exam-'))
-      .map(({ name, status, snapshots }) => [name, status, ...(snapshots ?? []).map((one) => one.name)].join(' ')),
+      .map(({ name, status, snapshots }) =>
+        [
+          name,
+          status,
+          ...(snapshots ?? []).map((one) => one.name).filter((key) => !key.startsWith(sittingKeyPrefix))
+        ].join(' ')
+      ),
     ...named.flat().flatMap(({ name }) => (ofClass.test(name) ? name : [])),
     ...readdirSync(join(home.folder, 'class'), { recursive: true, encoding: 'utf8' }).filter((path) =>
       /^copies-\w+\/\w+$/.test(path)

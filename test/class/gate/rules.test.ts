@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { engineCalls, newBudget } from '../../../src/class/gate/budget.ts'
 import { decide } from '../../../src/class/gate/rules.ts'
 import { keys, templateKeys } from '../../../src/engine/lxd/names.ts'
+import { sittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { topologyOf } from '../../../src/topology.ts'
 
 const seat = { template: 'abc123', networks: '0a0b0c0d' }
@@ -135,4 +136,14 @@ it('calls beyond the budget of a desk wait, the longer the more there are, and t
   expect([delayOf(1000), delayOf(60), delayOf(60)]).toEqual([0, 1000, 2000])
   now = 3_600_000
   expect([delayOf(1000), delayOf(60)]).toEqual([0, 1000])
+})
+
+it("a desk can restore the instructor's snapshot of an exam, but cannot make or delete it", () => {
+  const name = sittingKey('midterm', 1)
+  const calls = [
+    { method: 'PUT', path: own, body: { restore: name } },
+    { method: 'POST', path: `${own}/snapshots`, body: { name, stateful: false } },
+    { method: 'DELETE', path: `${own}/snapshots/${name}` }
+  ]
+  expect(calls.map((call) => decide({ template: '0', networks: '0' }, call).kind)).toEqual(['pass', 'refuse', 'refuse'])
 })

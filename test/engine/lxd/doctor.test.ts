@@ -122,7 +122,7 @@ describe('examine', () => {
     const findings = await examine(patient)
     // The requirements of an image build are reported only as long as one has to be built.
     const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror']
-    const ofOtherHosts: readonly string[] = ['lxd.units', 'lxd.sandbox']
+    const ofOtherHosts: readonly string[] = ['lxd.units', 'lxd.sandbox', 'lxd.pool-size']
     expect(findings.map(({ id }) => id)).toEqual(
       findingIds.filter((id) => id.startsWith('lxd.') && ![...ofBuilding, ...ofOtherHosts].includes(id))
     )

@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
-import { type Preparation, poolSize, prepare } from '../../../src/engine/lxd/prepare.ts'
+import { poolSize } from '../../../src/engine/lxd/pool.ts'
+import { type Preparation, prepare } from '../../../src/engine/lxd/prepare.ts'
 import { controllerRecipe, isTemplateReady, recipeOn } from '../../../src/engine/lxd/template.ts'
 import { Interrupted, QuorateError } from '../../../src/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
@@ -286,13 +287,13 @@ describe('the self-test of the template', () => {
 })
 
 describe('poolSize', () => {
-  it('is between 8 and 30 GiB, and below that never more than the disk has left', () => {
+  it('is at least 8 GiB, and above that most of what the disk has left', () => {
     fc.assert(
       fc.property(fc.nat({ max: 4 * 1024 ** 4 }), (free) => {
         const size = poolSize(free)
         expect(size).toBeGreaterThanOrEqual(8 * 1024 ** 3)
-        expect(size).toBeLessThanOrEqual(30 * 1024 ** 3)
-        if (size > 8 * 1024 ** 3) expect(size).toBeLessThan(free)
+        expect(size).toBeGreaterThan(free * 0.7)
+        if (size > 8 * 1024 ** 3) expect(size).toBeLessThanOrEqual(free * 0.8)
       })
     )
   })

@@ -18,7 +18,7 @@ import { updateCourse } from '../../class-course.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { table } from '../../table.ts'
-import { conclude, eachLearner, lookingAtClass, refuseInDesk, sitePreparer } from './common.ts'
+import { conclude, eachLearner, lookingAtClass, numberOf, refuseInDesk, sitePreparer } from './common.ts'
 
 interface AddOptions {
   readonly server?: readonly string[]
@@ -61,13 +61,6 @@ const studentsOf = async (
     ...(sshKey && { sshKey: publicKeyIn(sshKey, rest.student) }),
     ...(name && { name: stripControl(name).replace(/\s+/g, ' ') })
   }))
-}
-
-const numberOf = (name: string, typed: string | undefined, usual: number, least: number, most: number): number => {
-  const value = typed === undefined ? usual : Number(typed)
-  const isWhole = Number.isInteger(value) || !Number.isInteger(least)
-  if (!(value >= least && value <= most && isWhole)) throw callError('class-number', { name, least, most })
-  return value
 }
 
 const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRecord> => ({

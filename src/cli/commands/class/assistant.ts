@@ -9,6 +9,7 @@ import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
 import { shellWord } from './common.ts'
 import { run as grade } from './grade.ts'
+import { run as restore } from './restore.ts'
 import { look, run as room } from './room.ts'
 import { history, say } from './talk.ts'
 
@@ -45,6 +46,7 @@ export const assist: CommandHandler<[]> = async (context) => {
   if (command === '') return room(context)
   if (command === 'look' && name !== undefined) return look(context, words.join(' '))
   if (command === 'history' && name !== undefined) return history(context, words.join(' '))
+  if (command === 'restore' && name !== undefined) return restore(context, name, rest[0])
   if (command === 'say') return say(context, words, {})
   if (command === 'reply' && name !== undefined) return say(context, rest, { to: [name] })
   if (command === 'grade') return grade(context, [], { out, lab: words, feedback: true })

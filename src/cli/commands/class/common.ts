@@ -1,7 +1,7 @@
 // Shared parts of the commands of `quorate class`.
 
 import type { Building } from '../../../class/acts.ts'
-import { type AdjustmentsOf, readClassAdjustments } from '../../../class/adjustments.ts'
+import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
@@ -11,7 +11,9 @@ import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import type { Course } from '../../../course/course.ts'
+import { examsOf, findExam } from '../../../course/exam.ts'
 import { loadCourse } from '../../../course/loader.ts'
+import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { isInDesk } from '../../../desk.ts'
 import { callError, defect, exitCodeOf, type QuorateError } from '../../../errors.ts'
 import { stripControl } from '../../../text/control.ts'
@@ -47,9 +49,16 @@ export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => 
 export const loadRules = async (
   context: CliContext,
   { open }: ClassWork
-): Promise<{ readonly course: Course; readonly adjustmentsOf: AdjustmentsOf }> => {
+): Promise<ClassAdjustments & { readonly course: Course }> => {
   const course = await loadCourse(withDesksCourse(context).courseFolder, { folder: context.home.cache, version })
-  return { course, adjustmentsOf: await readClassAdjustments(open, course, context) }
+  return { course, ...(await readClassAdjustments(open, course, context)) }
+}
+
+/** The same for a command that goes on without the wrong entries, and names them. */
+export const loadRulesAndWarn: typeof loadRules = async (context, work) => {
+  const rules = await loadRules(context, work)
+  for (const problem of rules.problems) context.remark(context.paint('bad', errorText(context, problem)))
+  return rules
 }
 
 /** @param learner stands in the commands that the text advises */
@@ -93,7 +102,9 @@ export const eachLearner = (
 export const conclude = (context: CliContext, results: readonly Done<string>[], next?: string): number => {
   const { messages } = context
   const failed = results.flatMap((done) => ('error' in done ? done.learner.student : []))
-  const canRepeat = results.some((done) => 'error' in done && done.error.code !== 'class-exam-lost')
+  const canRepeat = results.some(
+    (done) => 'error' in done && !['class-exam-lost', 'class-exam-removed'].includes(done.error.code)
+  )
   if (context.json) {
     const learners = results.map(({ learner: { student }, ...done }) =>
       'error' in done
@@ -116,7 +127,7 @@ const onceForEachSite = async <T extends object>(
   work: ClassWork,
   use: (site: Site, shipment: Shipment) => Promise<T>
 ): Promise<(seat: SeatOnSite, learner: Learner) => Promise<T & Omit<Building, 'lowLevel'>>> => {
-  const { adjustmentsOf } = await loadRules(context, work)
+  const { adjustmentsOf } = await loadRulesAndWarn(context, work)
   const shipment = await prepareShipment(context.home, work.open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
@@ -151,3 +162,29 @@ export const siteUpdater = (context: CliContext, work: ClassWork) =>
     await updateSite(work.serverPool, site, work.open.record, shipment, work.job)
     return {}
   })
+
+/** The value of an option. It has to be whole if `least` is. @throws call error `class-number` */
+export const numberOf = (
+  name: string,
+  typed: string | undefined,
+  usual: number,
+  least: number,
+  most: number
+): number => {
+  const value = typed === undefined ? usual : Number(typed)
+  const isWhole = Number.isInteger(value) || !Number.isInteger(least)
+  if (!(value >= least && value <= most && isWhole)) throw callError('class-number', { name, least, most })
+  return value
+}
+
+/** @throws call error `exam-unknown` */
+export const requireExam = (course: Course, id: string): ScheduledExam => {
+  const exam = findExam(course, id)
+  if (exam !== undefined) return exam
+  throw callError('exam-unknown', {
+    id: id.slice(0, 80),
+    known: examsOf(course)
+      .map((other) => other.id)
+      .join(', ')
+  })
+}

@@ -12,7 +12,7 @@ import { callError, environmentError } from '../../../errors.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { changingClass, conclude, eachLearner, loadRules } from './common.ts'
+import { changingClass, conclude, eachLearner, loadRulesAndWarn } from './common.ts'
 
 const forNamed = async (
   context: CliContext,
@@ -30,7 +30,7 @@ const forNamed = async (
 /** `quorate class open [LEARNER…]`: starts desks and controllers. */
 export const open: CommandHandler<[string[]]> = (context, names) =>
   changingClass(context, async (work) => {
-    const { adjustmentsOf } = await loadRules(context, work)
+    const { adjustmentsOf } = await loadRulesAndWarn(context, work)
     return forNamed(context, work, names, async (seat, learner) => {
       await refuseWhileFrozen(context.home, learner)
       await adoptAttempts(work, seat, learner)

@@ -75,7 +75,41 @@ export const classCommand: CommandDefinition = {
     },
     { syntax: 'assistant <file>', help: 'classAssistant', load: async () => (await import('./assistant.ts')).add },
     { syntax: 'assist', help: 'classAssist', hidden: true, load: async () => (await import('./assistant.ts')).assist },
-    { syntax: 'exam <exam>', help: 'classExam', load: async () => (await import('./exam.ts')).run },
+    {
+      syntax: 'exam <exam>',
+      help: 'classExam',
+      options: [{ flags: '--disk <GiB>', help: 'examDisk' }],
+      load: async () => (await import('./exam.ts')).run
+    },
+    {
+      syntax: 'reopen <exam> <learner>',
+      help: 'classReopen',
+      options: [
+        { flags: '--minutes <minutes>', help: 'reopenMinutes', required: true },
+        { flags: '--reason <text>', help: 'reason', required: true }
+      ],
+      load: async () => (await import('./reopen.ts')).run
+    },
+    {
+      syntax: 'restore <learner> [snapshot]',
+      help: 'classRestore',
+      load: async () => (await import('./restore.ts')).run
+    },
+    {
+      syntax: 'restore-here [snapshot]',
+      help: 'classRestore',
+      hidden: true,
+      load: async () => (await import('./restore.ts')).inDesk
+    },
+    {
+      syntax: 'shell <learner>',
+      help: 'classShell',
+      options: [
+        { flags: '--lab <exam>', help: 'savedExam' },
+        { flags: '--on <node>', help: 'shellNode' }
+      ],
+      load: async () => (await import('./shell.ts')).run
+    },
     {
       syntax: 'grade [learner...]',
       help: 'classGrade',
@@ -90,7 +124,10 @@ export const classCommand: CommandDefinition = {
     {
       syntax: 'remove [learner...]',
       help: 'classRemove',
-      options: [{ flags: '--forget', help: 'forget' }],
+      options: [
+        { flags: '--forget', help: 'forget' },
+        { flags: '--exam <exam>', help: 'removeExam', conflicts: ['forget'] }
+      ],
       load: async () => (await import('./remove.ts')).run
     },
     { syntax: 'gate', help: 'classGate', hidden: true, load: async () => (await import('./inside.ts')).gate },

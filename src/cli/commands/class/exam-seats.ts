@@ -3,6 +3,7 @@
 import { openSeat } from '../../../class/acts.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { readClassAttempt } from '../../../class/exam/attempt.ts'
+import { findOffer } from '../../../class/exam/clock.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
 import { briefDesk } from '../../../class/seats/briefing.ts'
 import { type Learner, withClassLock } from '../../../class/store.ts'
@@ -43,7 +44,9 @@ export const switchTo = (
       const attempt = exam === undefined ? undefined : await readClassAttempt(open.home, learner, exam)
       // A seat that is frozen for the saving stays so.
       const isLeft =
-        attempt !== undefined && (attempt.stoppedAt !== undefined || (await seat.deskState()) === 'running')
+        attempt !== undefined &&
+        ((attempt.stoppedAt !== undefined && findOffer(attempt) === undefined) ||
+          (await seat.deskState()) === 'running')
       if (exam !== undefined && !isLeft) await openSeat(seat)
       if ((await seat.deskState()) === 'running') await briefDesk(open, seat, learner, adjustments)
       return exam === undefined ? texts.restored : texts.ready

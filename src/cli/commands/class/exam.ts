@@ -1,116 +1,138 @@
-import { join } from 'node:path'
-import { errorOfAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
-import { type ExamEvent, Proctor } from '../../../class/exam/proctor.ts'
+import { readClassAdjustments } from '../../../class/adjustments.ts'
+import { largestExam, requireRoomForExam } from '../../../class/disks.ts'
+import { errorOfAttempt, readAttemptOrError } from '../../../class/exam/attempt.ts'
+import { findOffer, offerEndsAt } from '../../../class/exam/clock.ts'
+import { DeskService } from '../../../class/exam/desk-service.ts'
+import { Proctor } from '../../../class/exam/proctor.ts'
+import { seatsOnServers } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
 import type { Learner } from '../../../class/store.ts'
+import { examLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
-import { shownDate } from '../../../course/due.ts'
-import { examsOf, findExam } from '../../../course/exam.ts'
+import type { Course } from '../../../course/course.ts'
+import { findExam } from '../../../course/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { callError, explained, Interrupted, QuorateError } from '../../../errors.ts'
+import { callError, explained, QuorateError } from '../../../errors.ts'
+import { allowanceOf } from '../../../grade/adjustments.ts'
 import { acquire } from '../../../lab/store/lock.ts'
-import { savingTime } from '../../../lab/study/reductions.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { conclude, errorText, loadRules, lookingAtClass } from './common.ts'
+import { conclude, errorText, loadRules, lookingAtClass, numberOf, requireExam } from './common.ts'
+import { ExamLog } from './exam-log.ts'
 import { failedIn, startAgain, switchTo } from './exam-seats.ts'
 
-/** Pause between two rounds of questions to the desks, in milliseconds. */
-const period = 3000
+/** In milliseconds. The adjustments are read for each tick of the clocks, class and course less often. */
+const periods = { tick: 1000, reload: 5000 } as const
 
-const savedText = (context: CliContext, exam: string, event: Extract<ExamEvent, { kind: 'saved' }>): string => {
-  const { messages, paint } = context
-  const { attempt, lateMs, isOther } = event
-  const error = errorOfAttempt(exam, attempt)
-  if (error !== undefined) return paint('bad', errorText(context, error))
-  const texts = messages.class.exam
-  const remarks = [
-    ...(isOther ? [messages.grade.finding({ code: 'other-controllers', exam })] : []),
-    ...(attempt.isPartial ? [texts.partial] : [])
-  ]
-  const saved = lateMs > savingTime ? texts.savedLate(Math.ceil(lateMs / 60_000)) : texts.saved
-  return remarks.length === 0 ? saved : `${saved}. ${paint('warning', messages.cli.sentences(remarks))}`
-}
+/** After the last exam is saved, desks that hang hold up the end only for this time, in milliseconds. */
+const returnLimit = 300_000
 
 /** Counts an exam that is not saved as that learner's failure. */
 const withUnsaved = (context: CliContext, exam: string, results: readonly Done<string>[]) =>
   Promise.all(
     results.map(async (done): Promise<Done<string>> => {
       const { learner } = done
-      const attempt = await readClassAttempt(context.home, learner, exam)
+      const attempt = await readAttemptOrError(context.home, learner, exam)
       const error = attempt && errorOfAttempt(exam, attempt)
-      if (error === undefined) return done
+      if (error === undefined || error.code === 'class-exam-removed') return done
       context.remark(`${learner.student}: ${context.paint('bad', errorText(context, error, learner))}`)
       return { learner, error }
     })
   )
 
-const watch = async (context: CliContext, work: ClassWork, first: ScheduledExam): Promise<void> => {
-  const texts = context.messages.class.exam
-  let rules = await loadRules(context, work)
-  const shown = (date: string | number): string => shownDate(date, rules.course.file.grading, context.locale)
-  const said = new Map<string, string>()
-  /** A failure is tried again in each round, and said once. */
-  const say = (who: string, text: string): void => {
-    if (said.get(who) !== text) context.remark(`${shown(Date.now())} ${who}: ${text}`)
-    said.set(who, text)
-  }
-  const report = (learner: Learner, event: ExamEvent): void => {
-    if (event.kind === 'failed') say(learner.student, context.paint('bad', errorText(context, event.error, learner)))
-    else if (event.kind === 'begun') say(learner.student, texts.begun(shown(event.endsAt)))
-    else say(learner.student, savedText(context, first.id, event))
-  }
-  const room = new Room(work, rules.course)
-  const proctor = new Proctor(work, room, {
-    report,
-    wordsOf: (error) => stripControl(error.render(context.messages).message)
+/** The learners who can begin the exam, or continue it after `class reopen`. */
+const findStarters = async ({ open }: ClassWork, exam: ScheduledExam): Promise<readonly Learner[]> => {
+  const attempts = await Promise.all(
+    open.record.learners.map((learner) => readAttemptOrError(open.home, learner, exam.id))
+  )
+  return open.record.learners.filter((_, index) => {
+    const attempt = attempts[index]
+    if (attempt instanceof QuorateError) return false
+    const offer = findOffer(attempt)
+    return attempt === undefined
+      ? Date.now() < Date.parse(exam.closes)
+      : offer !== undefined && Date.now() < offerEndsAt(offer)
   })
+}
+
+const watch = async (
+  context: CliContext,
+  work: ClassWork,
+  firstCourse: Course,
+  first: ScheduledExam
+): Promise<void> => {
+  const { open } = work
+  const texts = context.messages.class.exam
+  const log = new ExamLog(context, firstCourse, first.id)
+  const [room, desks] = [new Room(work, firstCourse), new DeskService(work, first.id, log.error)]
+  const wordsOf = (error: unknown): string =>
+    stripControl(explained(error, context.home.folder).render(context.messages).message)
+  const proctor = new Proctor(seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf }), log.event)
   const over = new AbortController()
-  let starting: Promise<void> | undefined
-  try {
-    // After an interruption, those whose time has ended meanwhile do not wait for the preparations.
-    if (work.open.record.exam === first.id) await proctor.round(first, rules.adjustmentsOf, false)
+  let [course, loadedAt, isPrepared] = [firstCourse, Date.now(), false]
+
+  const prepare = async (): Promise<void> => {
     const isOpen = Date.now() < Date.parse(first.closes)
-    const failed = isOpen ? failedIn(await switchTo(context, work, first.id)) : []
-    // Beside the rounds, because a server that does not answer must not stop the clock of the others.
-    starting = startAgain(context, work, first.id, failed, over.signal).catch((error: unknown) => {
-      if (!(error instanceof Interrupted)) say(first.id, errorText(context, explained(error, context.home.folder)))
-    })
-    const closes = shown(first.closes)
-    context.remark(isOpen ? texts.watching({ opens: shown(first.opens), closes }) : texts.closed(closes))
-    while (!(await proctor.round(findExam(rules.course, first.id) ?? first, rules.adjustmentsOf))) {
-      await pause(period, context.job.signal)
+    const only = isOpen ? undefined : (await findStarters(work, first)).map(({ id }) => id)
+    const failed = only?.length === 0 ? [] : failedIn(await switchTo(context, work, first.id, only))
+    isPrepared = true
+    const closes = log.date(first.closes)
+    context.remark(isOpen ? texts.watching({ opens: log.date(first.opens), closes }) : texts.closed(closes))
+    await startAgain(context, work, first.id, failed, over.signal)
+  }
+
+  const tick = async (): Promise<boolean> => {
+    if (isPrepared && Date.now() > loadedAt + periods.reload) {
+      loadedAt = Date.now()
       try {
-        await work.open.reload()
-        rules = await loadRules(context, work)
+        await open.reload()
+        course = (await loadRules(context, work)).course
       } catch (error) {
-        // A mistake in a file that the instructor edits meanwhile must not stop the clock.
-        if (!(error instanceof QuorateError)) throw error
-        say(first.id, context.paint('bad', errorText(context, error)))
+        // A file that is damaged, or is just being replaced, must not stop the clocks.
+        log.error(undefined, error)
       }
+    }
+    const { adjustmentsOf, problems } = await readClassAdjustments(open, course, context)
+    for (const problem of problems) log.error(undefined, problem)
+    desks.adjustmentsOf = isPrepared ? adjustmentsOf : undefined
+    const extraMinutesOf = (learner: Learner): number => allowanceOf(adjustmentsOf(learner))?.extraMinutes ?? 0
+    const exam = findExam(course, first.id) ?? first
+    return proctor.tick({ exam, learners: open.record.learners, extraMinutesOf, hasWrongEntries: problems.length > 0 })
+  }
+
+  // Beside the clocks: after an interruption, they must not wait for a server that is slow to prepare.
+  const preparing = prepare().catch((error: unknown) => {
+    log.error(undefined, error)
+    isPrepared = true
+  })
+  try {
+    for (let busyAt = Date.now(); ; await pause(periods.tick, context.job.signal)) {
+      if (!(await tick()) || desks.adjustmentsOf === undefined) busyAt = Date.now() + periods.tick
+      else if (desks.isIdleSince(busyAt) || Date.now() > busyAt + returnLimit) return
     }
   } finally {
     if (context.job.signal.aborted) context.remark(texts.interrupted(first.id))
     over.abort()
-    await Promise.all([starting, proctor.settle()])
+    await Promise.all([preparing, proctor.settle()])
+    await desks.settle()
     room.close()
   }
 }
 
 /** `quorate class exam EXAM`: holds an exam. It runs until the exam is over for everybody, and can be repeated. */
-export const run: CommandHandler<[string]> = (context, id) =>
+export const run: CommandHandler<[string, { readonly disk?: string }?]> = (context, id, options = {}) =>
   lookingAtClass(context, async (work) => {
     const { course } = await loadRules(context, work)
-    const [exam, held] = [findExam(course, id), work.open.record.exam]
-    const known = examsOf(course)
-      .map((one) => one.id)
-      .join(', ')
-    if (exam === undefined) throw callError('exam-unknown', { id: id.slice(0, 80), known })
-    if (held !== undefined && held !== id) throw callError('exam-other-held', { exam: held })
-    const lock = await acquire(join(context.home.folder, 'class-exam.lock'), context.lab.command)
+    const { record } = work.open
+    const exam = requireExam(course, id)
+    if (record.exam !== undefined && record.exam !== id) throw callError('exam-other-held', { exam: record.exam })
+    const disk = numberOf('--disk', options.disk, Math.min(largestExam, record.disk), 0.1, 1000)
+    // The clocks of an exam that has begun go on in any case.
+    if (record.exam === undefined) await requireRoomForExam(work, await findStarters(work, exam), disk)
+    const lock = await acquire(examLock(context.home), context.lab.command)
     try {
-      await watch(context, work, exam)
+      await watch(context, work, course, exam)
       const results = await withUnsaved(context, id, await switchTo(context, work, undefined))
       const next = context.messages.class.exam.next(id)
       if (results.some((done) => 'error' in done)) context.remark(next)

@@ -1,13 +1,16 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { readClassAttempt } from '../../../class/exam/attempt.ts'
+import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { type Examine, Grader } from '../../../class/grade.ts'
+import { remarksOnExam } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { findExam } from '../../../course/exam.ts'
 import { loadCourse } from '../../../course/loader.ts'
 import { callError, explained, messageOf, type QuorateError } from '../../../errors.ts'
-import { allowanceOf } from '../../../grade/adjustments.ts'
+import { adjustGrade, allowanceOf, givenCredit, isExcused } from '../../../grade/adjustments.ts'
+import { withoutProblems } from '../../../grade/adjustments-file.ts'
+import { findCounted } from '../../../grade/counted.ts'
 import { drillsPart } from '../../../grade/drills.ts'
 import {
   type Examined,
@@ -17,9 +20,12 @@ import {
   needsControllers,
   unexamined
 } from '../../../grade/examine.ts'
-import { fileFor } from '../../../grade/file-for.ts'
-import type { Adjustment } from '../../../grade/finding.ts'
+import { filesFor } from '../../../grade/file-for.ts'
+import type { Adjustment, Finding } from '../../../grade/finding.ts'
+import { loadGradingContext } from '../../../grade/grading-context.ts'
+import { gradeSubmission, readSubmission } from '../../../grade/intake.ts'
 import { gradedParts } from '../../../grade/parts.ts'
+import type { GradingContext } from '../../../grade/regrade.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
 import { findStudentIn } from '../../../grade/roster.ts'
 import { hasOtherControllers } from '../../../lab/store/attempts.ts'
@@ -44,22 +50,42 @@ interface SeatGrade {
   readonly feedback: string
 }
 
+/** Remarks on the labs whose newest result, among these files of one learner, is not the best. */
+const findFallen = async (
+  files: readonly string[],
+  labs: readonly string[],
+  own: readonly Adjustment[],
+  grading: GradingContext
+): Promise<readonly Finding[]> => {
+  const open = labs.filter((lab) => givenCredit(own, lab) === undefined && !isExcused(own, lab))
+  const rivals = files.filter((file) => readSubmission(file)?.labs.some((lab) => open.includes(lab)))
+  if (rivals.length < 2) return []
+  const results = await Promise.all(
+    rivals.map((file) => gradeSubmission(file, { ...grading, allowance: allowanceOf(own) }))
+  )
+  const graded = results.filter((result) => result.kind === 'graded')
+  return open.flatMap((lab) => findCounted(graded, lab, grading.course.file.grading?.counts)?.findings ?? [])
+}
+
 /** The grade of a new submission with the learner's own deadlines and time, in short and with its reasons. */
 const describeResult = async (
   context: CliContext,
   { study, labs, drills }: GradingPlan,
   examined: Examined,
-  own: readonly Adjustment[]
+  own: readonly Adjustment[],
+  fallen: readonly Finding[]
 ): Promise<SeatGrade> => {
   const { messages, locale } = context
-  const grade = await gradeExamined(context, study, labs, examined, drills, allowanceOf(own))
+  const reached = await gradeExamined(context, study, labs, examined, drills, allowanceOf(own))
+  const grade = adjustGrade(reached.labs, own)
   const document = buildDocument({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
   const exceptions = own
-    .filter((one) => 'lab' in one && grade.labs.some(({ id }) => id === one.lab))
+    .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
   const text = gradeText({ messages, paint: paintFor(false, true), columns: 76 }, document)
   const exam = labs.find(({ id }) => hasOtherControllers(study.journal, id))?.id
   const remarks = [
+    ...fallen.map((finding) => messages.grade.finding(finding)),
     ...exceptions,
     ...incompleteText(context, examined.report),
     ...(exam === undefined ? [] : [messages.grade.finding({ code: 'other-controllers', exam })])
@@ -87,7 +113,8 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     // Feedback would tell the right answers, and the controllers of learners are those of the exam.
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
-    const { adjustmentsOf } = await loadRules(context, work)
+    const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
+    const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => graded.includes(id) || id === drillsPart)
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
@@ -105,12 +132,19 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         const job = { signal: context.job.signal, report: () => undefined }
         const quiet: CliContext = { ...context, home, job }
         const plan = await planGrading(quiet, labIds)
-        const options = { ...plan, locale: context.locale, job, onStep: () => undefined }
+        const options = {
+          ...plan,
+          locale: context.locale,
+          job,
+          onStep: () => undefined,
+          isByInstructor: exam === undefined
+        }
         const examined = needsControllers(plan.labs) ? await boot((lab) => examineNow(lab, options)) : unexamined()
         const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-        const file = await fileFor(join(out, `${name}-${learner.id}`), labs)
-        await writeOut(file, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)
-        return describeResult(quiet, plan, examined, adjustmentsOf(learner))
+        const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
+        await writeOut(next, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)
+        const own = adjustmentsOf(learner)
+        return describeResult(quiet, plan, examined, own, await findFallen([...earlier, next], labs, own, grading))
       }
     const results = await eachLearner(context, work, learners, async (seat, learner) => {
       const gradedAt = new Date().toISOString()
@@ -119,12 +153,14 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       const grade = await (exam && attempt
         ? grader.exam(seat, learner, exam, attempt, examineFor(learner))
         : grader.homework(seat, learner, examineFor(learner)))
+      if (exam !== undefined) await changeClassAttempt(context.home, learner, exam, { gradedAt })
       await work.open.changeLearner(learner, () => ({ gradedAt }))
       if (feedback)
         await sendMessage(work.open, seat, learner, grade.feedback, messages.class.desk.unread).catch(
           (error: unknown) => warn(learner, explained(error, context.home.folder))
         )
-      return attempt?.isPartial ? `${grade.line} ${messages.class.exam.partial}` : grade.line
+      const remarks = attempt ? remarksOnExam(attempt, allowanceOf(adjustmentsOf(learner))?.extraMinutes, messages) : []
+      return [grade.line, ...remarks].join('\n  ')
     })
     // For the room and the gradebook.
     for (const done of results) {

@@ -1,15 +1,18 @@
 import { fetchWork } from '../../../class/acts.ts'
+import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
 import {
   archiveClass,
   hasUngradedWork,
   leaveServer,
   removeAbandoned,
+  removeExam,
   removeLearner,
   ungradedExams
 } from '../../../class/remove.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { type Learner, learnersNamed, shellLock } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
-import { environmentError, QuorateError } from '../../../errors.ts'
+import { callError, environmentError, QuorateError } from '../../../errors.ts'
+import { acquire } from '../../../lab/store/lock.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { changingClass, conclude, eachLearner, errorText } from './common.ts'
@@ -30,12 +33,42 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Lea
       context.remark(context.paint('warning', texts.ungradedExam({ name: learner.student, exam })))
 }
 
+const removeGradedExams = async (
+  context: CliContext,
+  work: ClassWork,
+  learners: readonly Learner[],
+  exam: string
+): Promise<number> => {
+  const texts = context.messages.class
+  // The course may have lost an exam that is still saved.
+  const known = new Set((await Promise.all(learners.map((learner) => listBegunExams(context.home, learner)))).flat())
+  if (!known.has(exam))
+    throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: [...known].join(', ') })
+  if (work.open.record.exam === exam) throw callError('exam-other-held', { exam })
+  if (!(await confirm(context, texts.remove.exam(exam)))) return 1
+  const results = await eachLearner(context, work, learners, async (seat, learner) => {
+    const attempt = await readClassAttempt(context.home, learner, exam)
+    if (attempt === undefined) return texts.exam.notTaken
+    if (attempt.gradedAt === undefined && !attempt.isLost) throw environmentError('class-exam-ungraded', { exam })
+    await removeExam(work, seat, learner, exam, attempt)
+    return texts.remove.examRemoved
+  })
+  return conclude(context, results)
+}
+
 /** `quorate class remove [LEARNER…]`: removes seats; without names, the whole class. Fetched work stays on this machine. */
-export const run: CommandHandler<[string[], { readonly forget?: boolean }]> = (context, names, { forget = false }) =>
+export const run: CommandHandler<[string[], { readonly forget?: boolean; readonly exam?: string }]> = (
+  context,
+  names,
+  { forget = false, exam }
+) =>
   changingClass(context, async (work) => {
     const { open } = work
     const texts = context.messages.class.remove
     const learners = learnersNamed(open.record, names)
+    if (exam !== undefined) return removeGradedExams(context, work, learners, exam)
+    // The copy of an open shell would stay on its server.
+    if (names.length === 0) await (await acquire(shellLock(context.home), context.lab.command)).release()
     await warn(context, work, learners)
     if (!(await confirm(context, names.length === 0 ? texts.all(learners.length) : texts.some(learners.length))))
       return 1

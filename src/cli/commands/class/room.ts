@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../../check/outcome.ts'
-import { Room, type RoomRow } from '../../../class/room/room.ts'
+import { Room, type RoomView } from '../../../class/room/room.ts'
 import { byUrgency, roomLines } from '../../../class/room/rows.ts'
 import type { Learner } from '../../../class/store.ts'
 import { visit } from '../../../class/visit.ts'
@@ -22,6 +22,7 @@ import { standingText } from '../../questions.ts'
 import { canShowUi } from '../learn.ts'
 import { learnerNamed, loadRules, lookingAtClass } from './common.ts'
 import { tell } from './talk.ts'
+import { listWarnings } from './warnings.ts'
 
 /** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
 const watchPause = 10_000
@@ -86,10 +87,15 @@ export const run: CommandHandler<[]> = (context) =>
       work,
       await loadCourse(withClassCourse(context).courseFolder, { folder: context.home.cache, version })
     )
-    const rowsNow = async (): Promise<readonly RoomRow[]> => {
-      // `class exam` and `class open` name a mistake in that file.
-      room.adjustmentsOf = (await loadRules(context, work).catch(() => room)).adjustmentsOf
-      return room.look()
+    const look = async (): Promise<RoomView> => {
+      // `class add` may just be replacing the course.
+      const rules = await work.open
+        .reload()
+        .then(() => loadRules(context, work))
+        .catch(() => ({ adjustmentsOf: room.adjustmentsOf, problems: [] }))
+      room.adjustmentsOf = rules.adjustmentsOf
+      const [learners, warnings] = await Promise.all([room.look(), listWarnings(context, work, rules)])
+      return { learners, warnings }
     }
     const visits: Promise<unknown>[] = []
     try {
@@ -117,11 +123,13 @@ export const run: CommandHandler<[]> = (context) =>
           )
           for (const done of results) if ('error' in done) throw done.error
         }
-        await openRoom({ access: { look: rowsNow, lowerHand, watch, say }, messages, paint }, job.signal)
-      } else if (context.json) context.printJson({ learners: await rowsNow() })
+        await openRoom({ access: { look, lowerHand, watch, say }, messages, paint }, job.signal)
+      } else if (context.json) context.printJson(await look())
       else {
         const columns = context.interactive ? context.columns : 200
-        const rows = byUrgency(await rowsNow(), Date.now())
+        const { learners, warnings } = await look()
+        for (const warning of warnings) context.remark(paint('bad', warning))
+        const rows = byUrgency(learners, Date.now())
         context.print(roomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
       }
       return 0

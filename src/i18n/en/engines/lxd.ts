@@ -62,6 +62,13 @@ export const lxd = {
         fix: 'Nothing to do: `quorate up` makes it. So does: quorate doctor --fix'
       })
     ),
+    'lxd.pool-size': finding(
+      () => ({ message: 'The storage pool is as large as the disk allows.' }),
+      ({ detail }) => ({
+        message: `The storage pool can grow to ${detail}, and then holds more learners.`,
+        fix: 'Its contents stay, and controllers keep running. Run: quorate doctor --fix'
+      })
+    ),
     'lxd.lxcfs': finding(
       () => ({ message: 'Controllers see their own memory and processors.' }),
       () => ({

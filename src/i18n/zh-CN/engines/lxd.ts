@@ -62,6 +62,13 @@ export const lxd = {
         fix: '无需处理：`quorate up` 会创建它；也可以运行：quorate doctor --fix'
       })
     ),
+    'lxd.pool-size': finding(
+      () => ({ message: '存储池已达到磁盘允许的大小。' }),
+      ({ detail }) => ({
+        message: `存储池可以扩大到 ${detail}，以容纳更多学生。`,
+        fix: '其中的内容会保留，控制节点也会继续运行。请运行：quorate doctor --fix'
+      })
+    ),
     'lxd.lxcfs': finding(
       () => ({ message: '控制节点看到的是自己的内存和处理器。' }),
       () => ({

@@ -1,0 +1,48 @@
+// Watches the disks of all machines that a class has seats on.
+
+import { environmentError, QuorateError } from '../errors.ts'
+import { type Disk, fetchDisk } from './servers/disk.ts'
+import type { Learner } from './store.ts'
+import { type ClassWork, machineOf } from './work.ts'
+
+interface MachineDisk extends Disk {
+  readonly server: string
+  readonly learners: number
+}
+
+/** Of the machines that these learners are on. One that does not answer is left out. */
+export const fetchDisks = async (
+  { open, serverPool }: ClassWork,
+  learners: readonly Learner[]
+): Promise<readonly MachineDisk[]> => {
+  const ask = async ([first, ...others]: readonly Learner[]): Promise<readonly MachineDisk[]> => {
+    if (first === undefined) return []
+    try {
+      return await serverPool.at(first.seat, async (site) => [
+        { ...(await fetchDisk(serverPool, site, open.record)), server: site.name, learners: others.length + 1 }
+      ])
+    } catch (error) {
+      if (error instanceof QuorateError) return []
+      throw error
+    }
+  }
+  return (await Promise.all([...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()].map(ask))).flat()
+}
+
+/** The most that three controllers with every service of the course take, in GiB. */
+export const largestExam = 4
+
+/** Learners can save no snapshot with less, in GiB. */
+const leastFree = 1
+
+/** @param each GiB for one saved exam @throws environment error `class-exam-no-room` */
+export const requireRoomForExam = async (
+  work: ClassWork,
+  learners: readonly Learner[],
+  each: number
+): Promise<void> => {
+  const machines = (await fetchDisks(work, learners))
+    .map((disk) => ({ ...disk, needed: disk.learners * each + leastFree }))
+    .filter(({ free, needed }) => free < needed)
+  if (machines.length > 0) throw environmentError('class-exam-no-room', { each, machines })
+}

@@ -1,0 +1,43 @@
+// The disk of a server. A pool is a sparse file, so it may promise more room than the real disk has.
+
+import { gibibyte } from '../../engine/amounts.ts'
+import { poolName } from '../../engine/lxd/names.ts'
+import { findPoolFile, poolSize, poolSpace } from '../../engine/lxd/pool.ts'
+import { measuringPool } from '../names.ts'
+import type { ClassRecord } from '../store.ts'
+import { ensureOnAll, isCreated } from './containers.ts'
+import type { Site } from './reach.ts'
+import type { ServerPool } from './server-pool.ts'
+
+/** In GiB. */
+export interface Disk {
+  readonly size: number
+  readonly free: number
+}
+
+/** A cluster makes no pool while a member is away. Until the next call, only the size of the storage pool is known there. */
+export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { id }: ClassRecord): Promise<void> => {
+  if ((await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
+    await ensureOnAll(
+      site,
+      '/1.0/storage-pools',
+      { name: measuringPool(id), driver: 'dir', config: {} },
+      async () => ({})
+    )
+}
+
+/** The room in the pool of a machine; without a pool, that in the one that would be made. */
+export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRecord): Promise<Disk> => {
+  const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
+  const spaceOf = async (name: string) =>
+    isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? poolSpace(machine, name) : undefined
+  const [pool, real] = await Promise.all([spaceOf(poolName), spaceOf(measuringPool(id))])
+  const reallyFree = real ? real.total - real.used : Number.POSITIVE_INFINITY
+  const { total, used } = pool ?? { total: poolSize(reallyFree), used: 0 }
+  const isInFile = pool === undefined || (await findPoolFile(machine)) !== undefined
+  const free = isInFile ? Math.min(total - used, reallyFree) : total - used
+  return { size: (used + free) / gibibyte, free: free / gibibyte }
+}
+
+/** Early enough for the instructor to act: in a full pool, not even deleting works. */
+export const isFillingUp = ({ size, free }: Disk): boolean => free < Math.max(3, size * 0.15)

@@ -1,0 +1,73 @@
+// The lines that `class exam` prints while it runs.
+
+import { type ClassAttempt, errorOfAttempt, keptHome } from '../../../class/exam/attempt.ts'
+import type { ClockEvent } from '../../../class/exam/proctor.ts'
+import { remarksOnExam } from '../../../class/results.ts'
+import type { Learner } from '../../../class/store.ts'
+import type { Course } from '../../../course/course.ts'
+import { shownDate } from '../../../course/due.ts'
+import { explained, Interrupted } from '../../../errors.ts'
+import { hasOtherControllers } from '../../../lab/store/attempts.ts'
+import { readJournal } from '../../../lab/store/journal.ts'
+import { savingTime } from '../../../lab/study/reductions.ts'
+import type { CliContext } from '../../context.ts'
+import { errorText, shellWord } from './common.ts'
+
+/** A problem comes up again every second. It is printed again only after it was gone for this time, in milliseconds. */
+const quietTime = 60_000
+
+export class ExamLog {
+  readonly #context: CliContext
+  readonly #course: Course
+  readonly #exam: string
+  readonly #lastSeen = new Map<string, number>()
+
+  constructor(context: CliContext, course: Course, exam: string) {
+    this.#context = context
+    this.#course = course
+    this.#exam = exam
+  }
+
+  date(date: string | number): string {
+    return shownDate(date, this.#course.file.grading, this.#context.locale)
+  }
+
+  #say(learner: Learner | undefined, text: string): void {
+    const [line, now] = [`${learner?.student ?? this.#exam}: ${text}`, Date.now()]
+    if (now > (this.#lastSeen.get(line) ?? 0) + quietTime) this.#context.remark(`${this.date(now)} ${line}`)
+    this.#lastSeen.set(line, now)
+  }
+
+  error = (learner: Learner | undefined, error: unknown): void => {
+    const context = this.#context
+    if (!(error instanceof Interrupted))
+      this.#say(learner, context.paint('bad', errorText(context, explained(error, context.home.folder), learner)))
+  }
+
+  event = (learner: Learner, event: ClockEvent): void => {
+    const { messages, paint } = this.#context
+    const texts = messages.class.exam
+    if (event.kind === 'failed') this.error(learner, event.error)
+    else if (event.kind === 'running') this.#say(learner, texts.begun(this.date(event.endsAt)))
+    else
+      this.#say(
+        learner,
+        paint('warning', texts.tooLate({ ...event, exam: this.#exam, learner: shellWord(learner.student) }))
+      )
+  }
+
+  saved = async (learner: Learner, attempt: ClassAttempt): Promise<void> => {
+    const [{ home, messages, paint }, exam] = [this.#context, this.#exam]
+    const error = errorOfAttempt(exam, attempt)
+    if (error !== undefined) return this.error(learner, error)
+    const isOther = hasOtherControllers(await readJournal(keptHome(home, learner, exam)), exam)
+    const remarks = [
+      ...(isOther ? [messages.grade.finding({ code: 'other-controllers', exam })] : []),
+      ...remarksOnExam(attempt, 0, messages)
+    ]
+    const lateMs = Date.parse(attempt.stoppedAt ?? '') - Date.parse(attempt.endsAt ?? '')
+    const texts = messages.class.exam
+    const saved = lateMs > savingTime ? texts.savedLate(Math.ceil(lateMs / 60_000)) : texts.saved
+    this.#say(learner, remarks.length === 0 ? saved : `${saved}. ${paint('warning', messages.cli.sentences(remarks))}`)
+  }
+}

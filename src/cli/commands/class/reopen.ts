@@ -1,0 +1,60 @@
+import { openSeat } from '../../../class/acts.ts'
+import {
+  changeClassAttempt,
+  errorOfAttempt,
+  isSettled,
+  listBegunExams,
+  readClassAttempt
+} from '../../../class/exam/attempt.ts'
+import { minutesToContinue } from '../../../class/exam/clock.ts'
+import { hasEndSnapshots } from '../../../class/exam/save.ts'
+import { sendMessage } from '../../../class/seats/briefing.ts'
+import { examLock } from '../../../class/store.ts'
+import { atSeat } from '../../../class/work.ts'
+import { callError } from '../../../errors.ts'
+import { findHolder } from '../../../lab/store/lock.ts'
+import { stripControl } from '../../../text/control.ts'
+import { confirm } from '../../confirm.ts'
+import type { CommandHandler } from '../../context.ts'
+import { changingClass, learnerNamed, loadRules, numberOf, requireExam } from './common.ts'
+
+interface Options {
+  readonly minutes: string
+  readonly reason: string
+}
+
+/** `quorate class reopen EXAM LEARNER`: lets one learner continue an exam that has ended. */
+export const run: CommandHandler<[string, string, Options]> = (context, exam, name, options) =>
+  changingClass(context, async (work) => {
+    const { home, messages } = context
+    const texts = messages.class.reopen
+    requireExam((await loadRules(context, work)).course, exam)
+    const learner = learnerNamed(work, name)
+    const minutes = numberOf('--minutes', options.minutes, 0, 1, 1440)
+    const held = work.open.record.exam
+    if (held !== undefined && held !== exam) throw callError('exam-other-held', { exam: held })
+    const attempt = await readClassAttempt(home, learner, exam)
+    if (attempt === undefined)
+      throw callError('class-exam-not-begun', { exam, known: (await listBegunExams(home, learner)).join(', ') })
+    if (attempt.stoppedAt === undefined) throw callError('class-exam-running', { exam })
+    if (!isSettled(attempt)) throw errorOfAttempt(exam, attempt)
+    return atSeat(work, learner.seat, async (seat) => {
+      if (!(await hasEndSnapshots({ seat, exam }, attempt))) {
+        context.remark(context.paint('warning', texts.fromStart))
+        if (!(await confirm(context, texts.question))) return 1
+      }
+      if ((await seat.deskState()) !== 'running') await openSeat(seat)
+      const reopening = {
+        at: new Date().toISOString(),
+        minutes,
+        reason: stripControl(options.reason).replace(/\s+/g, ' ')
+      }
+      await changeClassAttempt(home, learner, exam, { reopenings: [...(attempt.reopenings ?? []), reopening] })
+      await sendMessage(work.open, seat, learner, texts.told({ exam, minutes, within: minutesToContinue }))
+      const isHeld = held === exam && (await findHolder(examLock(home))) !== undefined
+      const done = texts.done({ name: learner.student, minutes, within: minutesToContinue })
+      if (context.json) context.printJson({ student: learner.student, exam, ...reopening, isHeld })
+      else context.print(messages.cli.sentences([done, ...(isHeld ? [] : [texts.next(exam)])]))
+      return 0
+    })
+  })

@@ -1,0 +1,98 @@
+// The instructor rolls a learner back. The desk does the work, so the journal and the undo point are the learner's own.
+
+import * as z from 'zod'
+import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { sendMessage } from '../../../class/seats/briefing.ts'
+import { atSeat } from '../../../class/work.ts'
+import { environmentError } from '../../../errors.ts'
+import { requireRecord } from '../../../lab/machines/session.ts'
+import { performChange, previewChange } from '../../../lab/rollback/change.ts'
+import { describeChange, describeContents } from '../../../lab/rollback/question.ts'
+import { findSnapshot, untouched } from '../../../lab/snapshots/snapshot-names.ts'
+import { isOfHomework } from '../../../lab/snapshots/timeline.ts'
+import { refuseDuringDrill } from '../../../lab/store/drill.ts'
+import { openStudy } from '../../../lab/study/study.ts'
+import { stripControl } from '../../../text/control.ts'
+import { plainMoment } from '../../../text/moment.ts'
+import { confirm } from '../../confirm.ts'
+import type { CommandHandler } from '../../context.ts'
+import { table } from '../../table.ts'
+import { learnerNamed, lookingAtClass, shellWord } from './common.ts'
+
+/** `quorate class restore-here [SNAPSHOT]`, in a desk: describes the rollback, and carries it out with `--yes`. */
+export const inDesk: CommandHandler<[string | undefined]> = async (context, named) => {
+  const { home, lab, job, messages } = context
+  // A restore during a drill saves no undo point.
+  await refuseDuringDrill(home)
+  const { course, timeline } = await openStudy(home, context.courseFolder)
+  const own = timeline.milestones.filter(isOfHomework)
+  const name = named ?? own.findLast(({ role }) => role !== 'undo')?.name ?? untouched
+  findSnapshot(await requireRecord(lab), name)
+  const plan = await previewChange(lab, { kind: 'restore', name }, job)
+  if (context.yes)
+    await performChange(lab, plan, job, { onSolve: () => undefined, onUnsaved: (reason) => Promise.reject(reason) })
+  const snapshots = own.map((snapshot) => [
+    snapshot.name,
+    plainMoment(snapshot.createdAt),
+    describeContents(course, snapshot.holds, messages)
+  ])
+  context.printJson({ name, snapshots, lines: describeChange(plan, messages).lines })
+  return 0
+}
+
+const text = z.string().transform((said) => stripControl(said).replaceAll('\n', ' ').slice(0, 500))
+
+const answerSchema = z.union([
+  z.object({ name: text, snapshots: z.array(z.array(text).max(3)).max(100), lines: z.array(text).max(100) }),
+  z.object({ error: z.object({ message: text }) })
+])
+
+const parseAnswer = (printed: string): z.infer<typeof answerSchema> | undefined => {
+  try {
+    return answerSchema.parse(JSON.parse(printed))
+  } catch {
+    return undefined
+  }
+}
+
+/** `quorate class restore LEARNER [SNAPSHOT]`: without a name, to the learner's newest snapshot. */
+export const run: CommandHandler<[string, string | undefined]> = (context, learnerName, snapshot) =>
+  lookingAtClass(context, (work) => {
+    const learner = learnerNamed(work, learnerName)
+    const texts = context.messages.class.restore
+    return atSeat(work, learner.seat, async (seat) => {
+      if ((await seat.deskState()) !== 'running')
+        throw environmentError('class-desk-stopped', { name: learner.student })
+      await refuseWhileFrozen(context.home, learner)
+      const askDesk = async (name: string | undefined, ...options: readonly string[]) => {
+        const words = [
+          'quorate',
+          '--json',
+          '--lang',
+          context.locale,
+          ...options,
+          'class',
+          'restore-here',
+          ...(name ? ['--', name] : [])
+        ]
+        const answer = parseAnswer(await seat.run(`${words.map(shellWord).join(' ')} || true`, { seconds: 1800 }))
+        if (answer !== undefined && 'name' in answer) return answer
+        throw environmentError('class-restore-failed', {
+          name: shellWord(learner.student),
+          detail: answer?.error.message ?? ''
+        })
+      }
+      const { name, snapshots, lines } = await askDesk(snapshot)
+      const list =
+        snapshot === undefined ? [texts.snapshots(learner.student), ...table(snapshots).map((row) => `  ${row}`)] : []
+      context.remark([...list, texts.effects(learner.student), ...lines.map((line) => `  ${line}`)].join('\n'))
+      if (!(await confirm(context, texts.question(name)))) return 1
+      // First, because the learner's shells end now.
+      await sendMessage(work.open, seat, learner, texts.told(name))
+      context.job.report({ step: 'restore-snapshot' })
+      await askDesk(name, '--yes')
+      if (context.json) context.printJson({ student: learner.student, name })
+      else context.print(texts.done({ student: learner.student, name }))
+      return 0
+    })
+  })

@@ -1,0 +1,70 @@
+import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
+import { type Examine, Grader } from '../../../class/grade.ts'
+import { sendMessage } from '../../../class/seats/briefing.ts'
+import { shellLock, withClassLock } from '../../../class/store.ts'
+import { atSeat, shellTurn } from '../../../class/work.ts'
+import { callError } from '../../../errors.ts'
+import { acquire } from '../../../lab/store/lock.ts'
+import type { OpenLab } from '../../../lab/store/open-lab.ts'
+import { attachShell } from '../../../process/terminal.ts'
+import { stripControl } from '../../../text/control.ts'
+import type { NodeName } from '../../../topology.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { nodeNamed } from '../exec.ts'
+import { errorText, learnerNamed, lookingAtClass } from './common.ts'
+
+/** Without a terminal, it runs the commands on standard input. */
+const enter = async (
+  { interactive, job, print }: CliContext,
+  { controllers }: OpenLab,
+  node: NodeName
+): Promise<number> => {
+  if (interactive) return attachShell((size) => controllers.openShell(node, size))
+  const { exitCode, stdout, stderr } = await controllers.exec(node, ['bash'], {
+    stdin: process.stdin,
+    signal: job.signal
+  })
+  process.stdin.destroy()
+  print(stripControl(stdout + stderr).trimEnd())
+  return exitCode
+}
+
+/** `quorate class shell LEARNER [--lab EXAM]`: opens a shell in a copy of the lab or of a saved exam, and then throws the copy away. */
+export const run: CommandHandler<[string, { readonly lab?: string; readonly on?: string }]> = (
+  context,
+  name,
+  { lab: exam, on = 'controller1' }
+) =>
+  lookingAtClass(context, async (work) => {
+    const { home, messages } = context
+    const texts = messages.class.shell
+    const [learner, node] = [learnerNamed(work, name), nodeNamed(on, false)]
+    const begun = await listBegunExams(home, learner)
+    const attempt = exam !== undefined && begun.includes(exam) ? await readClassAttempt(home, learner, exam) : undefined
+    if (exam !== undefined && attempt === undefined)
+      throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: begun.join(', ') })
+    const copier = new Grader(
+      work,
+      true,
+      (_, error) => context.remark(context.paint('warning', errorText(context, error, learner))),
+      shellTurn
+    )
+    const lock = await acquire(shellLock(home), context.lab.command)
+    return withClassLock(home, context.lab.command, async (releaseClass) => {
+      await work.open.reload()
+      context.remark(texts.copying)
+      const use: Examine<number> = async (_, boot) => {
+        // A shell may stay open for hours.
+        await releaseClass()
+        return boot(async (copy) => {
+          context.remark(texts.ready(node))
+          return enter(context, copy, node).finally(() => context.remark(texts.removing))
+        })
+      }
+      return atSeat(work, learner.seat, async (seat) => {
+        if (exam !== undefined && attempt !== undefined) return copier.exam(seat, learner, exam, attempt, use)
+        await sendMessage(work.open, seat, learner, texts.told)
+        return copier.homework(seat, learner, use)
+      })
+    }).finally(lock.release)
+  })

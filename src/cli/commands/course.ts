@@ -1,0 +1,41 @@
+import { existsSync, statSync } from 'node:fs'
+import { classFile } from '../../class/store.ts'
+import type { Course } from '../../course/course.ts'
+import { loadDrills } from '../../course/drills/read.ts'
+import { loadCourse } from '../../course/loader.ts'
+import { courseFolderOf, describeSource, ownFolderOf } from '../../course/origin.ts'
+import { isInDesk } from '../../desk.ts'
+import { callError } from '../../errors.ts'
+import { gradedParts } from '../../grade/parts.ts'
+import { stripControl } from '../../text/control.ts'
+import { version } from '../../version.ts'
+import { chooseCourse } from '../chosen-course.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
+
+const print = (context: CliContext, course: Course): void => {
+  const { id, title, labs, drills = [] } = course.file
+  const points = gradedParts(course, context).reduce((sum, part) => sum + part.points, 0)
+  const about = { id, title: stripControl(title[context.locale]), labs, drills, points }
+  if (context.json) context.printJson({ ...about, folder: ownFolderOf(course.folder) })
+  else
+    context.print(context.messages.course.inUse({ ...about, source: describeSource(course.folder, context.messages) }))
+}
+
+/** `quorate course`: names the course in use. */
+export const show: CommandHandler<[]> = async (context) => {
+  print(context, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
+  return 0
+}
+
+/** `quorate course use PATH`: makes a course the default of all commands. Progress and controllers stay. */
+export const use: CommandHandler<[string]> = async (context, path) => {
+  if (isInDesk()) throw callError('desk-option', { option: 'course use' })
+  const folder = courseFolderOf(path)
+  if (statSync(folder, { throwIfNoEntry: false })?.isFile()) throw callError('course-file-name', { path })
+  const course = await loadCourse(folder, { folder: context.home.cache, version })
+  await loadDrills(course)
+  await chooseCourse(context.home, course)
+  print(context, course)
+  if (existsSync(classFile(context.home))) context.remark(context.messages.course.classKeepsItsOwn(stripControl(path)))
+  return 0
+}

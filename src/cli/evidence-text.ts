@@ -1,0 +1,41 @@
+import { gradedLabs } from '../course/exam.ts'
+import { gradeSubmission, readSubmission } from '../grade/intake.ts'
+import type { GradingContext } from '../grade/regrade.ts'
+import { stripControl } from '../text/control.ts'
+import { nodeNames } from '../topology.ts'
+import { checkText, type TextContext } from './check-text.ts'
+
+/** The bar keeps a learner's text from looking like a line of the report. */
+const quoted = (text: string): readonly string[] =>
+  text.trim() === ''
+    ? []
+    : stripControl(text)
+        .trimEnd()
+        .split('\n')
+        .map((line) => `  | ${line}`)
+
+/** The evidence in a submission: why checks failed, what experiments printed, and the configuration files. */
+export const evidenceText = async (context: TextContext, file: string, grading: GradingContext): Promise<string> => {
+  const [result, submission] = [await gradeSubmission(file, grading), readSubmission(file)]
+  if (result.kind === 'refused' || submission === undefined) return ''
+  const words = context.messages.grade.evidence
+  const heading = (text: string): readonly string[] => [
+    '',
+    context.paint('strong', stripControl(text).replace(/\s/g, ' '))
+  ]
+  const files = nodeNames.flatMap((node) => submission.files[node].map((own) => ({ ...own, node })))
+  return [
+    ...heading(words.checks),
+    checkText(context, result.regraded.report, gradedLabs(grading.course), result.regraded.values),
+    ...submission.experiments.flatMap(({ check, steps }) => [
+      ...heading(words.experiment(check)),
+      ...steps.flatMap((results, index) =>
+        results.flatMap((ran) => [`  ${words.step({ ...ran, step: index + 1 })}`, ...quoted(ran.printed)])
+      )
+    ]),
+    ...[...Map.groupBy(files, ({ path, text }) => `${path}\n${text}`).values()].flatMap((equal) => [
+      ...heading(`${equal.map(({ node }) => node).join(', ')}: ${equal[0]?.path}`),
+      ...quoted(equal[0]?.text ?? '')
+    ])
+  ].join('\n')
+}

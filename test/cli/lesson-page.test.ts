@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { lessonPage } from '../../src/cli/lesson-page.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { folderWith } from '../dev/folder.ts'
+import { quorate } from '../dev/program.ts'
+
+it('the page of a lesson has no password and no answer, and a handout has no address either', async () => {
+  const QUORATE_HOME = folderWith({})
+  const write = async (...options: string[]) => {
+    await quorate(['read', 'galera', '--html', join(QUORATE_HOME, 'page.html'), ...options], { QUORATE_HOME })
+    return readFileSync(join(QUORATE_HOME, 'page.html'), 'utf8')
+  }
+  const pages = [await write(), await write('--handout')]
+  for (const page of pages) expect(page).toMatch(/^(?=.*<mark>‹dbPassword›)(?=.*<pre[^<]*____)(?!.*\[\?)/s)
+  expect(pages.map((page) => /10\.\d+\.0\.11/.test(page))).toEqual([true, false])
+})
+
+it('HTML in a lesson stays text', () => {
+  const markdown =
+    '<script>a</script>\n\nb <img src=x> [c](javascript:d) ![e](https://example.org/f)\n\n```sh\n</pre><script>\n```'
+  expect(lessonPage({ id: 'a', title: '<script>' }, markdown, { locale: 'en', messages: en })).not.toMatch(
+    /<script|<img|href/
+  )
+})
