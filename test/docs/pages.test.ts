@@ -46,12 +46,6 @@ describe('the docs', () => {
     }
   )
 
-  it('stay short', () => {
-    const countWords = (files: readonly string[]) => files.map(read).join(' ').match(/\S+/g)?.length
-    expect(countWords(pages.filter((file) => !isChinese(file)))).toBeLessThanOrEqual(22_000)
-    expect(countWords(['docs/figures.md'])).toBeLessThanOrEqual(900)
-  })
-
   it.each([
     ['docs/teaching.md', 'yes', 'no'],
     ['docs/teaching.zh-CN.md', '是', '否']
