@@ -1,3 +1,5 @@
+import { cpSync } from 'node:fs'
+import { relative } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { environmentError } from '../../src/errors.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
@@ -7,6 +9,7 @@ import { writePlaces } from '../../src/lab/store/places.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { bindingsShown } from '../../src/tui/frame/keys.ts'
+import { courseWith } from '../course/with-grading.ts'
 import type { PreparedMachines } from './prepared.ts'
 import { key, Window } from './window.ts'
 
@@ -268,6 +271,25 @@ describe('a lab', () => {
     window.press('h')
     const journal = await readJournal(window.home)
     expect(journal.flatMap((line) => (line.event === 'hint' ? [line.rung] : []))).toEqual([1, 2, 3])
+  })
+
+  it('gives a hint that costs points only after y', async () => {
+    const course = courseWith('{ hintCost: 10 }', (to) =>
+      cpSync('test/fixtures/courses/screens', to, { recursive: true })
+    )
+    const window = await Window.open({ lab: 'quorum', course: relative('test/fixtures/courses', course) })
+    await window.shows('Three nodes', '○ Debian')
+    window.press(key.right)
+    await window.shows('ping -c 1')
+    window.press('h')
+    await window.shows('costs 10 %')
+    window.press(key.enter)
+    await window.waitFor(() => !window.screen.text.includes('costs 10 %'))
+    window.press('h')
+    await window.shows('costs 10 %')
+    window.press('y')
+    await window.shows('Hint 1 of 3')
+    expect((await readJournal(window.home)).filter(({ event }) => event === 'hint')).toHaveLength(1)
   })
 
   it('says in one line that it is passed, and that questions are left', async () => {

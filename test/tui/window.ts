@@ -160,7 +160,7 @@ export interface WindowOptions {
   readonly color?: boolean
   readonly unicode?: boolean
   readonly looks?: PaintOptions
-  readonly course?: 'screens' | 'questions' | 'experiments' | 'shipped'
+  readonly course?: string
   /** Whether the setup comes first. */
   readonly setup?: UiStart['setup']
   /** Fills the home before the UI opens. */
