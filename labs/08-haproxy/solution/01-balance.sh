@@ -33,6 +33,7 @@ defaults
 listen galera
     bind {{vip}}:3306
     mode tcp
+    filter trace quiet
     option httpchk GET /
     default-server port 9200 inter 2s fastinter 1s rise 2 fall 2 on-marked-down shutdown-sessions
     server controller1 {{controller1}}:3306 check on-marked-up shutdown-backup-sessions

@@ -4,15 +4,6 @@ set -euo pipefail
 
 [ "$(hostname)" = controller1 ] || exit 0
 
-# Without a filter, HAProxy 3.0 can leave a client waiting for ever after the restart of a database.
-for name in controller1 controller2 controller3; do
-  ssh $name bash -eu <<'ON'
-! grep -q '^ *filter ' /etc/haproxy/haproxy.cfg || exit 0
-sed -i '/^\(listen\|backend\) galera$/a\    filter trace quiet' /etc/haproxy/haproxy.cfg
-systemctl reload haproxy
-ON
-done
-
 install -m 755 /dev/stdin /usr/local/sbin/set-server <<'SH'
 #!/bin/bash
 # Usage: set-server SECTION NODE STATE. Tells the HAProxy of the other two.

@@ -33,6 +33,7 @@ frontend database-in from tcp
   default_backend databases
 
 backend databases from tcp
+  filter trace quiet
   balance leastconn
   stick-table type ip size 1k
   stick on dst
