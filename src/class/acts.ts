@@ -41,12 +41,13 @@ export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: Learne
     return hasGrown
   })
 
-/** Starts the desk and the controllers. A learner who has none gets them. */
-export const openSeat = async (seat: SeatOnSite): Promise<void> => {
+/** Starts the desk and the controllers. A learner who has none gets them, unless `isDeskOnly`. */
+export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<void> => {
   await seat.start()
   const controllers = await seat.controllers()
   // A lab that runs is left alone: its learner may have switched a controller off on purpose.
-  await seat.run(controllers.some(({ isOn }) => isOn) ? 'true' : 'quorate up', { seconds: limits.start })
+  const isLeft = controllers.length === 0 ? isDeskOnly : controllers.some(({ isOn }) => isOn)
+  await seat.run(isLeft ? 'true' : 'quorate up', { seconds: limits.start })
 }
 
 /** Stops everything of a learner, and fetches the work. The power goes off also where the desk fails. */

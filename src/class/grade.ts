@@ -1,12 +1,13 @@
 // Grades a copy of a learner's lab from the instructor's machine. Nothing in the desk has a say, and the learner works on.
 
 import { copyFile } from 'node:fs/promises'
+import { deskPrefix } from '../desk.ts'
 import { environmentError, explained, type QuorateError } from '../errors.ts'
 import { loadSigningKey } from '../grade/key.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import type { OpenLab } from '../lab/store/open-lab.ts'
-import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
 import { fetchWork, withDesk } from './acts.ts'
 import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
@@ -51,21 +52,25 @@ export class Grader {
   homework<T>(seat: SeatOnSite, learner: Learner, examine: Examine<T>): Promise<T> {
     const work = this.#work
     return this.#inPlace(learner.seat, learner, examine, async (place) => {
+      const hasControllers = (await seat.controllers()).length > 0
+      if (!hasControllers && this.#needsControllers) throw environmentError('class-no-lab', {})
       const copy = this.#needsControllers ? await place.build(learner.seat.id) : undefined
       if ((await seat.deskState()) !== 'running') await place.note(learner.seat.id)
-      const copied = await withDesk(seat, () =>
-        holdingLab(seat, async () => {
-          await fetchWork(work, seat, learner)
-          await copyHome(fetchedHome(work.open.home, learner), place.home)
-          const record = await findLab(seat, place.home, work.open.record.release)
-          if (record === undefined) throw environmentError('class-no-lab', {})
-          if (copy === undefined) return { record, running: {}, stopsOthers: true }
-          const running: Running = await readRunning(seat, place.home, record)
-          await fetchHostFiles(seat, place.home)
-          await copy(originalOf(seat, record), record)
-          return { record, running, stopsOthers: true }
-        })
-      )
+      const copyLab = async (): Promise<Copied> => {
+        await fetchWork(work, seat, learner)
+        await copyHome(fetchedHome(work.open.home, learner), place.home)
+        // A submission has to name a lab. One with only answers names the seat.
+        const record = hasControllers
+          ? await findLab(seat, place.home, work.open.record.release)
+          : { ...newRecord('lxd', deskPrefix), id: learner.seat.id }
+        if (record === undefined) throw environmentError('class-no-lab', {})
+        if (copy === undefined) return { record, running: {}, stopsOthers: true }
+        const running: Running = await readRunning(seat, place.home, record)
+        await fetchHostFiles(seat, place.home)
+        await copy(originalOf(seat, record), record)
+        return { record, running, stopsOthers: true }
+      }
+      const copied = await withDesk(seat, () => (hasControllers ? holdingLab(seat, copyLab) : copyLab()))
       await place.note()
       return copied
     })

@@ -256,8 +256,9 @@ const aboutTimes = (
   const stray = looks.find(({ at }) => Date.parse(at) > end || Date.parse(at) < begin - clockTolerance)
   if (stray !== undefined) findings.push({ code: 'time-order', what: 'looks', at: stray.at })
   const created = journal.find((line) => line.event === 'lab-created' && line.id === lab.id)
-  if (created === undefined) findings.push({ code: 'lab-not-created', lab: lab.id })
-  else if (Math.abs(Date.parse(created.at) - begin) > 6 * clockTolerance) {
+  // A learner of a class may have only answers, and no controllers.
+  if (created === undefined && looks.length > 0) findings.push({ code: 'lab-not-created', lab: lab.id })
+  else if (created !== undefined && Math.abs(Date.parse(created.at) - begin) > 6 * clockTolerance) {
     findings.push({ code: 'time-order', what: 'lab', at: created.at })
   }
   return findings

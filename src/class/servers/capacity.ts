@@ -31,10 +31,12 @@ export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassR
     const others = projects.filter(({ name, config }) => !own.includes(name) && config[seatKeys.member] === site.member)
     const reserved = (kind: 'memory' | 'disk'): number =>
       others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * record[kind])
+    const { size, free } = await fetchDisk(serverPool, site, record)
     return {
       memory: memory.total / gibibyte,
       available: (memory.total - memory.used) / gibibyte,
-      disk: (await fetchDisk(serverPool, site, record)).size,
+      disk: size,
+      freeDisk: free,
       reserved: { memory: reserved('memory'), disk: reserved('disk') }
     }
   })

@@ -13,6 +13,8 @@ export interface Capacity {
   readonly available: number
   /** The capacity of its pool. Without it, only memory counts. */
   readonly disk: number | undefined
+  /** Other labs and saved exams fill the pool, too, and have reserved nothing. */
+  readonly freeDisk?: number | undefined
   /** For the seats that it has, of all classes, whether they run or not. */
   readonly reserved: Amounts
 }
@@ -25,7 +27,8 @@ const freeMemory = ({ memory, available, reserved }: Capacity): number =>
 
 /** How many more learners fit. */
 export const seatsLeft = (capacity: Capacity, each: Amounts): number => {
-  const disk = (capacity.disk ?? Number.POSITIVE_INFINITY) - spare.disk - capacity.reserved.disk
+  const { disk: size, freeDisk = Number.POSITIVE_INFINITY, reserved } = capacity
+  const disk = size === undefined ? Number.POSITIVE_INFINITY : Math.min(size - spare.disk - reserved.disk, freeDisk)
   return Math.max(0, Math.floor(Math.min(freeMemory(capacity) / each.memory, disk / each.disk) + 1e-9))
 }
 

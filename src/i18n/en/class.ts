@@ -263,7 +263,7 @@ export const classErrors = {
     message: `There is no room for ${learners(p.count)} with ${p.memory} GiB of memory and ${p.disk} GiB of disk each. ${p.machines
       .map(({ name, left, lacks }) => `${name} has ${lacks} for ${left} more.`)
       .join(' ')}`,
-    fix: 'Nobody was added. If disk is short, run `doctor --fix` on that server: it grows the storage pool as far as the disk allows. Otherwise add a server (quorate class add --server TOKEN), or add fewer learners.'
+    fix: 'Nobody was added. If disk is short, run `doctor --fix` on that server: it grows the storage pool as far as the disk allows. If that is not enough, repeat this command with one more --server, or with fewer learners. A course with only small labs needs less than the default --memory and --disk of class create.'
   }),
   'class-kernel-limits': (p: { server: string; count: number; limits: string; command: string }) => ({
     message: `The kernel of ${p.server} has limits that are too low for ${learners(p.count)} (${p.limits}): controllers would not boot properly when all run.`,

@@ -159,6 +159,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     student: 'your name or number in the roster; it is remembered',
     out: 'write to this file',
     server: 'tokens of servers, as `lxc config trust add` prints them',
+    noNewControllers: 'build no controllers for learners who have none',
     desksOnly: 'build no controllers yet; opening a seat makes them',
     seatMemory: 'memory to reserve for each learner; 5 by default',
     seatDisk: 'disk to reserve for each learner; 7 by default',

@@ -235,7 +235,7 @@ export const classErrors = {
     message: `容不下 ${p.count} 名学生（每人 ${p.memory} GiB 内存、${p.disk} GiB 磁盘）。${p.machines
       .map(({ name, left, lacks }) => `${name} 的${lacks === 'disk' ? '磁盘' : '内存'}还够 ${left} 人。`)
       .join('')}`,
-    fix: '没有添加任何人。如果是磁盘不够，请在该服务器上运行 `doctor --fix`，它会把存储池扩大到磁盘允许的大小。否则请添加服务器（quorate class add --server 令牌），或者少添加一些学生。'
+    fix: '没有添加任何人。如果是磁盘不够，请在该服务器上运行 `doctor --fix`，它会把存储池扩大到磁盘允许的大小。如果仍然不够，请多加一个 --server，或减少学生人数，再运行这条命令。课程只有小型实验时，可以调低 class create 的 --memory 和 --disk。'
   }),
   'class-kernel-limits': (p) => ({
     message: `${p.server} 的内核限额（${p.limits}）不够 ${p.count} 名学生使用：全部运行时，控制节点将无法正常启动。`,

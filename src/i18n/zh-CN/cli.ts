@@ -156,6 +156,7 @@ export const cli = {
     student: '学生名单中你的姓名或学号；只需提供一次',
     out: '写入这个文件',
     server: '服务器的令牌，即 `lxc config trust add` 的输出',
+    noNewControllers: '不为还没有控制节点的学生创建控制节点',
     desksOnly: '暂不创建控制节点，启动座位时再创建',
     seatMemory: '为每名学生预留的内存，默认为 5',
     seatDisk: '为每名学生预留的磁盘，默认为 7',

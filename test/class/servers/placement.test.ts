@@ -16,6 +16,7 @@ describe('a machine', () => {
   })
 
   it('keeps the memory of seats that are stopped, and does not count what other programs use', () => {
+    expect(seatsLeft(machine(128, { disk: 500, freeDisk: 2 * each.disk }), each)).toBe(2)
     expect(seatsLeft(machine(128, { reserved: { memory: 100, disk: 0 } }), each)).toBe(5)
     expect(seatsLeft(machine(128, { available: 11 }), each)).toBe(2)
   })

@@ -28,14 +28,18 @@ const forNamed = async (
 }
 
 /** `quorate class open [LEARNER…]`: starts desks and controllers. */
-export const open: CommandHandler<[string[]]> = (context, names) =>
+export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]> = (
+  context,
+  names,
+  { desksOnly } = {}
+) =>
   changingClass(context, async (work) => {
     const { adjustmentsOf } = await loadRulesAndWarn(context, work)
     return forNamed(context, work, names, async (seat, learner) => {
       await refuseWhileFrozen(context.home, learner)
       await adoptAttempts(work, seat, learner)
       await seat.thaw()
-      await openSeat(seat)
+      await openSeat(seat, desksOnly)
       await briefDesk(work.open, seat, learner, adjustmentsOf(learner))
       return context.messages.class.opened
     })

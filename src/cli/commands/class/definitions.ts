@@ -31,7 +31,12 @@ export const classCommand: CommandDefinition = {
       options: [{ flags: '--out <file>', help: 'outLogins' }],
       load: async () => (await import('./list.ts')).run
     },
-    { syntax: 'open [learner...]', help: 'classOpen', load: async () => (await import('./day.ts')).open },
+    {
+      syntax: 'open [learner...]',
+      help: 'classOpen',
+      options: [{ flags: '--desks-only', help: 'noNewControllers' }],
+      load: async () => (await import('./day.ts')).open
+    },
     { syntax: 'look <learner>', help: 'classLook', load: async () => (await import('./room.ts')).look },
     { syntax: 'fetch [learner...]', help: 'classFetch', load: async () => (await import('./day.ts')).fetch },
     {
@@ -78,7 +83,10 @@ export const classCommand: CommandDefinition = {
     {
       syntax: 'exam <exam>',
       help: 'classExam',
-      options: [{ flags: '--disk <GiB>', help: 'examDisk' }],
+      options: [
+        { flags: '--disk <GiB>', help: 'examDisk' },
+        { flags: '--desks-only', help: 'noNewControllers' }
+      ],
       load: async () => (await import('./exam.ts')).run
     },
     {

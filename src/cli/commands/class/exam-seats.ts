@@ -13,6 +13,10 @@ import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
 import { eachLearner, siteUpdater } from './common.ts'
 
+export interface ExamWork extends ClassWork {
+  readonly desksOnly?: boolean | undefined
+}
+
 /** An exam must not fail because the instructor has just run another command, such as the `class add` that calls it off. */
 const inTurn = <T>(context: CliContext, use: () => Promise<T>): Promise<T> =>
   withClassLock(context.home, context.lab.command, use, {
@@ -26,7 +30,7 @@ const inTurn = <T>(context: CliContext, use: () => Promise<T>): Promise<T> =>
  */
 export const switchTo = (
   context: CliContext,
-  work: ClassWork,
+  work: ExamWork,
   exam: string | undefined,
   only?: readonly string[]
 ): Promise<readonly Done<string>[]> =>
@@ -47,7 +51,7 @@ export const switchTo = (
         attempt !== undefined &&
         ((attempt.stoppedAt !== undefined && findOffer(attempt) === undefined) ||
           (await seat.deskState()) === 'running')
-      if (exam !== undefined && !isLeft) await openSeat(seat)
+      if (exam !== undefined && !isLeft) await openSeat(seat, work.desksOnly)
       if ((await seat.deskState()) === 'running') await briefDesk(open, seat, learner, adjustments)
       return exam === undefined ? texts.restored : texts.ready
     })
@@ -59,7 +63,7 @@ export const failedIn = (results: readonly Done<string>[]): readonly Learner[] =
 /** Tries the start again for learners who cannot begin without it, and names those for whom it keeps failing. */
 export const startAgain = async (
   context: CliContext,
-  work: ClassWork,
+  work: ExamWork,
   exam: string,
   failed: readonly Learner[],
   signal: AbortSignal

@@ -20,7 +20,7 @@ import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, errorText, loadRules, lookingAtClass, numberOf, requireExam } from './common.ts'
 import { ExamLog } from './exam-log.ts'
-import { failedIn, startAgain, switchTo } from './exam-seats.ts'
+import { type ExamWork, failedIn, startAgain, switchTo } from './exam-seats.ts'
 
 /** In milliseconds. The adjustments are read for each tick of the clocks, class and course less often. */
 const periods = { tick: 1000, reload: 5000 } as const
@@ -56,12 +56,7 @@ const findStarters = async ({ open }: ClassWork, exam: ScheduledExam): Promise<r
   })
 }
 
-const watch = async (
-  context: CliContext,
-  work: ClassWork,
-  firstCourse: Course,
-  first: ScheduledExam
-): Promise<void> => {
+const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, first: ScheduledExam): Promise<void> => {
   const { open } = work
   const texts = context.messages.class.exam
   const log = new ExamLog(context, firstCourse, first.id)
@@ -121,7 +116,11 @@ const watch = async (
 }
 
 /** `quorate class exam EXAM`: holds an exam. It runs until the exam is over for everybody, and can be repeated. */
-export const run: CommandHandler<[string, { readonly disk?: string }?]> = (context, id, options = {}) =>
+export const run: CommandHandler<[string, { readonly disk?: string; readonly desksOnly?: boolean }?]> = (
+  context,
+  id,
+  options = {}
+) =>
   lookingAtClass(context, async (work) => {
     const { course } = await loadRules(context, work)
     const { record } = work.open
@@ -132,7 +131,7 @@ export const run: CommandHandler<[string, { readonly disk?: string }?]> = (conte
     if (record.exam === undefined) await requireRoomForExam(work, await findStarters(work, exam), disk)
     const lock = await acquire(examLock(context.home), context.lab.command)
     try {
-      await watch(context, work, course, exam)
+      await watch(context, { ...work, desksOnly: options.desksOnly }, course, exam)
       const results = await withUnsaved(context, id, await switchTo(context, work, undefined))
       const next = context.messages.class.exam.next(id)
       if (results.some((done) => 'error' in done)) context.remark(next)
