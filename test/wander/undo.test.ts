@@ -35,6 +35,15 @@ it('a controller that is off is saved, too', async () => {
   expect(await system.readDisk()).toEqual({ 'clock.install': 'own' })
 })
 
+it('undo does not promise that nothing is lost where its point could not be checked', async () => {
+  await install('clock')
+  await run('snapshot save good')
+  await system.shell('rm -f /srv/wander/clock.install')
+  system.power.states.set('controller2', 'stopped')
+  await run('snapshot restore good')
+  expect((await run('undo')).stderr).toContain('may lose work on:\n  clock')
+})
+
 it('on a full disk a rollback says that it cannot be undone, and gives up the older points', async () => {
   for (const command of ['solve clock', 'solve cache']) await run(command)
   system.power.free = 0

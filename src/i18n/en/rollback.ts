@@ -20,6 +20,7 @@ export const rollback = {
   loses: 'The controllers lose:',
   losesOn: (node: string) => `${node} loses its part of these labs:`,
   mayLose: 'It is not known what that snapshot holds. The controllers may lose the work on:',
+  savedUnchecked: 'That snapshot was saved without a check. The controllers may lose work on:',
   losesNothing: 'They lose no work that a check has found.',
   loss: (p: { lab: string; isAll: boolean; now: number; after: number }) =>
     `${p.lab}: ${p.isAll ? 'all work' : 'the work that is not in the snapshot'}${p.now === p.after ? '' : ` (points: ${p.now} now, ${p.after} afterwards)`}`,

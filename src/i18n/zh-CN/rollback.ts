@@ -19,6 +19,7 @@ export const rollback = {
   loses: '控制节点将失去：',
   losesOn: (node: string) => `${node} 将失去以下实验在它上面的成果：`,
   mayLose: '这个快照的内容未知。控制节点可能失去以下实验的成果：',
+  savedUnchecked: '保存这个快照时没有进行检查。控制节点可能会失去这些实验的成果：',
   losesNothing: '检查发现的成果都不会丢失。',
   loss: (p: { lab: string; isAll: boolean; now: number; after: number }) =>
     `${p.lab}：${p.isAll ? '全部' : '快照中没有的那部分'}成果${p.now === p.after ? '' : `（现在 ${p.now} 分，之后 ${p.after} 分）`}`,

@@ -61,9 +61,13 @@ const describeLosses = (
       after: creditIn(study, lab, target)
     })
   )
+  // The journal knows only the last check before such a snapshot.
+  const inDoubt = base.isChecked ? [] : listWork(course, present).flatMap(({ lab }) => (ids.includes(lab) ? [] : lab))
   return [
     restores,
-    ...(losses.length > 0 ? listUnder(words.loses, losses) : holds ? [words.losesNothing] : []),
+    ...listUnder(words.loses, losses),
+    ...listUnder(words.savedUnchecked, inDoubt),
+    ...(holds && losses.length + inDoubt.length === 0 ? [words.losesNothing] : []),
     ...unchecked
   ]
 }
