@@ -387,6 +387,10 @@ export const classErrors = {
     message: `The record of this learner's exam ${p.exam} cannot be read: ${p.path}.`,
     fix: `Restore the file from a backup. If the learner is still in that exam, you can delete it instead: quorate class exam ${p.exam} then takes the start from the learner's journal.`
   }),
+  'class-snapshot-unknown': (p: { name: string; detail: string }) => ({
+    message: `Nothing was rolled back. ${p.detail}`,
+    fix: `List the learner's snapshots: quorate class restore ${p.name}`
+  }),
   'class-restore-failed': (p: { name: string; detail: string }) => ({
     message: `The desk of ${p.name} did not complete the rollback. ${p.detail}`.trim(),
     fix: `See the snapshots with quorate class restore ${p.name}. If you have updated Quorate, first run: quorate class add`

@@ -346,6 +346,10 @@ export const classErrors = {
     message: `无法读取这名学生的考试 ${p.exam} 的记录：${p.path}。`,
     fix: `请从备份恢复这个文件。如果学生还在这场考试中，也可以删除它：quorate class exam ${p.exam} 会从学生的日志中取得开始时间。`
   }),
+  'class-snapshot-unknown': (p) => ({
+    message: `没有进行回滚。${p.detail}`,
+    fix: `列出这名学生的快照：quorate class restore ${p.name}`
+  }),
   'class-restore-failed': (p) => ({
     message: `${p.name} 的课桌没有完成回滚。${p.detail}`,
     fix: `用 quorate class restore ${p.name} 可以查看快照。如果你更新过 Quorate，请先运行：quorate class add`

@@ -13,7 +13,7 @@ import type { Course } from '../../../course/course.ts'
 import { findExam } from '../../../course/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { callError, explained, QuorateError } from '../../../errors.ts'
-import { allowanceOf } from '../../../grade/adjustments.ts'
+import { allowanceOf, isExcused } from '../../../grade/adjustments.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
@@ -122,13 +122,16 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
   options = {}
 ) =>
   lookingAtClass(context, async (work) => {
-    const { course } = await loadRules(context, work)
+    const { course, adjustmentsOf } = await loadRules(context, work)
     const { record } = work.open
     const exam = requireExam(course, id)
     if (record.exam !== undefined && record.exam !== id) throw callError('exam-other-held', { exam: record.exam })
     const disk = numberOf('--disk', options.disk, Math.min(largestExam, record.disk), 0.1, 1000)
     // The clocks of an exam that has begun go on in any case.
-    if (record.exam === undefined) await requireRoomForExam(work, await findStarters(work, exam), disk)
+    if (record.exam === undefined) {
+      const starters = (await findStarters(work, exam)).filter((learner) => !isExcused(adjustmentsOf(learner), id))
+      await requireRoomForExam(work, starters, disk)
+    }
     const lock = await acquire(examLock(context.home), context.lab.command)
     try {
       await watch(context, { ...work, desksOnly: options.desksOnly }, course, exam)

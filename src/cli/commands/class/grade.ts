@@ -144,7 +144,14 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
         await writeOut(next, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)
         const own = adjustmentsOf(learner)
-        return describeResult(quiet, plan, examined, own, await findFallen([...earlier, next], labs, own, grading))
+        const result = await describeResult(
+          quiet,
+          plan,
+          examined,
+          own,
+          await findFallen([...earlier, next], labs, own, grading)
+        )
+        return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
       }
     const results = await eachLearner(context, work, learners, async (seat, learner) => {
       const gradedAt = new Date().toISOString()

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import { atSeat } from '../../../class/work.ts'
-import { environmentError } from '../../../errors.ts'
+import { callError, environmentError } from '../../../errors.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { performChange, previewChange } from '../../../lab/rollback/change.ts'
 import { describeChange, describeContents } from '../../../lab/rollback/question.ts'
@@ -44,7 +44,7 @@ const text = z.string().transform((said) => stripControl(said).replaceAll('\n', 
 
 const answerSchema = z.union([
   z.object({ name: text, snapshots: z.array(z.array(text).max(3)).max(100), lines: z.array(text).max(100) }),
-  z.object({ error: z.object({ message: text }) })
+  z.object({ error: z.object({ code: text, message: text }) })
 ])
 
 const parseAnswer = (printed: string): z.infer<typeof answerSchema> | undefined => {
@@ -77,6 +77,8 @@ export const run: CommandHandler<[string, string | undefined]> = (context, learn
         ]
         const answer = parseAnswer(await seat.run(`${words.map(shellWord).join(' ')} || true`, { seconds: 1800 }))
         if (answer !== undefined && 'name' in answer) return answer
+        if (answer?.error.code === 'snapshot-unknown')
+          throw callError('class-snapshot-unknown', { name: shellWord(learner.student), detail: answer.error.message })
         throw environmentError('class-restore-failed', {
           name: shellWord(learner.student),
           detail: answer?.error.message ?? ''
