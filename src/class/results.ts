@@ -13,7 +13,7 @@ import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
 import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
 import { findUnusedMinutes } from './exam/clock.ts'
-import { type ClassRecord, fetchedHome, type Learner, readClass } from './store.ts'
+import { type ClassRecord, fetchedHome, type Learner, readClass, readEndedClasses } from './store.ts'
 
 /** The learners without their logins. */
 export const rosterOf = ({ learners }: ClassRecord): readonly Enrolled[] =>
@@ -27,13 +27,33 @@ export const rosterOf = ({ learners }: ClassRecord): readonly Enrolled[] =>
 const isUsualInClass = (finding: Finding): boolean =>
   finding.code === 'other-content' || (finding.code === 'twice' && finding.counts !== undefined)
 
+const readPublicKeys = async (home: Home, learners: readonly Learner[]): Promise<readonly string[]> => {
+  const homes = learners.map((learner) => fetchedHome(home, learner)).filter(({ key }) => existsSync(key))
+  return (await Promise.all(homes.map(loadSigningKey))).map(publicKeyOf)
+}
+
+/** The removed class that wrote these files. A dispute can come after the term, and has to find the same gradebook. */
+export const findEndedClass = async (
+  home: Home,
+  files: readonly ComparedSubmission[]
+): Promise<ClassRecord | undefined> => {
+  for (const record of await readEndedClasses(home)) {
+    const keys = await readPublicKeys(home, record.learners)
+    if (files.some((file) => file.kind === 'graded' && keys.includes(file.regraded.fingerprints.key))) return record
+  }
+  return undefined
+}
+
 /** Files that the instructor's machine wrote need no remark that the course has changed since, or that a lab was graded again. */
 export const withOwnFiles = async (
   home: Home,
   all: readonly ComparedSubmission[]
 ): Promise<readonly ComparedSubmission[]> => {
-  const homes = ((await readClass(home))?.learners ?? []).map((learner) => fetchedHome(home, learner))
-  const keys = (await Promise.all(homes.filter(({ key }) => existsSync(key)).map(loadSigningKey))).map(publicKeyOf)
+  const classes = [await readClass(home), ...(await readEndedClasses(home))]
+  const keys = await readPublicKeys(
+    home,
+    classes.flatMap((record) => record?.learners ?? [])
+  )
   return all.map((one) =>
     one.kind === 'graded' && keys.includes(one.regraded.fingerprints.key)
       ? { ...one, findings: one.findings.filter((finding) => !isUsualInClass(finding)) }

@@ -1,5 +1,6 @@
 // A class as the instructor's machine keeps it, below `class/` in the home.
 
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { callError, environmentError } from '../errors.ts'
@@ -103,6 +104,16 @@ export const fetchedHome = (home: Home, learner: Pick<Learner, 'id'>): Home => (
 })
 
 export const readClass = (home: Home): Promise<ClassRecord | undefined> => readJson(classFile(home), classSchema)
+
+/** The classes that `class remove` has ended. A damaged record is left out. */
+export const readEndedClasses = async (home: Home): Promise<readonly ClassRecord[]> => {
+  const folder = join(home.folder, 'class')
+  const names = (await readdir(folder).catch(() => [])).filter((name) => /^class-\w+\.json$/.test(name))
+  const records = await Promise.all(
+    names.map((name) => readJson(join(folder, name), classSchema).catch(() => undefined))
+  )
+  return records.filter((record) => record !== undefined)
+}
 
 /** @throws environment error `class-absent` */
 export const requireClass = async (home: Home): Promise<ClassRecord> => {

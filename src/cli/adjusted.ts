@@ -31,9 +31,10 @@ export const loadExceptions = async (
   home: Home,
   grading: GradingContext,
   named: string | undefined,
-  roster: readonly Enrolled[] | undefined
+  roster: readonly Enrolled[] | undefined,
+  endedClass?: ClassRecord
 ): Promise<Exceptions> => {
-  const [path, ownClass] = [named ?? adjustmentsFile(home), await readClass(home)]
+  const [path, ownClass] = [named ?? adjustmentsFile(home), (await readClass(home)) ?? endedClass]
   const rules = { parts: gradedParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
   const written = path === undefined ? [] : withoutProblems(await readAdjustments(path, rules)).adjustments
   const students = roster ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)

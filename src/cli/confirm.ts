@@ -23,7 +23,10 @@ export const askLine = async (context: CliContext, question: string): Promise<st
  */
 export const confirm = async (context: CliContext, question: string): Promise<boolean> => {
   if (context.yes) return true
-  if (!context.interactive) throw callError('needs-yes', {})
+  if (!context.interactive) {
+    context.remark(question)
+    throw callError('needs-yes', {})
+  }
   const answer = await askLine(context, `${question} ${context.messages.cli.confirm} `)
   return context.messages.cli.yesWords.includes(answer.trim().toLowerCase())
 }

@@ -7,7 +7,7 @@ import { linkTo } from '../terminal/link.ts'
 import { parseCodeInfo } from '../text/code-kind.ts'
 
 const style = `<style>
-body { max-width: 48rem; }
+body { max-width: 48rem; } h1 { margin-top: 1.5rem; }
 figure { margin: 1rem 0; } figcaption { font-size: .8rem; color: var(--quiet); }
 pre.output { border-style: dashed; } mark { font: inherit; border-radius: .2rem; }
 table { display: block; overflow-x: auto; } td:first-child, th:first-child { position: static; min-width: 0; }

@@ -1,4 +1,4 @@
-import { withReasons } from '../../class/results.ts'
+import { findEndedClass, withReasons } from '../../class/results.ts'
 import { gradedLabs } from '../../course/exam.ts'
 import { labsToGrade } from '../../grade/examine.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook, type GradebookRow } from '../../grade/gradebook.ts'
@@ -79,9 +79,11 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 
   const { studentColumn: _, assignment: __, lab: ___, ...files } = options
   const others = Object.values(files)
-  const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students)
-  const { ownClass, students, find, adjustments } = exceptions
+  const { find } = await loadExceptions(home, grading, options.adjustments, roster?.students)
   const judged = await gradeFiles(context, paths, { others, isBrief: true, find })
+  const endedClass = await findEndedClass(home, judged)
+  const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students, endedClass)
+  const { ownClass, students, adjustments } = exceptions
   requireKnownStudents(judged, exceptions)
   const scope = { parts, adjustments, counts: course.file.grading?.counts }
   const built = buildGradebook(await withAllowances(judged, exceptions, grading), students, scope)

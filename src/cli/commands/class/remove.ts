@@ -15,7 +15,7 @@ import { callError, environmentError, QuorateError } from '../../../errors.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { changingClass, conclude, eachLearner, errorText } from './common.ts'
+import { changingClass, conclude, eachLearner, errorText, loadRulesAndWarn } from './common.ts'
 
 /** Fetches a last time, and names those who would lose something. */
 const warn = async (context: CliContext, work: ClassWork, learners: readonly Learner[]): Promise<void> => {
@@ -77,7 +77,11 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
       return texts.removed
     })
     const stays = [...(await removeAbandoned(work))]
-    if (names.length > 0) return conclude(context, results)
+    if (names.length > 0) {
+      // Their exceptions now name nobody.
+      await loadRulesAndWarn(context, work)
+      return conclude(context, results)
+    }
     for (const server of open.record.servers) {
       const seats = [...open.record.learners.map(({ seat }) => seat), ...open.record.abandoned]
       if (seats.some((seat) => seat.server === server.fingerprint)) continue
