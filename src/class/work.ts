@@ -26,7 +26,7 @@ export type Done<T> =
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
 export const atOnce = 3
 
-/** Grading numbers its places from 0. The copy for `class shell` has the place after them. */
+/** Grading numbers its places from 0. The copy for `class shell` has the place after them. @alias */
 export const shellTurn = atOnce
 
 /** Tells the machines of a class apart. */

@@ -277,7 +277,11 @@ describe('an instructor', () => {
     const { id, learners } = JSON.parse(
       readFileSync(join(instructor.environment.QUORATE_HOME, 'class', 'class.json'), 'utf8')
     )
+    const gradebook = () =>
+      instructor.json('gradebook', join(instructor.folder, 'submissions'), '--course', instructor.course)
+    const before = await gradebook()
     await instructor.succeed('class', 'remove', '--yes')
+    expect(await gradebook()).toEqual(before)
     const lists = ['project list', 'network list', 'network acl list', 'config trust list']
     const left = await Promise.all(lists.map((list) => lxc([...list.split(' '), '--format=csv'])))
     expect(left.join('\n')).not.toMatch(new RegExp(`${id}|${learners[0].seat.id}|quorate-test`))

@@ -20,7 +20,7 @@ export interface Capacity {
 }
 
 /** For the system, the engine and the template. */
-export const spare: Amounts = { memory: 2, disk: 2 }
+const spare: Amounts = { memory: 2, disk: 2 }
 
 const freeMemory = ({ memory, available, reserved }: Capacity): number =>
   Math.min(memory - spare.memory - reserved.memory, available)

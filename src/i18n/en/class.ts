@@ -1,4 +1,4 @@
-import { plainMoment } from '../../text/moment.ts'
+import { plainMoment } from '../moment.ts'
 
 const learners = (count: number): string => (count === 1 ? '1 learner' : `${count} learners`)
 

@@ -1,6 +1,6 @@
 import type { Adjustment, AdjustmentMistake, Finding, FindingCode } from '../../grade/finding.ts'
 import type { StartedAgain } from '../../job.ts'
-import { plainMoment } from '../../text/moment.ts'
+import { plainMoment } from '../moment.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 

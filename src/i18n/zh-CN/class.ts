@@ -1,5 +1,5 @@
-import { plainMoment } from '../../text/moment.ts'
 import type { Messages } from '../messages.ts'
+import { plainMoment } from '../moment.ts'
 
 const newToken = '请在服务器上运行：lxc config trust add --name quorate（Incus：incus config trust add quorate）。'
 

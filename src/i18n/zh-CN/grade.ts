@@ -1,6 +1,6 @@
 import type { Adjustment, AdjustmentMistake, Finding, FindingCode } from '../../grade/finding.ts'
 import type { StartedAgain } from '../../job.ts'
-import { plainMoment } from '../../text/moment.ts'
+import { plainMoment } from '../moment.ts'
 
 const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',

@@ -2,7 +2,7 @@
 
 import type { Job } from '../../job.ts'
 import { forEachNode, type NodeName } from '../../topology.ts'
-import { type Health } from '../inspect/health.ts'
+import type { Health } from '../inspect/health.ts'
 import { readJson } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { machinesSchema, type SavedMachines } from '../store/record.ts'

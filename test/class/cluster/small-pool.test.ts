@@ -31,6 +31,11 @@ it('a pool that runs full during an exam freezes nobody, and the exam is saved w
   const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
   appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
   await instructor.succeed('class', 'create', 'ada', '--disk', '2', '--server', await newToken(there))
+  const inPool = (script: string) => {
+    const whole = `cd ${join(there.LXD_DIR, 'storage-pools', 'quorate')} && mountpoint -q . && { ${script}; sync -f .; true; }`
+    return execa('nsenter', ['--mount', `--target=${server.pidOf('m1')}`, 'sh', '-c', whole])
+  }
+  await inPool('fallocate -l 1G other')
   expect(await instructor.json('class', 'add', 'bo')).toMatchObject({ error: { code: 'class-full' } })
   expect(await instructor.json('class', 'exam', 'midterm')).toMatchObject({ error: { code: 'class-exam-no-room' } })
   expect((await instructor.json('class')).warnings).toEqual([expect.stringContaining('is filling up')])
@@ -42,10 +47,9 @@ it('a pool that runs full during an exam freezes nobody, and the exam is saved w
   // The desk cannot note a hand-in on a full disk, so the clock has to wait for the filling.
   holding.child.kill('SIGSTOP')
   await desk('timeout 5 quorate exam end --yes')
-  const pool = join(there.LXD_DIR, 'storage-pools', 'quorate')
-  const fill = `cd ${pool}; while fallocate -l 16M "$(mktemp -p .)"; do :; done; cat /dev/zero >rest
-    head -c 4G /dev/zero | split -a 6 -b 2000 - small; sync -f .`
-  await execa('nsenter', ['--mount', `--target=${server.pidOf('m1')}`, 'sh', '-c', fill], { reject: false })
+  // The pool compresses, so zeros would not fill it.
+  await inPool(`while fallocate -l 16M "$(mktemp -p .)"; do :; done; cat /dev/urandom >rest
+    head -c 1G /dev/urandom | split -a 6 -b 2000 - small`)
   holding.child.kill('SIGCONT')
   expect(await holding.done).toMatchObject({ code: 3, stderr: expect.stringContaining('is not saved yet') })
   expect(await lxc(['list', '--all-projects', '--format=csv', '-cs'], there)).not.toContain('FROZEN')
