@@ -98,7 +98,11 @@ export interface Controllers {
   start(nodes: readonly NodeName[]): Promise<void>
   /** `gracefully` lets services stop and takes seconds; `at-once` is a power cut. */
   stop(nodes: readonly NodeName[], how: 'gracefully' | 'at-once'): Promise<void>
-  freeze(nodes: readonly NodeName[]): Promise<void>
+  freeze(
+    nodes: readonly NodeName[],
+    /** May be called earlier, when all are frozen. They can then be saved, but not yet thawed. */
+    onFrozen?: () => void
+  ): Promise<void>
   thaw(nodes: readonly NodeName[]): Promise<void>
 
   /** The controllers, of all generations, and networks that `remove` would remove. */

@@ -197,8 +197,18 @@ export class LxdControllers implements Controllers {
     )
   }
 
-  async freeze(nodes: readonly NodeName[]): Promise<void> {
-    await translateErrors(() => Promise.all(nodes.map((node) => this.#changeState(node, 'freeze', 'frozen', {}))))
+  async freeze(nodes: readonly NodeName[], onFrozen?: () => void): Promise<void> {
+    const ended = new AbortController()
+    // With cgroups of version 1, the engine answers a whole second after the processes have stopped.
+    const watch = async (): Promise<void> => {
+      await pause(100, undefined, { signal: ended.signal })
+      const statuses = await Promise.all(nodes.map((node) => this.#status(node)))
+      return statuses.every((status) => status === 'Frozen') ? onFrozen?.() : watch()
+    }
+    if (onFrozen) watch().catch(() => undefined)
+    await translateErrors(() =>
+      Promise.all(nodes.map((node) => this.#changeState(node, 'freeze', 'frozen', {})))
+    ).finally(() => ended.abort())
   }
 
   /** The freezing that a killed command has begun may end by itself meanwhile. The engine then refuses a second one. */

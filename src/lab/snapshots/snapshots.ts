@@ -90,9 +90,14 @@ export const saveSnapshot = async (
   await writePending(home, pending)
   try {
     job.report({ step: 'freeze', done: 0 })
-    await controllers.freeze(nodeNames.filter((node) => !notRunning.includes(node)))
+    const frozen = Promise.withResolvers<void>()
+    const freezing = controllers.freeze(
+      nodeNames.filter((node) => !notRunning.includes(node)),
+      frozen.resolve
+    )
+    await Promise.race([freezing, frozen.promise])
     job.report({ step: 'save-snapshot', done: 0.3 })
-    await onAll((node) => controllers.snapshots.save(node, pending.key))
+    await allOf([freezing, onAll((node) => controllers.snapshots.save(node, pending.key))])
     job.report({ step: 'thaw', done: 0.9 })
     await controllers.thaw(nodeNames)
     await snapshotBackups(home, 'save', pending.key)
