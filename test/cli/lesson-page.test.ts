@@ -14,7 +14,7 @@ it('the page of a lesson has no password and no answer, and a handout has no add
   }
   const pages = [await write(), await write('--handout')]
   for (const page of pages) expect(page).toMatch(/^(?=.*<mark>‹dbPassword›)(?=.*<pre[^<]*____)(?!.*\[\?)/s)
-  expect(pages.map((page) => /10\.\d+\.0\.11/.test(page))).toEqual([true, false])
+  expect(pages.map((page) => /10\.\d+\.1\.11/.test(page))).toEqual([true, false])
 })
 
 it('HTML in a lesson stays text', () => {
