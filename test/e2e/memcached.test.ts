@@ -11,7 +11,8 @@ const check = async (expected: number): Promise<Map<string, CheckResult>> => {
 }
 
 beforeAll(async () => {
-  expect(await quorate(['up', '--prefix', testPrefix])).toMatchObject({ code: 0 })
+  const started = await quorate(['up', '--prefix', testPrefix])
+  expect(started, started.stderr).toMatchObject({ code: 0 })
   expect(await quorate(['reset', 'memcached', '--yes'])).toMatchObject({ code: 0 })
 })
 
