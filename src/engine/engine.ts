@@ -120,6 +120,8 @@ export interface Controllers {
 
   /** Snapshots of single machines. Their keys consist of lower-case letters, digits and hyphens. */
   readonly snapshots: {
+    /** Whether `restore` takes a frozen machine, too. */
+    readonly restoresFrozen?: boolean
     keys(node: NodeName): Promise<readonly string[]>
     save(node: NodeName, key: string): Promise<void>
     /**

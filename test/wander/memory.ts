@@ -86,6 +86,7 @@ export const newControllers = (identity: LabIdentity) => {
       return result
     },
     snapshots: {
+      restoresFrozen: true,
       keys: async (node) => [...machines[node].snapshots.keys()],
       save: changing((node, key) => void machines[node].snapshots.set(key, { ...machines[node].files })),
       restore: changing((node, key) => {

@@ -301,6 +301,8 @@ export class LxdControllers implements Controllers {
   }
 
   readonly snapshots = {
+    restoresFrozen: true,
+
     keys: (node: NodeName): Promise<readonly string[]> =>
       translateErrors(async () => {
         const found = await this.#client.find(`${this.#path(node)}/snapshots`)

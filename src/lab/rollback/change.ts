@@ -134,7 +134,8 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
   const isFirstWork =
     request.kind === 'solve' && solving && holds && isBeforeWork(study, solving.lab) && hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
-  return saveUndoPoint(started, { before: commandOf(request), holds, health: plan.health }, job)
+  const staysFrozen = plan.base !== undefined && open.controllers.snapshots.restoresFrozen === true
+  return saveUndoPoint(started, { before: commandOf(request), holds, health: plan.health, staysFrozen }, job)
 }
 
 /** Carries out a plan that the learner has agreed to. */
@@ -153,6 +154,8 @@ export const performChange = (
       await scanWork(await reread(open), study.course.folder)
       return { saved, solved: [], broken: [] }
     }
+    // Its failure must not leave the controllers frozen behind the undo point.
+    if (base !== undefined) await open.startHostServices?.()
     let saved: string | undefined
     try {
       if (!isInDrill && !changesNothing(plan))

@@ -56,6 +56,11 @@ export interface SaveOptions extends Pick<SnapshotRecord, 'lab' | 'holds' | 'bef
   readonly mayBeDown?: KnownMachine
   /** With this description, the controllers are saved in whatever state they are. */
   readonly machines?: SavedMachines
+  /**
+   * For a caller that restores next, which would freeze the controllers again to stop them. The save stays pending until then, so
+   * that the next command thaws them if this one is killed.
+   */
+  readonly staysFrozen?: boolean
 }
 
 /** Freezes all three controllers, saves them at the same instant, and thaws them. A failure leaves nothing behind. */
@@ -63,7 +68,7 @@ export const saveSnapshot = async (
   open: OpenLab,
   name: string,
   job: Job,
-  { mayBeDown, machines, ...about }: SaveOptions = {}
+  { mayBeDown, machines, staysFrozen, ...about }: SaveOptions = {}
 ): Promise<LabRecord> => {
   const { home, controllers } = open
   if (open.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
@@ -98,8 +103,10 @@ export const saveSnapshot = async (
     await Promise.race([freezing, frozen.promise])
     job.report({ step: 'save-snapshot', done: 0.3 })
     await allOf([freezing, onAll((node) => controllers.snapshots.save(node, pending.key))])
-    job.report({ step: 'thaw', done: 0.9 })
-    await controllers.thaw(nodeNames)
+    if (!staysFrozen) {
+      job.report({ step: 'thaw', done: 0.9 })
+      await controllers.thaw(nodeNames)
+    }
     await snapshotBackups(home, 'save', pending.key)
     if (job.signal.aborted) throw new Interrupted()
   } catch (error) {
@@ -111,7 +118,7 @@ export const saveSnapshot = async (
   const record = { ...lab.record, snapshots: [...lab.record.snapshots, snapshot] }
   await writeRecord(home, record)
   await appendJournal(home, { event: 'snapshot-saved', name })
-  await clearPending(home)
+  if (!staysFrozen) await clearPending(home)
   return record
 }
 
@@ -277,6 +284,7 @@ export const recoverSnapshots = async (
   switch (pending.action) {
     case 'save':
       if (listed === undefined) return undoSave(lab, pending)
+      await lab.controllers.thaw(nodeNames)
       // The snapshot is complete, but the journal may lack it.
       await appendJournal(lab.home, { event: 'snapshot-saved', name: listed.name })
       return clearPending(lab.home)

@@ -33,7 +33,7 @@ const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMac
 /** @param options `before` names the command that is about to replace the state */
 export const saveUndoPoint = async (
   lab: OpenLab,
-  { health, ...options }: Pick<SaveOptions, 'before' | 'holds'> & { readonly health: ClusterHealth },
+  { health, ...options }: Pick<SaveOptions, 'before' | 'holds' | 'staysFrozen'> & { readonly health: ClusterHealth },
   job: Job
 ): Promise<OpenLab> => {
   const numbers = lab.record.snapshots.filter(isUndoPoint).map(({ name }) => Number(name.slice(undoPrefix.length)))

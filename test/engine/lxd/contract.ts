@@ -102,6 +102,13 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
     expect(await states()).toEqual(['stopped', 'running', 'running'])
   })
 
+  it('restores a frozen controller', async () => {
+    await controllers.start(['controller1'])
+    await controllers.freeze(['controller1'])
+    await controllers.snapshots.restore('controller1', 's-1')
+    expect(await states()).toEqual(['stopped', 'running', 'running'])
+  })
+
   it('saves a stopped controller, and keeps that snapshot when a rebuild restores an earlier one', async () => {
     await controllers.snapshots.save('controller1', 's-2')
     for (const key of ['s-1', 's-2']) await controllers.snapshots.restore('controller1', key)

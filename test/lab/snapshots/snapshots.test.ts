@@ -119,6 +119,15 @@ describe('the command after one that was killed', () => {
     expect(keys()).toEqual([[key], [key], [key]])
   })
 
+  it('thaws the controllers that a complete snapshot has left frozen for a restore', async () => {
+    record = await saveSnapshot(open(), 'two', job(), { staysFrozen: true })
+    expect(states()).toEqual(['frozen', 'frozen', 'frozen'])
+    expect(await readPending(home)).toMatchObject({ action: 'save', name: 'two' })
+    await recoverFrom('save', 'two', record.snapshots[1]?.key ?? '')
+    expect(await listed()).toEqual(['one', 'two'])
+    expect(states()).toEqual(['running', 'running', 'running'])
+  })
+
   it('removes a half-made snapshot and no other, and thaws the controllers', async () => {
     machines.saved.get('controller1')?.add('s-half')
     machines.states.set('controller2', 'frozen')
