@@ -32,12 +32,12 @@ describe('npm run prove', () => {
     expect(estimateMs(jobs) / minute).toBeCloseTo(20, -1)
   })
 
-  it('plans large clusters one after the other, with one starting point', () => {
+  it('plans two large clusters at a time, each with one starting point', () => {
     const [jobs = []] = planShares(
       ['x', 'y', 'z'].map((id) => ({ ...due(id, 9.5), below: [...'abcde'] })),
       1
     )
-    expect(estimateMs(jobs) / minute).toBe(35)
+    expect(estimateMs(jobs) / minute).toBe(25)
   })
 
   it('refreshes the oldest carried recordings that fit beside what is due, and no fresh one', () => {

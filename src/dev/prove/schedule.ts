@@ -26,11 +26,11 @@ export type ProofJob = Pick<ProofItem, 'kind' | 'id' | 'release' | 'names' | 'be
 /** A proof spends much time waiting for clusters. A drill measures time, and two cores carry no more than two of them. */
 export const setsFor = { lab: 3, drill: 2 } as const
 
-/**
- * A cluster with so many labs needs two cores for itself. Beside others of its size, a right solution misses the time limits of its
- * experiments. So the first set does all such jobs, and it builds their starting point only once.
- */
-export const needsFirstSet = ({ kind, below }: ProofJob): boolean => kind === 'lab' && below.length >= 5
+/** With three large clusters on two cores, a right solution misses the time limits of its experiments. */
+export const setsForLargeJobs = 2
+
+/** Whether the cluster of a job has all that Keystone needs. */
+export const isLarge = ({ kind, below }: ProofJob): boolean => kind === 'lab' && below.length >= 5
 
 const minute = 60_000
 /** To start a set of controllers and to roll it back. */
@@ -77,14 +77,10 @@ const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonl
 
 /** The time by the clock on one machine: first the labs, then the drills. */
 export const estimateMs = (jobs: readonly ProofJob[]): number => {
-  const timeOf = (kind: ProofJob['kind']): number =>
-    Math.max(
-      ...divideJobs(
-        jobs.filter((job) => job.kind === kind),
-        setsFor[kind]
-      ).map(timeOnOneSet)
-    )
-  return Math.max(timeOf('lab'), timeOnOneSet(jobs.filter(needsFirstSet))) + timeOf('drill')
+  const timeOn = (sets: number, isIncluded: (job: ProofJob) => boolean): number =>
+    Math.max(...divideJobs(jobs.filter(isIncluded), sets).map(timeOnOneSet))
+  const timeOf = (kind: ProofJob['kind']): number => timeOn(setsFor[kind], (job) => job.kind === kind)
+  return Math.max(timeOf('lab'), timeOn(setsForLargeJobs, isLarge)) + timeOf('drill')
 }
 
 /** The jobs of each machine: all that is due, and the oldest carried recordings that fit into `refreshMs`. */

@@ -6,7 +6,7 @@ import { runProgram } from '../../process/run.ts'
 import { type Release, releases } from '../../release.ts'
 import { rootFolder } from '../../root.ts'
 import { environmentOf, programFile } from '../program.ts'
-import { needsFirstSet, type ProofJob, setsFor, timeOnOneSet } from './schedule.ts'
+import { isLarge, type ProofJob, setsFor, setsForLargeJobs, timeOnOneSet } from './schedule.ts'
 
 const cache = join(rootFolder, '.cache')
 const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
@@ -49,9 +49,9 @@ export const runJobs = async (
     const done: ProofJob[] = []
     const takeJob = (): ProofJob | undefined => {
       const at =
-        set === sets[0]
-          ? Math.max(0, waiting.findIndex(needsFirstSet))
-          : waiting.findIndex((job) => !needsFirstSet(job))
+        sets.indexOf(set) < setsForLargeJobs
+          ? Math.max(0, waiting.findIndex(isLarge))
+          : waiting.findIndex((job) => !isLarge(job))
       return at < 0 ? undefined : waiting.splice(at, 1)[0]
     }
     for (let job = takeJob(); job !== undefined; job = takeJob()) {
