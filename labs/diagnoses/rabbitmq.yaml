@@ -387,9 +387,9 @@
   when: { rabbitmq.guestOpen: true }
   message:
     en: >-
-      On {{node}}, the user guest may log in from other machines, because `loopback_users` was emptied. This user is an
-      administrator, and its password is guest.
-    zh-CN: 在 {{node}} 上，用户 guest 可以从其他机器登录：`loopback_users` 被清空了。它的密码就是 guest，而且是管理员。
+      On {{node}}, the user guest may log in from other machines, because it is not among the `loopback_users`. This user
+      is an administrator, and its password is guest.
+    zh-CN: 在 {{node}} 上，用户 guest 可以从其他机器登录：它不在 `loopback_users` 之中。它的密码就是 guest，而且是管理员。
   look: grep -rn loopback_users /etc/rabbitmq
 
 - code: rabbitmq.guest-used

@@ -2,7 +2,8 @@
 
 import { stepsOfResult } from '../check/experiment.ts'
 import type { CheckResult } from '../check/outcome.ts'
-import { type Candidate, dropRepeatedEvidence, rankCandidates } from '../compare/candidates.ts'
+import { type Candidate, rankCandidates } from '../compare/candidates.ts'
+import { shortenEvidence } from '../compare/short-evidence.ts'
 import { type EvidenceText, evidenceTexts } from '../compare/text.ts'
 import { type CourseLab, isBehaviour } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
@@ -132,7 +133,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page): rea
           })
         ]
       : []
-  const evidence = verbose ? (check.evidence ?? []) : dropRepeatedEvidence(check, best)
+  const evidence = verbose ? (check.evidence ?? []) : shortenEvidence(check, best)
   return [
     block('title', title),
     block(

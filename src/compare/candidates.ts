@@ -5,14 +5,13 @@ import type {
   Diagnosis,
   Difference,
   ErrorOutput,
-  Evidence,
   FileProblem,
   OptionLines,
   OtherSettings,
   Unusual
 } from '../check/outcome.ts'
 import type { Language } from '../i18n/messages.ts'
-import { dropsPackets, filterCommand, isPlace } from './description.ts'
+import { dropsPackets, isPlace } from './description.ts'
 import { isConfirmed, masksService, placesService, sharesName, stopsDependency } from './relevance.ts'
 import {
   differenceTexts,
@@ -24,6 +23,7 @@ import {
   settingTexts,
   unusualTexts
 } from './text.ts'
+import { withoutSpace } from './words.ts'
 
 /** One thing that may explain a failure. The title of a cause is its whole message. */
 export interface Candidate extends Quotation {
@@ -108,9 +108,6 @@ const levelOfSettings = ({ place, lines, missing }: OtherSettings, findings: Fin
   return lines.length > 0 ? 'setting' : 'missing-setting'
 }
 
-const levelOfOptions = ({ file, absent }: OptionLines): Level =>
-  file === filterCommand || absent !== undefined ? 'place' : 'lines-in-effect'
-
 const levelOfError = ({ lines }: ErrorOutput, findings: Findings): Level => {
   if (lines.some((line) => stopsDependency(line, findings))) return 'confirmed-place'
   return lines.some(namesPlace) ? 'error-at-place' : 'error'
@@ -123,9 +120,8 @@ const levelOfUnusual = ({ text }: Unusual, causes: readonly Diagnosis[]): Level 
 /** A newer file may have been loaded without systemd. A cause that names a file has said what is wrong with it. */
 const levelOfFile = ({ kind, path, lines }: QuotedFile, causes: readonly Diagnosis[]): Level => {
   if (causes.some(({ message, fallback }) => !fallback && message.includes(path))) return 'side-issue'
-  if (kind === 'untried') return 'cause'
-  if (kind === 'newer') return lines === undefined ? 'newer-file' : 'confirmed-place'
-  return 'unread-file'
+  if (kind !== 'newer') return 'unread-file'
+  return lines === undefined ? 'newer-file' : 'confirmed-place'
 }
 
 const isNewerFileOf = ({ kind, node, path }: FileProblem, option: OptionLines): boolean =>
@@ -151,8 +147,6 @@ const levelOfCause = (cause: Diagnosis, all: readonly Diagnosis[], places: reado
   if (fallback) return 'guess'
   return sharesName(places, message) ? 'cause-at-place' : 'cause'
 }
-
-const withoutSpace = (text: string): string => text.replace(/\s+/g, '')
 
 /** Times and process ids differ between two copies of one message. */
 const withoutTimes = (text: string): string => text.replace(/\d\d:\d\d:\d\d[.,\d]*(?: \d+)?|\[\d+\]|\(\d+\) :/g, '')
@@ -216,13 +210,7 @@ export const rankCandidates = (findings: Findings, { messages, locale }: Languag
           messages
         )
       ),
-      ...as(
-        'options',
-        optionTexts(
-          options.filter((one) => levelOfOptions(one) === level),
-          messages
-        )
-      ),
+      ...as('options', optionTexts(level === 'lines-in-effect' ? options : [], messages)),
       ...as(
         'error-output',
         errorOutputTexts(
@@ -250,27 +238,4 @@ export const rankCandidates = (findings: Findings, { messages, locale }: Languag
   const pick = (isBest: boolean) =>
     all.filter((one) => chosen.includes(one) === isBest).map(({ candidate }) => candidate)
   return { best: pick(true), others: pick(false) }
-}
-
-/** Shorter lines, such as `ok`, are found in other texts by chance. */
-const minRepeat = 20
-
-/** The evidence of a check without the lines that stand above it. Where nothing is left, only the command remains. */
-export const dropRepeatedEvidence = (
-  { observed = '', evidence = [] }: Pick<CheckResult, 'observed' | 'evidence'>,
-  shown: readonly Candidate[]
-): readonly Evidence[] => {
-  const above = withoutSpace([observed, ...shown.flatMap(({ title, lines }) => [title, ...lines])].join())
-  const isRepeat = (line: string): boolean => {
-    // The parser may have left out the first word, and the excerpt the end.
-    const core = withoutSpace(line.trim().replace(/^\S+ (?=.{20})|…$/g, ''))
-    return core.length >= minRepeat && above.includes(core)
-  }
-  return evidence.map((one) => ({
-    ...one,
-    excerpt: one.excerpt
-      .split('\n')
-      .filter((line) => !isRepeat(line))
-      .join('\n')
-  }))
 }

@@ -10,6 +10,8 @@ const findNames = (text: string): readonly string[] =>
   text
     .toLowerCase()
     .replaceAll('-', '_')
+    // A process id is no value of a setting.
+    .replace(/(?<=\w)\[\d+\]/g, '')
     .match(/\b(?:[a-z]\w*[_./]\w[\w./]*|\d{4,}|\d+(?:\.\d+){3})\b/g) ?? []
 
 export const sharesName = (lines: readonly string[], text: string): boolean => {

@@ -2,7 +2,7 @@
 // same mistake, and the check has never passed.
 
 import type { OtherSettings } from '../check/outcome.ts'
-import type { Values } from '../course/variables.ts'
+import { fill, findPlaceholders, type Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
 import type { NodeName } from '../topology.ts'
 import { lineText } from './lines.ts'
@@ -22,6 +22,8 @@ export interface RightSetups {
   readonly setups: readonly RightSetup[]
   /** The solutions of other labs that the learner may have done. Their lines are allowed, but not required. */
   readonly others?: readonly RightSetup[]
+  /** What the lesson tells the learner to write on a controller, with placeholders. These lines are allowed, too. */
+  readonly lessonLines?: (node: NodeName) => readonly string[]
   /** Whether the lesson leaves it to the learner to find a word. */
   readonly isToFind: (word: string) => boolean
 }
@@ -180,7 +182,7 @@ const isOtherDesign = (other: readonly Setting[], used: readonly Setting[]): boo
 export const fromRightSetups = (
   node: NodeName,
   { settings, values }: { readonly settings: readonly Setting[]; readonly values: Values },
-  { setups, others = [], isToFind }: RightSetups,
+  { setups, others = [], lessonLines, isToFind }: RightSetups,
   isConcerned: (place: string) => boolean
 ): readonly OtherSettings[] => {
   const concerning = (all: readonly Setting[]): readonly Setting[] => all.filter(({ place }) => isConcerned(place))
@@ -189,7 +191,11 @@ export const fromRightSetups = (
   const [ways, otherWays] = [setups.map(wayOf), others.map(wayOf)]
   if (ways.length === 0) return []
   const own = concerning(settings).map(entryOf)
-  const entries = findUnknown(own, ways).filter((entry) => !otherWays.some((way) => way.has(entry)))
+  const fillable = lessonLines?.(node).filter((line) => findPlaceholders(line).every((name) => name in values))
+  const ofLesson = new Set(fillable?.map((line) => splitWords(normalize(fill(line, values))).join()))
+  const entries = findUnknown(own, ways).filter(
+    (entry) => !ofLesson.has(entry.words.join()) && !otherWays.some((way) => way.has(entry))
+  )
   const unknown = entries.map(({ setting }) => setting)
   const used = [...settings, ...(setups[0]?.nodes[node] ?? [])]
   const followed = ways.filter((_, at) => !isOtherDesign(setups[at]?.nodes[node] ?? [], used))

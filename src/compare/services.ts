@@ -12,7 +12,8 @@ import { type NodeName, nodeNames } from '../topology.ts'
 /** Most lines of one unit's errors, and most files at one check. */
 const [maxLines, maxFiles] = [3, 18]
 
-const soundsLikeError = /error|fatal|alert|emerg|denied|cannot|can't|could not|unable|invalid|fail|not found|no such/i
+const soundsLikeError = 
+  /error|fatal|\balert\b|emerg|denied|cannot|can't|could not|unable|invalid|fail|not found|no such/i
 
 /** The level of a message that is no error, whatever words it has. */
 const harmlessLevel = /\b(?:INFO|DEBUG)\b|\[(?:Note|info|debug)\]|\blevel=(?:info|debug)\b/
@@ -25,10 +26,13 @@ export const pickErrors = (unit: string, journal: string): readonly string[] => 
     /process exited|timed out|Failed (?:at step|to (?:locate|load))/i.test(line)
   const tries = journal.split(/^(?=(?:Starting|Reloading) \S+\.service\b)/m).map((one) => {
     const lines = splitLines(one)
-    const own = lines.filter(
-      (line) => !isOfSystemd(line) && soundsLikeError.test(line) && !harmlessLevel.test(line.slice(0, 60))
-    )
-    return own.length > 0 ? own : lines.filter((line) => isOfSystemd(line) && tellsEnd(line))
+    const own = lines.filter((line) => !isOfSystemd(line) && !harmlessLevel.test(line.slice(0, 60)))
+    const errors = own.filter((line) => soundsLikeError.test(line))
+    if (errors.length > 0) return errors
+    const ends = lines.filter((line) => isOfSystemd(line) && tellsEnd(line))
+    // A program that exits by itself has usually said why in its last line, whatever words that has.
+    const exit = lines.findIndex((line) => ends.includes(line) && line.includes('code=exited'))
+    return [...own.filter((line) => line === lines[exit - 1]), ...ends]
   })
   return [...new Set(tries.findLast((lines) => lines.length > 0))].slice(0, maxLines)
 }

@@ -7,6 +7,8 @@ export type Words = readonly string[]
 /** Case seldom matters, and MariaDB takes `-` and `_` for the same. */
 export const normalize = (text: string): string => text.toLowerCase().replace(/(?<=\w)-(?=\w)/g, '_')
 
+export const withoutSpace = (text: string): string => text.replace(/\s+/g, '')
+
 /** Without quotes, without the sign between a name and its value, and without the dash of a list in YAML. */
 export const splitWords = (text: string): Words =>
   text

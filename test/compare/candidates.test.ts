@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Difference } from '../../src/check/outcome.ts'
-import { dropRepeatedEvidence, rankCandidates } from '../../src/compare/candidates.ts'
+import { rankCandidates } from '../../src/compare/candidates.ts'
+import { shortenEvidence } from '../../src/compare/short-evidence.ts'
 import { evidenceTexts } from '../../src/compare/text.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
@@ -32,6 +33,12 @@ describe('the order of candidates', () => {
   it('has a cause before a difference that nothing else points to', () => {
     const differences = [differs('/etc/mysql/my.cnf', '[mysqld] slow_query_log = 1')]
     expect(bestOf({ failedFacts, differences, diagnoses: [cause('It is stopped.')] })[0]).toBe('It is stopped.')
+  })
+
+  it('does not take a process id in an error for the value of a setting', () => {
+    const differences = [differs('/etc/haproxy/haproxy.cfg', 'maxconn 4000')]
+    const findings = { differences, ownWords: [says('haproxy[4000]: no server')], diagnoses: [cause('It is down.')] }
+    expect(bestOf(findings)[0]).toBe('It is down.')
   })
 
   it('has a masked unit of the failed service before the cause that it is stopped', () => {
@@ -153,12 +160,29 @@ describe('a text', () => {
 
   it('is left out of the evidence below it', () => {
     const evidence = [{ node, command: 'promtool', excerpt: `FAILED:\n${line}` }] as const
-    expect(dropRepeatedEvidence({ observed: line, evidence }, [])).toMatchObject([{ excerpt: 'FAILED:' }])
+    expect(shortenEvidence({ observed: line, evidence }, [])).toMatchObject([{ excerpt: 'FAILED:' }])
   })
 
   it('of several controllers is shown once, although its times differ', () => {
     const ownWords = [says('23:44:06.900 no route'), { ...says('23:44:11.538 no route'), node: 'controller1' } as const]
     expect(rank({ ownWords }).best).toMatchObject([{ title: 'journalctl on controller3, controller1:' }])
+  })
+})
+
+describe('the output of commands', () => {
+  const evidence = [
+    { node, command: 'cibadmin --query', excerpt: '<cib epoch="7">\n  <primitive id="vip"/>\n…' },
+    { node, command: 'rabbitmqctl eval', excerpt: '{"alarms":[],\n"node":"rabbit@controller3"}' },
+    { node, command: 'head nova.conf', excerpt: '[DEFAULT]\ndebug = true\ndebug = true' }
+  ] as const
+
+  it('has no XML, no JSON and no repeated line below a cause', () => {
+    const { best } = rank({ diagnoses: [cause('It is stopped.')] })
+    expect(shortenEvidence({ evidence }, best)).toEqual([{ ...evidence[2], excerpt: '[DEFAULT]\ndebug = true' }])
+  })
+
+  it('stays whole where there is no cause', () => {
+    expect(shortenEvidence({ evidence }, [])).toEqual(evidence)
   })
 })
 

@@ -44,6 +44,12 @@ describe('the errors of a unit', () => {
     expect(pickErrors('web', [start, killed, "web.service: Failed with result 'signal'."].join('\n'))).toEqual([killed])
   })
 
+  it('are the last line before its exit, if none has a word of an error', () => {
+    const exited = 'web.service: Main process exited, code=exited, status=2/INVALIDARGUMENT'
+    const journal = [start, 'loaded /etc/alertmanager.yml', 'bind: Address already in use', exited]
+    expect(pickErrors('web', journal.join('\n'))).toEqual(['bind: Address already in use', exited])
+  })
+
   it('are at most three lines of the journal, whatever it holds', () => {
     const line = fc.oneof(
       fc.constantFrom(start, 'error'),

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
 import { fromOthers } from '../../compare/differences.ts'
+import { listLessonLines } from '../../compare/lesson-lines.ts'
 import type { RightSetup, RightSetups } from '../../compare/right-setups.ts'
 import { listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
@@ -16,7 +17,7 @@ import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import type { Release } from '../../release.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
-import { forEachNode, nodeNames, topologyOf } from '../../topology.ts'
+import { forEachNode, type NodeName, nodeNames, topologyOf } from '../../topology.ts'
 
 /** The part of a recording that is needed here. */
 const schema = z.object({
@@ -86,5 +87,6 @@ export const readRightSetups = async (course: Course, lab: CourseLab, release: R
   const others = (await Promise.all(otherLabs.map((one) => readSetups(course, one, release, 1)))).flat()
   const lesson = (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
   const [all, shown] = [wordsIn(lesson), wordsIn(hideAnswers(lesson))]
-  return { setups, others, isToFind: (word) => all.has(word) && !shown.has(word) }
+  const lessonLines = remember((node: NodeName) => listLessonLines(lesson, node), String)
+  return { setups, others, lessonLines, isToFind: (word) => all.has(word) && !shown.has(word) }
 }

@@ -1,5 +1,6 @@
 import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 import { quote, type Shell, script } from '../shell.ts'
+import type { Unit } from './systemd.ts'
 
 /** `USER_HZ`, the unit of times in `/proc`; the same on every Linux. */
 const ticksPerSecond = 100
@@ -74,9 +75,12 @@ export const readStates = (
   })
 }
 
-/** The main process of a unit may be a shell that has started the program, as Debian's wrapper of memcached does for quotes. */
-export const isStartedByHand = ({ id, parent }: Process, mainProcess: number): boolean =>
-  mainProcess === 0 || ![id, parent].includes(mainProcess)
+/**
+ * The main process of a unit may be a shell that has started the program, as Debian's wrapper of memcached does for quotes. While a
+ * unit starts, its scripts may run the program, too: `galera_recovery` does.
+ */
+export const isStartedByHand = ({ id, parent }: Process, { mainProcess, properties }: Unit): boolean =>
+  !properties.get('SubState')?.startsWith('start') && (mainProcess === 0 || ![id, parent].includes(mainProcess))
 
 /** Whether a process was stopped by a signal. */
 export const isStopped = ({ state }: { readonly state: string }): boolean => state === 'T' || state === 't'

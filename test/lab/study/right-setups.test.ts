@@ -60,6 +60,20 @@ describe('the recorded right setups', () => {
     }
   })
 
+  it('do not blame a line of the lesson that a later task changes, but another value in its place', async () => {
+    const right = await readRightSetups(course, requireCourseLab(course, 'ovn'), 13)
+    const { values, nodes } = right.setups[0]!
+    const blamedWith = (address: string) => {
+      const settings = nodes.controller1.map((setting) => ({
+        ...setting,
+        text: setting.text.replace(/(?<=--db-nb-cluster-remote-addr=).*/, address)
+      }))
+      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(({ lines }) => lines)
+    }
+    expect(blamedWith('')).toEqual([])
+    expect(blamedWith('192.0.2.1')).toEqual(['OVN_CTL_OPTS: --db-nb-cluster-remote-addr=192.0.2.1'])
+  })
+
   it('do not blame what a later lab has added', async () => {
     const { values, nodes } = (await readRightSetups(course, requireCourseLab(course, 'haproxy'), 13)).setups[0]!
     const right = await readRightSetups(course, pacemaker, 13)

@@ -133,7 +133,7 @@ export const galera = defineProbe({
         restartPolicy: unit.properties.get('Restart') ?? '',
 
         running: processes.length > 0,
-        startedByHand: processes.some((one) => isStartedByHand(one, unit.mainProcess)),
+        startedByHand: processes.some((one) => isStartedByHand(one, unit)),
         suspended: processes.some(isStopped),
         transfer: readTransferRole(sections.processes, unit),
 

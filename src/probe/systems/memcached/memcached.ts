@@ -187,7 +187,7 @@ export const memcached = defineProbe({
         startErrors: readStartErrors(sections.journal),
 
         running: processes.length > 0,
-        startedByHand: processes.some((one) => isStartedByHand(one, unit.mainProcess)),
+        startedByHand: processes.some((one) => isStartedByHand(one, unit)),
         suspended: processes.some(isStopped),
 
         fileMemory: file?.memory,

@@ -221,6 +221,12 @@ describe('the unit and its process', () => {
     })
   })
 
+  it('was not started by hand while a script of its unit recovers the position', () => {
+    const recovering = (text: string) =>
+      text.replace('SubState=running', 'SubState=start-pre').replace(/MainPID=\d+/, 'MainPID=0')
+    expect(given('unit', recovering)).toMatchObject({ running: true, startedByHand: false })
+  })
+
   it('is recognised if it was started by hand', () => {
     expect(given('processes', (text) => text.replace(/^process \d+/m, 'process 4711'))).toMatchObject({
       startedByHand: true
