@@ -4,16 +4,24 @@ import { performance } from 'node:perf_hooks'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import { runUntilHeld, type ScriptContext } from './run-script.ts'
 
-const script = `systemctl show --state=failed '*.service' -p Id,Type,Transient,Result,ActiveEnterTimestampMonotonic,InactiveExitTimestampMonotonic`
+const script = `systemctl show --state=failed,activating,deactivating '*.service' -p Id,Type,Transient,Result,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,InactiveExitTimestampMonotonic`
+
+interface NotRunning {
+  readonly unit: string
+  /** How often systemd has restarted it; undefined if systemd has given up. */
+  readonly restarts: number | undefined
+}
 
 /** The daemons that did not start, or that have ended with an error. One that was killed while it ran is often the fault of the experiment itself. */
-export const parseFailedStarts = (printed: string): readonly string[] =>
+export const parseFailedStarts = (printed: string): readonly NotRunning[] =>
   printed.split('\n\n').flatMap((block) => {
     const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? ''
     const neverRan = Number(value('ActiveEnterTimestampMonotonic')) < Number(value('InactiveExitTimestampMonotonic'))
     const isDaemon = value('Type') !== 'oneshot' && value('Transient') !== 'yes'
     const hasFailed = neverRan || ['start-limit-hit', 'exit-code'].includes(value('Result'))
-    return isDaemon && hasFailed ? (/^(\w[\w@.-]*)\.service$/.exec(value('Id'))?.[1] ?? []) : []
+    const unit = /^(\w[\w@.-]*)\.service$/.exec(value('Id'))?.[1]
+    const restarts = value('ActiveState').endsWith('activating') ? Number(value('NRestarts')) : undefined
+    return isDaemon && hasFailed && unit !== undefined ? [{ unit, restarts }] : []
   })
 
 /** Milliseconds that Pacemaker or a script gets to start such a service again, to be multiplied by the machine's slowness. */
@@ -22,10 +30,27 @@ const gracePeriod = 12_000
 /** Milliseconds between two looks. A look takes processor time from a cluster whose outage may be measured. */
 const lookInterval = 3000
 
+/** A daemon that systemd has restarted so often, and that has never come up meanwhile, will not come up by another try. */
+const maxRestarts = 3
+
 interface FailedStart {
   readonly node: NodeName
   readonly unit: string
-  readonly since: number
+  /** Since when it counts as failed; undefined while systemd's attempts may still succeed. */
+  readonly since: number | undefined
+  /** The number of its restarts when it was seen first. */
+  readonly restartsBefore: number
+}
+
+/** What is known about a daemon after another look at it. */
+export const afterLook = (
+  before: Pick<FailedStart, 'since' | 'restartsBefore'> | undefined,
+  { restarts }: Pick<NotRunning, 'restarts'>,
+  now: number
+): Pick<FailedStart, 'since' | 'restartsBefore'> => {
+  const restartsBefore = before?.restartsBefore ?? restarts ?? 0
+  const hasFailed = restarts === undefined || restarts - restartsBefore >= maxRestarts
+  return { restartsBefore, since: hasFailed ? (before?.since ?? now) : undefined }
 }
 
 export class FailedStarts {
@@ -45,9 +70,10 @@ export class FailedStarts {
     const now = performance.now()
     this.#lookedAt = now
     this.#known = results.flatMap(({ node, stdout }) =>
-      parseFailedStarts(stdout).flatMap((unit) => {
+      parseFailedStarts(stdout).flatMap(({ unit, restarts }) => {
         const isSame = (other: FailedStart): boolean => other.node === node && other.unit === unit
-        return this.#ignored.some(isSame) ? [] : (this.#known.find(isSame) ?? { node, unit, since: now })
+        if (this.#ignored.some(isSame)) return []
+        return [{ node, unit, ...afterLook(this.#known.find(isSame), { restarts }, now) }]
       })
     )
   }
@@ -62,6 +88,7 @@ export class FailedStarts {
   /** Whether a service that these scripts name has failed for good on one of these controllers. Others belong to other labs. */
   async isAnyFinal(scripts: string, nodes: readonly NodeName[] = nodeNames): Promise<boolean> {
     const isFinal = ({ node, unit, since }: FailedStart): boolean =>
+      since !== undefined &&
       nodes.includes(node) &&
       scripts.includes(unit.replace(/-server$/, '')) &&
       performance.now() - since >= gracePeriod * this.#context.slowness
