@@ -33,6 +33,9 @@ const alone = 'test/tui/soak.test.ts'
 /** The longest that one step on real controllers takes on a slow machine: an image from nothing. */
 const endToEndLimit = 15 * 60_000
 
+/** By default one core is left free, which is half of a small machine. Many tests wait for a timer, a program or a controller. */
+const maxWorkers = availableParallelism() + 2
+
 const withoutControllers = {
   env: {
     // Users get this build of React, and it draws faster.
@@ -42,11 +45,12 @@ const withoutControllers = {
     QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
   },
   globalSetup: ['test/dev/course-cache.setup.ts'],
+  // With the default of a few megabytes, collecting young objects takes a sixth of the time.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
   unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
-  // By default one core is left free, which is half of a small machine. Many tests wait for a timer or a program.
-  maxWorkers: availableParallelism() + 1,
+  maxWorkers,
   // Not 0: with a single worker, Vitest would run that group last.
   sequence: { groupOrder: 1 }
 }
@@ -55,10 +59,7 @@ const onControllers = {
   globalSetup: ['test/dev/engine.setup.ts'],
   runner: 'test/dev/engine.runner.ts',
   testTimeout: endToEndLimit,
-  hookTimeout: endToEndLimit,
-  // There is one lab on the machine: one file at a time, after the unit tests, which would slow it down.
-  fileParallelism: false,
-  maxWorkers: 1
+  hookTimeout: endToEndLimit
 }
 
 export default defineConfig({
@@ -90,9 +91,17 @@ export default defineConfig({
         test: { name: 'isolated', include: isolated, exclude: [endToEnd, ...onRequest, alone], ...withoutControllers }
       },
       { extends: true, test: { name: 'browser', include: [browser], ...withoutControllers } },
-      { extends: true, test: { name: 'smoke', include: [smoke], ...onControllers, sequence: { groupOrder: 2 } } },
+      // Beside the unit tests: on a new machine, it waits minutes for the image.
+      {
+        extends: true,
+        test: { name: 'smoke', include: [smoke], ...onControllers, maxWorkers, sequence: { groupOrder: 1 } }
+      },
       { extends: true, test: { name: 'alone', include: [alone], sequence: { groupOrder: 3 } } },
-      { extends: true, test: { name: 'e2e', include: [endToEnd], ...onControllers, sequence: { groupOrder: 4 } } }
+      // The files share one lab, so they run one at a time.
+      {
+        extends: true,
+        test: { name: 'e2e', include: [endToEnd], ...onControllers, fileParallelism: false, sequence: { groupOrder: 4 } }
+      }
     ]
   }
 })

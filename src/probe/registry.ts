@@ -53,8 +53,13 @@ export type NodeFacts = Readonly<Partial<Record<BuiltInId, Observation>> & Recor
 /** Puts a learner's values into a text. */
 export type FillIn = (text: string) => string
 
-export const probeOf = (id: ProbeId, fillIn?: FillIn): AnyProbe =>
-  isGeneralId(id) ? makeGeneralProbe(id, fillIn) : probes[id]
+/** Each judgement of a check looks its probes up again. */
+const generalProbeOf = remember((id: GeneralId) => makeGeneralProbe(id), String)
+
+export const probeOf = (id: ProbeId, fillIn?: FillIn): AnyProbe => {
+  if (!isGeneralId(id)) return probes[id]
+  return fillIn === undefined ? generalProbeOf(id) : makeGeneralProbe(id, fillIn)
+}
 
 /** The part of a section's name that stands for its probe. */
 export const prefixOfSections = (probe: string): string => `${isGeneralId(probe) ? abbreviate(probe) : probe}.`

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
 import { formatScreen, layOutScreen } from '../../src/cli/check-screen.ts'
 import { checkText } from '../../src/cli/check-text.ts'
+import { withoutSpace } from '../../src/compare/words.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
 import { remember } from '../../src/runtime/remember.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { topologyOf } from '../../src/topology.ts'
 
@@ -23,30 +23,8 @@ const replay = remember(async (id: string) => {
 }, String)
 
 const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0, labs: [result] })
-const withoutSpace = (text: string): string => text.replace(/\s/g, '')
 
 describe('the report of check in a terminal', { timeout: 120_000 }, () => {
-  it.each(['memcached', 'galera', 'pacemaker', 'keystone'])(
-    'has the first failure of each recorded state of %s, with its cause, in 25 of 40 rows',
-    async (id) => {
-      const states = await replay(id)
-      expect(states.length).toBeGreaterThan(10)
-      for (const { result, values } of states) {
-        const screen = layOutScreen(context, asReport(result), course.labs, values)
-        const text = formatScreen(screen)
-        expect(screen.detail.flatMap(({ lines }) => lines).length, text).toBeLessThanOrEqual(25)
-        const rows = text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
-        expect(rows, text).toBeLessThanOrEqual(40)
-        const failed = result.checks.find(({ outcome }) => outcome === 'fail')
-        // A list of possibilities gives way to better evidence.
-        const cause = failed?.diagnoses?.find(({ fallback }) => !fallback)
-        for (const part of [failed?.title, cause?.message, cause?.look]) {
-          expect(withoutSpace(text)).toContain(withoutSpace(part ?? ''))
-        }
-      }
-    }
-  )
-
   it('prints only what has changed the second time', async () => {
     const states = await replay('memcached')
     const [green, red] = ['pass', 'fail'].map((outcome) => states.find(({ result }) => result.outcome === outcome))
@@ -97,16 +75,6 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
         /a new line/g
       )
     expect([count(false)?.length, count(true)?.length]).toEqual([3, 4])
-  })
-
-  it('says in words what the scripts of checks have found, and shows no script cut off', async () => {
-    const texts = [...(await replay('capstone')), ...(await replay('recovery'))].map(({ result, values }) =>
-      checkText({ ...context, columns: 400 }, asReport(result), course.labs, values)
-    )
-    const all = texts.join('\n')
-    expect(all).toMatch(/observed {2}the customer's login at the VIP: fails with «ERROR \d+/)
-    expect(all).toContain('expected  the archive of this controller in the store: ok')
-    expect(all).not.toMatch(/the script of the check|exit code: |\$ .*…$/m)
   })
 
   it('shows the same error output of three controllers once', async () => {

@@ -61,6 +61,10 @@ vi.mock(import('../../src/course/loader.ts'), async (real) => {
   const loader = await real()
   return { ...loader, loadCourse: once((folder) => loader.loadCourse(folder)) }
 })
+vi.mock(import('../../src/course/variables.ts'), async (real) => {
+  const variables = await real()
+  return { ...variables, drawValues: once(variables.drawValues, ([, seed, , exam]) => `${seed} ${exam}`) }
+})
 vi.mock('../../src/cli/out.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
 vi.mock('../../src/lab/store/files.ts', async (real) => ({
   ...(await real<object>()),
