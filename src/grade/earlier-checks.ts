@@ -1,16 +1,11 @@
 // A submission is judged by the checks that it was made with (`earlier` of a check): a learner cannot hand in again what
 // is gone.
 
-import { type CourseLab, factsOfCheck, isBehaviour } from '../course/course.ts'
-import type { BehaviourCheck, FactCheck } from '../course/schema/check.ts'
-import { probesOf } from '../probe/registry.ts'
+import { findVersion } from '../course/check-versions.ts'
+import { type CourseLab, isBehaviour } from '../course/course.ts'
+import type { BehaviourCheck } from '../course/schema/check.ts'
 import { wasAsked } from './evidence.ts'
 import type { Submission } from './submission.ts'
-
-const factCheckOf = (check: FactCheck, looks: Submission['looks']): FactCheck => {
-  const versions = [check, ...(check.earlier ?? []).toReversed().map((earlier) => ({ ...check, ...earlier }))]
-  return versions.find((version) => probesOf(factsOfCheck(version)).every((probe) => wasAsked(probe, looks))) ?? check
-}
 
 /** The texts of earlier steps are not kept, so a failure is reported with the title of the check. */
 const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][number] | undefined): BehaviourCheck => {
@@ -34,6 +29,6 @@ export const asSubmitted = (lab: CourseLab, { looks, experiments }: Submission):
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)
         )
-      : factCheckOf(check, looks)
+      : findVersion(check, (probe) => wasAsked(probe, looks))
   )
 })

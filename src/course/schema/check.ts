@@ -57,7 +57,7 @@ const factCheck = z.strictObject({
       'How long the system may take after its last change, such as 30s. Grading waits that long before the check fails'
     ),
   earlier: z
-    .array(z.strictObject({ run: script.optional(), expect: expectation }))
+    .array(z.strictObject({ needs: z.array(id).optional(), run: script.optional(), expect: expectation }))
     .optional()
     .describe('Earlier versions of the check, the oldest first. They judge the submissions that were made with them')
 })

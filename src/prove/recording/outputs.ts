@@ -3,11 +3,12 @@
 import { randomBytes } from 'node:crypto'
 import { outputFacts } from '../../check/diagnose.ts'
 import { expectedFacts } from '../../check/run.ts'
-import type { Course } from '../../course/course.ts'
+import { findVersion } from '../../course/check-versions.ts'
+import { type Course, type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
-import { listSections, nameOfSection, probeIds, probesOf } from '../../probe/registry.ts'
+import { listSections, nameOfSection, type ProbeId, probeIds, probesOf } from '../../probe/registry.ts'
 import { type NodeName, nodeNames, type Topology } from '../../topology.ts'
 import { digestOfSection } from './digests.ts'
 import type { AnyRecording, Output } from './format.ts'
@@ -46,6 +47,20 @@ export class Outputs {
     })
     return Object.fromEntries(entries)
   }
+}
+
+/**
+ * A lab with the versions of its checks that a recording has the output for.
+ * @param onEarlier is told of each check that is replaced by an earlier version
+ */
+export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part: string) => void): CourseLab => {
+  const hasProbe = (probe: ProbeId): boolean => listSections([probe]).some((section) => nameOfSection(section) in recorded)
+  const checks = lab.checks.map((check) => {
+    const version = isBehaviour(check) ? check : findVersion(check, hasProbe)
+    if (version !== check) onEarlier(`section of ${lab.id}.${check.id}`)
+    return version
+  })
+  return { ...lab, checks }
 }
 
 /**

@@ -9,7 +9,7 @@ import { mainRelease } from '../states.ts'
 import type { RecordingFault } from './fault.ts'
 import { staleFault } from './fault.ts'
 import { type RecordingTimes, type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
-import { answerFrom } from './outputs.ts'
+import { answerFrom, asRecorded } from './outputs.ts'
 import { partsOfRehearsal } from './parts.ts'
 import { hasSolvedPassed, settingOf } from './replay-lab.ts'
 import { findChanges } from './stamps.ts'
@@ -55,7 +55,10 @@ export const replayRun = async (
   const changes = await findChanges(setting, today, recording.madeBy)
   // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
   const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
-  const labs = await checkLabs(setting, labsOfDrill(course, rehearsal.drill), {
+  const judged = labsOfDrill(course, rehearsal.drill).map((lab) =>
+    asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
+  )
+  const labs = await checkLabs(setting, judged, {
     // Only the outcomes of the checks count in a drill.
     collect: async (wanted) => {
       const { facts } = await runProbes(ask, setting.topology, wanted)

@@ -17,7 +17,7 @@ import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests
 import type { RecordingFault } from './fault.ts'
 import { staleFault } from './fault.ts'
 import { type AnyRecording, type LabRecording, labRecordingSchema, type RecordingTimes } from './format.ts'
-import { answerFrom } from './outputs.ts'
+import { answerFrom, asRecorded } from './outputs.ts'
 import { experimentPart, partsOfState } from './parts.ts'
 import { findChanges, isUnchanged } from './stamps.ts'
 import { type Changes, type RecordingStatus, statusOfRecording } from './status.ts'
@@ -69,7 +69,10 @@ export const replayRecording = async (
     if (end === undefined) changes.set(part.name, part.kind)
     return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }
   }
-  const checked = await checkLab(setting, lab, {
+  // A solution or a route proves that today's checks can pass, so no earlier version will do.
+  const isProofOfChecks = states.some((state) => isOfRightSetup(state) && state !== 'solved-again')
+  const judged = isProofOfChecks ? lab : asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
+  const checked = await checkLab(setting, judged, {
     collect: (wanted) => runProbes(ask, topology, wanted),
     experiments: { ...experimentsIn(lab, states), run },
     signal: new AbortController().signal

@@ -158,6 +158,18 @@ describe('a recording is stale', () => {
 })
 
 describe('a recording stays valid', () => {
+  it('as a carried one where a check reads more than before, but not for the solution', async () => {
+    const stricter = withCheck(tour, 'names', (check) => {
+      const before = isBehaviour(check) ? {} : check.expect
+      return { expect: { ...before, 'file(/etc/new).exists': true }, earlier: [{ expect: before }] }
+    })
+    const { all } = await replay(original, stricter, ['solved', 'mistake.overwritten'])
+    expect(Object.fromEntries(all.map(({ states, status }) => [states[0], status]))).toEqual({
+      solved: 'stale',
+      'mistake.overwritten': 'carried'
+    })
+  })
+
   it('after a change of texts, of the place of a script, and of a diagnosis that asks another probe', async () => {
     const { course, lab } = copyOf('lab-tour')
     const [first = ''] = readdirSync(join(lab.folder, 'solution'))
