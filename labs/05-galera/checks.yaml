@@ -232,12 +232,24 @@
     zh-CN: >-
       服务迟早会经由另一个控制节点访问数据库。绑定在 localhost 的账户，第一次测试能用，第一次故障切换就不行了。如果密码与讲义中的不同，任何服务都无法登录。
   tier: service
-  needs: [cluster-size]
+  needs: [synced, client-address]
+  finds:
+    en: a service's login to the two other databases
+    zh-CN: 服务登录另外两个数据库
+  run: { file: scripts/service-login.sh }
   expect:
     galera.databases: { includes: openstack }
     galera.accounts: { includes: 'openstack@%' }
     galera.serviceHash: { oneOf: ['{{dbPasswordHash}}', not-comparable] }
+    run.exitCode: 0
+  within: 5s
   points: 1
+  earlier:
+    - needs: [cluster-size]
+      expect:
+        galera.databases: { includes: openstack }
+        galera.accounts: { includes: 'openstack@%' }
+        galera.serviceHash: { oneOf: ['{{dbPasswordHash}}', not-comparable] }
 
 - id: row-on-every-node
   task: survive
@@ -470,15 +482,16 @@
 - id: power-loss
   task: power-loss
   title:
-    en: After a power cut the cluster recovers by itself, with every acknowledged row
-    zh-CN: 三个节点同时断电之后，集群自己回来，每一行已确认的数据都在
+    en: The cluster recovers from a power cut with every acknowledged row, and each node from a reboot without its data
+    zh-CN: 同时断电之后集群自己恢复，已确认的数据都在；每个节点丢失数据并重启之后也能恢复
   why:
     en: >-
       If the server room has one power supply, a single failure stops all three nodes. Acknowledged rows must already
       be on a disk, and each node must remember the other members and start again. Then the most advanced node sends
-      the others what they lack, and no manual action is needed.
+      the others what they lack, and no manual action is needed. Other mistakes show only when a node boots, or when it
+      needs a full copy (SST). So each controller then reboots once, and its database has to get a full copy.
     zh-CN: >-
-      整个机房共用一路电源时，一次故障就会让三个节点全部停止。已确认的数据必须已经在磁盘上，每个节点必须记得其他成员，并且都会再次启动。之后由数据最新的节点把缺少的部分发给其他节点，无需人工干预。
+      整个机房共用一路电源时，一次故障就会让三个节点全部停止。已确认的数据必须已经在磁盘上，每个节点必须记得其他成员，并且都会再次启动。之后由数据最新的节点把缺少的部分发给其他节点，无需人工干预。还有一些错误要到节点启动或需要完整副本（SST）时才会暴露，所以随后每个控制节点都会重启一次，它的数据库必须重新获取完整副本。
   tier: behaviour
   needs: [row-on-every-node]
   experiment:
@@ -564,7 +577,13 @@
         echo "$acknowledged rows were acknowledged, $rows are there"
         [ "$rows" = "$acknowledged" ]
       within: 10s
+  promises: [database-members, boot-ends]
+  faults:
+    - { fault: reboot-without-data, victim: first }
+    - { fault: reboot-without-data, victim: second }
+    - { fault: reboot-without-data, victim: third }
   points: 2
+  earlier: [{ steps: 4 }]
 
 - id: health-answers
   task: health-check
@@ -580,6 +599,7 @@
   tier: cluster
   needs: [synced, health-account]
   expect: { clustercheck.status: 200 }
+  promises: [health-check]
   points: 1
 
 - id: health-at-boot

@@ -175,3 +175,15 @@
   fails: [cluster-size]
   diagnosis: host.cluster-address-absent
   undo: false
+- name: tls-required
+  on: [controller1, controller2, controller3]
+  fails: [service-account]
+  shows: ERROR 3159
+  undo: mariadb -e 'set global require_secure_transport = OFF'
+- name: clients-filtered
+  on: [controller2]
+  fails: [service-account]
+  shows: 'controller2: ERROR 2002'
+  undo: nft delete table inet mistake
+- { name: always-bootstraps, on: [controller1], fails: [power-loss], undo: false }
+- { name: folder-of-root, on: [controller1, controller2, controller3], fails: [power-loss], undo: false }

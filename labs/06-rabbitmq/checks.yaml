@@ -223,9 +223,17 @@
       only when the client has to change to that broker.
     zh-CN: '`transport_url` 里的每台主机前面都各有一份用户和密码。其中一处写错，要到客户端必须换到那个 broker 的那天才会暴露。'
   tier: service
-  needs: [permissions, all-brokers]
-  expect: { rabbitmq.transportAccepted: true, rabbitmq.transportVirtualHost: / }
+  needs: [permissions, all-brokers, management-address]
+  finds:
+    en: Nova's login to the two other brokers
+    zh-CN: Nova 登录另外两个 broker
+  run: { file: scripts/service-login.sh }
+  expect: { rabbitmq.transportAccepted: true, rabbitmq.transportVirtualHost: /, run.exitCode: 0 }
+  within: 10s
   points: 1
+  earlier:
+    - needs: [permissions, all-brokers]
+      expect: { rabbitmq.transportAccepted: true, rabbitmq.transportVirtualHost: / }
 
 - id: service-queues
   task: survive

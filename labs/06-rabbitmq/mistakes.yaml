@@ -174,5 +174,7 @@
   undo: rabbitmq-upgrade -q revive
 - name: clients-filtered
   on: [controller3]
-  fails: [delivers]
+  fails: [login]
+  shows: 'controller3:5672: timed out'
   undo: nft delete table inet mistake
+- { name: plain-login-only, on: [controller3], fails: [login], shows: AMQPLAIN }

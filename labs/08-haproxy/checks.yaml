@@ -453,13 +453,14 @@
 - id: vip-moves
   task: lose-one
   title:
-    en: When the holder is cut off, the VIP moves, and two holders never answer at once
-    zh-CN: 持有者被切断后虚拟 IP 会漂移，并且从不在两个节点上同时应答
+    en: The VIP leaves a holder that is cut off, two holders never answer at once, and each HAProxy survives a reboot
+    zh-CN: 持有者被切断后虚拟 IP 会漂移，从不在两个节点上同时应答；每个 HAProxy 重启节点之后都能恢复
   why:
     en: >-
       This is the purpose of the whole lab. Within half a minute, another controller has to hold the VIP, and a
-      database has to answer there. Two controllers must never answer at the VIP at the same time.
-    zh-CN: 这就是做这一切的目的：半分钟之内，地址由别的节点接管，那里有数据库应答；而且任何时刻都没有两个控制节点同时以虚拟 IP 的身份应答。
+      database has to answer there. Two controllers must never answer at the VIP at the same time. Then each
+      controller reboots once, because some mistakes show only at a boot.
+    zh-CN: 这就是做这一切的目的：半分钟之内，地址由别的节点接管，那里有数据库应答；而且任何时刻都没有两个控制节点同时以虚拟 IP 的身份应答。随后每个控制节点都会重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [database-fails-over]
   points: 3
@@ -553,3 +554,9 @@
           { seen[$2] = $1; last = $2 }
           END { if (bad) exit 1; if (!NR) { print "nobody has answered at all"; exit 1 } }'
       within: 60s
+  promises: [balancers, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 7 }]

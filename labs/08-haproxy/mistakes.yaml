@@ -178,3 +178,4 @@
   alone: true
   undo: false
 - { name: no-quorum, on: [controller2, controller3], fails: [listening], diagnosis: pacemaker.no-quorum, undo: false }
+- { name: folder-made-by-hand, on: [controller2], fails: [vip-moves], undo: false }

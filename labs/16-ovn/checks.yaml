@@ -175,15 +175,18 @@
   tier: cluster
   needs: [one-northd]
   finds:
-    en: the databases that lack the switch
-    zh-CN: 缺少该交换机的数据库
-  run: |
-    has() { ovsdb-client -t 2 dump "unix:/run/ovn/ovn$1_db.sock" "${@:2}" | grep -qE '(^|name=){{projectName}}\b' || echo "$2"; }
-    has nb OVN_Northbound Logical_Switch name
-    has sb OVN_Southbound Datapath_Binding external_ids
+    en: the databases in which a client does not find the switch
+    zh-CN: 客户端在其中找不到该交换机的数据库
+  run: { file: scripts/read-switch.sh }
   expect: { run.lines: [] }
   within: 15s
   points: 1
+  earlier:
+    - run: |
+        has() { ovsdb-client -t 2 dump "unix:/run/ovn/ovn$1_db.sock" "${@:2}" | grep -qE '(^|name=){{projectName}}\b' || echo "$2"; }
+        has nb OVN_Northbound Logical_Switch name
+        has sb OVN_Southbound Datapath_Binding external_ids
+      expect: { run.lines: [] }
 
 - id: leader-lost
   task: lose-leader
@@ -237,9 +240,8 @@
         en: An ovn-northd on another controller translates changes
         zh-CN: 另一个控制节点上的 ovn-northd 继续转换变更
       on: { kept: leader }
-      run: |
-        ovn-nbctl -t 5 --db=tcp:{{controller1}}:6641,tcp:{{controller2}}:6641,tcp:{{controller3}}:6641 --wait=sb sync ||
-          { echo 'no change reaches the southbound database'; exit 1; }
+      run: { file: scripts/translates.sh }
+      undo: ovn-nbctl -t 10 --no-leader-only --if-exists ls-del quorate-translated
       within: 90s
     - says:
         en: The old leader continues

@@ -27,3 +27,5 @@
 - { name: founder-again, on: [controller1], fails: [empty-disk] }
 - { name: joins-itself, on: [controller1], fails: [empty-disk] }
 - { name: followers-cut, on: [controller1], fails: [leader-lost, majority-lost], undo: false }
+- { name: clients-filtered, on: [controller3], fails: [switch], shows: controller3 does not answer, undo: nft delete table inet mistake }
+- { name: northd-may-not-write, on: [controller1], fails: [leader-lost], undo: false }

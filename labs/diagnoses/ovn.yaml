@@ -66,7 +66,7 @@
   look: pgrep -a ovn-northd
 
 - code: ovn.no-switch
-  when: { run(ovn.switch).lines: { includes: OVN_Northbound } }
+  when: { run(ovn.switch).output: { includes: OVN_Northbound } }
   message:
     en: >-
       The cluster has only the data of the server that created it. A server that joins loses its own data. Create the

@@ -252,7 +252,8 @@
   during: { en: While a controller reboots, zh-CN: 一个控制节点重启期间 }
   after: *booted
   inject:
-    - says:
+    - &shut-down
+      says:
         en: The victim shuts down
         zh-CN: 目标节点正常关机
       on: { kept: other }
@@ -263,7 +264,8 @@
       within: 1m
       keep: page
       undo: *switch-on-script
-    - says:
+    - &is-off
+      says:
         en: The victim is off
         zh-CN: 目标节点已关机
       on: { kept: other }
@@ -273,6 +275,42 @@
       within: 3m
   repair:
     - *switch-on
+
+# For a lab that shares its controllers with other labs. It tests the promises only after the boot.
+- id: quick-reboot
+  after: *booted
+  inject:
+    - &note-disabled
+      says:
+        en: The services of the victim that are not enabled are noted
+        zh-CN: 记下目标节点上没有设为开机自启的服务
+      on: { kept: victim }
+      run: { file: scripts/note-disabled.sh }
+      undo: { file: scripts/start-disabled.sh }
+    - *shut-down
+    - *is-off
+  repair: &boot
+    - *switch-on
+    - says:
+        en: The victim boots, and the noted services are started
+        zh-CN: 目标节点启动，记下的服务也随之启动
+      on: { kept: victim }
+      run: { file: scripts/start-disabled.sh }
+      within: 2m
+
+- id: reboot-without-data
+  after: { en: After the controller has booted without its copy of the database, zh-CN: 控制节点在丢失数据库副本的情况下启动之后 }
+  inject:
+    - *note-disabled
+    - says:
+        en: The database of the victim stops, and loses its position in the cluster
+        zh-CN: 目标节点的数据库停止，并丢失它在集群中的位置
+      on: { kept: victim }
+      run: { file: scripts/forget-position.sh }
+      undo: { file: scripts/put-data-back.sh }
+    - *shut-down
+    - *is-off
+  repair: *boot
 
 - id: power-cut
   after: { en: After the power cut, zh-CN: 全部断电之后 }

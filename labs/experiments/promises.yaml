@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/schemas/experiments.json#/properties/promises
-# What the customer's cluster promises. The steps run in this order. Scripts have $victim, and $other for a controller
+# What a cluster promises, first the customer's. The steps run in this order. Scripts have $victim, and $other for a controller
 # that the fault does not hit.
 - id: one-cluster
   title:
@@ -215,3 +215,74 @@
         zh-CN: 从未有两个控制节点同时持有虚拟 IP
       on: { kept: other }
       run: { file: scripts/one-holder.sh }
+
+# The promises of the labs that come before the customer's cluster. They use the accounts of those labs.
+- id: database-members
+  title:
+    en: Each database rejoins the cluster, and serves clients
+    zh-CN: 每个数据库都重新加入集群，并为客户端提供服务
+  before:
+    - says:
+        en: Another database acknowledges a row
+        zh-CN: 另一个数据库确认了一行数据
+      on: { kept: other }
+      run: |
+        mariadb openstack -e "create table if not exists quorate_boot (node varchar(20) primary key);
+          replace into quorate_boot values ('$victim')"
+      within: 20s
+      undo: mariadb -e 'drop table if exists openstack.quorate_boot'
+  after:
+    - says:
+        en: The database of the victim is a synced node of a cluster of three
+        zh-CN: 目标节点的数据库是三节点集群中已同步的一员
+      on: { kept: victim }
+      run: { file: scripts/member-synced.sh }
+      within: 90s
+    - says:
+        en: A service on another controller reads the row from it
+        zh-CN: 另一个控制节点上的服务能从它读到那一行
+      on: { kept: other }
+      run: |
+        timeout 5 mariadb --no-defaults --skip-ssl -h "$victim" -u openstack -p'{{dbPassword}}' openstack -NBe \
+          'select node from quorate_boot' | grep -x "$victim"
+      within: 15s
+
+- id: health-check
+  title:
+    en: The health check answers after a boot
+    zh-CN: 健康检查在启动之后应答
+  after:
+    - says:
+        en: Port 9200 of the victim answers with HTTP 200
+        zh-CN: 目标节点的 9200 端口应答 200
+      on: { kept: other }
+      run: curl -sSf -m 5 "http://$victim:9200/"
+      within: 20s
+
+- id: balancers
+  title:
+    en: Each HAProxy starts again, and the VIP serves clients
+    zh-CN: 每个 HAProxy 都会再次启动，虚拟 IP 继续为客户端提供服务
+  healthy:
+    - says:
+        en: HAProxy listens at the VIP on each controller
+        zh-CN: 每个控制节点上的 HAProxy 都监听虚拟 IP
+      run: { file: scripts/balancer-listens.sh }
+      within: 90s
+    - says:
+        en: From each controller, a database answers at the VIP
+        zh-CN: 从每个控制节点访问虚拟 IP，都有数据库应答
+      run: timeout 5 mariadb --no-defaults --skip-ssl -h {{vip}} -u openstack -p'{{dbPassword}}' -NBe 'select 1'
+      within: 60s
+
+# It cannot fail: a service that is still starting belongs to another lab, and only needs time before the next controller reboots.
+- id: boot-ends
+  title:
+    en: The controller finishes its boot
+    zh-CN: 控制节点完成启动
+  healthy:
+    - says:
+        en: The services of other labs have had time to start
+        zh-CN: 其他实验的服务已有足够的时间启动
+      run: timeout 50 bash -c 'while systemctl list-jobs --no-legend | grep -q " start "; do sleep 1; done'; true
+      within: 3m

@@ -12,7 +12,7 @@ const own = await ownGradingContext()
 const grading = { ...own, course: { ...own.course, file: { ...own.course.file, ungraded: [] } } }
 const base = await honest('s-1')
 
-/** A submission with what the controllers printed for the checks of the commit c915e0e7. */
+/** A submission with what the controllers printed for the checks of an earlier release. */
 const submissionOf = async (name: string): Promise<Submission> => {
   const recording = await readRecording('test/fixtures/released/proof-1', name, labRecordingSchema)
   if (recording === undefined) throw new Error(`${name} cannot be read`)
@@ -52,7 +52,11 @@ const pointsOf = async (submission: Submission) =>
 describe('a submission that was made with earlier checks', () => {
   it.each([
     ['capstone.solved', 46],
-    ['takeover.solved', 20]
+    ['takeover.solved', 20],
+    ['galera.solved', 31],
+    ['rabbitmq.solved', 30],
+    ['haproxy.solved', 32],
+    ['ovn.solved', 24]
   ])('%s keeps its %i points', async (name, points) => {
     expect(await pointsOf(await submissionOf(name))).toBe(points)
   })

@@ -1,0 +1,7 @@
+#!/bin/bash
+# The option of the first start has stayed in the unit, so the node does not join the cluster at its next start.
+set -euo pipefail
+
+mkdir -p /etc/systemd/system/mariadb.service.d
+printf '[Service]\nEnvironment=MYSQLD_OPTS=--wsrep-new-cluster\n' > /etc/systemd/system/mariadb.service.d/first-node.conf
+systemctl daemon-reload

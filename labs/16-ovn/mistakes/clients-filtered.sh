@@ -1,0 +1,12 @@
+#!/bin/bash
+# A packet filter lets Raft in, but not the clients of the northbound database.
+set -euo pipefail
+
+nft -f - <<'NFT'
+table inet mistake {
+  chain input {
+    type filter hook input priority 0
+    iifname != "lo" tcp dport 6641 reject with tcp reset
+  }
+}
+NFT
