@@ -88,7 +88,7 @@
   task: backup
   title:
     en: If the backup program crashes, the unit fails, nothing is stored and the node is Synced again
-    zh-CN: 备份程序意外退出时，unit 报告失败，不存入文件，节点恢复同步
+    zh-CN: 备份程序意外退出时，单元报告失败，不存入文件，节点恢复同步
   why:
     en: Otherwise you find out on the day of the restore that all recent backups are broken.
     zh-CN: 否则要到恢复的那一天，你才发现最近的备份全是坏的。
@@ -105,7 +105,7 @@
       keep: newest
     - says:
         en: The unit db-backup fails when mariadb-backup is killed
-        zh-CN: 杀掉 mariadb-backup 后，db-backup 这个 unit 报告失败
+        zh-CN: 杀掉 mariadb-backup 后，db-backup 这个单元报告失败
       on: [controller2]
       run: |
         systemctl start db-backup 2>/dev/null &

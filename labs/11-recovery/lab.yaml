@@ -137,7 +137,7 @@ tasks:
       - en: >-
           `crm configure show | grep systemd` lists the units that Pacemaker starts. Check each with `systemctl
           is-enabled`.
-        zh-CN: '`crm configure show | grep systemd` 列出由 Pacemaker 启动的 unit。用 `systemctl is-enabled` 逐个检查。'
+        zh-CN: '`crm configure show | grep systemd` 列出由 Pacemaker 启动的单元。用 `systemctl is-enabled` 逐个检查。'
       - en: Disable HAProxy and cinder-volume, and start Corosync and Pacemaker.
         zh-CN: 禁止 HAProxy 和 cinder-volume 开机启动，再启动 Corosync 和 Pacemaker。
 

@@ -90,7 +90,7 @@
     zh-CN: 第一次失败时原地重启服务，第二次失败时连同地址一起迁走
   why:
     en: Only a monitor notices a failure. Without one, the cluster shows a dead service as started.
-    zh-CN: 只有监控操作才能发现失败。没有它，已经停止的服务在集群里仍显示为已启动。
+    zh-CN: 只有监视操作才能发现失败。没有它，已经停止的服务在集群里仍显示为已启动。
   tier: behaviour
   needs: [together]
   points: 2

@@ -86,7 +86,7 @@
         zh-CN: 退回到 two_node，继续工作
       explain:
         en: There is no such fallback. Three votes are expected, whether the witness runs or not.
-        zh-CN: 不存在这样的回退。无论见证节点是否在运行，期望票数都是三。
+        zh-CN: 不存在这样的回退。无论见证节点是否在运行，预期票数都是三。
     - text:
         en: It fences controller2, and then has quorum
         zh-CN: 隔离 controller2，然后达到法定票数

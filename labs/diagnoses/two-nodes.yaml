@@ -91,5 +91,5 @@
     en: >-
       garbd cannot write its state file, so it gets a new id at each start. It needs a folder that belongs to the user
       of its unit, and has to be told to work there.
-    zh-CN: garbd 无法写入状态文件，所以每次启动都会得到新的 ID。它需要一个属于其 unit 所用用户的目录，而且要把该目录指定为它的工作目录。
+    zh-CN: garbd 无法写入状态文件，所以每次启动都会得到新的 ID。它需要一个属于其单元所用用户的目录，而且要把该目录指定为它的工作目录。
   look: systemctl cat garb; grep WORK_DIR /etc/default/garb

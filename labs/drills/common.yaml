@@ -96,9 +96,9 @@ systems:
       - id: second-holder
         text: { en: 'A second controller has the VIP, and the cluster does not know it.', zh-CN: 另一个控制节点也有虚拟 IP，而集群并不知道。 }
       - id: short-monitor
-        text: { en: 'A monitor has too short a time-out, so a healthy resource counts as failed.', zh-CN: 监控操作的超时时间太短，正常的资源被判为故障。 }
+        text: { en: 'A monitor has too short a time-out, so a healthy resource counts as failed.', zh-CN: 监视操作的超时时间太短，正常的资源被判为故障。 }
       - id: no-monitor
-        text: { en: 'A resource has no monitor, so the cluster does not notice that it is gone.', zh-CN: 资源没有监控操作，集群没有发现它已经消失。 }
+        text: { en: 'A resource has no monitor, so the cluster does not notice that it is gone.', zh-CN: 资源没有监视操作，集群没有发现它已经消失。 }
   - id: haproxy
     title: { en: The load balancer (HAProxy), zh-CN: 负载均衡器（HAProxy） }
     causes:

@@ -12,6 +12,8 @@ export const avoidedWords: readonly AvoidedWord[] = [
   { avoid: '写入点', write: '写节点' },
   { avoid: '无法定票数', write: '票数不足' },
   { avoid: '应有票数', write: '预期票数' },
+  { avoid: '期望票数', write: '预期票数' },
+  { avoid: '监控操作', write: '监视操作' },
   { avoid: '连锁故障', write: '级联故障' },
   { avoid: '虚拟地址', write: '虚拟 IP' },
   { avoid: '虚拟机器', write: '虚拟机' },

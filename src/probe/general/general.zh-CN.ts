@@ -3,7 +3,7 @@ export const zhCN = {
   kinds: {
     file: (subject: string) => subject,
     content: (subject: string) => subject,
-    unit: (subject: string) => `unit ${subject}`,
+    unit: (subject: string) => `单元 ${subject}`,
     package: (subject: string) => `软件包 ${subject}`,
     port: (subject: string) => `端口 ${subject}`,
     connect: (subject: string) => subject,
@@ -34,7 +34,7 @@ export const zhCN = {
     enabled: '开机启动',
     enabledState: '开机启动的设置',
     elapsed: '是不会再触发的定时器',
-    repeats: '会反复启动对应的 unit',
+    repeats: '会反复启动对应的单元',
     installed: '已安装',
     version: '版本',
     listening: '有程序监听',
