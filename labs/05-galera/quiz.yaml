@@ -32,19 +32,19 @@
         zh-CN: 这一行不会丢失，而且第二个请求一定找到了它
       explain:
         en: >-
-          The HA guide's "zero slave lag" suggests this. But only delivery and certification are synchronous. If the
+          The word "synchronous" suggests this. But only delivery and certification are synchronous. If the
           nodes also applied each write set synchronously, every client would wait for the slowest disk.
-        zh-CN: 这正是“零延迟”所许诺的。送达和认证是同步的，应用不是：否则每个客户端都要等最慢的那块磁盘。
+        zh-CN: “同步”一词容易让人这样想。但只有送达和认证是同步的，应用不是：否则每个客户端都要等最慢的那块磁盘。
     - text:
         en: The row is on only one of the two remaining nodes, because a commit needs only a majority
         zh-CN: 剩下的两个节点中只有一个有这一行，因为提交只需要多数
       explain:
         en: >-
-          A majority is enough in systems that use the Raft protocol, such as RabbitMQ's quorum queues. In Galera the
+          A majority is enough in some other systems, such as RabbitMQ's quorum queues in the next lab. In Galera the
           majority decides which nodes are members, and a commit has to reach every member. That is why writes were
           blocked until the killed node was removed from the membership.
         zh-CN: >-
-          你想到的可能是 Raft 或仲裁队列。在 Galera 里，多数只决定哪些节点是成员，而一次提交必须到达每一个成员。所以在被杀掉的节点被移出成员列表之前，写入会停顿。
+          有些系统确实只需要多数，例如下一个实验里 RabbitMQ 的仲裁队列。在 Galera 里，多数只决定哪些节点是成员，而一次提交必须到达每一个成员。所以在被杀掉的节点被移出成员列表之前，写入会停顿。
   points: 1
 
 - id: deadlock
@@ -399,3 +399,98 @@
         zh-CN: >-
           两个节点都不会创建主组件：controller2 在等 gvwstate.dat 里写着的成员，controller3 在找已有的主组件。除非上一个主组件的成员全部回来，否则就必须手工引导。
   points: 1
+
+- id: predict-conflict
+  task: accounts
+  kind: choice
+  question:
+    en: >-
+      A row has the value 5. Transaction A adds 1 through controller1, and commits eight seconds later. In between,
+      transaction B adds 10 through controller2, and commits at once. What happens?
+    zh-CN: 一行的值是 5。事务 A 经由 controller1 给它加 1，八秒后才提交。在这期间，事务 B 经由 controller2 给它加 10，并立即提交。结果会怎样？
+  choices:
+    - text:
+        en: B waits for the lock of A, and the value is 16
+        zh-CN: B 等待 A 的锁，最后值是 16
+      explain:
+        en: That happens if both use the same node. controller2 knows nothing of a lock on controller1.
+        zh-CN: 两个事务用同一个节点时才是这样。controller2 并不知道 controller1 上有锁。
+    - text:
+        en: B fails because A began first, and the value is 6
+        zh-CN: A 先开始，所以 B 失败，最后值是 6
+      explain:
+        en: A transaction gets its place in the order when it commits, not when it begins.
+        zh-CN: 事务在提交时才排进顺序，而不是在开始时。
+    - text:
+        en: B succeeds, A fails, and the value is 15
+        zh-CN: B 成功，A 失败，最后值是 15
+      correct: true
+      explain:
+        en: The write set of B is first in the order. A has used the old value, so it is rolled back.
+        zh-CN: B 的写集排在前面。A 用的是旧值，所以被回滚。
+    - text:
+        en: Both succeed, A overwrites B, and the value is 6
+        zh-CN: 两个都成功，A 覆盖 B，最后值是 6
+      explain:
+        en: Then the update of B would be lost. Galera prevents that, and rolls one of the two back.
+        zh-CN: 那样 B 的更新就丢了。Galera 不允许这种情况，会回滚其中一个。
+  points: 0
+
+- id: predict-majority
+  task: survive
+  kind: choice
+  question:
+    en: You stop MariaDB on controller3 cleanly. Later, MariaDB on controller2 crashes. What does controller1 do?
+    zh-CN: 你正常停止了 controller3 上的 MariaDB。后来，controller2 上的 MariaDB 崩溃了。controller1 会怎样？
+  choices:
+    - text:
+        en: It goes on, because only one node has failed
+        zh-CN: 继续工作，因为只有一个节点出了故障
+      explain:
+        en: After the clean stop, the primary component has two members. It cannot lose one of them by a crash.
+        zh-CN: 正常停止之后，主组件只有两个成员，其中任何一个崩溃，剩下的都不是多数。
+    - text:
+        en: It refuses queries, because it is one of two members
+        zh-CN: 拒绝查询，因为它只是两个成员中的一个
+      correct: true
+      explain:
+        en: >-
+          controller3 no longer counts, but controller2 does: it may only be cut off. Half is not a majority.
+        zh-CN: controller3 不再计算在内，controller2 却要算：它也许只是断网了。一半不是多数。
+    - text:
+        en: It refuses queries, because it always needs two of the three nodes in its file
+        zh-CN: 拒绝查询，因为它始终需要配置文件里三个节点中的两个
+      explain:
+        en: The result is right, but not the reason. After two clean stops, controller1 goes on alone.
+        zh-CN: 结果对，理由不对。另外两个节点都正常停止时，controller1 可以独自继续工作。
+  points: 0
+
+- id: predict-flow-control
+  task: health-check
+  kind: choice
+  question:
+    en: >-
+      A table is locked on controller3, so its queue of write sets is over the limit. Clients use controller1. What
+      happens to their commits, and what do the health checks say?
+    zh-CN: controller3 上有一张表被锁住，它的写集队列超过了上限。客户端连接的是 controller1。客户端的提交会怎样？健康检查又怎样回答？
+  choices:
+    - text:
+        en: Commits go on, and controller3 says 503
+        zh-CN: 提交照常进行，controller3 回答 503
+      explain:
+        en: That happens only if you have set `wsrep_desync` on controller3. A slow node does not set it by itself.
+        zh-CN: 只有你在 controller3 上打开了 `wsrep_desync`，才会这样。慢节点不会自己打开它。
+    - text:
+        en: Commits wait, and all three say 503
+        zh-CN: 提交都在等待，三个节点都回答 503
+      explain:
+        en: The health check reads two status variables, and flow control changes neither.
+        zh-CN: 健康检查只读两个状态变量，而流控不会改变其中任何一个。
+    - text:
+        en: Commits wait, and all three say 200
+        zh-CN: 提交都在等待，三个节点都回答 200
+      correct: true
+      explain:
+        en: Flow control keeps a slow node Synced by stopping the others. So another writer would not help.
+        zh-CN: 流控靠暂停其他节点，让慢节点保持 Synced。所以换一个写节点也没有用。
+  points: 0
