@@ -453,3 +453,41 @@
         en: Pacemaker does not know about the second copy. Starting a unit with systemd does not move a resource.
         zh-CN: 它并不知道。要移动资源，得告诉集群，而不是用 systemctl。
   points: 1
+
+- id: predict-arp
+  task: first-resource
+  kind: choice
+  question:
+    en: >-
+      controller1 has the VIP in its neighbour table, with the MAC address of controller3. Pacemaker moves the VIP to
+      controller2. controller1 sends nothing to the VIP. What does its table say two seconds later?
+    zh-CN: controller1 的邻居表里有虚拟 IP，对应 controller3 的 MAC 地址。Pacemaker 把虚拟 IP 移到了 controller2，controller1 没有向虚拟 IP 发送任何数据。两秒后，它的邻居表里是什么？
+  choices:
+    - text:
+        en: The old MAC address, because controller1 has not asked again
+        zh-CN: 还是旧的 MAC 地址，因为 controller1 没有再问过
+      explain:
+        en: That would be so without the announcement. Clients would then lose packets until their entries expire.
+        zh-CN: 没有通告时才会这样。那时客户端的数据包会一直丢失，直到表项过期。
+    - text:
+        en: The old MAC address, because it moves together with the VIP
+        zh-CN: 还是旧的 MAC 地址，因为它随虚拟 IP 一起漂移
+      explain:
+        en: The agent adds the VIP to a network card of the new holder, and that card keeps its own MAC address.
+        zh-CN: 资源代理只是把虚拟 IP 加到新持有者的网卡上，这块网卡的 MAC 地址不变。
+    - text:
+        en: The MAC address of controller2
+        zh-CN: controller2 的 MAC 地址
+      correct: true
+      explain:
+        en: The agent sends a gratuitous ARP to the whole network, and each machine that has an entry updates it.
+        zh-CN: 资源代理向整个网络发送免费 ARP，已有这条表项的机器都会更新它。
+    - text:
+        en: Nothing, because Pacemaker deletes the entry on all controllers
+        zh-CN: 什么也没有，因为 Pacemaker 删除了所有控制节点上的这条表项
+      explain:
+        en: >-
+          Pacemaker does not know its clients, and most of them are not controllers. They learn of a move only through
+          ARP.
+        zh-CN: Pacemaker 不知道有哪些客户端，而且大多数客户端并不是控制节点。它们只能通过 ARP 得知地址漂移了。
+  points: 0
