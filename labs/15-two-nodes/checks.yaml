@@ -189,8 +189,8 @@
 - id: fence-delay
   task: race
   title:
-    en: A delay of at least 5 s lets controller1, or the controller of the service, win a fence race
-    zh-CN: 至少 5 秒的延迟让 controller1 或运行服务的控制节点赢得隔离竞争
+    en: A delay of at least 5 s lets controller1, or the controller of the service, win a fence race, or a witness prevents it
+    zh-CN: 至少 5 秒的延迟让 controller1 或运行服务的控制节点赢得隔离竞争，或者由见证节点避免竞争
   why:
     en: If both controllers fence at the same moment, both can end up switched off.
     zh-CN: 如果两个控制节点同时发起隔离，两个都可能被关机。
@@ -202,7 +202,12 @@
     zh-CN: 隔离的延迟
   run: { file: scripts/fence-delay.sh }
   expect: { run.lines: [the race is decided] }
-  notBegun: { run.lines: ['controller1 is fenced after 0 s, controller2 after 0 s'] }
+  # The command is the script of third-vote, so older submissions have its output, too.
+  orExpect:
+    run.lines: &no-delay ['controller1 is fenced after 0 s, controller2 after 0 s']
+    "command(corosync-quorumtool -s | grep -E '^(Expected votes|Total votes|Quorum):' | tr -s ' ').lines":
+      ['Expected votes: 3', 'Total votes: 3', 'Quorum: 2']
+  notBegun: { run.lines: *no-delay }
   points: 2
 
 - id: split

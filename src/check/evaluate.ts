@@ -70,7 +70,9 @@ export const evaluate = (checks: readonly FactCheck[], facts: ClusterFacts, valu
     if (known !== undefined) return known
     const blockedBy = check.needs.map((id) => obstacle(id, [...above, check.id])).find((id) => id !== undefined)
     const judgement: Judgement =
-      blockedBy === undefined ? judgeOnNodes(check, facts, values) : { check, outcome: 'blocked', nodes: [], blockedBy }
+      blockedBy === undefined
+        ? judgeEitherWay(check, facts, values)
+        : { check, outcome: 'blocked', nodes: [], blockedBy }
     done.set(check.id, judgement)
     return judgement
   }
@@ -87,8 +89,16 @@ export const evaluate = (checks: readonly FactCheck[], facts: ClusterFacts, valu
   return checks.map((check) => judge(check, []))
 }
 
-const judgeOnNodes = (check: FactCheck, facts: ClusterFacts, values: Values): Judgement => {
-  const expectation = Object.entries(fillExpectation(check.expect, values))
+/** A failure is always told in terms of `expect`, because that is what the lesson asks for. */
+const judgeEitherWay = (check: FactCheck, facts: ClusterFacts, values: Values): Judgement => {
+  const judgement = judgeOnNodes(check, check.expect, facts, values)
+  if (judgement.outcome === 'pass' || check.orExpect === undefined) return judgement
+  const other = judgeOnNodes(check, check.orExpect, facts, values)
+  return other.outcome === 'pass' ? other : judgement
+}
+
+const judgeOnNodes = (check: FactCheck, expected: Expectation, facts: ClusterFacts, values: Values): Judgement => {
+  const expectation = Object.entries(fillExpectation(expected, values))
   const scope = typeof check.on === 'string' ? nodeNames : nodeNames.filter((name) => check.on.includes(name))
   const nodes = scope.map((node): NodeJudgement => {
     const judged = expectation.map(([fact, matcher]) => judgeFact(fact, matcher, node, scope, facts))

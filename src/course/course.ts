@@ -38,7 +38,7 @@ export const isBehaviour = (check: CheckDefinition): check is BehaviourCheck => 
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
 
 /** The keys of a check that contain expectations. */
-export const expectationsOfChecks = ['expect', 'notBegun', 'underWay'] as const
+export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay'] as const
 
 /** The facts that a check needs. */
 export const factsOfCheck = (check: FactCheck): readonly string[] =>

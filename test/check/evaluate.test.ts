@@ -39,6 +39,16 @@ describe('a check on each controller', () => {
     expect(outcomes(solved, begins)).toEqual(['pass'])
   })
 
+  it('also passes with another right result, but names only the first one in a failure', () => {
+    const either = { ...memory, on: ['controller2' as const], orExpect: { 'memcached.active': false } }
+    const small = given(solved, 'controller2', { 'memcached.memory': 64 })
+    expect(outcomes(solved, either)).toEqual(['pass'])
+    expect(outcomes(given(small, 'controller2', { 'memcached.active': false }), either)).toEqual(['pass'])
+    expect(evaluate([either], small, { memory: 160 })).toMatchObject([
+      { outcome: 'fail', nodes: [{ facts: [{ fact: 'memcached.memory' }] }] }
+    ])
+  })
+
   it('is not yet where the system is on its way, for as long as the check grants', () => {
     const starting = { ...memory, underWay: { 'memcached.active': false }, within: 5000 }
     const at = (secondsAgo: number, active: boolean) =>

@@ -41,6 +41,7 @@ const factCheck = z.strictObject({
     .optional()
     .describe('What the script of `run` finds, such as "the newest backup". Reports call its result so'),
   expect: expectation.describe('Facts, each with the value that it must have; all must hold'),
+  orExpect: expectation.optional().describe('Another right result: the check also passes where all these facts hold'),
   notBegun: expectation
     .optional()
     .describe(
