@@ -3,7 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson.ts'
 import { knownCommands } from '../../src/course/lint-code.ts'
 import { loadCourse } from '../../src/course/loader.ts'
+import { drawValues, fill } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
+import { widthOf } from '../../src/terminal/cells.ts'
+import { topologyOf } from '../../src/topology.ts'
+import { labLayout, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
+
+const { file, labs } = await loadCourse('labs')
 
 describe('a lesson', () => {
   it('is cut where a task begins, without the mark', () => {
@@ -72,7 +78,7 @@ describe('a lesson', () => {
   it('of the course hides no command in a drawing, where the UI cannot type it', async () => {
     const commands = await knownCommands('labs', () => {})
     expect(commands).toContain('pcs')
-    for (const lab of (await loadCourse('labs')).labs) {
+    for (const lab of labs) {
       for (const locale of locales) {
         const drawings = (await readLesson(lab, locale))
           .flatMap(({ markdown }) => findCodeBlocks(markdown))
@@ -81,5 +87,20 @@ describe('a lesson', () => {
         expect(lines.filter((line) => commands.includes(/^\s*(\S+) \S/.exec(line)?.[1] ?? ''))).toEqual([])
       }
     }
+  })
+
+  it('of the course has only drawings that fit a window of 80 by 24, also with long addresses', async () => {
+    const values = drawValues(file.variables, 'learner', topologyOf('192.168'))
+    const [pane] = layOutPanes(
+      labLayout({ columns: 80, rows: 24 }, 0, { focus: 'lesson', isZoomed: false, hidden: [] })
+    )
+    const lessons = await Promise.all(labs.flatMap((lab) => locales.map((locale) => readLesson(lab, locale))))
+    const tooLarge = lessons
+      .flat()
+      .flatMap(({ markdown }) => findCodeBlocks(markdown))
+      .filter(({ info }) => info === 'diagram')
+      .map(({ text }) => fill(text, values).split('\n'))
+      .filter((rows) => rows.length > (pane?.rows ?? 0) || rows.some((row) => widthOf(row) > (pane?.columns ?? 0)))
+    expect(tooLarge).toEqual([])
   })
 })
