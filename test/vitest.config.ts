@@ -100,7 +100,13 @@ export default defineConfig({
       // The files share one lab, so they run one at a time.
       {
         extends: true,
-        test: { name: 'e2e', include: [endToEnd], ...onControllers, fileParallelism: false, sequence: { groupOrder: 4 } }
+        test: {
+          name: 'e2e',
+          include: [endToEnd],
+          ...onControllers,
+          fileParallelism: false,
+          sequence: { groupOrder: 4 }
+        }
       }
     ]
   }

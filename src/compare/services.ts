@@ -12,7 +12,7 @@ import { type NodeName, nodeNames } from '../topology.ts'
 /** Most lines of one unit's errors, and most files at one check. */
 const [maxLines, maxFiles] = [3, 18]
 
-const soundsLikeError = 
+const soundsLikeError =
   /error|fatal|\balert\b|emerg|denied|cannot|can't|could not|unable|invalid|fail|not found|no such/i
 
 /** The level of a message that is no error, whatever words it has. */

@@ -1,6 +1,5 @@
 import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 import { quote, type Shell, script } from '../shell.ts'
-import type { Unit } from './systemd.ts'
 
 /** `USER_HZ`, the unit of times in `/proc`; the same on every Linux. */
 const ticksPerSecond = 100
@@ -79,7 +78,10 @@ export const readStates = (
  * The main process of a unit may be a shell that has started the program, as Debian's wrapper of memcached does for quotes. While a
  * unit starts, its scripts may run the program, too: `galera_recovery` does.
  */
-export const isStartedByHand = ({ id, parent }: Process, { mainProcess, properties }: Unit): boolean =>
+export const isStartedByHand = (
+  { id, parent }: Process,
+  { mainProcess, properties }: { readonly mainProcess: number; readonly properties: ReadonlyMap<string, string> }
+): boolean =>
   !properties.get('SubState')?.startsWith('start') && (mainProcess === 0 || ![id, parent].includes(mainProcess))
 
 /** Whether a process was stopped by a signal. */

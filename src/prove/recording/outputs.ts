@@ -54,7 +54,8 @@ export class Outputs {
  * @param onEarlier is told of each check that is replaced by an earlier version
  */
 export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part: string) => void): CourseLab => {
-  const hasProbe = (probe: ProbeId): boolean => listSections([probe]).some((section) => nameOfSection(section) in recorded)
+  const hasProbe = (probe: ProbeId): boolean =>
+    listSections([probe]).some((section) => nameOfSection(section) in recorded)
   const checks = lab.checks.map((check) => {
     const version = isBehaviour(check) ? check : findVersion(check, hasProbe)
     if (version !== check) onEarlier(`section of ${lab.id}.${check.id}`)
