@@ -37,6 +37,16 @@ export const isBehaviour = (check: CheckDefinition): check is BehaviourCheck => 
 /** Whether a lab has only questions. It needs no controllers, and is passed by answering them. */
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
 
+/** Packages that are fetched together, and the name of their archive. */
+type PackageSet = Pick<LabFile, 'id' | 'packages' | 'room'>
+
+/** All packages of a lab. The optional ones have an archive of their own, so that the lab works without them. */
+export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>
+  // No id of a lab has an underscore.
+  [lab, { id: `${lab.id}_optional`, packages: lab.optionalPackages ?? [] }].filter(
+    ({ packages }) => packages.length > 0
+  )
+
 /** The keys of a check that contain expectations. */
 export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay'] as const
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type CourseLab, neededFor } from '../../src/course/course.ts'
+import { type CourseLab, neededFor, packageSetsOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 
 const course = await loadCourse('labs')
@@ -9,6 +9,20 @@ const labOf = (id: string): CourseLab => {
   return lab
 }
 const needing = (id: string, ...needs: readonly string[]): CourseLab => ({ ...labOf('ntp'), id, needs: [...needs] })
+
+describe('the packages of a lab', () => {
+  it('are in an archive of their own where they are optional, so that the lab works without them', () => {
+    const lab = { ...labOf('ntp'), packages: ['chrony'], optionalPackages: ['ntpsec'] }
+    expect(packageSetsOf(lab)).toMatchObject([
+      { id: 'ntp', packages: ['chrony'] },
+      { id: 'ntp_optional', packages: ['ntpsec'] }
+    ])
+  })
+
+  it('need no archive where there are none', () => {
+    expect(packageSetsOf(labOf('ntp'))).toEqual([])
+  })
+})
 
 describe('what a lab builds on', () => {
   it('comes in the order of the course, whatever the order in which it is named', () => {

@@ -1,5 +1,5 @@
-import { cpSync } from 'node:fs'
-import { relative } from 'node:path'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { environmentError } from '../../src/errors.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
@@ -296,6 +296,20 @@ describe('a lab', () => {
     const window = await Window.open({ lab: 'quorum' })
     window.machines.outcomes = { debian: 'pass', bound: 'pass', memory: 'pass', running: 'pass', port: 'pass' }
     await window.shows('Passed: 10 of 11 points. Questions are left: press a.', '10/11 points')
+  })
+
+  it('is done without the answer to a question that has no points, and says so at the question', async () => {
+    const course = courseWith('{}', (to) => {
+      cpSync('test/fixtures/courses/screens', to, { recursive: true })
+      const file = join(to, '01-quorum', 'lab.yaml')
+      const text = readFileSync(file, 'utf8').replace('points: 11', 'points: 10')
+      writeFileSync(file, text.replace(/(?<=More than half.*\n +points: )1/, '0'))
+    })
+    const window = await Window.open({ lab: 'quorum', course: relative('test/fixtures/courses', course) })
+    window.machines.outcomes = { debian: 'pass', bound: 'pass', memory: 'pass', running: 'pass', port: 'pass' }
+    await window.shows('Everything is done: 10 of 10 points.')
+    window.press('a')
+    await window.shows('This question has no points')
   })
 
   it('hides the checks, so that the text can be copied', async () => {

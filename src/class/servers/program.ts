@@ -5,7 +5,7 @@ import { createReadStream, globSync } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Course } from '../../course/course.ts'
+import { type Course, packageSetsOf } from '../../course/course.ts'
 import { isOnlyForAuthors, onlyForAuthors } from '../../course/recordings.ts'
 import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -104,7 +104,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
   // Desks have no network. A new controller has the least installed, so these packages are enough for any other of its template.
   // One of an older template may need a newer version of any dependency, so it gets all of them.
   const installed = await run('cat /var/lib/dpkg/status')
-  const ofLabs = course.labs.map(({ id, packages }) => ({
+  const ofLabs = course.labs.flatMap(packageSetsOf).map(({ id, packages }) => ({
     id,
     file: `packages/${id}.tar`,
     packages,
@@ -114,7 +114,6 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
     { id: 'tmux', file: deskPackages, packages: ['tmux'], installed },
     ...ofLabs
   ]) {
-    if (wanted.packages.length === 0) continue
     const order = { target, ...wanted, folder: join(cache, 'packages', `debian-${target.release}`) }
     job.report({ step: 'ship-packages', subject: id })
     const archive = await fetchPackages(order, {
@@ -133,7 +132,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
 export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
   const { signal } = job
   const { course, courseFolder, hash } = shipment
-  const packages = course.labs.flatMap((lab) => (lab.packages.length > 0 ? [[lab.id, lab.packages]] : []))
+  const packages = course.labs.flatMap(packageSetsOf).map((set) => [set.id, set.packages])
   const scripts = await Promise.all(
     ['src/probe', 'src/class/seats'].map((folder) => digestOf(join(rootFolder, folder)))
   )

@@ -3,7 +3,7 @@ import { Localization } from '../../course/localization.ts'
 import { choiceLetter, inOwnOrder, questionsOf, readAnswer, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { callError } from '../../errors.ts'
-import { type Given, giveAnswer, isAnswered } from '../../lab/study/answers.ts'
+import { type Given, giveAnswer, isAnswered, remarkOnPoints } from '../../lab/study/answers.ts'
 import { labToWorkOn, noteOpened, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
@@ -144,7 +144,7 @@ const takeAnswers = async (
     results.push({ question, verdict })
     if (!context.json) {
       context.print(`${question.id}: ${verdictText(context, study, verdict)}`)
-      if (!verdict.counts) context.print(context.messages.cli.quiz.again)
+      if (!verdict.counts) context.print(remarkOnPoints(question, true, context.messages))
       if (verdict.passesLab) context.print(passedText(context, lab))
     }
   }
@@ -185,7 +185,8 @@ const askAll = async (
   let isPassedNow = false
   for (const question of asked) {
     print(questionText(context, study, lab, question))
-    if (study.exam === undefined) print(paint('quiet', isAnswered(study, lab, question) ? texts.again : texts.first))
+    if (study.exam === undefined)
+      print(paint('quiet', remarkOnPoints(question, isAnswered(study, lab, question), context.messages)))
     const verdict = await askUntilUnderstood(context, study, lab, question)
     if (verdict.right) right += 1
     isPassedNow ||= verdict.passesLab

@@ -83,6 +83,10 @@ export const labSchema = z.strictObject({
     .array(packageName)
     .default([])
     .describe('Debian packages beyond the archive of the controllers. They are fetched when the lab is opened'),
+  optionalPackages: z
+    .array(packageName)
+    .optional()
+    .describe('Debian packages for an optional part of the lesson. Only `quorate packages` fetches them'),
   tools: z
     .array(packageName)
     .optional()

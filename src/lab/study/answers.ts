@@ -2,6 +2,7 @@ import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { type Answer, choiceLetter, judge, readAnswer, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { callError } from '../../errors.ts'
+import type { Messages } from '../../i18n/messages.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readJournal } from '../store/journal.ts'
@@ -41,6 +42,10 @@ export interface Given extends Verdict {
 /** Whether a question has any answer, right or wrong. */
 export const isAnswered = ({ progress }: Study, lab: CourseLab, { id }: Question): boolean =>
   progress.get(lab.id)?.answers[id] !== undefined
+
+/** Says whether an answer to a question counts for points. */
+export const remarkOnPoints = ({ points }: Question, isRepeated: boolean, { cli: { quiz } }: Messages): string =>
+  points === 0 ? quiz.noPoints : isRepeated ? quiz.again : quiz.first
 
 /** An answer with the letters that the course gives to the choices, whatever their order on the screen was. */
 const asInCourse = ({ quiz }: CourseLab, question: Question, answer: Answer, typed: string): string => {

@@ -6,11 +6,15 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { outcomeIcons } from '../frame/theme.ts'
 import type { Entry } from './checklist.ts'
 
-/** Whether there is nothing left to do in a lab: each check and experiment has passed, and each question was answered. */
+/** Whether each question that carries points was answered. The others are optional. */
+export const hasAllAnswers = ({ quiz }: CourseLab, progress: LabProgress | undefined): boolean =>
+  quiz.every(({ id, points }) => points === 0 || progress?.answers[id] !== undefined)
+
+/** Whether there is nothing left to do in a lab: each check and experiment has passed, and the questions were answered. */
 export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): boolean =>
   progress?.state === 'passed' &&
   lab.checks.every(({ id }) => progress.passing.includes(id)) &&
-  lab.quiz.every(({ id }) => progress.answers[id] !== undefined)
+  hasAllAnswers(lab, progress)
 
 /** The end of a lab: what was built, what it has survived, and what comes next. */
 export const endRows = (

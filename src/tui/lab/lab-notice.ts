@@ -5,7 +5,7 @@ import type { ProgressStep } from '../../job.ts'
 import { experimentsOwed } from '../../lab/study/progress.ts'
 import { formatError, type Notice } from '../frame/notice.ts'
 import type { Ui } from '../frame/ui.ts'
-import { isComplete } from './end-page.ts'
+import { hasAllAnswers, isComplete } from './end-page.ts'
 import type { RunningExperiment } from './experiment.ts'
 import type { LabData } from './useLabModel.ts'
 
@@ -63,7 +63,7 @@ const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const owed = experimentsOwed(lab, progress).length
   if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
   if (progress?.state !== 'passed') return { text: language.messages.tui.lab.recording(lab.id), tone: 'good' }
-  const isAnswered = lab.quiz.every(({ id }) => progress?.answers[id] !== undefined)
+  const isAnswered = hasAllAnswers(lab, progress)
   const isTried = lab.checks.filter(isBehaviour).every(({ id }) => progress.passing.includes(id))
   const points = progress?.pointsNow ?? 0
   if (isComplete(lab, progress)) {

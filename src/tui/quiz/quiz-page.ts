@@ -3,7 +3,7 @@ import { choiceLetter, questionsOf } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { type Given, isAnswered } from '../../lab/study/answers.ts'
+import { type Given, isAnswered, remarkOnPoints } from '../../lab/study/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { type MarkdownPage, renderInline } from '../../markdown/render.ts'
 import { widthOf } from '../../terminal/cells.ts'
@@ -40,7 +40,7 @@ export const quizPage = (
   const below =
     quiz.given === undefined
       ? remarkRows(quiz, question, lab, study, language, page)
-      : verdictRows(quiz.given, quiz, lab, study, language, page)
+      : verdictRows(quiz.given, quiz, question, lab, study, language, page)
   return {
     rows: [...head, ...asked, '', ...below],
     choices: choices.map((rows, index) => {
@@ -127,9 +127,7 @@ const remarkRows = (
   ...quiet(
     study.exam
       ? messages.exam.lastCounts
-      : isPractice || isAnswered(study, lab, question)
-        ? messages.cli.quiz.again
-        : messages.cli.quiz.first,
+      : remarkOnPoints(question, isPractice || isAnswered(study, lab, question), messages),
     page
   )
 ]
@@ -138,6 +136,7 @@ const remarkRows = (
 const verdictRows = (
   given: Given,
   quiz: QuizState,
+  question: Question,
   lab: CourseLab,
   study: Study,
   { locale, messages }: Language,
@@ -158,7 +157,7 @@ const verdictRows = (
       ? renderInline(messages.exam.noted, page)
       : hanging(page.paint.spoken ? '' : `${page.paint(tone, sign)} `, mark, page)),
     ...reasons,
-    ...(given.counts ? [] : quiet(words.again, page)),
+    ...(given.counts ? [] : quiet(remarkOnPoints(question, true, messages), page)),
     ...(given.passesLab ? renderInline(messages.tui.quiz.passed, page).map((row) => page.paint('good', row)) : []),
     '',
     ...quiet(next === undefined ? messages.tui.quiz.last : messages.tui.quiz.next, page)
