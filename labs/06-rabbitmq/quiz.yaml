@@ -384,3 +384,76 @@
         zh-CN: >-
           只有最后停止的节点永远回不来时，才用这条命令。用在这里，controller1 停止之后 controller2 和 controller3 所做的改动就会丢失。
   points: 1
+
+- id: crashed-worker
+  task: access
+  kind: choice
+  question:
+    en: >-
+      The broker has confirmed a job in a quorum queue. A worker takes the job, and crashes during the work. When is the
+      job in the queue afterwards?
+    zh-CN: broker 确认了仲裁队列里的一个作业。工作进程取走作业，做到一半崩溃了。什么情况下，作业之后还在队列里？
+  choices:
+    - text:
+        en: Always, because the broker has confirmed it
+        zh-CN: 总是在，因为 broker 已经确认过它
+      explain:
+        en: A confirm says only that the broker has stored the job. It keeps the job until a consumer acknowledges it.
+        zh-CN: 确认只表示 broker 存好了作业。一旦消费者签收，broker 就不再保留它。
+    - text:
+        en: Only if the worker had not acknowledged it yet
+        zh-CN: 只有工作进程还没有签收时才在
+      correct: true
+      explain:
+        en: The acknowledgement deletes the job. Without one, the broker puts the job back when the connection closes.
+        zh-CN: 签收会删除作业。如果还没有签收，连接一断，broker 就把作业放回队列。
+    - text:
+        en: Always, because the worker has sent no reply
+        zh-CN: 总是在，因为工作进程还没有答复
+      explain:
+        en: To the broker, a reply is just another message. It does not know to which job a reply belongs.
+        zh-CN: 对 broker 来说，答复只是另一条消息。它并不知道答复属于哪个作业。
+    - text:
+        en: Never, because the broker deletes a job when it delivers it
+        zh-CN: 总是不在，因为 broker 投递作业时就删除了它
+      explain:
+        en: The worker gets a copy. The broker keeps the job, and waits for the acknowledgement.
+        zh-CN: 工作进程拿到的是副本。broker 仍然保留作业，等待签收。
+  points: 0
+
+- id: election
+  task: three-queues
+  kind: choice
+  question:
+    en: >-
+      Message B was confirmed while controller3 was stopped. Then the leader on controller1 dies, and controller3
+      returns. controller2 has A and B in its log, and controller3 has only A. What happens?
+    zh-CN: >-
+      controller3 停止期间，消息 B 得到了确认。随后 controller1 上的主副本宕机，controller3 恢复。controller2 的日志里有 A 和 B，controller3 的日志里只有 A。接下来会怎样？
+  choices:
+    - text:
+        en: controller2 becomes the leader, and B is kept
+        zh-CN: controller2 成为主副本，B 得以保留
+      correct: true
+      explain:
+        en: Each needs the vote of the other. controller3 votes for the newer log, and controller2 refuses the older one.
+        zh-CN: 双方都需要对方的一票。controller3 会投给领先的日志，controller2 则不会投给落后的日志。
+    - text:
+        en: Whoever asks first becomes the leader, so B may be lost
+        zh-CN: 谁先请求投票谁就成为主副本，所以 B 可能丢失
+      explain:
+        en: controller3 may ask first. But it needs the vote of controller2, which does not vote for an older log.
+        zh-CN: controller3 可以先请求投票，但它需要 controller2 的一票，而 controller2 不会投给落后的日志。
+    - text:
+        en: controller2 becomes the leader, and drops B, which only one running member has
+        zh-CN: controller2 成为主副本，并丢弃 B，因为运行中的成员只有一个存着它
+      explain:
+        en: A leader never removes entries from its own log. It sends the followers what they lack.
+        zh-CN: 主副本不会撤销自己日志里的内容，而是把从副本缺少的部分发给它们。
+    - text:
+        en: Nobody becomes the leader until controller1 is back, because the logs differ
+        zh-CN: 两份日志不一致，所以 controller1 恢复之前选不出主副本
+      explain:
+        en: Two of three members are a majority. Their logs need not be equal for an election.
+        zh-CN: 三个成员中的两个就是多数派。选举并不要求它们的日志相同。
+  points: 0
