@@ -6,7 +6,7 @@
     zh-CN: 两个数据库和 ovn-northd 都在运行
   why:
     en: The unit ovn-central only starts these three. It stays active when one of them stops.
-    zh-CN: ovn-central 这个 unit 只负责启动这三个服务。其中某个停止后，它仍然显示为活动状态。
+    zh-CN: ovn-central 这个单元只负责启动这三个服务。其中某个停止后，它仍然显示为活动状态。
   tier: foundation
   expect:
     unit(ovn-ovsdb-server-nb).active: true

@@ -24,9 +24,9 @@ tasks:
       - en: One package has both databases and ovn-northd. Every controller needs it.
         zh-CN: 两个数据库和 ovn-northd 都在同一个软件包里，每个控制节点都需要它。
       - en: "`systemctl list-units --all 'ovn-*'` shows the four units. Their logs are in `/var/log/ovn`."
-        zh-CN: "`systemctl list-units --all 'ovn-*'` 显示四个 unit，它们的日志在 `/var/log/ovn` 下。"
+        zh-CN: "`systemctl list-units --all 'ovn-*'` 显示四个单元，它们的日志在 `/var/log/ovn` 下。"
       - en: Install `ovn-central`, and start any of its units that is stopped.
-        zh-CN: 安装 `ovn-central`，并启动其中已停止的 unit。
+        zh-CN: 安装 `ovn-central`，并启动其中已停止的单元。
   - id: cluster
     title:
       en: Form two clusters
@@ -40,8 +40,8 @@ tasks:
         zh-CN: 比较三个节点上 `cluster/status` 里的 `Cluster ID`、`Status` 和 `Address`。集群相关的选项只在服务器还没有集群格式的文件时才起作用。
       - en: >-
           Leave the remote address empty on controller1. On the others, it is controller1's address on the cluster
-          network. To try again on one of those, stop its servers and remove `/var/lib/ovn/*.db`.
-        zh-CN: controller1 上的远端地址留空，其他节点上填 controller1 在集群网络上的地址。要在其他节点上重来，先停止它的服务器，再删除 `/var/lib/ovn/*.db`。
+          network. If a server has started with a wrong address, follow the last page of the lesson.
+        zh-CN: controller1 上的远端地址留空，其他节点上填 controller1 在集群网络上的地址。如果某个服务器已经带着错误的地址启动过，请按讲义的最后一页操作。
   - id: clients
     title:
       en: Let clients find the leader
@@ -63,7 +63,7 @@ tasks:
       - en: In `Connections` of `cluster/status`, a connection in brackets is not established.
         zh-CN: 在 `cluster/status` 的 `Connections` 里，带括号的连接表示尚未建立。
       - en: Let every stopped process continue, start every unit again, and remove packet filters between the controllers.
-        zh-CN: 让所有暂停的进程继续运行，重新启动所有 unit，并删除控制节点之间的包过滤规则。
+        zh-CN: 让所有暂停的进程继续运行，重新启动所有单元，并删除控制节点之间的包过滤规则。
   - id: lose-majority
     title:
       en: Lose the majority
