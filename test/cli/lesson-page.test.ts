@@ -24,3 +24,10 @@ it('HTML in a lesson stays text', () => {
     /<script|<img|href/
   )
 })
+
+it('the page links to its parts, and keeps the columns of a Chinese diagram', () => {
+  const markdown = '# A\n\n## B\n\n```diagram\n| 写集 |\n|  ->  |\n```\n\n## C'
+  const page = lessonPage({ id: 'a', title: 'A' }, markdown, { locale: 'en', messages: en })
+  expect(page).toMatch(/<a href="#part-2">C<.*<h2 id="part-2">C</s)
+  expect(page).toContain('--columns: 8">| <i>写</i><i>集</i> |\n|  -&gt;  |')
+})
