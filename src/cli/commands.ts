@@ -105,6 +105,7 @@ export const commands: readonly CommandDefinition[] = [
     syntax: 'read [lab]',
     help: 'read',
     options: [
+      { flags: '--page <page>', help: 'onePage' },
       { flags: '--html <file>', help: 'lessonPage' },
       { flags: '--handout', help: 'handout' }
     ],

@@ -16,6 +16,8 @@ export interface MarkdownPage {
   readonly spoken?: SpokenMarks | undefined
   /** Highlights code, once it is loaded. */
   readonly highlight?: Highlight | undefined
+  /** A line of code that does not fit is cut. `marked` shows where, and `whole` leaves it to the terminal, which copies it right. */
+  readonly longCode?: 'marked' | 'whole'
 }
 
 /** The words before each kind of block, and after it. */
@@ -160,7 +162,7 @@ const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
   const text = block.text.split('\n').map(withoutTabs).join('\n')
   const pieces = page.highlight?.(text, block.kind, tones) ?? [{ text, tones }]
   const rows = linesOf(pieces)
-    .flatMap((line) => cutPieces(line, cut(textOf(line), page.columns)))
+    .flatMap((line) => codeRows(line, page))
     .map((row): StyledRow => row.map((piece) => ({ ...piece, code: block })))
   if (page.spoken !== undefined) {
     return announced(block.kind === 'diagram' ? page.spoken.drawing : page.spoken.code, rows, page.spoken)
@@ -168,6 +170,19 @@ const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
   if (lines === undefined || (page.paint.color && !lines.always)) return rows
   const line = rule(page, lines.of === 'dots' ? dotOf(page) : lineOf(page))
   return [line, ...rows, line]
+}
+
+/** Ends a row of code that goes on in the next one. */
+export const continuesSign = '↩'
+
+const codeRows = (line: readonly Piece[], { columns, longCode }: MarkdownPage): (readonly Piece[])[] => {
+  const text = textOf(line)
+  if (longCode === 'whole') return [line]
+  if (longCode === undefined || widthOf(text) <= columns) return cutPieces(line, cut(text, columns))
+  const sign: Piece = { text: continuesSign, tones: ['warning'] }
+  return cutPieces(line, cut(text, columns - 1)).map((row, index, rows) =>
+    index < rows.length - 1 ? [...row, sign] : row
+  )
 }
 
 /** Puts words for a screen reader before and after rows. */

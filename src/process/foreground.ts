@@ -3,6 +3,8 @@ export interface ForegroundOptions {
   /** Files in place of the terminal. */
   readonly from?: string
   readonly to?: string
+  /** A text in place of the terminal's input. */
+  readonly input?: string
   /** Its output is progress, and goes to standard error. */
   readonly isAside?: boolean
 }
@@ -11,13 +13,13 @@ export interface ForegroundOptions {
 export type RunInForeground = (file: string, args: readonly string[], options?: ForegroundOptions) => Promise<number>
 
 /** @returns its exit code as a shell gives it: 127 where it cannot be started, 130 after a signal */
-export const runInForeground: RunInForeground = async (file, args, { environment, from, to, isAside } = {}) => {
+export const runInForeground: RunInForeground = async (file, args, { environment, from, input, to, isAside } = {}) => {
   // Loaded late, as in `runProgram`.
   const { execa } = await import('execa')
   const { exitCode, isTerminated } = await execa(file, args, {
     env: { ...environment },
     reject: false,
-    stdin: from === undefined ? 'inherit' : { file: from },
+    ...(input === undefined ? { stdin: from === undefined ? 'inherit' : { file: from } } : { input }),
     stdout: to !== undefined ? { file: to } : isAside ? 2 : 'inherit',
     stderr: 'inherit',
     encoding: 'buffer',

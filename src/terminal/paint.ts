@@ -3,7 +3,17 @@ import type { Background } from './background.ts'
 import { splitCells } from './cells.ts'
 
 /** The role of a piece of text. Its look depends on the terminal. */
-export type Tone = 'good' | 'bad' | 'warning' | 'quiet' | 'strong' | 'emphasis' | 'accent' | 'literal' | 'keyword'
+export type Tone =
+  | 'good'
+  | 'bad'
+  | 'warning'
+  | 'quiet'
+  | 'strong'
+  | 'emphasis'
+  | 'accent'
+  | 'literal'
+  | 'keyword'
+  | 'found'
 
 /** Styles text for this terminal, with the terminal's own sixteen colours or without colours. */
 export interface Paint {
@@ -27,7 +37,8 @@ const onDark = {
   emphasis: 'italic',
   accent: 'cyan',
   literal: 'green',
-  keyword: 'yellow'
+  keyword: 'yellow',
+  found: 'inverse'
 } as const satisfies Record<Tone, string>
 
 /** In most palettes yellow and cyan are illegible on white, and blue is on black. */
@@ -83,6 +94,7 @@ const replacements: Readonly<Record<string, string>> = {
   '─': '-',
   '→': '->',
   '←': '<-',
+  '↩': '\\',
   '↑': '^',
   '↓': 'v',
   '›': '>',

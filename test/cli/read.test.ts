@@ -12,7 +12,7 @@ import { paintFor } from '../../src/terminal/paint.ts'
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/screens', import.meta.url))
 
 /** The output of `read` where standard output is not a terminal. */
-const read = async (lab: string, options: { readonly json: boolean; readonly locale: Locale }) => {
+const read = async (lab: string, options: { readonly json: boolean; readonly locale: Locale }, page?: string) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-read-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
   const printed: unknown[] = []
@@ -25,7 +25,7 @@ const read = async (lab: string, options: { readonly json: boolean; readonly loc
     print: (text: string) => printed.push(text),
     printJson: (document: object) => printed.push(document)
   } as unknown as CliContext
-  expect(await run(context, lab)).toBe(0)
+  expect(await run(context, lab, page === undefined ? {} : { page })).toBe(0)
   return printed
 }
 
@@ -48,6 +48,14 @@ describe('reading a lesson without a terminal', () => {
         { task: 'serve', heading: '为其他节点服务', markdown: expect.stringContaining('服务器可以使用 128 MB。') }
       ]
     })
+  })
+
+  it('gives one page by its number or its task, and names them for another', async () => {
+    const options = { json: false, locale: 'en' } as const
+    const [text] = await read('quorum', options, '3')
+    expect(text).toMatch(/^## Serve the others/)
+    expect(await read('quorum', options, 'serve')).toEqual([text])
+    await expect(read('quorum', options, '4')).rejects.toMatchObject({ code: 'page-unknown' })
   })
 
   it('knows no lab of another name', async () => {

@@ -23,6 +23,7 @@ import { checkText, formatUnderWay, formatWaiting } from '../check-text.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnExam } from '../exam-text.ts'
 import { remarkOnInterruption } from '../interruptions.ts'
+import { tryProvidingPackages } from '../lab-packages.ts'
 import { writeOut } from '../out.ts'
 import { standingText, withQuestions } from '../questions.ts'
 
@@ -63,6 +64,8 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   remarkOnExam(context, study)
   return withLab(context.lab, 'to-read', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
+    const problem = opened && (await tryProvidingPackages(context, opened))
+    if (problem !== undefined) context.remark(problem)
     // Opening the lab may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
     const checker = openChecker(open, present, context.locale)

@@ -11,7 +11,7 @@ import type { CommandHandler } from '../context.ts'
 
 /** `quorate hint [LAB] [TASK]`: gives the next hint; without a task, for the first one that is not done. */
 export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, labId, taskId) => {
-  const { messages, locale, paint } = context
+  const { messages, locale, paint, columns } = context
   const study = await openStudy(context.home, context.courseFolder)
   const lab = labToWorkOn(study, labId ?? study.current.id)
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
@@ -24,7 +24,12 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
     context.printJson({ lab: lab.id, task: task.id, rung: hint.rung, of: hint.of, hint: hint.text })
   } else {
     const title = new Localization({ ...context, values: study.values }).text(task.title)
-    context.print(`${paint('strong', messages.cli.hint(title, hint.rung, hint.of))}\n${hint.text}`)
+    const text = process.stdout.isTTY
+      ? (await import('../../markdown/render.ts'))
+          .renderMarkdown(hint.text, { columns, paint, longCode: 'whole' })
+          .join('\n')
+      : hint.text
+    context.print(`${paint('strong', messages.cli.hint(title, hint.rung, hint.of))}\n${text}`)
   }
   return 0
 }

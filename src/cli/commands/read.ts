@@ -1,22 +1,30 @@
 import { existsSync } from 'node:fs'
 import { classFile } from '../../class/store.ts'
+import type { Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/gaps.ts'
 import { readLesson } from '../../course/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
 import { deskPrefix, isInDesk } from '../../desk.ts'
+import { callError } from '../../errors.ts'
 import { labToWorkOn, requireCourseLab } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
+import { wrapText } from '../../terminal/wrap.ts'
 import type { CommandHandler } from '../context.ts'
+import { tryProvidingPackages } from '../lab-packages.ts'
 import { writeOut } from '../out.ts'
+import { printPaged } from '../paged.ts'
 import { openStudyToRead } from '../study.ts'
 
-/** `quorate read [LAB]`: prints the lesson, laid out for a terminal, or as Markdown for a file or a pipe. */
-export const run: CommandHandler<[string | undefined, { readonly html?: string; readonly handout?: true }?]> = async (
-  context,
-  labId,
-  { html, handout } = {}
-) => {
+interface Options {
+  readonly html?: string
+  readonly handout?: true
+  readonly page?: string
+}
+
+/** `quorate read [LAB]`: shows the lesson in a pager, or prints it as Markdown for a file or a pipe. */
+export const run: CommandHandler<[string | undefined, Options?]> = async (context, labId, options = {}) => {
+  const { html, handout, page } = options
   const { locale, columns, paint } = context
   const study = await openStudyToRead(context)
   // An instructor prepares a handout before the lab opens.
@@ -30,7 +38,7 @@ export const run: CommandHandler<[string | undefined, { readonly html?: string; 
     : study.values
   const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
-  const sections = (await readLesson(lab, locale)).map((section) => ({
+  const sections = onPage(await readLesson(lab, locale), page, lab.id).map((section) => ({
     ...section,
     heading: fill(section.heading, values),
     markdown: fill(asShown(section, lab.tasks, hints).markdown, values)
@@ -39,6 +47,9 @@ export const run: CommandHandler<[string | undefined, { readonly html?: string; 
   const title = new Localization({ ...context, values }).text(lab.title)
   if (html !== undefined)
     await writeOut(html, (await import('../lesson-page.ts')).lessonPage({ id: lab.id, title }, markdown, context))
+  // Whoever reads a lesson without the UI runs its commands next.
+  const problem = isForOthers || context.json ? undefined : await tryProvidingPackages(context, lab)
+  if (problem !== undefined && !process.stdout.isTTY) context.remark(problem)
   if (context.json) {
     context.printJson({ lab: lab.id, title, sections })
   } else if (html !== undefined) {
@@ -48,9 +59,20 @@ export const run: CommandHandler<[string | undefined, { readonly html?: string; 
       import('../../markdown/render.ts'),
       loadHighlight(paint)
     ])
-    context.print(renderMarkdown(markdown, { columns, paint, highlight }).join('\n'))
+    // The pager would hide a message before it.
+    const warning = problem === undefined ? [] : [...wrapText(problem, columns).map((row) => paint('warning', row)), '']
+    const rows = renderMarkdown(markdown, { columns, paint, highlight, longCode: 'whole' })
+    await printPaged(context, [...warning, ...rows].join('\n'))
   } else {
     context.print(markdown.trimEnd())
   }
   return 0
+}
+
+/** One page, by the number that the UI shows or by its task; without a page, all. @throws call error `page-unknown` */
+const onPage = (lesson: Lesson, page: string | undefined, lab: string): Lesson => {
+  const found = lesson.filter(({ task }, index) => page === undefined || page === task || page === String(index + 1))
+  if (page === undefined || found.length > 0) return found
+  const tasks = lesson.flatMap(({ task }) => task ?? []).join(', ')
+  throw callError('page-unknown', { lab, page: page.slice(0, 80), pages: lesson.length, tasks })
 }

@@ -181,6 +181,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     savedExam: 'copy this saved exam instead of the present lab',
     shellNode: 'the controller (default: controller1)',
     removeExam: 'remove only the saved controllers of this graded exam',
+    onePage: 'only this page: its number, or the id of its task',
     lessonPage: 'write the lesson as one web page, without passwords and answers',
     handout: 'show placeholders instead of your own values',
     forget: 'end the class although a server does not answer',
@@ -336,6 +337,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     doing: (task: string) => `Solving: ${task}`,
     done: (lab: string) => `The reference solution is applied. Look at it: quorate check ${lab}`
   },
+  packagesLater: (lab: string) => `Before the first command of the lesson, run: quorate packages ${lab}`,
   packages: (lab: string) => `The controllers can install the packages of ${lab}, also without a network.`,
   pager: {
     address: (address: string, state: string) => `Pager: ${address} (${state})`,

@@ -253,6 +253,10 @@ export const courseErrors = {
     message: "Without a folder, the lab would become part of Quorate's own course, which the next update replaces.",
     fix: 'Name the folder of your course; it may be a new one: quorate lint --new ID DIR'
   }),
+  'page-unknown': (p: { lab: string; page: string; pages: number; tasks: string }) => ({
+    message: `The lesson of ${p.lab} has no page «${p.page}».`,
+    fix: `Give a number from 1 to ${p.pages}, or one of these tasks: ${p.tasks}`
+  }),
   'lesson-absent': (p: { file: string }) => ({
     message: `The lesson ${p.file} cannot be read.`,
     fix: 'Run: quorate lint'

@@ -178,6 +178,7 @@ export const cli = {
     savedExam: '复制这场已保存的考试，而不是当前的实验环境',
     shellNode: '控制节点（默认 controller1）',
     removeExam: '只删除这场已评分考试所保存的控制节点',
+    onePage: '只显示这一页：页码，或任务的 id',
     lessonPage: '把讲义写成一个网页，不含密码和答案',
     handout: '用占位符代替你自己的取值',
     forget: '即使有服务器无应答，也结束这个班级',
@@ -326,6 +327,7 @@ export const cli = {
     doing: (task: string) => `正在应用参考解答：${task}`,
     done: (lab: string) => `参考解答已应用。查看结果：quorate check ${lab}`
   },
+  packagesLater: (lab: string) => `执行讲义里的第一条命令之前，请先运行：quorate packages ${lab}`,
   packages: (lab: string) => `控制节点现在可以安装 ${lab} 的软件包了，没有网络也行。`,
   pager: {
     address: (address: string, state: string) => `寻呼器：${address}（${state}）`,

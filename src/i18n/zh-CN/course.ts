@@ -249,6 +249,10 @@ export const courseErrors = {
     message: '没有指定文件夹，新实验就会写进 Quorate 自带的课程，而下次更新会把它覆盖掉。',
     fix: '请指定课程所在的文件夹，可以是新的：quorate lint --new ID DIR'
   }),
+  'page-unknown': (p: { lab: string; page: string; pages: number; tasks: string }) => ({
+    message: `${p.lab} 的讲义没有“${p.page}”这一页。`,
+    fix: `请给出 1 到 ${p.pages} 之间的页码，或下列任务之一：${p.tasks}`
+  }),
   'lesson-absent': (p: { file: string }) => ({
     message: `无法读取讲义 ${p.file}。`,
     fix: '请运行：quorate lint'
