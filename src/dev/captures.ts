@@ -107,7 +107,10 @@ const captureLab = async (): Promise<void> => {
     // The lab opens where it was left in the other language.
     terminal.press('p', 'p')
     await showsPage(/ 1\/6 /)
-    terminal.press('n', 'n', '2')
+    // The first task was done without the UI, so it looks done only after its page was read.
+    terminal.press('n', 'G')
+    await terminal.until((screen) => /[│┃] ✔ /.test(screen), limit)
+    terminal.press('n', '2')
     await shows('controller2:~#')
     terminal.press("ss -Hltn 'sport = :11211'\r")
     await shows('LISTEN')

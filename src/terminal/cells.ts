@@ -88,6 +88,12 @@ export const fit = (text: string, columns: number): string => {
   return `${widthOf(kept) < columns ? kept : ''}${ellipsis}`
 }
 
+/** Like `fit`, but keeps the end of the text. */
+export const fitEnd = (text: string, columns: number): string => {
+  const reversed = (some: string): string => charactersOf(some).toReversed().join('')
+  return widthOf(text) <= columns ? text : reversed(fit(reversed(text), columns))
+}
+
 /** Shortens or pads a text to exactly this width. */
 export const fitExactly = (text: string, columns: number): string => {
   const fitted = fit(text, columns)

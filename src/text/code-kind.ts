@@ -14,7 +14,7 @@ export type CodeKind = (typeof codeKinds)[number]
 /** The info string of a code block, after its opening back-ticks. */
 export interface CodeInfo {
   readonly kind: CodeKind
-  /** The controllers that its commands are for: `sh controller1`, `sh each`. None where a learner stays on the last one. */
+  /** The controllers that its commands are for: `sh controller1`, `sh each`. None where the learner chooses one. */
   readonly machines: readonly NodeName[]
   /** The word `keep-going`: the block does not stop at a command that fails. */
   readonly keepsGoing?: true
@@ -27,6 +27,8 @@ export const gapMark = '____'
 
 /** The parts of a block before, between and behind its gaps. */
 export const splitAtGaps = (text: string): readonly string[] => text.split(/(?<!_)____(?!_)/)
+
+export const hasGap = (text: string): boolean => splitAtGaps(text).length > 1
 
 /** Parses the text after the opening back-ticks; undefined if it is none of these. */
 export const parseCodeInfo = (info: string): CodeInfo | undefined => {

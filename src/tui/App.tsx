@@ -92,6 +92,10 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   useJournalChanges(home, refreshProgress)
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
   const { isHandedOver, handOver } = useHandOver(services.signal, sayProblem)
+  const showText = useCallback(
+    (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),
+    [handOver, services]
+  )
   const exam = useExam(home, study, isHandedOver)
 
   const switchLanguage = (): void => {
@@ -161,14 +165,18 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       keyTarget,
       overlay,
       setOverlay,
+      showText,
       say,
       sayProblem,
       refreshProgress
     }),
-    [services, language, size, study, exam, highlight, keyTarget, overlay, say, sayProblem, refreshProgress]
+    [services, language, size, study, exam, highlight, keyTarget, overlay, showText, say, sayProblem, refreshProgress]
   )
 
-  const onMachinesReplaced = (): void => setMachinesVersion((before) => before + 1)
+  const onMachinesReplaced = (): void => {
+    setMachinesVersion((before) => before + 1)
+    dispatch({ type: 'machines-replaced' })
+  }
   const closeMachineScreen = (isReplaced: boolean): void => {
     dispatch({ type: 'machine-screen', screen: undefined })
     if (isReplaced) onMachinesReplaced()

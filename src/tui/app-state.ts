@@ -30,6 +30,8 @@ export type AppAction =
   | { readonly type: 'back' }
   | { readonly type: 'shell'; readonly node: NodeName }
   | { readonly type: 'machine-screen'; readonly screen: MachineScreen | undefined }
+  /** The controllers are in another state, in which no block was typed. */
+  | { readonly type: 'machines-replaced' }
   | { readonly type: 'drills'; readonly isOpen: boolean }
   | { readonly type: 'say'; readonly notice: string | undefined }
 
@@ -61,14 +63,17 @@ export const leftAt = ({ lessons }: Places, labs: readonly LabToOpen[]): AppStat
       const place = lessons[lab.id]
       return place === undefined
         ? []
-        : [[lab.id, { ...newLabState(lab), section: place.section, lessonScroll: place.row }]]
+        : [[lab.id, { ...newLabState(lab), section: place.section, lessonScroll: place.row, reached: place.reached }]]
     })
   )
 
 /** The places to keep. */
 export const placesOf = ({ lab, left }: Pick<AppState, 'lab' | 'left'>, before: Places): Places => {
   const states = Object.values({ ...left, ...(lab === undefined ? {} : { [lab.id]: lab }) })
-  const lessons = states.map(({ id, section, lessonScroll }) => [id, { section, row: lessonScroll }] as const)
+  const lessons = states.map(
+    ({ id, section, lessonScroll, reached }) =>
+      [id, { section, row: lessonScroll, ...(reached && { reached }) }] as const
+  )
   const last = lab?.id ?? before.lab
   return {
     version: 1,
@@ -91,12 +96,17 @@ export const reduceApp = (state: AppState, action: AppAction): AppState => {
         left: lab === undefined ? state.left : { ...state.left, [lab.id]: { ...lab, page: 'lesson' } }
       }
     case 'back':
+      if (lab?.page === 'lesson' && lab.search !== undefined) return reduceApp(state, { type: 'leave-found' })
       if (lab?.page === 'lesson') return { ...state, lab: undefined, left: { ...state.left, [lab.id]: lab } }
       return lab === undefined ? state : { ...state, lab: reduceLab(lab, { type: 'close-page' }) }
     case 'shell':
       return { ...reduceApp(state, { type: 'focus', pane: 'shell' }), node: action.node }
     case 'machine-screen':
       return { ...state, machineScreen: action.screen }
+    case 'machines-replaced': {
+      const left = Object.entries(state.left).map(([id, one]) => [id, { ...one, typedOn: {} }] as const)
+      return { ...state, lab: lab && { ...lab, typedOn: {} }, left: Object.fromEntries(left) }
+    }
     case 'drills': {
       const left = lab === undefined ? state.left : { ...state.left, [lab.id]: { ...lab, page: 'lesson' as const } }
       return { ...state, isInDrills: action.isOpen, lab: undefined, left }

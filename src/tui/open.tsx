@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import type { ReadStream, WriteStream } from 'node:tty'
 import { setFlagsFromString } from 'node:v8'
 import { render } from 'ink'
@@ -5,6 +6,7 @@ import type { Job, Report } from '../job.ts'
 import type { LabConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'
+import { copyToClipboard } from '../process/clipboard.ts'
 import { attachShell, stopAsJob } from '../process/terminal.ts'
 import { collectGarbage } from '../runtime/garbage.ts'
 import { windowSizeOf } from '../runtime/window-size.ts'
@@ -44,12 +46,19 @@ export interface UiTerminal {
   readonly stdout: WriteStream
   readonly attachShell: typeof attachShell
   readonly stop: typeof stopAsJob
+  readonly copy: typeof copyToClipboard
 }
 
 /** Pause between two runs of the checks when nothing happens, in milliseconds. */
 const pause = 10_000
 
-const ownTerminal = (): UiTerminal => ({ stdin: process.stdin, stdout: process.stdout, attachShell, stop: stopAsJob })
+const ownTerminal = (): UiTerminal => ({
+  stdin: process.stdin,
+  stdout: process.stdout,
+  attachShell,
+  stop: stopAsJob,
+  copy: copyToClipboard
+})
 
 /** Runs the terminal UI. Returns its exit code. */
 export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTerminal()): Promise<number> => {
@@ -98,6 +107,13 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     setup: options.setup,
     drills: options.drills,
     stop: (suspend) => handOver(suspend, terminal.stop),
+    copy: (text) => terminal.copy(text, stdout),
+    showPlain: (suspend, text) =>
+      handOver(suspend, async () => {
+        stdout.write(text)
+        // It fails if the UI is ending.
+        await once(stdin.resume(), 'data', { signal }).catch(() => undefined)
+      }),
     setUpAsRoot: (suspend, survey, locale) =>
       handOver(suspend, () =>
         options.setup.asRoot(survey, locale, (call) => stdout.write(`${paint('quiet', `$ ${call}`)}\n`))

@@ -591,21 +591,21 @@ describe('a shell in a pane', () => {
     await window.waitFor(() => isChosen(window, 'ping -c 1 10.77.0.10'))
     window.press('t')
     await window.waitFor(() => window.machines.shells[0]?.received === 'ping -c 1 10.77.0.10')
-    // The next blocks are the output of a command, and a command for the lab host.
-    window.press(key.leaveShell, 'c', 'c', 'c')
+    window.press(key.enter, key.leaveShell, 'c')
     await window.waitFor(() => isChosen(window, "cat > /etc/example.conf <<'CONF'"))
-    window.press('t')
-    // Nothing in the shell said that it can tell pasted lines from typed ones.
-    await window.shows('Several lines are typed only at the prompt of a shell')
     window.machines.shells[0]?.print('\u001b[?2004hready# ')
     await window.shows('ready#')
-    window.press(key.leaveShell, 't')
+    window.press('t', '1')
     await window.waitFor(
       () =>
         window.machines.shells[0]?.received.endsWith(
           "\u001b[200~cat > /etc/example.conf <<'CONF'\rlisten = 10.77.0.11\rCONF\u001b[201~"
         ) === true
     )
+    // The next blocks are the output of a command, and a command for the lab host.
+    window.press(key.leaveShell, 'c', 't')
+    await window.shows('This block is not for the shell of a controller.')
+    expect(isChosen(window, 'quorate status')).toBe(true)
   })
 
   it('keeps the row above a chosen block in view, which says where it is typed', async () => {
@@ -637,47 +637,24 @@ describe('a shell in a pane', () => {
     await window.shows('t type it', 'next block')
   })
 
-  it('gets code on each controller in turn, and none where a program runs', async () => {
+  it('gets no code where a program runs', async () => {
     const window = await Window.open({ lab: 'quorum' })
     await window.shows('Three nodes', '○ Debian')
-    window.press(key.right)
-    await window.shows('ping -c 1')
-    const received = (node: string) => window.machines.shells.find((shell) => shell.node === node)?.received
-    for (const node of ['controller1', 'controller2']) {
-      window.press('T')
-      await window.waitFor(() => received(node) === 'ping -c 1 10.77.0.10')
-      window.press(key.leaveShell)
-    }
-    window.press('3')
-    await window.waitFor(() => window.machines.shells.length === 3)
-    window.machines.shells[2]?.print('\u001b]133;A\u0007# \u001b]133;C\u0007working')
+    window.press(key.right, '1')
+    await window.waitFor(() => window.machines.shells.length === 1)
+    window.machines.shells[0]?.print('\u001b]133;A\u0007# \u001b]133;C\u0007working')
     await window.shows('working')
-    window.press(key.leaveShell, 'T')
-    await window.shows('Nothing was typed: a program is still running in the shell on controller3.')
-    expect(received('controller3')).toBe('')
-  })
-
-  it('gets a block only once on each controller', async () => {
-    const window = await Window.open({ lab: 'quorum' })
-    await window.shows('Three nodes', '○ Debian')
-    window.press(key.right)
-    await window.shows('ping -c 1')
-    for (const count of [1, 2, 3]) {
-      window.press('T')
-      await window.waitFor(() => window.machines.shells[count - 1]?.received === 'ping -c 1 10.77.0.10')
-      window.press(key.leaveShell)
-    }
-    window.press('T')
-    await window.shows('This block was typed on each controller.')
-    await window.waitFor(() => window.machines.shells.every(({ received }) => received === 'ping -c 1 10.77.0.10'))
+    window.press(key.leaveShell, 't')
+    await window.shows('Nothing was typed: a program is still running in the shell on controller1.')
+    expect(window.machines.shells[0]?.received).toBe('')
   })
 
   it('that is new gets code of several lines as soon as it has a prompt, and not before', async () => {
     const window = await Window.open({ lab: 'quorum', size: { columns: 120, rows: 36 } })
     await window.shows('Press 1, 2 or 3 for a login shell', 'Three nodes', '○ Debian')
-    window.press(key.right, 'c', 'c', 'c')
+    window.press(key.right, 'c', 'c')
     await window.waitFor(() => isChosen(window, "cat > /etc/example.conf <<'CONF'"))
-    window.press('t')
+    window.press('t', '1')
     await window.waitFor(() => window.machines.shells.length === 1)
     const [shell] = window.machines.shells
     shell?.print('Last login: today\r\n')

@@ -226,7 +226,7 @@ const exited = openUi(
     signal: end.signal,
     pause: 10 * second
   },
-  { stdin, stdout, attachShell: async () => 0, stop: async () => undefined }
+  { stdin, stdout, attachShell: async () => 0, stop: async () => undefined, copy: () => undefined }
 )
 for (let time = 1; time <= Number(minutes) * 60 * Number(times); time += 1) {
   pass(time)

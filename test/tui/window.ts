@@ -20,6 +20,7 @@ import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
 import { readPlaces } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
+import { copyToClipboard } from '../../src/process/clipboard.ts'
 import { type PaintOptions, paintFor } from '../../src/terminal/paint.ts'
 import type { Size } from '../../src/tui/frame/layout.ts'
 import type { DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
@@ -255,7 +256,8 @@ export class Window {
         screen.keys.pause()
         return code
       },
-      stop: () => window.stopped.promise
+      stop: () => window.stopped.promise,
+      copy: (text, output) => copyToClipboard(text, output, {})
     }
     const messages = await loadMessages(locale)
     const window = new Window(screen, home, new PreparedMachines(home), interruption, (openMachines) =>

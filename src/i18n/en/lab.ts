@@ -16,7 +16,7 @@ export const lab = {
     `These services ran before the lab was stopped, and are not back: ${services}. A service starts by itself only if it is enabled. To see what is wrong: quorate check`,
   overloaded: 'This machine is overloaded, so the controllers answer late. End other programs, or wait.',
   overloadedInUi:
-    'This machine is overloaded. Checks and cluster keep their last state until the controllers answer in time.',
+    'This machine is overloaded. Checks and cluster keep their last state; ? marks a check that fails meanwhile.',
   notStartedAgain: 'This machine was restarted or lost power while the controllers ran. To bring them back: quorate up',
   slept: (minutes: number) =>
     `This machine slept for ${minutes} min. Clusters may need a minute to form again. If one does not, restore a snapshot.`,

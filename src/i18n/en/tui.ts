@@ -67,12 +67,29 @@ export const tui = {
     done: (next: string) => `task done, go on: ${next}`,
     nextHint: 'next hint',
     nextLab: 'next lab',
+    beforeSearch: 'back to where you were',
     lesson: 'back'
+  },
+  /** In place of the count of a task that is not done, although its checks pass. */
+  owes: { reading: 'not read', questions: 'not answered' },
+  search: {
+    title: 'Search',
+    about: 'Type a word. All pages of this lesson are searched, and the definitions in the other lessons.',
+    none: 'This lesson does not have this text, and no other lesson defines it.',
+    page: (page: number) => `page ${page}`,
+    where: (p: { lab: string; page: number; heading: string; isDefinition: boolean }) =>
+      `${p.isDefinition ? 'Defined in ' : ''}${p.lab}, page ${p.page}: ${p.heading}`,
+    keys: 'Up and Down choose, Enter goes there, Esc closes.',
+    keysToRead: 'Up and Down choose, Esc closes.'
   },
   /** The page at the end of a lab. */
   end: {
     done: (lab: string) => `${lab}: done.`,
     soFar: (lab: string) => `${lab}: so far`,
+    left: 'Still to do',
+    checks: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'}`,
+    experiments: (count: number) => `${count} ${count === 1 ? 'experiment' : 'experiments'} (e)`,
+    questions: (count: number) => `${count} ${count === 1 ? 'question' : 'questions'} (a)`,
     built: 'What you have built',
     survived: 'What it has survived',
     at: (p: { title: string; time: string }) => `${p.title} (${p.time})`,
@@ -126,9 +143,11 @@ export const tui = {
     failed: (why: string) => `${why} Enter tries again.`
   },
   paste: {
-    title: (lines: number, node: string) => `Paste ${lines} lines into the shell on ${node}?`,
+    title: (lines: number, node: string) =>
+      `Paste ${lines} ${lines === 1 ? 'line' : 'lines'} into the shell on ${node}?`,
     cutOff: 'Only a part of the text has arrived.',
-    keys: 'Enter pastes them, Esc cancels.'
+    hasGap: 'The text still has a gap (____) that you have to fill in.',
+    keys: 'Enter pastes it, Esc cancels.'
   },
   palette: {
     title: 'Actions',
@@ -265,18 +284,31 @@ export const tui = {
     end: 'End.'
   },
   code: {
-    none: 'This part of the lesson has no code for a controller.',
+    none: 'This part of the lesson has no code to type or copy.',
     /** Above a block that is for each of them. */
     each: 'each controller',
     /** Above a block for the machine that Quorate runs on. */
     host: 'lab host: in another terminal, or Ctrl-Z here and later fg',
     busy: (p: { node: string; key: number }) =>
       `Nothing was typed: a program is still running in the shell on ${p.node}. Press ${p.key} to see it.`,
-    gap: 'The code was typed up to the gap. Type what belongs there, then press Enter for the rest. The last hint (h) has the answer.',
+    hasInput: (p: { node: string; key: number }) =>
+      `Nothing was typed: the shell on ${p.node} has a command that has not run. Press ${p.key}, then Enter to run it or Ctrl-C to discard it.`,
+    notForShell: 'This block is not for the shell of a controller. y copies it, c chooses the next one.',
+    whichNode: 'On which controller? The text above the block says how to choose.',
+    nodeKeys: '1, 2 or 3 types it there, Esc cancels.',
+    gapKeys: (p: { at: number; of: number; node: string }) =>
+      `Fill in gap ${p.at} of ${p.of} for ${p.node}. Enter goes on, Esc cancels.`,
+    emptyGap: 'The gap is still empty. For hints, press Esc and then h.',
+    stops: 'Enter runs it. stop_on_error ends the block at its first failing command.',
+    /** Above the block, with the numbers of the controllers. */
+    typedOn: (numbers: readonly number[]) => `(typed on ${numbers.join(', ')})`,
+    again: (node: string) => `This block was already typed on ${node}. y types it again, c chooses the next one.`,
+    copied: 'Sent to the clipboard. If your terminal ignores that, press Y.',
+    copiedWithGap: 'Sent to the clipboard, with gaps (____). If your terminal ignores that, press Y.',
+    select: 'Select the text with the mouse, and copy it. Enter returns to Quorate.',
     /** In the shell, above the command. */
     stopped: 'This command failed, so the block stopped here:',
-    typedOnAll:
-      'This block was typed on each controller. Press c for the next block. To type it again on one controller, press t.',
+    typedOnAll: 'This block was typed wherever the lesson says. Press c for the next block, or t to type it again.',
     severalLines:
       'Several lines are typed only at the prompt of a shell: the program that is running would take each line at once.'
   },
@@ -321,7 +353,10 @@ export const tui = {
       each: { [-1]: 'previous block of code', 1: 'next block of code' }
     },
     type: { brief: 'type it', long: 'type it where the lesson says, without Enter' },
-    typeInTurn: { brief: 'on each', long: 'type it on each controller, one after another' },
+    typeInTurn: { brief: 'on each', long: 'type it on each of its controllers in turn' },
+    copy: { brief: 'copy', long: 'copy the block of code as it was written' },
+    showPlain: { brief: 'select', long: 'show the block alone, to copy it with the mouse' },
+    search: { brief: 'search', long: 'search all pages, or look up a term' },
     hint: { brief: 'hint', long: 'hints for this task; again for the next one' },
     questions: { brief: 'answer', long: 'answer the questions of this part, or of the lab' },
     answer: { brief: 'answer', long: 'give the answer, then go on' },
@@ -332,7 +367,7 @@ export const tui = {
     },
     mark: { brief: 'mark', long: 'mark or unmark the choice' },
     choose: { brief: 'choose', long: 'mark a choice by its letter or number' },
-    summary: { brief: 'what you built', long: 'what you have built, and what comes next' },
+    summary: { brief: 'what you built', long: 'what is left, what you built, and what comes next' },
     snapshots: { brief: 'snapshots', long: 'snapshots of the lab: save, restore, delete' },
     saveSnapshot: { brief: 'save', long: 'save a snapshot of all three controllers' },
     restoreSnapshot: { brief: 'restore', long: 'restore all controllers to the chosen snapshot' },

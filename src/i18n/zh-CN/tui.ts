@@ -65,12 +65,28 @@ export const tui = {
     done: (next: string) => `任务完成，继续：${next}`,
     nextHint: '下一条提示',
     nextLab: '下一个实验',
+    beforeSearch: '回到搜索前的位置',
     lesson: '返回'
+  },
+  owes: { reading: '未读完', questions: '未答题' },
+  search: {
+    title: '搜索',
+    about: '请输入要找的词。搜索范围是本讲义的所有页，以及其他讲义中的术语定义。',
+    none: '本讲义中没有这段文字，其他讲义也没有定义它。',
+    page: (page: number) => `第 ${page} 页`,
+    where: (p: { lab: string; page: number; heading: string; isDefinition: boolean }) =>
+      `${p.isDefinition ? '定义见 ' : ''}${p.lab} 第 ${p.page} 页：${p.heading}`,
+    keys: '上下键选择，Enter 跳转，Esc 关闭。',
+    keysToRead: '上下键选择，Esc 关闭。'
   },
   /** The page at the end of a lab. */
   end: {
     done: (lab: string) => `${lab}：已完成。`,
     soFar: (lab: string) => `${lab}：目前的成果`,
+    left: '还要做什么',
+    checks: (count: number) => `${count} 项检查`,
+    experiments: (count: number) => `${count} 项演练（e）`,
+    questions: (count: number) => `${count} 道题（a）`,
     built: '你建成了什么',
     survived: '它经受住了什么',
     at: (p: { title: string; time: string }) => `${p.title}（${p.time}）`,
@@ -119,6 +135,7 @@ export const tui = {
   },
   paste: {
     title: (lines: number, node: string) => `要把 ${lines} 行粘贴到 ${node} 的 shell 吗？`,
+    hasGap: '这段文字里还有空缺（____），需要你自己填写。',
     cutOff: '只收到了其中一部分。',
     keys: 'Enter 粘贴，Esc 放弃。'
   },
@@ -253,16 +270,29 @@ export const tui = {
     end: '结束。'
   },
   code: {
-    none: '讲义的这一部分没有要在控制节点的 shell 里输入的命令。',
+    none: '讲义的这一部分没有可以填入或复制的代码。',
     /** Above a block that is for each of them. */
     each: '每个控制节点',
     /** Above a block for the machine that Quorate runs on. */
     host: '实验主机：用另一个终端，或在这里按 Ctrl-Z，之后用 fg 回来',
     busy: (p: { node: string; key: number }) => `没有填入：${p.node} 的 shell 里还有程序在运行。按 ${p.key} 查看。`,
-    gap: '代码已填入到空缺处。请补上缺少的内容，再按 Enter 填入其余部分。最后一条提示（h）里有答案。',
+    hasInput: (p: { node: string; key: number }) =>
+      `没有填入：${p.node} 的 shell 里还有一条命令没有执行。请按 ${p.key}，再按 Enter 执行，或按 Ctrl-C 放弃。`,
+    notForShell: '这段代码不是在控制节点的 shell 里输入的。按 y 复制，按 c 选择下一段。',
+    whichNode: '填入哪个控制节点？请按代码上方的说明选择。',
+    nodeKeys: '按 1、2 或 3 填入对应的控制节点，Esc 取消。',
+    gapKeys: (p: { at: number; of: number; node: string }) =>
+      `请为 ${p.node} 填写第 ${p.at}/${p.of} 处空缺。Enter 继续，Esc 取消。`,
+    emptyGap: '空缺还没有填写。需要提示时，请按 Esc，再按 h。',
+    stops: '按 Enter 执行。stop_on_error 让这段代码在第一条失败的命令处停止。',
+    typedOn: (numbers: readonly number[]) => `（已填入 ${numbers.join('、')}）`,
+    again: (node: string) => `这段代码已经在 ${node} 上填入过。按 y 再填一次，按 c 选择下一段。`,
+    copied: '已发送到剪贴板。如果你的终端不支持，请按 Y。',
+    copiedWithGap: '已发送到剪贴板，其中有空缺（____）。如果你的终端不支持，请按 Y。',
+    select: '请用鼠标选中文字并复制。按 Enter 返回 Quorate。',
     /** In the shell, above the command. */
     stopped: '这条命令失败了，整段代码在此停止：',
-    typedOnAll: '这段命令已经在每个控制节点上填入过。按 c 选择下一段；要在某一台上再填一次，请按 t。',
+    typedOnAll: '这段代码已经填入讲义所说的每个控制节点。按 c 选择下一段，或按 t 再填一次。',
     severalLines: 'shell 里正在运行的程序会逐行立即执行：只有 shell 在等待命令时，才能一次填入多行。'
   },
   keys: {
@@ -306,14 +336,17 @@ export const tui = {
       each: { [-1]: '上一段代码', 1: '下一段代码' }
     },
     type: { brief: '填入', long: '把这段代码填入讲义所说的控制节点的 shell，不执行' },
-    typeInTurn: { brief: '逐台填入', long: '把这段代码填入下一个控制节点：先 1，再 2，再 3' },
+    typeInTurn: { brief: '逐台填入', long: '把这段代码依次填入讲义所说的各个控制节点' },
+    copy: { brief: '复制', long: '按原样复制这段代码' },
+    showPlain: { brief: '选取', long: '单独显示这段代码，以便用鼠标复制' },
+    search: { brief: '搜索', long: '搜索所有页，或查找术语' },
     hint: { brief: '提示', long: '本任务的提示；再按一次看下一条' },
     questions: { brief: '答题', long: '回答这一部分或本实验的题' },
     answer: { brief: '作答', long: '提交答案，再按一次继续' },
     question: { brief: '上下题', long: '上一题或下一题', each: { [-1]: '上一题', 1: '下一题' } },
     mark: { brief: '选中', long: '选中这一项，或取消选中' },
     choose: { brief: '选项', long: '按字母或数字选中一项' },
-    summary: { brief: '成果', long: '在本实验中建成了什么，接下来是什么' },
+    summary: { brief: '成果', long: '还要做什么，建成了什么，接下来是什么' },
     snapshots: { brief: '快照', long: '三个控制节点的快照：保存、恢复、删除' },
     saveSnapshot: { brief: '保存', long: '在同一时刻保存三个控制节点' },
     restoreSnapshot: { brief: '恢复', long: '让三个控制节点回到选中的快照' },

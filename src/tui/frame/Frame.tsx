@@ -21,7 +21,7 @@ export interface FrameProps {
   /** The keys that fit the moment, for the last row; the others are in the help. */
   readonly foot?: Foot
   /** The last row, where it is not the list of the scope's keys. */
-  readonly keys?: string
+  readonly keys?: string | undefined
   /** Fills the room between title and notice. */
   readonly children?: ReactNode
 }

@@ -1,6 +1,7 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { editLine } from './edit-line.ts'
 import { type CommandHandlers, type KeyScope, keyWords, shownKey } from './keys.ts'
 import { windowStart } from './layout.ts'
 import { type Choice, choicesAt, matching } from './palette.ts'
@@ -40,9 +41,8 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
     if (key === 'escape' || key === 'ctrl+c') setOverlay(undefined)
     else if (key === 'up') setChosen(Math.max(0, at - 1))
     else if (key === 'down') setChosen(Math.min(choices.length - 1, at + 1))
-    else if (key === 'backspace') type(Array.from(typed).slice(0, -1).join(''))
     else if (key === 'return' && choice !== undefined) run(choice)
-    else if (Array.from(key).length === 1) type(typed + key)
+    else type(editLine(typed, key))
   })
   const { columns } = size
   const prompt = fit(`${words.prompt} ${typed}`, columns)

@@ -22,6 +22,9 @@ export type UiCommand =
   | 'code'
   | 'type'
   | 'typeInTurn'
+  | 'copy'
+  | 'showPlain'
+  | 'search'
   | 'focus'
   | 'move'
   | 'language'
@@ -110,6 +113,7 @@ export const bindings: readonly Binding[] = [
   { command: 'abortDrill', keys: { x: 0 }, shown: 'x', scopes: ['drill'] },
   { command: 'section', keys: { left: -1, p: -1, right: 1, n: 1 }, shown: '←→', scopes: ['lab'] },
   { command: 'shell', keys: { 1: 0, 2: 1, 3: 2 }, shown: '1 2 3', scopes: [...outsideQuiz, 'drill'] },
+  { command: 'search', keys: { '/': 0 }, shown: '/', scopes: ['lab'] },
   { command: 'hint', keys: { h: 0 }, shown: 'h', scopes: ['lab'] },
   { command: 'questions', keys: { a: 0 }, shown: 'a', scopes: ['lab'] },
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
@@ -118,6 +122,8 @@ export const bindings: readonly Binding[] = [
   { command: 'code', keys: { c: 1, C: -1 }, shown: 'c', scopes: ['lab'] },
   { command: 'type', keys: { t: 0 }, shown: 't', scopes: ['lab'] },
   { command: 'typeInTurn', keys: { T: 0 }, shown: 'T', scopes: ['lab'] },
+  { command: 'copy', keys: { y: 0 }, shown: 'y', scopes: ['lab'] },
+  { command: 'showPlain', keys: { Y: 0 }, shown: 'Y', scopes: ['lab'] },
   { command: 'language', keys: { l: 0 }, shown: 'l', scopes: allScreens },
   { command: 'zoom', keys: { z: 0 }, shown: 'z', scopes: ['lab'] },
   { command: 'split', keys: { '<': -1, '>': 1 }, shown: '< >', scopes: ['lab'] },
@@ -227,7 +233,10 @@ const unnamed: Readonly<Record<string, string>> = {
   '\r': 'return',
   '\n': 'return',
   '\t': 'tab',
+  '\u007f': 'backspace',
   '\u0003': 'ctrl+c',
+  '\u0015': 'ctrl+u',
+  '\u0017': 'ctrl+w',
   '\u001a': 'ctrl+z'
 }
 

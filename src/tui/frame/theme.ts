@@ -19,6 +19,9 @@ export const outcomeIcons: Readonly<Record<Outcome, Icon>> = {
 /** Of a check that has no result yet. */
 export const unknownIcon: Icon = { sign: ' ', tone: 'quiet' }
 
+/** Of a check that has passed, but fails while the machine is overloaded. */
+export const doubtfulIcon: Icon = { sign: '?', tone: 'warning' }
+
 /** Of the task that the lesson is open at, until all of it passes. */
 export const inHandIcon: Icon = { sign: '▸', tone: 'accent' }
 

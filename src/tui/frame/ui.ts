@@ -86,6 +86,9 @@ export interface UiServices {
   readonly recheck: Trigger
   /** Opens a login shell in this terminal and returns when it has ended. */
   readonly visitShell: (suspend: Suspend, node: NodeName, intro: string) => Promise<void>
+  readonly copy: (text: string) => void
+  /** Writes a text to the terminal itself, outside the UI, and returns after Enter. */
+  readonly showPlain: (suspend: Suspend, text: string) => Promise<void>
   /** Gives the terminal to `SetupAccess.asRoot`, and returns when that has ended. */
   readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
   /** Stops the program until the shell that it was started from continues it. */
@@ -143,6 +146,8 @@ export interface Ui extends UiServices {
   readonly keyTarget: RefObject<KeyTarget>
   readonly overlay: Overlay | undefined
   readonly setOverlay: (overlay: Overlay | undefined) => void
+  /** Leaves the screen to a text, so that the mouse can select its lines whole. */
+  readonly showText: (text: string) => void
   /** Shows a notice until the next key. */
   readonly say: (notice: string | undefined) => void
   readonly sayProblem: (error: unknown) => void

@@ -1,5 +1,6 @@
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { MouseAct } from '../../terminal/mouse.ts'
+import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { useUi } from '../frame/ui.ts'
@@ -7,12 +8,17 @@ import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useMouse } from '../frame/useMouse.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { ShellDeck } from '../shell/deck.ts'
+import { blockCommands } from './block-commands.ts'
+import { questionRows } from './block-question.ts'
 import { labFoot } from './foot.ts'
 import { labCommands } from './lab-commands.ts'
 import type { LabAction, LabToOpen } from './lab-state.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
+import { SearchScreen } from './SearchScreen.tsx'
 import { type LabData, useLabModel } from './useLabModel.ts'
+import { useReachedTasks } from './useReachedTasks.ts'
+import { useTyping } from './useTyping.ts'
 
 export interface LabPanesProps {
   readonly data: LabData
@@ -29,28 +35,45 @@ const wheelRows = 3
 
 /** The lesson, the checks, the live view and a shell of one lab. */
 export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
-  const { data, shells, notice, isVisible, overrides, dispatch } = props
+  const { data, shells, isVisible, overrides, dispatch } = props
   const ui = useUi()
+  const { locale, messages } = ui.language
+  const typing = useTyping(shells, dispatch)
+  const question = typing.question && questionRows(typing.question, ui.size.columns, ui.paint, messages.tui.code)
+  const notice = question === undefined ? props.notice : [question.row]
   const model = useLabModel(data, notice.length)
   const { lab, state, areas, sections, entries, limit } = model
   const confirmation = useConfirmation()
-  const commands = { ...labCommands(model, ui, shells, dispatch, confirmation), ...overrides }
-  const overlay = useScreen('lab', isVisible ? commands : undefined, confirmation.takeKey)
+  const progress = ui.study.progress.get(lab.id)
+  useReachedTasks(model, progress?.state === 'passed', dispatch)
+  const [isSearching, setIsSearching] = useState(false)
+  const commands: CommandHandlers = {
+    ...labCommands(model, ui, dispatch, confirmation),
+    ...blockCommands(model, ui, dispatch, typing, confirmation),
+    search: () => setIsSearching(true),
+    ...overrides
+  }
+  const hasKeys = isVisible && !isSearching
+  const overlay = useScreen(
+    'lab',
+    hasKeys ? commands : undefined,
+    (key) => typing.takeKey(key) || confirmation.takeKey(key)
+  )
 
   const onMouse = (act: MouseAct): void => {
     const pane = paneAt(areas, act)
     if (act.kind === 'click') {
-      if (pane !== undefined) dispatch({ type: 'focus', pane })
+      if (pane !== undefined && question === undefined) dispatch({ type: 'focus', pane })
     } else if (pane === 'lesson') dispatch({ type: 'scroll', by: act.by * wheelRows, limit })
     else if (pane === 'tasks') dispatch({ type: 'choose-check', by: act.by, count: entries.length })
     else if (pane === 'shell') model.opened[model.node]?.turn(act.by * wheelRows)
   }
-  useMouse(isVisible && overlay === undefined ? onMouse : undefined)
+  useMouse(hasKeys && overlay === undefined ? onMouse : undefined)
   if (!isVisible || overlay !== undefined) return overlay
+  if (isSearching) return <SearchScreen model={model} dispatch={dispatch} onClose={() => setIsSearching(false)} />
 
-  const { locale, messages } = ui.language
   const section = sections.length > 0 ? messages.tui.pageOf(state.section + 1, sections.length) : ''
-  const points = messages.cli.labs.points(ui.study.progress.get(lab.id)?.pointsNow ?? 0, lab.points)
+  const points = messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
   return (
     <Frame
       scope={state.panes.focus === 'shell' ? 'shell' : 'lab'}
@@ -59,8 +82,10 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       notice={notice}
       isHeaded
       foot={labFoot(model, messages)}
+      keys={question?.keys}
     >
       <PaneLayout model={model} />
+      {question?.cursor !== undefined && <Cursor x={question.cursor} y={ui.size.rows - 2} />}
     </Frame>
   )
 }

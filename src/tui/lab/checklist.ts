@@ -10,7 +10,15 @@ import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
 import { type ListRows, spokenList } from '../frame/spoken-list.ts'
-import { chosenSign, cursorSign, inHandIcon, outcomeIcons, unknownIcon } from '../frame/theme.ts'
+import {
+  chosenSign,
+  cursorSign,
+  doubtfulIcon,
+  type Icon,
+  inHandIcon,
+  outcomeIcons,
+  unknownIcon
+} from '../frame/theme.ts'
 
 /** A check of a lab, and its result if there is one. */
 export interface Entry {
@@ -21,6 +29,8 @@ export interface Entry {
   readonly outcome: Outcome | undefined
   /** When it passed last. */
   readonly passedAt: string | undefined
+  /** It has passed, but fails now, while the machine is overloaded. */
+  readonly isDoubtful?: boolean
 }
 
 /** The checks of a task. */
@@ -30,6 +40,8 @@ export interface Group {
   readonly entries: readonly Entry[]
   /** Whether the lesson is open at this task. */
   readonly isInHand: boolean
+  /** What the learner still has to do, even if all checks pass: those of some tasks pass before the work begins. */
+  readonly owes?: 'reading' | 'questions' | undefined
   /** In a lab of questions: how many the task has, and how many of them were answered correctly. */
   readonly questions?: { readonly right: number; readonly of: number }
 }
@@ -42,6 +54,12 @@ export interface Known {
   readonly passedAt?: Readonly<Record<string, string>>
   /** The task that the lesson is open at. */
   readonly task?: string | undefined
+  /** The tasks that the learner has reached; by default all. */
+  readonly reached?: readonly string[] | undefined
+  /** Questions that have an answer, right or wrong. */
+  readonly answered?: readonly string[]
+  /** The full ids of checks whose last result does not count. */
+  readonly doubtful?: readonly string[] | undefined
 }
 
 /** All checks of a lab by task, in the order of the lesson. */
@@ -56,7 +74,9 @@ export const groupChecks = (
     task,
     title: fillIn(task.title[locale], values),
     isInHand: task.id === known.task,
-    ...(isOfQuestions(lab) ? { questions: questionsOf(lab, task, known.understood ?? []) } : {}),
+    ...(isOfQuestions(lab)
+      ? { questions: questionsOf(lab, task, known.understood ?? []) }
+      : { owes: owedBy(lab, task, known) }),
     entries: lab.checks
       .filter((definition) => definition.task === task.id)
       .map((definition) => {
@@ -67,10 +87,35 @@ export const groupChecks = (
           title: fillIn(definition.title[locale], values),
           result,
           outcome: shownOutcome(definition, result?.outcome, passedAt !== undefined, task.id === known.task),
-          passedAt
+          passedAt,
+          isDoubtful: known.doubtful?.includes(`${lab.id}.${definition.id}`) === true
         }
       })
   }))
+
+const owedBy = (lab: CourseLab, { id }: TaskDefinition, known: Known): Group['owes'] => {
+  const checks = lab.checks.filter(({ task }) => task === id)
+  // Only the learner starts an experiment.
+  const hasRun = checks.some((check) => isBehaviour(check) && known.passedAt?.[check.id] !== undefined)
+  if (known.reached?.includes(id) === false && !hasRun) return 'reading'
+  const isOpen = lab.quiz.some((question) => question.task === id && known.answered?.includes(question.id) === false)
+  return isOpen && checks.every(({ points }) => points === 0) ? 'questions' : undefined
+}
+
+/**
+ * Whether the learner has reached the task in hand, and is not only looking ahead. If its checks pass already, they say nothing
+ * about the work, so the page has to be read to its end.
+ */
+export const isReachedNow = (
+  groups: readonly Group[],
+  page: { readonly isAtEnd: boolean; readonly hasTyped: boolean }
+): boolean => {
+  const at = groups.findIndex(({ isInHand }) => isInHand)
+  const passes = ({ entries }: Group): boolean =>
+    entries.every(({ definition, outcome }) => isBehaviour(definition) || outcome === 'pass')
+  const group = groups[at]
+  return group !== undefined && (passes(group) ? page.isAtEnd : page.hasTyped || groups.slice(0, at).every(passes))
+}
 
 /**
  * An experiment that has passed stays passed until it is run again. A failure is red only in the task in hand, or where
@@ -107,12 +152,17 @@ export const firstOpenCheck = (groups: readonly Group[], task: string | undefine
 /** From worst to best: the worst outcome of its checks is that of a task. */
 const worst = ['error', 'fail', 'not-yet', 'blocked', 'pass'] as const satisfies readonly Outcome[]
 
-/** The outcome of a task: it passes when all of it does, experiments included. */
-export const outcomeOf = ({ entries, questions }: Group): Outcome | undefined => {
+const outcomeOfChecks = ({ entries, questions }: Group): Outcome | undefined => {
   if (questions !== undefined) return questions.right === questions.of ? 'pass' : 'not-yet'
   const found = entries.map(({ outcome }) => outcome)
   return found.includes(undefined) ? undefined : worst.find((outcome) => found.includes(outcome))
 }
+
+/** What keeps a task open whose checks all pass. */
+export const owedNow = (group: Group): Group['owes'] => (outcomeOfChecks(group) === 'pass' ? group.owes : undefined)
+
+/** The outcome of a task: it passes when all of it does, experiments included. */
+export const outcomeOf = (group: Group): Outcome | undefined => (owedNow(group) ? 'not-yet' : outcomeOfChecks(group))
 
 /** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
 export const formatCount = (groups: readonly Group[]): string => {
@@ -124,7 +174,16 @@ export const formatCount = (groups: readonly Group[]): string => {
   return `${sum('right')}/${sum('of')}`
 }
 
-const iconOf = (outcome: Outcome | undefined) => (outcome === undefined ? unknownIcon : outcomeIcons[outcome])
+const iconOf = (outcome: Outcome | undefined, isDoubtful = false): Icon => {
+  if (outcome === undefined) return unknownIcon
+  return outcome === 'pass' && isDoubtful ? doubtfulIcon : outcomeIcons[outcome]
+}
+
+/** The count of a task, or what it still needs. */
+const standingOf = (group: Group, words: Messages['tui']['owes']): string => {
+  const owed = owedNow(group)
+  return owed === undefined ? formatCount([group]) : words[owed]
+}
 
 /** Where the list of checks is shown. */
 export interface ListPlace extends Size {
@@ -132,25 +191,27 @@ export interface ListPlace extends Size {
   /** The details of the chosen check are open. */
   readonly isReading?: boolean
   readonly paint: Paint
+  readonly messages: Messages
 }
 
 /** The row of a task. The one in hand stands out by its sign as well as by its colour. */
-const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
+const headingRow = (group: Group, { columns, paint, messages }: ListPlace): string => {
   const outcome = outcomeOf(group)
-  const { sign, tone } = group.isInHand && outcome !== 'pass' ? inHandIcon : iconOf(outcome)
-  const count = formatCount([group])
+  const isDoubtful = group.entries.some((entry) => entry.isDoubtful)
+  const { sign, tone } = group.isInHand && outcome !== 'pass' ? inHandIcon : iconOf(outcome, isDoubtful)
+  const count = standingOf(group, messages.tui.owes)
   const title = paint('strong', fitExactly(group.title, columns - widthOf(count) - 3))
   return `${paint(tone, sign)} ${group.isInHand ? paint('accent', title) : title} ${paint('quiet', count)}`
 }
 
 /** A check of the list. A red one in the task in hand says at once what was found. */
 const checkRowsOf = (
-  { title, outcome, result }: Entry,
+  { title, outcome, result, isDoubtful }: Entry,
   isChosen: boolean,
   isInHand: boolean,
   { columns, isFocused, paint }: ListPlace
 ): readonly string[] => {
-  const icon = iconOf(outcome)
+  const icon = iconOf(outcome, isDoubtful)
   const cursor = isChosen ? (isFocused ? paint('accent', cursorSign) : paint('quiet', chosenSign)) : ' '
   const rows = wrapText(title, columns - 4).map(
     (text, index) =>
@@ -175,7 +236,12 @@ export const listRows = (groups: readonly Group[], chosen: number, place: ListPl
       isChosen: entry === chosenEntry,
       rows: checkRowsOf(entry, entry === chosenEntry, group.isInHand, place)
     }))
-    return { heading: headingRow(group, place), entries, isUrgent, isOpen: isUrgent || outcomeOf(group) !== 'pass' }
+    return {
+      heading: headingRow(group, place),
+      entries,
+      isUrgent,
+      isOpen: isUrgent || outcomeOfChecks(group) !== 'pass'
+    }
   })
   const heightWith = (isOpen: (block: (typeof blocks)[number]) => boolean): number =>
     blocks.reduce((sum, block) => sum + 1 + (isOpen(block) ? block.entries.flatMap(({ rows }) => rows).length : 0), 0)
@@ -210,13 +276,13 @@ export const spokenChecks = (
       text: list([
         task(group.title),
         ...(group.isInHand ? [inHand] : []),
-        formatCount([group]),
+        standingOf(group, messages.tui.owes),
         wordOf(outcomeOf(group))
       ]),
       isChosen: false
     },
     ...group.entries.map((entry) => ({
-      text: list([entry.title, wordOf(entry.outcome)]),
+      text: list([entry.title, wordOf(entry.isDoubtful ? undefined : entry.outcome)]),
       isChosen: entry === chosenEntry
     }))
   ])

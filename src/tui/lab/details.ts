@@ -23,7 +23,8 @@ export const markdownPage = (
   paint: Paint,
   { tui }: Messages,
   highlight: Highlight | undefined
-): MarkdownPage => (paint.spoken ? { columns, paint, spoken: tui.spoken } : { columns, paint, highlight })
+): MarkdownPage =>
+  paint.spoken ? { columns, paint, spoken: tui.spoken } : { columns, paint, highlight, longCode: 'marked' }
 
 /** Rows below a title; nothing where there are none. */
 const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage): readonly string[] =>

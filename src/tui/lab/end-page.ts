@@ -3,8 +3,8 @@ import type { Language } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import type { MarkdownPage } from '../../markdown/render.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { outcomeIcons } from '../frame/theme.ts'
-import type { Entry } from './checklist.ts'
+import { type Icon, outcomeIcons } from '../frame/theme.ts'
+import { type Entry, entriesOf, type Group, owedNow } from './checklist.ts'
 
 /** Whether there is nothing left to do in a lab: each check and experiment has passed, and each question was answered. */
 export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): boolean =>
@@ -12,11 +12,11 @@ export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): b
   lab.checks.every(({ id }) => progress.passing.includes(id)) &&
   lab.quiz.every(({ id }) => progress.answers[id] !== undefined)
 
-/** The end of a lab: what was built, what it has survived, and what comes next. */
+/** The end of a lab: what is left, what was built, what it has survived, and what comes next. */
 export const endRows = (
   lab: CourseLab,
   next: CourseLab | undefined,
-  entries: readonly Entry[],
+  groups: readonly Group[],
   progress: LabProgress | undefined,
   { locale, messages }: Language,
   { columns, paint }: MarkdownPage
@@ -25,17 +25,32 @@ export const endRows = (
   const points = messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const wrapped = (text: string): readonly string[] => wrapText(text, columns)
+  const item = (text: string, { sign, tone }: Icon): readonly string[] =>
+    paint.spoken
+      ? wrapped(text)
+      : wrapText(text, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
   const listed = (entry: Entry): readonly string[] => {
-    const { sign, tone } = outcomeIcons.pass
     const at =
       isBehaviour(entry.definition) && entry.passedAt !== undefined ? time.format(new Date(entry.passedAt)) : ''
     const text = at === '' ? entry.title : words.at({ title: entry.title, time: at })
-    if (paint.spoken) return wrapped(text)
-    return wrapText(text, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
+    return item(text, outcomeIcons.pass)
   }
-  const passed = entries.filter(
-    ({ definition, outcome }) => outcome === 'pass' || progress?.passing.includes(definition.id)
-  )
+  const hasPassed = ({ definition, outcome }: Entry): boolean =>
+    outcome === 'pass' || progress?.passing.includes(definition.id) === true
+  const passed = entriesOf(groups.filter((group) => owedNow(group) === undefined)).filter(hasPassed)
+  const openTasks = groups.flatMap((group) => {
+    const owed = owedNow(group)
+    const open = group.entries.filter((entry) => !hasPassed(entry))
+    const experiments = open.filter(({ definition }) => isBehaviour(definition)).length
+    const parts = [
+      ...(owed === undefined ? [] : [messages.tui.owes[owed]]),
+      ...(open.length > experiments ? [words.checks(open.length - experiments)] : []),
+      ...(experiments > 0 ? [words.experiments(experiments)] : [])
+    ]
+    return parts.length === 0 ? [] : [messages.tui.spoken.row(group.title, messages.tui.spoken.list(parts))]
+  })
+  const questions = lab.quiz.filter(({ id }) => progress?.answers[id] === undefined).length
+  const left = isComplete(lab, progress) ? [] : [...openTasks, ...(questions > 0 ? [words.questions(questions)] : [])]
   const section = (title: string, some: readonly Entry[]): readonly string[] =>
     some.length === 0 ? [] : ['', paint('strong', title), ...some.flatMap(listed)]
   return [
@@ -47,6 +62,8 @@ export const endRows = (
       ? wrapped(words.last)
       : wrapped(words.next({ lab: next.title[locale], minutes: next.minutes })).map((row) => paint('accent', row))),
     ...(isOfQuestions(lab) ? ['', ...wrapped(lab.summary[locale])] : []),
+    ...(left.length === 0 ? [] : ['', paint('strong', words.left)]),
+    ...left.flatMap((text) => item(text, outcomeIcons['not-yet'])),
     ...section(
       words.survived,
       passed.filter(({ definition }) => isBehaviour(definition))

@@ -1,8 +1,9 @@
 import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
 import { outcomeOf } from './checklist.ts'
-import { nextCode } from './lesson-code.ts'
+import { blockKey, nextCode } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** More would not be read. */
@@ -36,31 +37,35 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
       { command: 'back', words: words.lesson }
     ]
   if (focus === 'tasks') return [{ command: 'open', words: words.why }, 'move', 'focus']
+  if (state.search !== undefined) return [{ command: 'back', words: words.beforeSearch }, 'search', 'move']
   const inHand = groups.findIndex(({ isInHand }) => isInHand)
   const [done, following] = [groups[inHand], groups[inHand + 1]]
   const isDone = done !== undefined && outcomeOf(done) === 'pass'
   const turn = { command: 'section', words: isDone && following ? words.done(following.title) : words.page } as const
   const questions: Foot = model.hasOpenQuestions ? [{ command: 'questions', words: words.questions }] : []
-  if (isOfQuestions(model.lab)) return [...questions, turn, 'move']
+  if (isOfQuestions(model.lab)) return [...questions, turn, 'search' as const, 'move' as const].slice(0, maxKeys)
   if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, maxKeys)
   const why: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =
     open.length > 0 && open.every(({ definition }) => isBehaviour(definition)) ? ['experiment'] : []
-  return [...codeKeys(model, words), ...why, ...experiment, turn, 'shell' as const].slice(0, maxKeys)
+  return [...codeKeys(model, words), ...why, ...experiment, turn, 'search' as const, 'shell' as const].slice(0, maxKeys)
 }
 
-/** The key that types the block in view, and the one for the next block once a block is chosen. */
-const codeKeys = ({ code, state, scroll, height }: LabModel, words: Messages['tui']['foot']): Foot => {
+/** The keys that type or copy the block in view, and the one for the next block once a block is chosen. */
+const codeKeys = ({ code, state, scroll, height, rows }: LabModel, words: Messages['tui']['foot']): Foot => {
   const index = nextCode(code, state.code, 0, { scroll, rows: height })
-  if (index === undefined) return []
-  const type =
-    (code[index]?.machines.length ?? 0) > 1 ? ({ command: 'typeInTurn', words: words.typeInTurn } as const) : 'type'
+  const block = code[index ?? -1]
+  if (index === undefined || block === undefined) return []
   const next: Foot =
     state.code !== undefined && index < code.length - 1 ? [{ command: 'code', words: words.nextCode }] : []
-  const isTyped =
-    index === state.code && type !== 'type' && code[index]?.machines.every((node) => state.typedOn.includes(node))
-  return isTyped ? next : [type, ...next]
+  if (block.kind !== 'sh') return ['copy', ...next]
+  const typedOn = state.typedOn[blockKey(state.section, index, block)] ?? []
+  if (typedOn.length > 0 && block.machines.every((node) => typedOn.includes(node))) return next
+  const type = block.machines.length > 1 ? ({ command: 'typeInTurn', words: words.typeInTurn } as const) : 'type'
+  // The mouse would copy a broken line.
+  const isCut = rows.slice(block.first, block.last).some((row) => row.includes(continuesSign))
+  return [type, ...(isCut ? (['copy'] as const) : []), ...next]
 }
 
 /** The index of the red check that Enter explains in the lesson: the chosen one, or else the first. */

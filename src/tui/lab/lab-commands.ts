@@ -4,20 +4,15 @@ import { questionsOf } from '../../course/quiz.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { callError } from '../../errors.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
-import type { PlacedCode } from '../../markdown/render.ts'
-import { splitAtGaps } from '../../text/code-kind.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
 import { openingAt } from '../quiz/quiz.ts'
-import { type ShellDeck, whenWaiting } from '../shell/deck.ts'
 import { firstOpenCheck } from './checklist.ts'
 import { isComplete } from './end-page.ts'
 import { firstExperiment } from './experiment.ts'
 import { redCheck } from './foot.ts'
 import { type LabAction, type LabToOpen, labToOpen } from './lab-state.ts'
-import { nextCode } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
@@ -26,7 +21,6 @@ type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: 
 export const labCommands = (
   model: LabModel,
   ui: Ui,
-  shells: ShellDeck,
   dispatch: Dispatch,
   confirmation: Confirmation
 ): CommandHandlers => {
@@ -66,9 +60,8 @@ export const labCommands = (
       else goToSection(state.section + by)
     },
     focus: (by) => dispatch({ type: 'focus-next', by }),
-    code: (by) => void chooseCode(by, model, ui, dispatch),
-    // With a screen reader there is one pane at a time, and shells have the whole terminal.
-    ...(ui.paint.spoken ? {} : paneCommands(model, ui, shells, dispatch)),
+    // With a screen reader there is one pane at a time.
+    ...(ui.paint.spoken ? {} : paneCommands(dispatch)),
     questions: openQuestions,
     experiment: () => nextOfExperiment(model, ui, dispatch),
     summary: () => dispatch({ type: 'show', page: 'end' }),
@@ -97,69 +90,12 @@ export const labCommands = (
   }
 }
 
-const paneCommands = (model: LabModel, ui: Ui, shells: ShellDeck, dispatch: Dispatch): CommandHandlers => ({
+const paneCommands = (dispatch: Dispatch): CommandHandlers => ({
   zoom: () => dispatch({ type: 'zoom' }),
   split: (by) => dispatch({ type: 'split', by }),
   hide: () => dispatch({ type: 'hide' }),
-  unhide: () => dispatch({ type: 'unhide' }),
-  type: () => {
-    const block = chooseCode(0, model, ui, dispatch)
-    const [first = model.node] = block?.machines ?? []
-    const node = block?.machines.includes(model.node) ? model.node : first
-    if (block !== undefined && typeOn(node, block, ui, shells)) dispatch({ type: 'typed', on: node })
-  },
-  typeInTurn: () => {
-    const block = chooseCode(0, model, ui, dispatch)
-    if (block === undefined) return
-    const machines = block.machines.length > 1 ? block.machines : nodeNames
-    const typedOn = block === model.code[model.state.code ?? -1] ? model.state.typedOn : []
-    const next = machines.find((node) => !typedOn.includes(node))
-    // A block that appends to a file must not run twice by accident.
-    if (next === undefined) ui.say(ui.language.messages.tui.code.typedOnAll)
-    else if (typeOn(next, block, ui, shells)) dispatch({ type: 'typed', on: next })
-  }
+  unhide: () => dispatch({ type: 'unhide' })
 })
-
-/**
- * Types a block into the shell of a controller, which gets the keyboard.
- * @returns false where a program runs there, which would take the text
- */
-const typeOn = (node: NodeName, { text, keepsGoing }: PlacedCode, ui: Ui, shells: ShellDeck): boolean => {
-  const words = ui.language.messages.tui.code
-  const shell = shells.get(node)
-  if (shell.isRunning) {
-    ui.say(words.busy({ node, key: nodeNames.indexOf(node) + 1 }))
-    return false
-  }
-  ui.keyTarget.current.shared.shell?.(nodeNames.indexOf(node))
-  whenWaiting(shell, () => {
-    if (text.includes('\n') && !shell.takesLines) ui.say(words.severalLines)
-    else {
-      shell.typeBlock(text, keepsGoing)
-      if (splitAtGaps(text).length > 1) ui.say(words.gap)
-    }
-  })
-  return true
-}
-
-/** Chooses a block of code, `by` blocks from the chosen one or else the first in view, and returns it. */
-const chooseCode = (by: number, model: LabModel, ui: Ui, dispatch: Dispatch): PlacedCode | undefined => {
-  const scroll = model.state.page === 'lesson' ? model.scroll : model.state.lessonScroll
-  const code = nextCode(model.code, model.state.code, by, { scroll, rows: model.height })
-  const block = code === undefined ? undefined : model.code[code]
-  if (code === undefined || block === undefined) ui.say(ui.language.messages.tui.code.none)
-  // Typing the block may open the first shell, which takes rows of the lesson. The block stays in view then.
-  // The row above a block names its controllers, and those on which it was typed.
-  else
-    dispatch({
-      type: 'choose-code',
-      code,
-      first: Math.max(0, block.first - 1),
-      last: block.last,
-      rows: model.heightBesideShell
-    })
-  return block
-}
 
 /** Shows an experiment, runs the one that shows, or stops the one that runs. */
 const nextOfExperiment = ({ lab, state, entries, task, experiments }: LabModel, ui: Ui, dispatch: Dispatch): void => {

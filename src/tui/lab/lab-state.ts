@@ -25,14 +25,32 @@ export interface LabState {
   readonly check: number
   /** The index of the chosen block of code in this part of the lesson. */
   readonly code: number | undefined
-  /** The controllers on which that block was typed. */
-  readonly typedOn: readonly NodeName[]
+  /** The controllers on which each block was typed, by its `blockKey`. */
+  readonly typedOn: Readonly<Record<string, readonly NodeName[]>>
   /** The questions that were opened last, as they were left. */
   readonly quiz: QuizState | undefined
+  /** After a search: what was found, and the place that the learner had left. */
+  readonly search: (Found & { readonly from: Pick<LabState, 'section' | 'lessonScroll' | 'check'> }) | undefined
+  /** The tasks that the learner has reached. Undefined until the lesson is first opened. */
+  readonly reached: readonly string[] | undefined
+}
+
+interface Found {
+  readonly term: string
+  readonly pattern: RegExp
 }
 
 export type LabAction =
   | { readonly type: 'go-to-section'; readonly section: number; readonly check: number | undefined }
+  | ({
+      readonly type: 'go-to-found'
+      readonly section: number
+      readonly row: number
+      readonly check: number | undefined
+    } & Found)
+  /** Back to the place before the search. */
+  | { readonly type: 'leave-found' }
+  | { readonly type: 'reach'; readonly tasks: readonly string[] }
   /** `limit` is the last row that can be the first one to show. */
   | { readonly type: 'scroll'; readonly by: number; readonly limit: number }
   | { readonly type: 'choose-check'; readonly by: number; readonly count: number }
@@ -44,8 +62,7 @@ export type LabAction =
       readonly last: number
       readonly rows: number
     }
-  /** The chosen block was typed on a controller. */
-  | { readonly type: 'typed'; readonly on: NodeName }
+  | { readonly type: 'typed'; readonly block: string; readonly on: NodeName }
   | { readonly type: 'show'; readonly page: Exclude<LabPage, 'quiz'> }
   /** From a check back to the list of checks, from hints to the lesson. */
   | { readonly type: 'close-page' }
@@ -89,8 +106,10 @@ export const newLabState = ({ id, hidden }: LabToOpen): LabState => ({
   scroll: 0,
   check: 0,
   code: undefined,
-  typedOn: [],
-  quiz: undefined
+  typedOn: {},
+  quiz: undefined,
+  search: undefined,
+  reached: undefined
 })
 
 /** The nearest index of a list of so many items. */
@@ -107,8 +126,18 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
         page: 'lesson',
         lessonScroll: 0,
         code: undefined,
-        typedOn: []
+        search: undefined
       }
+    case 'go-to-found': {
+      const { section, check, row, term, pattern } = action
+      const from = lab.search?.from ?? { section: lab.section, lessonScroll: lab.lessonScroll, check: lab.check }
+      const turned = reduceLab(lab, { type: 'go-to-section', section, check })
+      return { ...turned, lessonScroll: row, search: { term, pattern, from } }
+    }
+    case 'leave-found':
+      return { ...lab, ...lab.search?.from, search: undefined }
+    case 'reach':
+      return { ...lab, reached: [...new Set([...(lab.reached ?? []), ...action.tasks])] }
     case 'scroll': {
       const key = lab.page === 'lesson' ? 'lessonScroll' : 'scroll'
       return { ...lab, [key]: indexWithin(Math.min(lab[key], action.limit) + action.by, action.limit + 1) }
@@ -119,12 +148,14 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
       return {
         ...withPanes({ focus: 'lesson' }),
         code: action.code,
-        typedOn: lab.code === action.code ? lab.typedOn : [],
         page: 'lesson',
+        search: undefined,
         lessonScroll: inViewFrom(lab.lessonScroll, action)
       }
-    case 'typed':
-      return { ...lab, typedOn: [...new Set([...lab.typedOn, action.on])] }
+    case 'typed': {
+      const nodes = new Set(lab.typedOn[action.block]).add(action.on)
+      return { ...lab, typedOn: { ...lab.typedOn, [action.block]: [...nodes] } }
+    }
     case 'show':
       return {
         ...withPanes({ focus: 'lesson' }),

@@ -2,11 +2,11 @@ import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
-import { type NodeName, nodeNames } from '../../topology.ts'
-import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
+import { nodeNames } from '../../topology.ts'
+import { codeSign, horizontal } from '../frame/theme.ts'
 import type { LabState } from './lab-state.ts'
 
-/** Markdown as rows, and its code for the shell of a controller. */
+/** Markdown as rows, and its code that can be typed or copied. */
 export interface RowsWithCode {
   readonly rows: readonly string[]
   readonly code: readonly PlacedCode[]
@@ -16,18 +16,22 @@ type Words = Messages['tui']['code']
 
 export const renderWithCode = (markdown: string, page: MarkdownPage, words: Words): RowsWithCode => {
   const document = renderDocument(markdown, page)
-  const code = document.code.filter(({ kind }) => kind === 'sh')
+  const code = document.code.filter(({ kind }) => kind === 'sh' || kind === 'host' || kind === 'file')
   const rows = [...document.rows]
-  for (const block of code) drawFrame(rows, block, namesOf(block.machines, words), 'quiet', page)
-  for (const block of document.code) if (block.kind === 'host') drawFrame(rows, block, words.host, 'quiet', page)
+  for (const block of code) if (block.kind !== 'file') drawFrame(rows, block, placeOf(block, words), 'quiet', page)
   return { rows, code }
 }
+
+/** Identifies a block in a lesson. Its index is not enough, because the last hint adds blocks. */
+export const blockKey = (section: number, index: number, { text }: PlacedCode): string => `${section} ${index} ${text}`
 
 /** The longest line above and below code. */
 const maxLineLength = 88
 
-const namesOf = (machines: readonly NodeName[], words: Words): string =>
-  machines.length === nodeNames.length ? words.each : machines.join(', ')
+const placeOf = ({ kind, machines }: PlacedCode, words: Words): string => {
+  if (kind === 'host') return words.host
+  return machines.length === nodeNames.length ? words.each : machines.join(', ')
+}
 
 /**
  * Draws lines above and below code, in place of the empty rows there: so they cost no room. The upper one names the machines.
@@ -54,24 +58,23 @@ const drawFrame = (
 
 /**
  * The rows with the chosen block of code in bold between bright lines. The upper line has a sign, and says on which controllers the
- * block was typed: `1✔ 2✔ 3`.
+ * block was typed. A tick would look like a check that has passed.
  */
 export const withChosenCode = (
   { rows, code }: RowsWithCode,
-  { code: chosen, typedOn }: Pick<LabState, 'code' | 'typedOn'>,
+  state: Pick<LabState, 'section' | 'code' | 'typedOn'>,
   page: MarkdownPage,
   words: Words
 ): readonly string[] => {
-  const block = chosen === undefined ? undefined : code[chosen]
-  if (block === undefined) return rows
+  const block = code[state.code ?? -1]
+  if (state.code === undefined || block === undefined) return rows
+  const typedOn = state.typedOn[blockKey(state.section, state.code, block)] ?? []
   const shown = rows.map((row, index) => (index < block.first || index > block.last ? row : page.paint('strong', row)))
   // The quiet lines give way to bright ones.
-  for (const line of [block.first - 1, block.last + 1]) if (/[─-]{2}/.test(shown[line] ?? '')) shown[line] = ''
-  const marks = (block.machines.length === 0 ? nodeNames : block.machines).map(
-    (node) => `${nodeNames.indexOf(node) + 1}${typedOn.includes(node) ? outcomeIcons.pass.sign : ''}`
-  )
-  const progress = typedOn.length > 0 && marks.length > 1 ? marks : []
-  drawFrame(shown, block, [namesOf(block.machines, words), ...progress, codeSign].join(' ').trim(), 'accent', page)
+  for (const line of [block.first - 1, block.last + 1]) if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
+  const typed = typedOn.length === 0 ? [] : [words.typedOn(typedOn.map((node) => nodeNames.indexOf(node) + 1).sort())]
+  const name = fit([placeOf(block, words), ...typed].join(' '), Math.min(page.columns, maxLineLength) - 8)
+  drawFrame(shown, block, `${name} ${codeSign}`.trim(), 'accent', page)
   return shown
 }
 

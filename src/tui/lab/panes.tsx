@@ -38,7 +38,8 @@ const TasksPane = ({ area, model: { groups, state } }: PaneProps): ReactElement 
         ...area,
         isFocused: state.panes.focus === 'tasks',
         isReading: state.page === 'check',
-        paint
+        paint,
+        messages: language.messages
       })
   const from = windowStart(list.rows.length, area.rows, list.chosenRow)
   return <Rows size={area} rows={list.rows.slice(from, from + area.rows)} />

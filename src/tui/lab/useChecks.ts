@@ -13,6 +13,8 @@ export interface CheckState {
   /** How far the packages of the lab are, before the first result. */
   readonly packages?: ProgressEvent
   readonly result: LabResult | undefined
+  /** Checks that pass in the result, but have failed since, while the machine was overloaded. */
+  readonly doubtful?: readonly string[]
   readonly problem: unknown
 }
 
@@ -27,7 +29,7 @@ const withoutDurations = (result: LabResult | undefined): unknown => ({
 /** The state after a run. Equal results stay the same object, so that nothing is drawn again. */
 const afterRun = (before: CheckState, result: LabResult): CheckState => {
   const isSame = isDeepStrictEqual(withoutDurations(before.result), withoutDurations(result))
-  return isSame && !before.isKeeping && before.problem === undefined
+  return isSame && !before.isKeeping && before.problem === undefined && before.doubtful === undefined
     ? before
     : { isKeeping: false, result: isSame ? before.result : result, problem: undefined }
 }
@@ -54,6 +56,7 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
         onPackages: (packages) => setState({ ...nothing, packages }),
         onKeeping: (isKeeping) => setState((before) => ({ ...before, isKeeping, problem: undefined })),
         onResult: (result) => setState((before) => afterRun(before, result)),
+        onDoubt: (doubtful) => setState((before) => ({ ...before, doubtful })),
         onNoted: refreshProgress,
         onProblem: (problem) => setState(({ result }) => ({ isKeeping: false, result, problem }))
       })

@@ -5,16 +5,17 @@ import { asShown } from '../../course/gaps.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
-import type { PlacedCode } from '../../markdown/render.ts'
+import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import type { NodeName } from '../../topology.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
 import { type Entry, entriesOf, type Group, groupChecks } from './checklist.ts'
 import { checkRows, hintRows, markdownPage } from './details.ts'
-import { endRows } from './end-page.ts'
+import { endRows, isComplete } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
 import { renderWithCode, withChosenCode } from './lesson-code.ts'
 import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
+import { withMatches } from './search.ts'
 import type { CheckState } from './useChecks.ts'
 import type { Experiments } from './useExperiments.ts'
 import type { LoadedLesson } from './useLesson.ts'
@@ -55,6 +56,8 @@ export interface LabModel extends LabData {
   /** Rows that the lesson's pane has now, and while somebody types in a shell. */
   readonly height: number
   readonly heightBesideShell: number
+  /** How the lesson's pane lays Markdown out. */
+  readonly page: MarkdownPage
   /** The code of this part of the lesson. */
   readonly code: readonly PlacedCode[]
 }
@@ -90,9 +93,12 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     () =>
       groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
         ...(progress === undefined ? {} : { understood: progress.understood, passedAt: passesToShow(lab, progress) }),
-        task: task?.id
+        task: task?.id,
+        reached: isComplete(lab, progress) ? undefined : [...(state.reached ?? []), ...(progress?.solved ?? [])],
+        answered: Object.keys(progress?.answers ?? {}),
+        doubtful: checks.doubtful
       }),
-    [lab, checks.result, experiments.results, locale, values, progress, task]
+    [lab, state.reached, checks.doubtful, checks.result, experiments.results, locale, values, progress, task]
   )
   const hintsGiven = progress?.hints[task?.id ?? ''] ?? 0
 
@@ -102,6 +108,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const next = [...labs.slice(labs.indexOf(lab) + 1), ...labs.slice(0, labs.indexOf(lab))].find(
     ({ id }) => study.progress.get(id)?.state === 'open'
   )
+  const pattern = state.search?.pattern
   const rows = useMemo((): readonly string[] => {
     const entries = entriesOf(groups)
     const entry = entries[state.check]
@@ -110,15 +117,23 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
         entries.find(({ definition }) => `${lab.id}.${definition.id}` === id)?.title ?? id
       return checkRows(entry, titleOf, values, language, page, experiments.running)
     }
-    if (state.page === 'end') return endRows(lab, next, entriesOf(groups), progress, language, page)
+    if (state.page === 'end') return endRows(lab, next, groups, progress, language, page)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
-    return withChosenCode(text, { code: state.code, typedOn: state.typedOn }, page, messages.tui.code)
+    if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
+    return withChosenCode(
+      text,
+      { section: state.section, code: state.code, typedOn: state.typedOn },
+      page,
+      messages.tui.code
+    )
   }, [
     groups,
     state.check,
     state.page,
+    state.section,
     state.code,
     state.typedOn,
+    pattern,
     lab,
     task,
     hintsGiven,
@@ -149,6 +164,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     limit,
     height,
     heightBesideShell: lessonArea(layoutWith(true, { ...state.panes, focus: 'shell' }))?.rows ?? height,
+    page,
     code: text.code
   }
 }

@@ -22,6 +22,8 @@ export interface Watch {
   /** Called while the packages of the lab are fetched. */
   readonly onPackages?: Report
   readonly onResult: (result: LabResult) => void
+  /** Called instead, with the checks that no longer pass, while the machine is overloaded. */
+  readonly onDoubt?: (checks: readonly string[]) => void
   /** Called when results were recorded in the journal. Only changes are. */
   readonly onNoted: () => void
   /** Called when the lab cannot be reached or a run failed. The next run tries again. */
@@ -58,13 +60,13 @@ export const watchLab = async (watch: Watch): Promise<void> => {
       if (signal.aborted) return
       const result = report.labs.find(({ id }) => id === lab.id)
       if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
-      const hasLostGreen = result.checks.some(({ id, outcome }) => outcome !== 'pass' && passed.includes(id))
+      const lost = result.checks.flatMap(({ id, outcome }) => (outcome !== 'pass' && passed.includes(id) ? id : []))
       // Healthy services miss their time limits on an overloaded machine. The notice of the lab says so.
-      const counts = !(hasLostGreen && reached.live.getSnapshot().isOverloaded)
+      const counts = !(lost.length > 0 && reached.live.getSnapshot().isOverloaded)
       if (counts) {
         watch.onResult(result)
         passed = result.checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
-      }
+      } else watch.onDoubt?.(lost)
       const outcomes = result.checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
       if (counts && outcomes !== noted) {
         await reached.note(report)

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react'
 import { withoutControls } from '../../markdown/inline.ts'
 import { cut, fit } from '../../terminal/cells.ts'
+import { hasGap } from '../../text/code-kind.ts'
 import type { NodeName } from '../../topology.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
@@ -23,11 +24,12 @@ export const ConfirmPaste = ({ node, paste, onAnswer }: ConfirmPasteProps): Reac
   })
   const lines = paste.text.split(/\r\n|\r|\n/)
   const { columns } = size
-  const room = size.rows - 5
+  const warnings = [...(paste.isWhole ? [] : [words.cutOff]), ...(hasGap(paste.text) ? [words.hasGap] : [])]
+  const room = size.rows - 5 - warnings.length
   const shown = lines.slice(0, room).flatMap((line) => cut(withoutControls(line.replaceAll('\t', '    ')), columns))
   const rows = [
     paint('strong', fit(words.title(lines.length, node), columns)),
-    ...(paste.isWhole ? [] : [paint('warning', fit(words.cutOff, columns))]),
+    ...warnings.map((warning) => paint('warning', fit(warning, columns))),
     '',
     ...shown.slice(0, room).map((row) => paint('accent', row)),
     ...(shown.length > room || lines.length > room ? [paint('quiet', '…')] : []),

@@ -73,8 +73,10 @@ export class EmbeddedShell {
   #isPaused = false
   #replied = 0
   #earlyInput = Buffer.alloc(0)
-  /** The keys for the parts of a block behind the gap that the learner is filling. */
-  #afterGap: string[] = []
+  /** Keys that wait behind a block which cannot be typed yet. */
+  #heldInput: Buffer | undefined
+  /** What was sent last: a block, other keys, or the end of a line. */
+  #lastInput: 'block' | 'keys' | 'line-end' = 'line-end'
   #isClosed = false
 
   constructor(options: EmbeddedShellOptions) {
@@ -113,6 +115,17 @@ export class EmbeddedShell {
     return this.#state.kind === 'open' && (this.#commands.isInCommand || this.#emulator.isAlternate)
   }
 
+  /** Whether the command line has text that has not run. A block that is typed now would be joined to it. */
+  get hasInput(): boolean {
+    if (this.#heldInput !== undefined) return true
+    if (this.#state.kind !== 'open') return this.#state.kind === 'opening' && this.#earlyInput.length > 0
+    // The echo of a block may still be on its way. Other keys may have been erased, or taken by a program that has ended.
+    if (this.#lastInput === 'block') return true
+    const line = this.#emulator.cursorLine
+    // After Enter, bash may be waiting for the rest of a command, behind `>`.
+    return this.#lastInput === 'line-end' ? line.startsWith('> ') : !/^$|[$#] $/.test(line)
+  }
+
   /** Whether a program has the whole screen: there is nothing to scroll back to. */
   get isFullScreen(): boolean {
     return this.#emulator.isAlternate
@@ -137,24 +150,25 @@ export class EmbeddedShell {
 
   /** Sends keys, and scrolls to the end. Keys for a shell that is still opening are sent when it is open. */
   write(keys: Buffer): void {
-    if (keys.includes(controlC)) this.#afterGap = []
-    const enter = keys.indexOf(carriageReturn)
-    const next = enter === -1 ? undefined : this.#afterGap.shift()
-    if (next === undefined) {
-      this.#send(keys)
-      return
-    }
-    this.#send(keys.subarray(0, enter))
-    this.#send(Buffer.from(next))
-    this.write(keys.subarray(enter + 1))
+    if (this.#heldInput === undefined) this.#send(keys)
+    else this.#heldInput = Buffer.concat([this.#heldInput, keys]).subarray(0, maxEarlyInputBytes)
   }
 
-  /** Pastes the commands of a lesson up to their first gap. Enter then pastes the part up to the next one. */
+  /** Keeps keys back until the returned function is called. */
+  holdInput(): () => void {
+    this.#heldInput = Buffer.alloc(0)
+    return () => {
+      const held = this.#heldInput
+      this.#heldInput = undefined
+      if (held !== undefined) this.#send(held)
+    }
+  }
+
+  /** Pastes the commands of a lesson, without Enter. */
   typeBlock(commands: string, keepsGoing = false): void {
     const stops = !keepsGoing && this.#commands.hasPromptMarks
-    const [first = '', ...others] = keysOfBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })
-    this.#afterGap = others
-    this.#send(Buffer.from(first))
+    this.#send(Buffer.from(keysOfBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })))
+    this.#lastInput = 'block'
   }
 
   #send(keys: Buffer): void {
@@ -165,13 +179,14 @@ export class EmbeddedShell {
     if (this.#state.kind !== 'open') return
     this.scrollToEnd()
     this.#replied = 0
+    this.#lastInput = [carriageReturn, controlC].includes(keys.at(-1) ?? 0) ? 'line-end' : 'keys'
     if (keys.includes(carriageReturn)) this.#commands.lineSent()
     this.#shell?.write(keys)
   }
 
   /** Pastes text. Programs that support it do not take its line ends for Enter. */
   paste(text: string): void {
-    this.#send(Buffer.from(keysOfPaste(text, this.takesLines)))
+    this.write(Buffer.from(keysOfPaste(text, this.takesLines)))
   }
 
   resize(size: Size): void {
@@ -235,7 +250,7 @@ export class EmbeddedShell {
     this.#replied = 0
     this.#commands.reset()
     this.#earlyInput = Buffer.alloc(0)
-    this.#afterGap = []
+    this.#lastInput = 'line-end'
     this.#setState({ kind: 'opening' })
     const end = (state: ShellState): void => {
       // The last output is drawn before the end of the shell is announced.
@@ -258,7 +273,7 @@ export class EmbeddedShell {
       shell.exited.then((exitCode) => end({ kind: 'ended', exitCode }), fail)
       const input = this.#earlyInput
       this.#earlyInput = Buffer.alloc(0)
-      if (input.length > 0) this.write(input)
+      this.#send(input)
     }
     this.#options.open({ ...this.#size, term }).then(begin, fail)
   }

@@ -1,10 +1,11 @@
-import { Box, useCursor } from 'ink'
+import { Box } from 'ink'
 import { type ReactElement, useCallback, useLayoutEffect, useSyncExternalStore } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
+import { Cursor } from '../frame/Cursor.tsx'
 import type { Size } from '../frame/layout.ts'
 import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -45,15 +46,14 @@ export const ShellPane = (props: ShellPaneProps): ReactElement => {
   useLayoutEffect(() => shell?.resize({ columns, rows }), [shell, columns, rows])
   const view = useSyncExternalStore(shell?.subscribe ?? noChange, () => shell?.getSnapshot())
   const running = useRunning(shells)
-  const { setCursorPosition } = useCursor()
   const cursor = isFocused ? view?.cursor : undefined
-  setCursorPosition(cursor && { x: area.x + cursor.x, y: area.y + headRows + cursor.y })
   const head = headRow(shown, running, hintOf(view, shown, isFocused, messages), isFocused, columns, paint)
   const closed = (): readonly string[] => wrapText(messages.tui.shell.closed, columns).map((row) => paint('quiet', row))
   const body = (view === undefined ? closed() : bodyRows(view, shown, screen, messages, paint)).slice(0, rows)
   return (
     <Box width={columns} height={area.rows} flexDirection="column" flexShrink={0} overflowY="hidden">
       <Rows size={{ columns, rows: headRows }} rows={[head]} />
+      {cursor && <Cursor x={area.x + cursor.x} y={area.y + headRows + cursor.y} />}
       {body.map((row, place) => (
         // Ink caches thousands of texts that it has measured. Rows are small and repeat, whole screens do neither.
         // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity

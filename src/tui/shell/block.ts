@@ -1,7 +1,6 @@
 // Turns a block of a lesson into keys for bash.
 
 import { widthOf } from '../../terminal/cells.ts'
-import { splitAtGaps } from '../../text/code-kind.ts'
 import type { Size } from '../frame/layout.ts'
 import { stopOnError } from './integration.ts'
 
@@ -14,7 +13,7 @@ export const keysOfPaste = (text: string, isBracketed: boolean): string => {
   return isBracketed ? `\u001b[200~${lines}\u001b[201~` : lines
 }
 
-/** Rows that the prompt and the answers in gaps may need beside the code. */
+/** Rows that the prompt and the braces may need beside the code. */
 const spareRows = 4
 
 const countRows = (text: string, columns: number): number =>
@@ -27,14 +26,12 @@ interface Shell {
   readonly stops: boolean
 }
 
-/** The keys up to the first gap, and those up to each further gap or the end. The last Enter is left to the learner. */
-export const keysOfBlock = (commands: string, { size, isBracketed, stops }: Shell): readonly string[] => {
+/** The last Enter is left to the learner. */
+export const keysOfBlock = (commands: string, { size, isBracketed, stops }: Shell): string => {
   const hasLines = commands.includes('\n')
   // readline cannot draw more lines than the screen has. Inside braces, bash takes lines one by one and runs none before the end.
   const isTall = hasLines && countRows(commands, size.columns) + spareRows > size.rows
   const opening = stops ? `{ ${stopOnError}` : '{'
   const text = isTall || (stops && hasLines) ? `${opening}\n${commands}\n}` : commands
-  return splitAtGaps(text)
-    .filter((part, index) => index === 0 || part !== '')
-    .map((part) => (isTall ? part.split('\n') : [part]).map((piece) => keysOfPaste(piece, isBracketed)).join('\r'))
+  return (isTall ? text.split('\n') : [text]).map((piece) => keysOfPaste(piece, isBracketed)).join('\r')
 }

@@ -1,4 +1,5 @@
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
+import type { CodeBlock } from '../../terminal/wrap.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
 import type { Capabilities } from '../frame/capabilities.ts'
 import type { Size } from '../frame/layout.ts'
@@ -16,9 +17,9 @@ const usualSize: Size = { columns: 80, rows: 24 }
 
 /**
  * How long to wait for the first prompt of a new shell, in milliseconds. Before its prompt, a shell runs each line of a
- * paste as a command. Shells that do not support pastes never announce that they do.
+ * paste as a command, so several lines wait longer. Shells that do not support pastes never announce that they do.
  */
-const promptTimeout = 2000
+const promptTimeouts = { line: 2000, lines: 15_000 }
 
 /** The login shells in the UI, one for each controller. A shell is opened on first use and stays until the UI ends. */
 export class ShellDeck {
@@ -66,21 +67,34 @@ export class ShellDeck {
   }
 }
 
-/** Calls `use` as soon as the shell waits for input, unless it cannot be opened. */
-export const whenWaiting = (shell: EmbeddedShell, use: () => void): void => {
+/**
+ * Types a block as soon as the shell waits for input. Keys that are pressed meanwhile follow the block.
+ * @param onEnd not called if the shell cannot be opened. `isTyped` is false where it cannot take several lines.
+ */
+export const typeWhenWaiting = (
+  shell: EmbeddedShell,
+  { text, keepsGoing }: Pick<CodeBlock, 'text' | 'keepsGoing'>,
+  onEnd: (isTyped: boolean) => void
+): void => {
+  const hasLines = text.includes('\n')
+  const promptTimeout = hasLines ? promptTimeouts.lines : promptTimeouts.line
   let timeout: NodeJS.Timeout | undefined
   const look = (): void => {
     const { state, takesLines, age } = shell
     if (state.kind === 'opening') return
     clearTimeout(timeout)
     if (state.kind === 'open' && !takesLines && age < promptTimeout) {
-      timeout = setTimeout(look, promptTimeout - age)
+      timeout = setTimeout(look, promptTimeout - age).unref()
       return
     }
     end()
-    if (state.kind === 'open') use()
+    const isTyped = state.kind === 'open' && (takesLines || !hasLines)
+    if (isTyped) shell.typeBlock(text, keepsGoing)
+    release()
+    if (state.kind === 'open') onEnd(isTyped)
   }
-  const end = shell.subscribe(look)
   shell.reopen()
+  const release = shell.holdInput()
+  const end = shell.subscribe(look)
   look()
 }

@@ -76,6 +76,13 @@ export class Emulator {
     return this.terminal.buffer.active.type === 'alternate'
   }
 
+  /** The row of the cursor, with its spaces up to the cursor. */
+  get cursorLine(): string {
+    const { baseY, cursorX, cursorY } = this.terminal.buffer.active
+    const line = this.terminal.buffer.active.getLine(baseY + cursorY)
+    return (line?.translateToString(false, 0, cursorX) ?? '') + (line?.translateToString(true, cursorX).trimEnd() ?? '')
+  }
+
   reset(): void {
     this.terminal.reset()
     this.#isCursorHidden = false

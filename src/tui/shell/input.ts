@@ -1,3 +1,4 @@
+import { hasGap } from '../../text/code-kind.ts'
 import type { EmbeddedShell } from './EmbeddedShell.ts'
 import { KeySplitter, type ShellInput } from './keys.ts'
 
@@ -15,7 +16,7 @@ export interface HeldPaste {
 
 /** Input that the shell does not get. */
 export interface ShellInputEvents {
-  /** Several lines were pasted. `shell.paste` sends them after confirmation. */
+  /** Several lines, or a gap of the lesson, were pasted. `shell.paste` sends them after confirmation. */
   readonly onPaste: (paste: HeldPaste) => void
   /** The key that leaves the shell was pressed; `rest` is the input behind it. */
   readonly onLeave: (rest: Buffer) => void
@@ -55,7 +56,7 @@ export const inputTo = (shell: EmbeddedShell, { onPaste, onLeave }: ShellInputEv
         break
       case 'paste': {
         const text = withoutEnd(input.text)
-        if (input.isWhole && !/[\r\n]/.test(text)) shell.paste(text)
+        if (input.isWhole && !/[\r\n]/.test(text) && !hasGap(text)) shell.paste(text)
         else onPaste({ text, isWhole: input.isWhole })
       }
     }

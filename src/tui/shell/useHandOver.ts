@@ -1,5 +1,5 @@
 import { useApp } from 'ink'
-import { useEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Suspend } from '../frame/ui.ts'
 
 /** The exit code of an interrupted program, as in shells: 128 + SIGINT. */
@@ -25,9 +25,8 @@ export const useHandOver = (signal: AbortSignal, onProblem: (error: unknown) => 
     signal.addEventListener('abort', onAbort)
     return () => signal.removeEventListener('abort', onAbort)
   }, [signal, exit])
-  return {
-    isHandedOver,
-    handOver: async (use) => {
+  const handOver = useCallback<HandOver['handOver']>(
+    async (use) => {
       if (isLent.current) return
       isLent.current = true
       setIsHandedOver(true)
@@ -40,6 +39,8 @@ export const useHandOver = (signal: AbortSignal, onProblem: (error: unknown) => 
         if (signal.aborted) exit(interruptedCode)
         else setIsHandedOver(false)
       }
-    }
-  }
+    },
+    [signal, exit, suspendTerminal, onProblem]
+  )
+  return { isHandedOver, handOver }
 }

@@ -4,7 +4,7 @@ import type { CourseLab } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { entriesOf, groupChecks, listRows } from '../../../src/tui/lab/checklist.ts'
+import { entriesOf, groupChecks, isReachedNow, listRows } from '../../../src/tui/lab/checklist.ts'
 import { checkRows } from '../../../src/tui/lab/details.ts'
 
 const paint = paintFor(false, true)
@@ -39,7 +39,7 @@ const result: LabResult = {
   ]
 }
 
-const place = { columns: 40, rows: 20, isFocused: false, paint }
+const place = { columns: 40, rows: 20, isFocused: false, paint, messages: en }
 
 describe('the tasks of a lab of questions', () => {
   it('show how many questions were answered correctly', () => {
@@ -101,6 +101,30 @@ describe('the list of checks', () => {
   it('is not red where nobody has begun, but is where it has passed before', () => {
     expect(rowsWith(failed, {})[1]).toMatch(/^- ○ /)
     expect(rowsWith(failed, { passedAt: { debian: '2026-12-24T18:04:00Z' } })[1]).toMatch(/^- ✖ /)
+  })
+
+  it('shows no tick for a check that fails while the machine is overloaded', () => {
+    const rows = rowsWith(result.checks, { task: 'look', doubtful: ['first.debian'] })
+    expect(rows.slice(0, 2)).toEqual([expect.stringMatching(/^\? Look/), expect.stringMatching(/^- \? /)])
+  })
+
+  it('keeps a task without points open until its questions are answered', () => {
+    const checks = first.checks.map((check) => ({ ...check, points: 0 }))
+    const quiz = first.quiz.map((question) => ({ ...question, task: 'look' }))
+    const headingWith = (answered: readonly string[]) =>
+      listRows(groupChecks({ ...first, checks, quiz }, result.checks, 'en', {}, { answered }), 0, place).rows[0]
+    expect(headingWith([])).toMatch(/^○ Look around +not answered$/)
+    expect(headingWith(quiz.map(({ id }) => id))).toMatch(/^✔/)
+  })
+
+  it('does not count a task as reached by a look ahead', () => {
+    const [open] = groupChecks(first, failed, 'en', {})
+    const [done] = groupChecks(first, result.checks, 'en', {})
+    if (open === undefined || done === undefined) throw new Error('fixture')
+    const inHand = { ...open, isInHand: true }
+    expect(isReachedNow([open, inHand], { isAtEnd: true, hasTyped: false })).toBe(false)
+    expect(isReachedNow([open, inHand], { isAtEnd: false, hasTyped: true })).toBe(true)
+    expect(isReachedNow([done, inHand], { isAtEnd: false, hasTyped: false })).toBe(true)
   })
 
   it('folds a finished task, and opens it for the cursor', () => {

@@ -10,6 +10,11 @@ it('says above the chosen block on which controllers it was typed', () => {
     rows: ['', 'uptime', ''],
     code: [{ kind: undefined, first: 1, last: 1, text: 'uptime', machines: nodeNames }]
   }
-  const [above] = withChosenCode(lesson, { code: 0, typedOn: ['controller1', 'controller3'] }, page, en.tui.code)
-  expect(above).toContain('1✔ 2 3✔ ←')
+  const [above] = withChosenCode(
+    lesson,
+    { section: 0, code: 0, typedOn: { '0 0 uptime': ['controller3', 'controller1'] } },
+    page,
+    en.tui.code
+  )
+  expect(above).toContain('each controller (typed on 1, 3) ←')
 })

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
+import { typeWhenWaiting } from '../../../src/tui/shell/deck.ts'
 import { openLocalShell, shows, textOf, type } from './pty.ts'
 
 const atPrompt = async (rows = 24) => {
@@ -35,27 +36,38 @@ describe('a block of a lesson in bash', () => {
     await shows(shell, 'after 42')
   })
 
-  it('is typed up to each gap, and runs only at the Enter after the last one', async () => {
+  it('is input that has not run, until Enter or Ctrl-C', async () => {
     const shell = await atPrompt()
-    shell.typeBlock('first=____ second=____\necho sum $((first + second))')
-    await shows(shell, /first=$/)
-    type(shell, '40\r')
-    await shows(shell, /second=$/)
-    type(shell, '2\r')
-    await shows(shell, /\n\}$/)
-    expect(shell.isRunning).toBe(false)
-    type(shell, '\r')
-    await shows(shell, 'sum 42')
+    for (const key of ['\r', '\u0003']) {
+      expect(shell.hasInput).toBe(false)
+      shell.typeBlock('true\ntrue')
+      expect(shell.hasInput).toBe(true)
+      await shows(shell, /\n\}$/)
+      type(shell, key)
+      await shows(shell, /\n\$$/)
+    }
+    expect(shell.hasInput).toBe(false)
   })
 
-  it('is forgotten after Ctrl-C in a gap', async () => {
+  it('would be joined to typed text and to an unfinished command, but not to erased text', async () => {
     const shell = await atPrompt()
-    shell.typeBlock('echo ____ rest')
-    await shows(shell, /echo$/)
-    type(shell, '\u0003')
-    await shows(shell, /\n\$$/)
-    type(shell, 'echo $((6 * 7))\r')
-    await shows(shell, /^42$/m)
+    type(shell, 'ls')
+    await shows(shell, '$ ls')
+    expect(shell.hasInput).toBe(true)
+    type(shell, '\u0015')
+    await shows(shell, /^\$$/)
+    expect(shell.hasInput).toBe(false)
+    type(shell, 'echo "open\r')
+    await shows(shell, /\n>$/)
+    expect(shell.hasInput).toBe(true)
+  })
+
+  it('comes before an Enter that is pressed while the shell is still opening', async () => {
+    const { shell } = openLocalShell()
+    typeWhenWaiting(shell, { text: 'first=40\necho sum $((first + 2))' }, () => undefined)
+    expect(shell.hasInput).toBe(true)
+    type(shell, '\r')
+    await shows(shell, 'sum 42')
   })
 
   it('is drawn once, line by line, if it is taller than the screen', async () => {

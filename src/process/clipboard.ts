@@ -1,0 +1,23 @@
+import { spawn } from 'node:child_process'
+
+/** Programs that fill a clipboard, by the variable that says that there is one. */
+const programs: Readonly<Record<string, readonly [string, ...string[]]>> = {
+  TMUX: ['tmux', 'load-buffer', '-w', '-'],
+  WAYLAND_DISPLAY: ['wl-copy'],
+  DISPLAY: ['xclip', '-selection', 'clipboard']
+}
+
+/**
+ * Asks the terminal to copy a text (OSC 52), which also works over SSH. Some terminals and tmux ignore that without an answer,
+ * so the programs for the clipboard get the text as well, where they are installed.
+ */
+export const copyToClipboard = (text: string, terminal: NodeJS.WritableStream, environment = process.env): void => {
+  terminal.write(`\u001b]52;c;${Buffer.from(text).toString('base64')}\u0007`)
+  for (const [variable, [file, ...args]] of Object.entries(programs)) {
+    if (!environment[variable]) continue
+    // wl-copy and xclip stay until something else is copied.
+    const child = spawn(file, args, { env: environment, detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
+    child.on('error', () => undefined).unref()
+    child.stdin.on('error', () => undefined).end(text)
+  }
+}

@@ -1,0 +1,75 @@
+// The keys for the blocks of code in a lesson: choose, type, copy.
+
+import { isOfQuestions } from '../../course/course.ts'
+import type { PlacedCode } from '../../markdown/render.ts'
+import { hasGap } from '../../text/code-kind.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import type { CommandHandlers } from '../frame/keys.ts'
+import type { Ui } from '../frame/ui.ts'
+import type { Confirmation } from '../frame/useConfirmation.ts'
+import type { LabAction } from './lab-state.ts'
+import { blockKey, nextCode } from './lesson-code.ts'
+import type { LabModel } from './useLabModel.ts'
+import type { Typing } from './useTyping.ts'
+
+interface Chosen {
+  readonly block: PlacedCode
+  readonly typedOn: readonly NodeName[]
+  readonly typeOn: (node: NodeName | undefined) => void
+}
+
+export const blockCommands = (
+  model: LabModel,
+  ui: Ui,
+  dispatch: (action: LabAction) => void,
+  typing: Typing,
+  confirmation: Confirmation
+): CommandHandlers => {
+  const { state } = model
+  const words = ui.language.messages.tui.code
+
+  /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
+  const choose = (by: number): Chosen | undefined => {
+    const scroll = state.page === 'lesson' ? model.scroll : state.lessonScroll
+    const code = nextCode(model.code, state.code, by, { scroll, rows: model.height })
+    const block = code === undefined ? undefined : model.code[code]
+    if (code === undefined || block === undefined) return void ui.say(words.none)
+    // The row above a block names its controllers. Typing may open the first shell, which takes rows of the lesson.
+    const first = Math.max(0, block.first - 1)
+    dispatch({ type: 'choose-code', code, first, last: block.last, rows: model.heightBesideShell })
+    const key = blockKey(state.section, code, block)
+    return { block, typedOn: state.typedOn[key] ?? [], typeOn: (node) => typing.begin({ ...block, key }, node) }
+  }
+  const withBlock = (use: (chosen: Chosen) => void) => (): void => {
+    const chosen = choose(0)
+    if (chosen !== undefined) use(chosen)
+  }
+  const withCommands = (use: (chosen: Chosen) => void): (() => void) =>
+    withBlock((chosen) =>
+      chosen.block.kind === 'sh' && !isOfQuestions(model.lab) ? use(chosen) : ui.say(words.notForShell)
+    )
+
+  const typeCommands: CommandHandlers = {
+    type: withCommands(({ block: { machines }, typedOn, typeOn }) => {
+      const node = machines.includes(model.node) ? model.node : machines[0]
+      // The block stays chosen after it has run, and some blocks do harm the second time.
+      if (node !== undefined && typedOn.includes(node)) confirmation.ask(words.again(node), () => typeOn(node))
+      else typeOn(node)
+    }),
+    typeInTurn: withCommands(({ block: { machines }, typedOn, typeOn }) => {
+      const next = (machines.length > 0 ? machines : nodeNames).find((node) => !typedOn.includes(node))
+      if (next === undefined) ui.say(words.typedOnAll)
+      else typeOn(next)
+    })
+  }
+  return {
+    code: (by) => void choose(by),
+    copy: withBlock(({ block: { text } }) => {
+      ui.copy(text)
+      ui.say(hasGap(text) ? words.copiedWithGap : words.copied)
+    }),
+    showPlain: withBlock(({ block }) => ui.showText(`\n${block.text}\n\n${ui.paint('quiet', words.select)}\n`)),
+    // With a screen reader, shells have the whole terminal.
+    ...(ui.paint.spoken ? {} : typeCommands)
+  }
+}

@@ -1,0 +1,67 @@
+// What the UI asks before it types a block: the controller, and the text of each gap.
+
+import type { Messages } from '../../i18n/messages.ts'
+import { fit, fitEnd, widthOf } from '../../terminal/cells.ts'
+import type { Paint } from '../../terminal/paint.ts'
+import type { CodeBlock } from '../../terminal/wrap.ts'
+import { gapMark, hasGap, splitAtGaps } from '../../text/code-kind.ts'
+import type { NodeName } from '../../topology.ts'
+import { cursorSign } from '../frame/theme.ts'
+
+export interface KeyedBlock extends CodeBlock {
+  /** Its `blockKey`. */
+  readonly key: string
+}
+
+export type Question = { readonly block: KeyedBlock } & (
+  | { readonly kind: 'node' }
+  | {
+      readonly kind: 'gap'
+      readonly node: NodeName
+      readonly answers: readonly string[]
+      /** The index of the gap that is asked. */
+      readonly at: number
+      /** The answer is an earlier one, which typing replaces. */
+      readonly isOffered: boolean
+      /** Enter was pressed without an answer. */
+      readonly isRefused: boolean
+    }
+)
+
+export const countGaps = (text: string): number => splitAtGaps(text).length - 1
+
+export const isAnswer = (text = ''): boolean => text.trim() !== '' && !hasGap(text)
+
+export const withAnswers = (text: string, answers: readonly string[]): string =>
+  splitAtGaps(text).reduce((before, part, index) => before + (answers[index - 1] ?? '') + part)
+
+/** The last two rows of the screen during a question, and the column of the cursor in the first. */
+export const questionRows = (
+  question: Question,
+  columns: number,
+  paint: Paint,
+  words: Messages['tui']['code']
+): { readonly row: string; readonly keys: string; readonly cursor?: number } => {
+  if (question.kind === 'node') return { row: paint('strong', fit(words.whichNode, columns)), keys: words.nodeKeys }
+  const { block, node, answers, at, isOffered, isRefused } = question
+  const parts = splitAtGaps(block.text)
+  const before =
+    withAnswers(parts.slice(0, at + 1).join(gapMark), answers)
+      .split('\n')
+      .at(-1) ?? ''
+  const [after = ''] = parts
+    .slice(at + 1)
+    .join(gapMark)
+    .split('\n')
+  // The sign and its space stand before the line, and the cursor has a cell of its own.
+  const room = columns - 3
+  const answer = fitEnd(answers[at] ?? '', room)
+  const start = fitEnd(before.replaceAll('\t', ' ').trimStart(), room - widthOf(answer))
+  const cursor = 2 + widthOf(start + answer)
+  const end = fit(`${answer === '' ? gapMark : ' '}${after}`, columns - cursor)
+  return {
+    row: `${paint('accent', cursorSign)} ${start}${paint(isOffered ? 'found' : 'strong', answer)}${end}`,
+    keys: isRefused ? words.emptyGap : words.gapKeys({ at: at + 1, of: parts.length - 1, node }),
+    cursor
+  }
+}

@@ -1,0 +1,37 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { CourseLab, Lesson } from '../../course/course.ts'
+import { asShown } from '../../course/gaps.ts'
+import { readLesson } from '../../course/lesson.ts'
+import { fill } from '../../course/variables.ts'
+import { useUi } from '../frame/ui.ts'
+import { type Passage, passagesOf } from './search.ts'
+
+export interface LessonPassage extends Passage {
+  readonly lab: CourseLab
+  /** The index of its part of the lesson, and the heading of that part. */
+  readonly section: number
+  readonly heading: string
+}
+
+const passagesIn = (lab: CourseLab, lesson: Lesson): readonly LessonPassage[] =>
+  lesson.flatMap(({ markdown, heading }, section) =>
+    passagesOf(markdown).map((passage) => ({ ...passage, lab, section, heading }))
+  )
+
+/** The passages of a lesson as it shows, followed by those that define a term in the other lessons which may be read now. */
+export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPassage[] => {
+  const { language, study } = useUi()
+  const { course, closed, exam, values } = study
+  const [others, setOthers] = useState<readonly LessonPassage[]>([])
+  useEffect(() => {
+    const definitionsIn = async (other: CourseLab): Promise<readonly LessonPassage[]> => {
+      // A lesson that cannot be read is reported when its lab is opened.
+      const lesson = await readLesson(other, language.locale).catch(() => [])
+      const shown = lesson.map((section) => ({ ...section, markdown: fill(asShown(section, []).markdown, values) }))
+      return passagesIn(other, shown).filter(({ bold, italic }) => bold.length + italic.length > 0)
+    }
+    const labs = exam === undefined ? course.labs.filter(({ id }) => id !== lab.id && !closed.has(id)) : []
+    void Promise.all(labs.map(definitionsIn)).then((all) => setOthers(all.flat()))
+  }, [lab, course, closed, exam, values, language.locale])
+  return useMemo(() => [...passagesIn(lab, sections), ...others], [lab, sections, others])
+}

@@ -1,0 +1,156 @@
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { key, Window, type WindowOptions } from './window.ts'
+
+const longLine = `listen = ${'10.77.0.11,'.repeat(9)}end`
+const filler = 'More.\n\n'.repeat(30)
+const lesson = `# Quorum
+
+A **majority** is more than half.
+
+## Look around {#look}
+
+\`\`\`sh controller2 controller3
+install [?secret?] --to [?there?] now
+\`\`\`
+
+\`\`\`sh controller3
+bootstrap
+\`\`\`
+
+\`\`\`sh
+demote
+\`\`\`
+
+\`\`\`file
+${longLine}
+\tend
+\`\`\`
+
+## Serve the others {#serve}
+
+${filler}Only a majority serves.
+
+${filler}The end.
+`
+
+const courses = 'test/fixtures/courses'
+const folder = mkdtempSync(join(tmpdir(), 'quorate-lesson-'))
+cpSync(join(courses, 'screens'), folder, { recursive: true })
+writeFileSync(join(folder, '01-quorum', 'lesson.en.md'), lesson)
+afterAll(() => rmSync(folder, { recursive: true }))
+
+/** The lab at the page with the blocks. Its shells show a prompt at once. */
+const open = async (options: WindowOptions = {}) => {
+  const size = { columns: 80, rows: 24 }
+  const window = await Window.open({ lab: 'quorum', course: relative(courses, folder), size, ...options })
+  const { machines } = window
+  const openShell = machines.openShell.bind(machines)
+  machines.openShell = async (node) => {
+    const shell = await openShell(node)
+    return Object.assign(shell, {
+      onOutput: (listener: (chunk: Buffer) => void) => listener(Buffer.from('\u001b[?2004h# '))
+    })
+  }
+  await window.shows('more than half')
+  window.press(key.right)
+  await window.shows('install ____')
+  const received = (node: string): string | undefined =>
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: the marks around a paste
+    machines.shells.find((shell) => shell.node === node)?.received.replace(/\u001b\[20[01]~/g, '')
+  return { window, received }
+}
+
+describe('a block of the lesson', () => {
+  it('is typed only when each gap has an answer, and offers the answers on the next controller', async () => {
+    const { window, received } = await open()
+    window.press('T', key.enter, ' ', key.enter)
+    await window.shows('The gap is still empty', 'install ____ --to ____ now')
+    expect(window.machines.shells).toEqual([])
+    window.press('\u007f', 'q1', key.enter)
+    await window.shows('gap 2 of 2 for controller2')
+    window.press('\u001b[200~/srv\n\u001b[201~')
+    await window.shows('› install q1 --to /srv')
+    window.press(key.enter)
+    await window.waitFor(() => received('controller2') === 'install q1 --to /srv now')
+    window.press(key.leaveShell, 'T', key.enter, '/opt', key.enter)
+    await window.waitFor(() => received('controller3') === 'install q1 --to /opt now')
+  })
+
+  it('goes to no other controller than the named one, and a second time only after y', async () => {
+    const { window, received } = await open()
+    window.press('c', 'c', 'T')
+    await window.waitFor(() => received('controller3') === 'bootstrap')
+    window.press(key.enter, key.leaveShell, 'c', 'C', 'T')
+    await window.shows('typed wherever the lesson says')
+    window.press('t')
+    await window.shows('already typed on controller3')
+    expect(window.machines.shells).toMatchObject([{ node: 'controller3' }])
+    expect(received('controller3')).toBe('bootstrap\r')
+    window.press('y')
+    await window.waitFor(() => received('controller3') === 'bootstrap\rbootstrap')
+  })
+
+  it('asks for a controller where the lesson names none, and is not joined to a block that has not run', async () => {
+    const { window, received } = await open()
+    window.press('c', 'c', 'c', 't', key.enter)
+    await window.shows('On which controller?')
+    window.press('3')
+    await window.waitFor(() => received('controller3') === 'demote')
+    window.press(key.leaveShell, 'C', 't')
+    await window.shows('has a command that has not run')
+    expect(received('controller3')).toBe('demote')
+  })
+
+  it('is copied as it was written, although the screen cuts it', async () => {
+    const { window } = await open()
+    const text = `${longLine}\n\tend`
+    window.press('c', 'c', 'c', 'c', 'y')
+    await window.shows(/^listen = .*↩$/m, 'Sent to the clipboard')
+    expect(window.screen.raw).toContain(`\u001b]52;c;${Buffer.from(text).toString('base64')}\u0007`)
+    window.press('Y')
+    await window.shows('Select the text with the mouse')
+    expect(window.screen.raw).toContain(text)
+    window.press(key.enter)
+    await window.shows('page 2/3')
+  })
+
+  it('is not pasted with a gap without a warning', async () => {
+    const { window } = await open()
+    window.press('1\u001b[200~install ____\u001b[201~')
+    await window.shows('Paste 1 line', 'still has a gap')
+  })
+})
+
+describe('the search', () => {
+  it('shows the definition first, goes to a place on another page, and comes back', async () => {
+    const { window } = await open()
+    window.press('/majority')
+    await window.shows(/› page 1 +A majority is more/, 'Defined in quorum, page 1')
+    window.press(key.down, key.enter)
+    await window.shows('page 3/3', 'Only a majority serves.')
+    window.press('q')
+    await window.shows('page 2/3', 'install ____')
+  })
+
+  it('does not find the answer to a gap', async () => {
+    const { window } = await open()
+    window.press('/secret')
+    await window.shows('/secret', 'does not have this text')
+  })
+})
+
+it('a task whose checks pass before its work looks done only when its page was read to the end', async () => {
+  const { window } = await open({ size: { columns: 120, rows: 36 } })
+  await window.shows('○ Debian')
+  window.machines.outcomes = { debian: 'pass', bound: 'pass', memory: 'pass', running: 'pass', port: 'pass' }
+  await window.shows('✔ Look around', /○ Serve the others +not read/)
+  window.press('w')
+  await window.shows('Still to do', '○ Serve the others: not read', '○ 1 question (a)')
+  window.press('q', key.right)
+  await window.shows(/▸ Serve the others +not read/)
+  window.press(key.end)
+  await window.shows('✔ Serve the others')
+})
