@@ -40,7 +40,9 @@ Vagrant.configure("2") do |config|
         if File.exist?(lab["archive"])
           node.vm.provision "file", source: lab["archive"], destination: "/tmp/quorate-packages.tar"
         end
-        node.vm.provision "shell", path: File.join(__dir__, "equip.sh")
+        # The mirror and the proxy. Vagrant does not print sensitive values.
+        node.vm.provision "shell",
+          path: File.join(__dir__, "equip.sh"), env: JSON.parse(ENV.fetch("QUORATE_EQUIP", "{}")), sensitive: true
       end
       node.vm.provision "shell",
         path: File.join(__dir__, "provision.sh"),

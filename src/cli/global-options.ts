@@ -8,6 +8,7 @@ export const globalOptions: readonly OptionDefinition[] = [
   { flags: '--lang <lang>', help: 'lang', choices: locales },
   { flags: '--engine <engine>', help: 'engine', choices: engineKinds },
   { flags: '--course <dir>', help: 'course' },
+  { flags: '--mirror <url>', help: 'mirror' },
   { flags: '-y, --yes', help: 'yes' },
   { flags: '--no-color', help: 'color' },
   { flags: '--ascii', help: 'ascii' },
@@ -20,6 +21,7 @@ export interface GlobalOptions {
   readonly lang?: Locale
   readonly engine?: EngineKind
   readonly course?: string
+  readonly mirror?: string
   readonly yes?: boolean
   readonly color: boolean
   readonly ascii?: boolean

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path'
 import { builtInFolder } from '../course/built-in.ts'
+import { mirrorAssignment } from '../downloads.ts'
 import { environmentError, exitCodeOf, QuorateError } from '../errors.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
@@ -31,6 +32,7 @@ export const quorateInside = ({ locale, courseFolder }: CliContext, args: readon
   'LC_ALL=C.UTF-8',
   `QUORATE_LAUNCHER=${ownInvocation()}`,
   ...(courseFolder === builtInFolder ? [] : [`QUORATE_COURSE_SOURCE=${courseFolder}`]),
+  ...mirrorAssignment(process.env),
   ...passedOn.flatMap((name) => (process.env[name] ? `${name}=${process.env[name]}` : [])),
   ...['quorate', '--lang', locale, ...args]
 ]
@@ -102,6 +104,8 @@ export const runInVm = async (
   }
   const lowDisk = await launcher.lowDisk()
   if (lowDisk) context.remark(context.paint('warning', context.messages.vm.lowDisk(lowDisk)))
+  if (place === 'needs-vm' && manager.passProxy(process.env) === undefined)
+    context.remark(context.paint('warning', context.messages.vm.localProxy))
   await launcher.ensure(state)
   const hasCourse = context.isCourseNamed || context.courseFolder !== builtInFolder
   const course = hasCourse ? await launcher.provideCourse(context.courseFolder) : ''

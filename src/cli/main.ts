@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { CommanderError } from 'commander'
 import { builtInFolder } from '../course/built-in.ts'
 import { courseFolderOf } from '../course/origin.ts'
+import { proxyVariables } from '../downloads.ts'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../errors.ts'
 import { setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
@@ -36,6 +37,16 @@ const findCourseFolder = async (named: string | undefined): Promise<string> => {
   return choice?.folder ?? builtInFolder
 }
 
+/** Puts the proxy and the mirror into the environment: that of `--mirror`, else that of the variable, else the remembered one. */
+const setUpDownloads = async (asked: string | undefined): Promise<void> => {
+  const { env } = process
+  const home = homeOf(env)
+  Object.assign(env, proxyVariables(env))
+  if (asked === undefined && (env['QUORATE_MIRROR'] || !existsSync(home.mirror))) return
+  const { readMirror, rememberMirror } = await import('./chosen-mirror.ts')
+  env['QUORATE_MIRROR'] = await (asked === undefined ? readMirror(home) : rememberMirror(home, asked))
+}
+
 /** Runs the program. @returns its exit code */
 export const main = async (argv: readonly string[]): Promise<number> => {
   preventDeadlockAtExit()
@@ -62,6 +73,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       // `course use` has to work also where the last choice is damaged.
       const isChoosing = rest[0] === 'course' && rest[1] === 'use'
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
+      await setUpDownloads(options.mirror)
       const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'

@@ -1,7 +1,13 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { namedMirror, withoutLogins } from '../downloads.ts'
 import { environmentError } from '../errors.ts'
 import type { Job } from '../job.ts'
+import type { ProgramResult } from '../process/run.ts'
 import type { Host } from './host.ts'
 import { countedFraction, countedLine, noPackages } from './image/progress.ts'
+import { mirrorAt } from './image/sources.ts'
 
 /** No questions, no changes to files that an administrator has edited, and up to five minutes for another apt to finish. */
 const aptOptions = [
@@ -27,6 +33,34 @@ export const missingPackages = async (
   return [...new Set(found.flat())]
 }
 
+/** The sources of this machine's own release on the mirror that the user has named. A mirror of Debian serves no other system. */
+const sourcesOnMirror = async (host: Host): Promise<readonly string[] | undefined> => {
+  const mirror = namedMirror(host.environment)
+  const system = (await host.readText('/etc/os-release')) ?? ''
+  const isRelease = /^ID=debian$/m.test(system) && /^VERSION_ID=/m.test(system)
+  const codeName = /^VERSION_CODENAME=(\w+)$/m.exec(system)?.[1]
+  return mirror !== undefined && isRelease && codeName ? mirrorAt(mirror, codeName).sources : undefined
+}
+
+/** Calls `use` with options that give apt other sources. The sources and package lists of this machine stay as they are. */
+const withSources = async <T>(
+  sources: readonly string[],
+  use: (options: readonly string[]) => Promise<T>
+): Promise<T> => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-apt-'))
+  try {
+    await mkdir(join(folder, 'lists', 'partial'), { recursive: true })
+    await writeFile(join(folder, 'sources.list'), `${sources.join('\n')}\n`)
+    const paths = { 'Etc::SourceList': 'sources.list', 'Etc::SourceParts': 'none', 'State::Lists': 'lists' }
+    const settings = Object.entries(paths).map(([name, path]) => `Dir::${name}=${join(folder, path)}`)
+    return await use([...settings, 'Dir::Cache::pkgcache=', 'Dir::Cache::srcpkgcache='].flatMap((line) => ['-o', line]))
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
+}
+
+const hasSucceeded = (result: ProgramResult): boolean => result.kind === 'ended' && result.exitCode === 0
+
 /** Installs packages with apt. @throws environment errors with its complaint */
 export const installPackages = async (host: Host, packages: readonly string[], job: Job): Promise<void> => {
   let count = noPackages
@@ -42,14 +76,21 @@ export const installPackages = async (host: Host, packages: readonly string[], j
   if ((await host.findProgram('apt-get')) === undefined)
     throw environmentError('no-package-manager', { packages: packages.join(' ') })
   job.report({ step: 'install-packages', done: 0 })
-  const install = () => apt('install', ...aptOptions, ...packages)
-  const first = await install()
-  if (first.kind === 'ended' && first.exitCode === 0) return
-  // The lists of packages may be missing, or too old for the mirror.
-  await apt('update')
-  const second = await install()
-  if (second.kind === 'ended' && second.exitCode === 0) return
-  const detail =
-    second.kind === 'ended' ? second.stderr.trim().split('\n').slice(-3).join('; ').slice(0, 400) : second.kind
+  const install = (options: readonly string[] = []) => apt('install', ...aptOptions, ...options, ...packages)
+  const updateAndInstall = async (options: readonly string[] = []): Promise<ProgramResult> => {
+    const updated = await apt('update', '-o', 'APT::Update::Error-Mode=any', ...options)
+    const installed = await install(options)
+    // Without lists, apt says only that it does not know the packages.
+    return hasSucceeded(installed) || hasSucceeded(updated) ? installed : updated
+  }
+  const sources = await sourcesOnMirror(host)
+  if (sources === undefined && hasSucceeded(await install())) return
+  // This machine's lists of packages may be missing, or too old for its mirror.
+  const result = await (sources === undefined ? updateAndInstall() : withSources(sources, updateAndInstall))
+  if (hasSucceeded(result)) return
+  const complaint = result.kind === 'ended' ? withoutLogins(result.stderr) : result.kind
+  // The first download that failed explains the later errors.
+  const cause = /^E: Failed to fetch .*/m.exec(complaint)?.[0] ?? complaint.trim().split('\n').slice(-3).join('; ')
+  const detail = cause.slice(0, 400)
   throw environmentError('packages-not-installed', { packages: packages.join(' '), detail })
 }

@@ -4,6 +4,7 @@
 #   sudo sh lab-host.sh quorate-VERSION.tgz [USER]
 #
 # `npm pack` makes that file. USER is by default the one who called sudo. A user who does not exist is created.
+# QUORATE_MIRROR may name a mirror of Debian, such as http://mirror.example/debian.
 set -eu
 # WSL appends the PATH of Windows, whose npm cannot install anything here.
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -23,6 +24,18 @@ command -v apt-get >/dev/null || fail 'This needs Debian. On another Linux, run 
 apt='apt-get --yes --no-install-recommends -o DPkg::Lock::Timeout=600'
 export DEBIAN_FRONTEND=noninteractive
 if ! { command -v npm && command -v sudo && command -v pgrep; } >/dev/null; then
+  if [ "${QUORATE_MIRROR:-default}" != default ]; then
+    # The machine's own sources and lists stay as they are.
+    own=$(mktemp -d)
+    trap 'rm -rf "$own"' EXIT
+    chmod 755 "$own"
+    mkdir -p "$own/lists/partial"
+    url=${QUORATE_MIRROR%/}
+    name=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+    printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s main\n' \
+      "$url $name" "$url $name-updates" "$url-security $name-security" >"$own/sources.list"
+    apt="$apt -o Dir::Etc::SourceList=$own/sources.list -o Dir::Etc::SourceParts=$own/none -o Dir::State::Lists=$own/lists"
+  fi
   $apt update
   $apt install nodejs npm sudo procps ca-certificates
 fi

@@ -8,6 +8,7 @@ import * as z from 'zod'
 import { builtInFolder } from '../course/built-in.ts'
 import { courseDigest } from '../course/loader.ts'
 import { readCourseBytes } from '../course/sources.ts'
+import { mirrorAssignment, withoutLogins } from '../downloads.ts'
 import { environmentError, Interrupted } from '../errors.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -33,6 +34,10 @@ const npm = (): Call => {
 /** In GB: for a new machine with the whole course, and so little that it may soon be full. */
 const diskLimits = { needed: 12, low: 3 } as const
 
+/** Quorate fetches a newer Node in the machine, through npm. A registry with a password is left out, because the call is shown. */
+const registryAssignment = ({ npm_config_registry: url }: NodeJS.ProcessEnv): readonly string[] =>
+  url && withoutLogins(url) === url ? [`npm_config_registry=${url}`] : []
+
 const courseInside = '/srv/quorate-course'
 
 export class Launcher {
@@ -52,7 +57,8 @@ export class Launcher {
     const { from, to } = options
     const files = `${from ? ` < ${commandLine([from])}` : ''}${to ? ` > ${commandLine([to])}` : ''}`
     this.#show(`${commandLine([program, ...args])}${files}`)
-    return runInForeground(program, args, { ...options, environment: { WSL_UTF8: '1' } })
+    const environment = { WSL_UTF8: '1', ...this.manager.passProxy(process.env) }
+    return runInForeground(program, args, { ...options, environment })
   }
 
   /** @throws the failure, by default environment error `vm-call-failed` */
@@ -127,7 +133,10 @@ export class Launcher {
       const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz')) ?? ''
       await this.#send('root', join(folder, packed), 'cat >/root/quorate.tgz')
       await this.#send('root', join(rootFolder, 'src', 'vm', 'lab-host.sh'), 'cat >/root/lab-host.sh')
-      await this.demand(manager.inside('root', ['sh', '/root/lab-host.sh', '/root/quorate.tgz', ...manager.user]))
+      const env = ['env', ...mirrorAssignment(process.env), ...registryAssignment(process.env)]
+      await this.demand(
+        manager.inside('root', [...env, 'sh', '/root/lab-host.sh', '/root/quorate.tgz', ...manager.user])
+      )
       const lines = isFirst ? await readProgress(this.#home) : ''
       if (lines === '') return
       await writeFile(progress, lines)
@@ -149,10 +158,20 @@ export class Launcher {
     return state
   }
 
+  /** Starts a machine that exists. */
+  async start(state: VmState): Promise<void> {
+    for (const call of this.manager.start(state)) await this.demand(call)
+  }
+
+  /** Whether Quorate was installed in the machine, with its user. */
+  async isInstalled(): Promise<boolean> {
+    return (await readJson(this.#home.vm, copiedSchema))?.program !== undefined
+  }
+
   /** Creates, starts and updates the machine, as far as that is needed. It can be interrupted and repeated. */
   async ensure(known: VmState): Promise<void> {
     const state = known === 'absent' ? await this.#create() : known
-    for (const call of this.manager.start(state)) await this.demand(call)
+    await this.start(state)
     const copied = await readJson(this.#home.vm, copiedSchema)
     const program = stampOf(join(rootFolder, 'dist'), join(rootFolder, 'labs'))
     if (copied?.program === program) return
@@ -187,14 +206,14 @@ export class Launcher {
   }
 
   /** Runs a command in the machine, in this terminal. @returns its exit code */
-  runInside(command: readonly string[]): Promise<number> {
+  runInside(command: readonly string[], as: 'root' | 'user' = 'user'): Promise<number> {
     const keepRunning = this.manager.keepRunning?.(process.env)
     if (keepRunning !== undefined) {
       const [file, ...args] = keepRunning
       this.#show(`${commandLine(keepRunning)} &`)
       startInBackground({ file, args, environment: process.env, log: join(this.#home.cache, 'vm-keeper.log') })
     }
-    return this.run(this.manager.inside('user', command))
+    return this.run(this.manager.inside(as, command))
   }
 
   /** @throws environment error `vm-progress-kept` */
@@ -206,7 +225,7 @@ export class Launcher {
 
   /** Starts the machine to look into it. @throws environment error `vm-holds-class` */
   async requireNoClass(state: VmState): Promise<void> {
-    for (const call of this.manager.start(state)) await this.demand(call)
+    await this.start(state)
     const [record] = (await this.#fetchBeforeRemoval(printClasses)).split('\n')
     if (record) throw environmentError('vm-holds-class', { kind: this.manager.kind, folder: posix.dirname(record) })
   }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { proxyNames } from '../downloads.ts'
 import { environmentError } from '../errors.ts'
 import { type Call, type VmManager, type VmState, versionIn, vmName } from './vm.ts'
 
@@ -49,9 +50,11 @@ export const lima: VmManager = {
     '--workdir',
     '/tmp',
     vmName,
-    ...(as === 'root' ? ['sudo'] : []),
+    ...(as === 'root' ? ['sudo', `--preserve-env=${proxyNames.join(',')}`] : []),
     ...command
   ],
+  // Lima does that when it starts the machine, also for a proxy on this computer.
+  passProxy: () => ({}),
   user: [],
   stop: ['limactl', 'stop', vmName],
   remove: ['limactl', 'delete', '--force', vmName]

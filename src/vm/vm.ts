@@ -26,6 +26,8 @@ export interface VmManager {
   start(state: VmState): readonly Call[]
   /** A command in the machine. */
   inside(as: 'root' | 'user', command: readonly string[]): Call
+  /** Variables for these calls, with which the proxy of this computer reaches the machine; undefined where it cannot. */
+  passProxy(environment: NodeJS.ProcessEnv): Readonly<Record<string, string>> | undefined
   /** The last arguments of lab-host.sh. */
   readonly user: readonly string[]
   /** Started in the background before each command, where the machine would otherwise stop by itself. */

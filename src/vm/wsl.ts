@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { isLocalProxy, proxyVariables } from '../downloads.ts'
 import type { RunProgram } from '../process/run.ts'
 import { type VmManager, versionIn, vmName } from './vm.ts'
 
@@ -37,6 +38,20 @@ const keepRunning: VmManager['keepRunning'] = ({ ProgramFiles = '' }) => {
   return [ProgramFiles !== '' && existsSync(program) ? program : starter, ...args]
 }
 
+/** Only with this setting does WSL share the loopback address of Windows. Notepad may write the file in UTF-16. */
+const isMirrored = ({ USERPROFILE = homedir() }: NodeJS.ProcessEnv): boolean => {
+  const file = join(USERPROFILE, '.wslconfig')
+  const text = existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\0', '') : ''
+  return /^\s*networkingMode\s*=\s*mirrored/im.test(text)
+}
+
+/** WSL copies the variables that `WSLENV` names, so their values are in no call that is shown. */
+const passProxy: VmManager['passProxy'] = (environment) => {
+  if (isLocalProxy(environment) && !isMirrored(environment)) return undefined
+  const names = Object.keys(proxyVariables(environment)).map((name) => `${name}/u`)
+  return names.length === 0 ? {} : { WSLENV: [environment['WSLENV'], ...names].filter(Boolean).join(':') }
+}
+
 /** Programs of Windows are of no use in the machine, and each look into their folders is slow. */
 const settings = '[boot]\\nsystemd=true\\n[interop]\\nappendWindowsPath=false\\n'
 
@@ -52,6 +67,7 @@ export const wsl: VmManager = {
   prepare: [inside('root', ['sh', '-c', `printf "${settings}" >/etc/wsl.conf`]), stop],
   start: () => [],
   inside,
+  passProxy,
   user: [user],
   keepRunning,
   stop,

@@ -28,7 +28,7 @@ export const need = async (programs: Readonly<Record<string, string>>): Promise<
 
 /** The sources of a release on the mirror of this machine. */
 export const sourcesOf = async (release: Release): Promise<readonly string[]> =>
-  (await findMirror(runProgram, { architecture: ownArchitecture, release })).sources
+  (await findMirror({ runProgram, target: { architecture: ownArchitecture, release } })).sources
 
 export const runScript = (script: string, ...args: readonly string[]) =>
   execa('sh', [join(rootFolder, 'test', script), ...args])

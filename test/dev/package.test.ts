@@ -37,6 +37,7 @@ describe('the package', () => {
       ...filesBelow('labs').filter((path) => !isOnlyForAuthors(path.slice('labs/'.length))),
       ...filesBelow('src/engine/vagrant/box'),
       ...filesBelow('src/engine/lxd/self-test').filter((path) => path.endsWith('.sh')),
+      'src/engine/image/cached-apt-get.sh',
       'src/engine/lxd/grow-pool.sh',
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/experiment/relay.py',

@@ -3,6 +3,7 @@
 
 import { createInterface } from 'node:readline/promises'
 import { thisHost } from '../../src/engine/host.ts'
+import { keepingProxy } from '../../src/lab/machines/as-root.ts'
 import { commandLine, runInForeground } from '../../src/process/foreground.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { packagesToInstall } from './programs.ts'
@@ -35,8 +36,15 @@ const install = async (packages: readonly string[]): Promise<void> => {
   const { user, findProgram } = thisHost(runProgram)
   if (user === 'root') return runOrGoOn('sh', ['-c', script])
   // Debian installs no sudo where root was given a password.
-  if ((await findProgram('sudo')) === undefined) return runOrGoOn('su', ['--login', '-c', script])
-  return runOrGoOn('sudo', [...(process.stdin.isTTY ? [] : ['-n']), 'sh', '-c', script])
+  if ((await findProgram('sudo')) === undefined)
+    return runOrGoOn('su', ['--login', ...keepingProxy('--whitelist-environment'), '-c', script])
+  return runOrGoOn('sudo', [
+    ...(process.stdin.isTTY ? [] : ['-n']),
+    ...keepingProxy('--preserve-env'),
+    'sh',
+    '-c',
+    script
+  ])
 }
 
 const packages = packagesToInstall().filter((name) => name !== 'chromium' || process.argv.includes('--browser'))

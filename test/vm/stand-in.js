@@ -68,7 +68,7 @@ const lima = () => {
   if (state !== 'Running') end(1, 'instance `quorate` is stopped\n')
   if (call === 'stop quorate') become('Stopped')
   if (call.startsWith('shell --workdir /tmp quorate '))
-    runInside(args[4] === 'sudo', args.slice(args[4] === 'sudo' ? 5 : 4))
+    runInside(args[4] === 'sudo', args.slice(args[4] === 'sudo' ? 6 : 4))
 }
 
 /** WSL appends the PATH of Windows for every command, also for root. The stand-in does so whatever wsl.conf says. */

@@ -4,6 +4,7 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { loadCourse } from '../../course/loader.ts'
 import { deskPrefix } from '../../desk.ts'
+import { namedMirror } from '../../downloads.ts'
 import { gibibyte } from '../../engine/amounts.ts'
 import { thisHost } from '../../engine/host.ts'
 import { architectureOf, recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
@@ -91,6 +92,7 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { tar
     recipeFolder,
     imagesFolder: join(cache, 'images'),
     target,
+    mirror: namedMirror(process.env),
     user: thisHost(runProgram).user
   }
   const preparation = { client: serverPool.client(site, templates), hash, kept, build, freeBytes: async () => 0 }

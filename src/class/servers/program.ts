@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import type { Course } from '../../course/course.ts'
 import { isOnlyForAuthors, onlyForAuthors } from '../../course/recordings.ts'
+import { namedMirror } from '../../downloads.ts'
 import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
@@ -115,7 +116,8 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
     ...ofLabs
   ]) {
     if (wanted.packages.length === 0) continue
-    const order = { target, ...wanted, folder: join(cache, 'packages', `debian-${target.release}`) }
+    const downloads = join(cache, 'packages', `debian-${target.release}`)
+    const order = { target, ...wanted, folder: downloads, mirror: namedMirror(process.env) }
     job.report({ step: 'ship-packages', subject: id })
     const archive = await fetchPackages(order, {
       ...job,

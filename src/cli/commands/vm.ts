@@ -22,12 +22,12 @@ const conclude = (context: CliContext, state: 'stopped' | 'absent'): number => {
   return 0
 }
 
-/** `quorate vm shell`: a shell on the lab host. */
+/** `quorate vm shell`: a shell on the lab host. Where the installation has failed, it is root's shell. */
 export const shell: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
-  await launcher.ensure(state)
+  await launcher.start(state)
   context.remark(context.messages.vm.notForClasses)
-  return launcher.runInside(['sh', '-c', 'cd; exec bash --login'])
+  return launcher.runInside(['sh', '-c', 'cd; exec bash --login'], (await launcher.isInstalled()) ? 'user' : 'root')
 }
 
 /** `quorate vm stop`: stops the controllers, then the machine, which gives its memory back. */

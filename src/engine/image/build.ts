@@ -1,11 +1,12 @@
-import { mkdir, mkdtemp, readdir, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises'
+import { chmod, copyFile, mkdir, mkdtemp, readdir, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises'
 import { freemem } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
+import { withoutLogins } from '../../downloads.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import type { RunProgram } from '../../process/run.ts'
 import { type CommandLine, contained, findBuildObstacle, removeContained } from './contained.ts'
-import { aptSettings, fetchMirror } from './mirror.ts'
+import { aptSettings, fetchMirror, type MirrorQuery } from './mirror.ts'
 import { afterLine, buildProgress, buildStart } from './progress.ts'
 import {
   type Additions,
@@ -14,18 +15,16 @@ import {
   bootstrapEnvironment,
   imageMetadata,
   noAdditions,
-  squashOptions,
-  type Target
+  recipeFolder,
+  squashOptions
 } from './recipe.ts'
 
 /** This machine and its folders, as a build needs them. */
-export interface BuildContext {
-  readonly runProgram: RunProgram
+export interface BuildContext extends MirrorQuery {
   /** Has the files of the recipe. */
   readonly recipeFolder: string
-  /** Has a folder for each finished image, named by the hash of its recipe. */
+  /** Has a folder for each finished image, named by the hash of its recipe. The folder `downloads` beside it keeps packages. */
   readonly imagesFolder: string
-  readonly target: Target
   readonly user: 'root' | 'other'
 }
 
@@ -77,7 +76,9 @@ const complaint = /^(?:E: |W: Failed|dpkg: error|FATAL|mksquashfs: )|no space le
 
 /** The first complaints in a log, which cause the later ones; without any, the last lines. */
 const causeIn = (log: string): string => {
-  const lines = log.split('\n').filter((line) => line.trim() !== '')
+  const lines = withoutLogins(log)
+    .split('\n')
+    .filter((line) => line.trim() !== '')
   const complaints = lines.filter((line) => complaint.test(line)).slice(0, 2)
   return (complaints.length > 0 ? complaints : lines.slice(-2)).join('; ').slice(0, 500)
 }
@@ -93,17 +94,48 @@ export const runOrExplain = async (
   if (result.kind === 'missing') throw environmentError('image-tool-missing', { program })
   if (result.kind === 'time-out') throw environmentError('image-build-failed', { program: shown, detail: result.kind })
   if (result.exitCode === 0) return
-  const detail = causeIn(result.stderr === '' ? result.stdout : result.stderr)
+  const log = result.stderr === '' ? result.stdout : result.stderr
+  const detail = causeIn(log)
   if (detail.includes('does not have a Release file')) throw environmentError('image-mirror-lacks', { detail })
+  // apt also calls a list "not signed" that a proxy has refused to fetch.
+  const isUnsigned = log.includes('NOSPLIT') || (detail.includes('is not signed') && !log.includes('Failed to fetch'))
+  if (isUnsigned) throw environmentError('image-not-signed', { detail })
   throw environmentError('image-build-failed', { program: shown, detail })
 }
 
 /** The paths of a build in its folder. */
-export const pathsIn = ({ recipeFolder }: BuildContext, folder: string): BuildPaths => ({
-  recipe: recipeFolder,
+export const pathsIn = (context: BuildContext, folder: string): BuildPaths => ({
+  recipe: context.recipeFolder,
   archive: join(folder, 'archive'),
   root: join(folder, 'root.tar')
 })
+
+/**
+ * Puts `cached-apt-get.sh` into a new folder, as `apt-get`. It is no part of the recipe, because it does not change the image.
+ * @returns the environment in which a build uses it
+ */
+const keepingDownloads = async (
+  { imagesFolder, target }: BuildContext,
+  folder: string
+): Promise<Readonly<Record<string, string>>> => {
+  const path = process.env['PATH'] ?? ''
+  await mkdir(folder)
+  await copyFile(join(recipeFolder, 'cached-apt-get.sh'), join(folder, 'apt-get'))
+  await chmod(join(folder, 'apt-get'), 0o755)
+  return {
+    PATH: `${folder}${delimiter}${path}`,
+    QUORATE_PATH: path,
+    QUORATE_DOWNLOADS: join(
+      dirname(imagesFolder),
+      'downloads',
+      `debian-${target.release}-${target.architecture.debian}`
+    )
+  }
+}
+
+/** Removes the kept packages that the mirror no longer has. */
+const pruneDownloads =
+  '--extract-hook=APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq autoclean -o Dir::Cache::archives="$QUORATE_DOWNLOADS"'
 
 /** Builds a root file system and the package archive from Debian's packages. `environment` is for the hooks in `additions`. */
 export const bootstrap = async (
@@ -118,13 +150,15 @@ export const bootstrap = async (
   const { runProgram, user, target } = context
   const paths = pathsIn(context, folder)
   const work = join(folder, 'work')
+  const programs = join(folder, 'programs')
   await mkdir(work)
   const [mirror, settings] = await Promise.all([fetchMirror(context, work, job.signal), aptSettings(runProgram)])
-  if (mirror.kind !== 'own') job.report({ step: 'public-mirror' })
+  if (mirror.kind === 'public' || mirror.kind === 'unknown') job.report({ step: 'public-mirror' })
   const settle = '--setup-hook=printf "%s\\n" "$QUORATE_APT" >>"$MMDEBSTRAP_APT_CONFIG"'
   const command: CommandLine = [
     'mmdebstrap',
     settle,
+    pruneDownloads,
     ...bootstrapArguments(paths, target.release, mirror.sources, additions)
   ]
   // The file system in memory disappears with the namespace.
@@ -143,6 +177,7 @@ export const bootstrap = async (
       environment: {
         ...bootstrapEnvironment(paths, target.release),
         ...additions.environment,
+        ...(await keepingDownloads(context, programs)),
         TMPDIR: work,
         // `buildProgress` reads the log.
         LC_ALL: 'C.UTF-8',
@@ -157,6 +192,7 @@ export const bootstrap = async (
     'mmdebstrap'
   )
   await rmdir(work)
+  await rm(programs, { recursive: true })
 }
 
 const imageIn = (folder: string): BuiltImage => ({

@@ -1,9 +1,11 @@
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { withoutLogins } from '../../downloads.ts'
 import { environmentError } from '../../errors.ts'
 import type { RunProgram } from '../../process/run.ts'
+import { codeNames } from '../../release.ts'
 import type { Target } from './recipe.ts'
-import { chooseMirror, type Mirror, sourcesQueries } from './sources.ts'
+import { chooseMirror, type Mirror, mirrorAt, sourcesQueries } from './sources.ts'
 
 /** Runs a program of apt. @returns its output @throws environment error `apt-failed` with its complaint */
 const runApt = async (
@@ -18,11 +20,26 @@ const runApt = async (
   })
   if (result.kind === 'ended' && result.exitCode === 0) return result.stdout
   const detail = result.kind === 'ended' ? result.stderr.trim().split('\n').slice(0, 3).join('; ') : result.kind
-  throw environmentError('apt-failed', { command: `${program} ${args[0] ?? ''}`, detail: detail.slice(0, 400) })
+  throw environmentError('apt-failed', {
+    command: `${program} ${args[0] ?? ''}`,
+    detail: withoutLogins(detail).slice(0, 400)
+  })
+}
+
+/** What decides the mirror. */
+export interface MirrorQuery {
+  readonly runProgram: RunProgram
+  readonly target: Target
+  /** The URL of the mirror that the user has named. */
+  readonly mirror?: string | undefined
 }
 
 /** The mirror for the controllers' packages, as far as apt knows it without the network. */
-export const findMirror = async (run: RunProgram, target: Target, options: readonly string[] = []): Promise<Mirror> => {
+export const findMirror = async (
+  { runProgram: run, target, mirror }: MirrorQuery,
+  options: readonly string[] = []
+): Promise<Mirror> => {
+  if (mirror !== undefined) return mirrorAt(mirror, codeNames[target.release])
   const [fetched, configured] = await Promise.all([
     runApt(run, 'apt-get', [...sourcesQueries.fetched, ...options]),
     runApt(run, 'apt-get', [...sourcesQueries.configured, ...options])
@@ -31,19 +48,15 @@ export const findMirror = async (run: RunProgram, target: Target, options: reado
 }
 
 /** The mirror for the controllers' packages. Where apt has no lists yet, it fetches them into `folder`, which needs no root. */
-export const fetchMirror = async (
-  { runProgram, target }: { readonly runProgram: RunProgram; readonly target: Target },
-  folder: string,
-  signal: AbortSignal
-): Promise<Mirror> => {
-  const mirror = await findMirror(runProgram, target)
+export const fetchMirror = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
+  const mirror = await findMirror(query)
   if (mirror.kind !== 'unknown') return mirror
   const lists = join(folder, 'apt')
   await mkdir(join(lists, 'partial'), { recursive: true })
   const options = ['-o', `Dir::State::Lists=${lists}`, '-o', `Dir::Cache=${lists}`, '-o', 'APT::Sandbox::User=root']
   try {
-    await runApt(runProgram, 'apt-get', ['update', '-o', 'APT::Update::Error-Mode=any', ...options], signal)
-    return await findMirror(runProgram, target, options)
+    await runApt(query.runProgram, 'apt-get', ['update', '-o', 'APT::Update::Error-Mode=any', ...options], signal)
+    return await findMirror(query, options)
   } finally {
     await rm(lists, { recursive: true, force: true })
   }

@@ -45,7 +45,9 @@ export const noPackages: PackageCount = { packages: 0, lines: 0 }
 /** The count after one more line of apt and dpkg. */
 export const countedLine = (count: PackageCount, line: string): PackageCount => {
   const packages = countLine.exec(line)?.[1]
-  if (packages !== undefined) return { packages: Number(packages), lines: 0 }
+  // A build lets apt download the packages first, and then install them: both name the same number.
+  if (packages !== undefined)
+    return Number(packages) === count.packages ? count : { packages: Number(packages), lines: 0 }
   return packageLine.test(line) ? { ...count, lines: count.lines + 1 } : count
 }
 

@@ -1,11 +1,11 @@
-import { codeNames, type Release } from '../../release.ts'
+import { codeNames } from '../../release.ts'
 import type { Target } from './recipe.ts'
 
 /** The keys that sign Debian. Packages from anywhere else stay out of the image. */
-const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
+export const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
 
 /** Used where this machine has no mirror of Debian. */
-export const publicHost = 'deb.debian.org'
+export const publicUrl = 'http://deb.debian.org/debian'
 
 const fields = ['$(ORIGIN)', '$(CODENAME)', '$(REPO_URI)', '$(RELEASE)', '$(COMPONENT)', '$(ARCHITECTURE)'].join('\t')
 
@@ -32,10 +32,10 @@ interface Source {
 /** Where the packages of the controllers' release come from. */
 export interface Mirror {
   /**
-   * `own`: the mirror that this machine uses. `public`: this machine uses none. `unknown`: apt has no lists yet, from which
-   * to tell whether a source is a mirror of Debian.
+   * `named`: the mirror that the user has named. `own`: the mirror that this machine uses. `public`: this machine uses none.
+   * `unknown`: apt has no lists yet, from which to tell whether a source is a mirror of Debian.
    */
-  readonly kind: 'own' | 'public' | 'unknown'
+  readonly kind: 'named' | 'own' | 'public' | 'unknown'
   /** A host, or a folder on this machine; shown to the user. */
   readonly location: string
   /** In apt's one-line form. */
@@ -44,10 +44,7 @@ export interface Mirror {
 
 type Suites = readonly [main: string, updates: string, security: string]
 
-const suitesOf = (release: Release): Suites => {
-  const name = codeNames[release]
-  return [name, `${name}-updates`, `${name}-security`]
-}
+const suitesOf = (codeName: string): Suites => [codeName, `${codeName}-updates`, `${codeName}-security`]
 
 /** Those of the controllers' suites that a mirror with this suite of another release has, too. */
 const matchingSuites = (suite: string, [main, updates, security]: Suites): readonly string[] => {
@@ -73,20 +70,21 @@ const readable = (uri: string): string => uri.replace(/^file:/, 'copy:')
 
 const oneLine = (uri: string, suite: string): string => `deb [signed-by=${keyring}] ${readable(uri)} ${suite} main`
 
-const publicMirror = (suites: Suites): Mirror => ({
-  kind: 'public',
-  location: publicHost,
-  sources: suites.map((suite) =>
-    oneLine(`http://${publicHost}/${suite.endsWith('-security') ? 'debian-security' : 'debian'}/`, suite)
-  )
+/** The mirror with Debian's archive at a URL. Mirrors keep the security updates beside it, in `URL-security`. */
+export const mirrorAt = (url: string, codeName: string): Mirror => ({
+  kind: 'named',
+  location: locationOf(url),
+  sources: suitesOf(codeName).map((suite) => oneLine(`${url}${suite.endsWith('-security') ? '-security' : ''}/`, suite))
 })
+
+const publicMirror = ([main]: Suites): Mirror => ({ ...mirrorAt(publicUrl, main), kind: 'public' })
 
 /**
  * Chooses the mirror of Debian that this machine uses, whichever release it runs itself. Where it has sources of the
  * controllers' release, only those are used.
  */
 export const chooseMirror = (answers: AptSources, target: Target): Mirror => {
-  const suites = suitesOf(target.release)
+  const suites = suitesOf(codeNames[target.release])
   const [main] = suites
   const fetched = parse(answers.fetched, target)
   const configured = parse(answers.configured, target)

@@ -22,9 +22,9 @@ const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinitio
     /**
      * Of Debian 13; 12 takes a tenth more. Download: 190 MB of packages, for the root file system with its libraries and for the
      * package archive. Disk: `rootfs.squashfs` of 137 MB twice, in the cache and on the engine; the archive of 61 MB twice; the
-     * unpacked root, 420 MB; the rest is what the new storage pool needs for itself.
+     * unpacked root, 420 MB; the downloads, which are kept; the rest is what the new storage pool needs for itself.
      */
-    image: { download: 190 * megabyte, disk: 1_100 * megabyte },
+    image: { download: 190 * megabyte, disk: 1_300 * megabyte },
     /** Copies of the template share its blocks. With everything of the course installed, each takes up to 1.4 GB. */
     controllers: { download: 0, disk: 4_300 * megabyte }
   },

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { namedMirror } from '../../downloads.ts'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import type { Release } from '../../release.ts'
@@ -109,9 +110,14 @@ const mirrorFinding = async ({ host, release }: Installation): Promise<readonly 
   const common = { id: 'lxd.mirror', fixable: false } as const
   const architecture = architectureOf(host.architecture)
   if (architecture === undefined) return []
+  const query = {
+    runProgram: host.runProgram,
+    target: { architecture, release },
+    mirror: namedMirror(host.environment)
+  }
   try {
-    const { kind: whose, location: place } = await findMirror(host.runProgram, { architecture, release })
-    return whose === 'unknown' ? [] : [{ ...common, level: whose === 'own' ? 'ok' : 'warn', detail: place }]
+    const { kind, location } = await findMirror(query)
+    return kind === 'unknown' ? [] : [{ ...common, level: kind === 'public' ? 'warn' : 'ok', detail: location }]
   } catch (error) {
     if (error instanceof QuorateError) return [{ ...common, level: 'error' }]
     throw error

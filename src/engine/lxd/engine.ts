@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { namedMirror } from '../../downloads.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { type Release, releases } from '../../release.ts'
@@ -92,6 +93,7 @@ export class LxdEngine implements Engine {
             recipeFolder,
             imagesFolder: join(this.#cacheFolder, 'images'),
             target: this.#target(release),
+            mirror: namedMirror(this.#host.environment),
             user: this.#host.user
           }
         },

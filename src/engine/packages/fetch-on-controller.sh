@@ -1,18 +1,19 @@
 #!/bin/sh
-# Run as root on a controller that reaches the internet: fetch-on-controller.sh HOST ADDRESS SUITE PACKAGE...
+# Run as root on a controller that reaches the internet: fetch-on-controller.sh HOSTS SOURCES PACKAGE...
 # Prints a tar file of an archive for apt, with those of the packages and their dependencies that this controller lacks.
-# It changes nothing of the controller. That has no name server, so the lab host names the address of the mirror.
+# It changes nothing of the controller. That has no name server, so the lab host sends the text of a file `hosts` with the
+# addresses of the mirror and the proxy. Standard input sets the variables of the proxy, which may have a password.
 set -eu
-host=$1 address=$2 suite=$3
-shift 3
+hosts=$1 sources=$2
+shift 2
+while read -r variable; do export "${variable?}"; done
 work=$(mktemp -d /var/tmp/quorate-fetch.XXXXXX)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 mkdir -p lists/partial archives/partial none
 
-echo "$address $host" >hosts
-printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://%s main\n' \
-  "$host/debian $suite" "$host/debian $suite-updates" "$host/debian-security $suite-security" >sources.list
+echo "$hosts" >hosts
+echo "$sources" >sources.list
 cat >apt.conf <<END
 Dir::Etc::SourceList "$work/sources.list";
 Dir::Etc::SourceParts "$work/none";

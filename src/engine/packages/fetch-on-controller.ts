@@ -3,17 +3,32 @@ import { createWriteStream } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
-import { environmentError, Interrupted, messageOf } from '../../errors.ts'
+import { proxyForGuests, withoutLogins } from '../../downloads.ts'
+import { environmentError, Interrupted } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { codeNames } from '../../release.ts'
 import { rootFolder } from '../../root.ts'
 import { stripControl } from '../../text/control.ts'
 import type { NodeName } from '../../topology.ts'
 import type { Controllers } from '../engine.ts'
-import { publicHost } from '../image/sources.ts'
+import { mirrorAt, publicUrl } from '../image/sources.ts'
 import type { PackageOrder } from './fetch.ts'
 
 const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-controller.sh')
+
+/** The lines of a file `hosts` for the hosts of URLs. Behind a proxy, this computer may not know the address of the mirror. */
+const hostsOf = async (urls: readonly string[]): Promise<string> => {
+  const names = new Set(urls.flatMap((url) => URL.parse(url)?.hostname || []))
+  const lines = await Promise.all(
+    [...names].map((name) =>
+      lookup(name, { family: 4 }).then(
+        ({ address }) => `${address} ${name}\n`,
+        () => ''
+      )
+    )
+  )
+  return lines.join('')
+}
 
 /**
  * As `fetchPackages`, for a lab host without apt: a virtual machine fetches them over Vagrant's own NIC.
@@ -22,28 +37,34 @@ const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-contr
 export const fetchOnController = async (
   controllers: Controllers,
   node: NodeName,
-  { target, packages, folder }: PackageOrder,
+  { target, packages, folder, mirror = publicUrl }: PackageOrder,
   { report, signal }: Job
 ): Promise<string> => {
   report({ step: 'fetch-packages' })
-  const { address } = await lookup(publicHost, { family: 4 }).catch((error: unknown) => {
-    throw environmentError('lab-packages-not-fetched', { detail: messageOf(error) }, error)
-  })
+  const proxy = proxyForGuests(process.env)
+  const hosts = await hostsOf([mirror, ...Object.values(proxy)])
+  const { sources } = mirrorAt(mirror, codeNames[target.release])
   await mkdir(folder, { recursive: true })
   const file = join(folder, 'archive.tar')
   const archive = createWriteStream(file)
   const written = finished(archive)
   let complaint = ''
-  const command = ['sh', '-c', await readFile(scriptFile, 'utf8'), 'sh', publicHost, address, codeNames[target.release]]
+  const command = ['sh', '-c', await readFile(scriptFile, 'utf8'), 'sh', hosts, sources.join('\n')]
   const running = controllers.exec(node, [...command, ...packages], {
     signal,
+    stdin: Object.entries(proxy)
+      .map(([name, value]) => `${name}=${value}\n`)
+      .join(''),
     onOutput: (stream, chunk) => {
       if (stream === 'stdout') archive.write(chunk)
-      else complaint = `${complaint}${chunk}`.slice(0, 400)
+      else complaint = `${complaint}${chunk}`.slice(0, 4000)
     }
   })
   const [{ exitCode }] = await Promise.all([running.finally(() => archive.end()), written])
   if (signal.aborted) throw new Interrupted()
-  if (exitCode !== 0) throw environmentError('lab-packages-not-fetched', { detail: stripControl(complaint).trim() })
+  if (exitCode !== 0)
+    throw environmentError('lab-packages-not-fetched', {
+      detail: withoutLogins(stripControl(complaint)).trim().slice(0, 400)
+    })
   return file
 }

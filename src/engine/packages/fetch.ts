@@ -1,5 +1,6 @@
 import { link, mkdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { withoutLogins } from '../../downloads.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { type RunProgram, runProgram } from '../../process/run.ts'
@@ -14,6 +15,8 @@ export interface PackageOrder {
   readonly installed: string
   /** Keeps package lists and packages, so that the same order needs no network again. */
   readonly folder: string
+  /** The URL of the mirror that the user has named. */
+  readonly mirror?: string | undefined
 }
 
 interface PackageFile {
@@ -54,12 +57,12 @@ apt-ftparchive -o APT::FTPArchive::Release::Origin=Quorate release . >Release
 tar --create --file "$2" --owner=0 --group=0 --mode=u=rwX,go=rX .`
 
 /**
- * Fetches packages with their dependencies from this machine's mirror of Debian, unless they were fetched before.
+ * Fetches packages with their dependencies from a mirror of Debian, unless they were fetched before.
  * @returns a tar file of an archive that apt reads from a disk; the next call replaces it
  * @throws environment error `lab-packages-need-apt` or `lab-packages-not-fetched`
  */
 export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgram = runProgram): Promise<string> => {
-  const { folder, target, packages } = order
+  const { folder, target, packages, mirror } = order
   const { signal } = job
   const file = (...names: readonly string[]): string => join(folder, ...names)
   const environment = { APT_CONFIG: file('quorate.conf'), LC_ALL: 'C.UTF-8' }
@@ -67,7 +70,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
     const result = await run(program, args, { environment, signal, ...(onLine && { onLine }) })
     if (result.kind !== 'ended') throw environmentError('lab-packages-need-apt', { program })
     if (result.exitCode === 0) return result.stdout
-    const detail = result.stderr.trim().split('\n').slice(0, 3).join('; ').slice(0, 400)
+    const detail = withoutLogins(result.stderr).trim().split('\n').slice(0, 3).join('; ').slice(0, 400)
     throw environmentError('lab-packages-not-fetched', { detail })
   }
   const install = ['install', '--yes', '--download-only', ...packages]
@@ -90,7 +93,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
   let files = await list().catch(() => undefined)
   if (files === undefined || (await missingOf(files)).length > 0) {
     job.report({ step: 'list-packages' })
-    const { sources } = await fetchMirror({ runProgram: run, target }, folder, signal)
+    const { sources } = await fetchMirror({ runProgram: run, target, mirror }, folder, signal)
     // Either may contain the password of a mirror or a proxy.
     await writeFile(file('sources.list'), `${sources.join('\n')}\n`, { mode: 0o600 })
     await writeFile(file('apt.conf'), await aptSettings(run), { mode: 0o600 })

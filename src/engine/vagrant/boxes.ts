@@ -2,6 +2,7 @@ import { copyFile, mkdir, readdir, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
+import { namedMirror } from '../../downloads.ts'
 import { environmentError, messageOf, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import type { Release } from '../../release.ts'
@@ -76,6 +77,7 @@ export class Boxes {
       recipeFolder,
       imagesFolder: join(this.#cache, 'boxes'),
       target: { architecture: known, release },
+      mirror: namedMirror(this.#host.environment),
       user
     }
   }

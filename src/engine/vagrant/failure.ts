@@ -1,3 +1,4 @@
+import { withoutLogins } from '../../downloads.ts'
 import { environmentError, type QuorateError } from '../../errors.ts'
 import { stripControl } from '../../text/control.ts'
 import { errorIn, type VagrantError, type VagrantMessage } from './machine-readable.ts'
@@ -39,7 +40,7 @@ const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
 
 /** The text of a failure in one paragraph of limited length. */
 export const shownDetail = (text: string): string => {
-  const line = stripControl(text).replace(/\s+/g, ' ').trim()
+  const line = withoutLogins(stripControl(text)).replace(/\s+/g, ' ').trim()
   return line.length > 400 ? `${line.slice(0, 400)}…` : line
 }
 

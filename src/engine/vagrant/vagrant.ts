@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { namedMirror, proxyForGuests } from '../../downloads.ts'
 import { environmentError, QuorateError } from '../../errors.ts'
 import type { ProgramResult, RunProgram } from '../../process/run.ts'
 import { explainFailure, failureIn } from './failure.ts'
@@ -15,6 +16,16 @@ const sshConfigLimit = 60_000
 
 /** Each takes the seconds in which Vagrant starts, so no pause is needed. */
 const lockedTries = 10
+
+/**
+ * The variables for `equip.sh`, as JSON. They are in no file, because the proxy may have a password. Vagrant writes them between
+ * double quotes for a shell, so the characters that are special there are encoded as in a URL.
+ */
+const downloadSettings = (environment: NodeJS.ProcessEnv): string => {
+  const encode = (value: string): string => value.replace(/["$`\\]/g, encodeURIComponent)
+  const proxy = Object.entries(proxyForGuests(environment)).map(([name, value]) => [name, encode(value)])
+  return JSON.stringify({ ...Object.fromEntries(proxy), QUORATE_MIRROR: namedMirror(environment) })
+}
 
 /** Calls `vagrant` in one folder. */
 export class Vagrant {
@@ -78,6 +89,7 @@ export class Vagrant {
         VAGRANT_DOTFILE_PATH: join(this.folder, '.vagrant'),
         VAGRANT_CHECKPOINT_DISABLE: '1',
         VAGRANT_BOX_UPDATE_CHECK_DISABLE: '1',
+        QUORATE_EQUIP: downloadSettings(process.env),
         // `explainFailure` reads the messages of providers.
         LC_ALL: 'C.UTF-8'
       }

@@ -112,6 +112,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     lang: 'language',
     engine: 'what runs the controllers',
     course: 'folder of the course',
+    mirror: 'mirror of Debian for all downloads, from now on; default forgets it',
     yes: 'answer every question with yes',
     color: 'no colours',
     ascii: 'nothing but ASCII characters',

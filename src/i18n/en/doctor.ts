@@ -1,3 +1,4 @@
+import { otherWays } from './downloads.ts'
 import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
@@ -16,12 +17,20 @@ export const doctorErrors = {
   }),
   'image-build-failed': (p: { program: string; detail: string }) => ({
     message: `The controller image could not be built: ${p.program} failed (${p.detail}).`,
-    fix: 'If a download failed, check that `apt-get update` works on this machine. Then repeat the command: it builds the image again and keeps everything else that is complete.'
+    fix: `Repeat the command: the packages that were downloaded are kept. ${otherWays}`
   }),
   'image-not-as-user': (p: { obstacle: string }) => buildObstacle(p.obstacle),
   'image-mirror-lacks': (p: { detail: string }) => ({
     message: `The controller image could not be built: the mirror lacks parts of the controllers' release of Debian (${p.detail}).`,
-    fix: 'The mirror may be in the middle of an update: repeat the command later. If it fails again, ask the operator of the mirror for that release, its updates and its security updates.'
+    fix: 'The mirror may be in the middle of an update: repeat the command later. If it fails again, name a mirror that has both /debian and /debian-security: quorate --mirror URL'
+  }),
+  'image-not-signed': (p: { detail: string }) => ({
+    message: `The controller image was not built, because Debian's signature on the package lists could not be verified (${p.detail}).`,
+    fix: 'If this network has a login page, log in first. `quorate doctor` says whether the keys of this machine are too old. Otherwise name another mirror: quorate --mirror URL'
+  }),
+  'mirror-invalid': (p: { mirror: string }) => ({
+    message: `"${p.mirror}" is not the address of a mirror, or it has a password.`,
+    fix: 'In --mirror or QUORATE_MIRROR, name the folder of Debian on the mirror, such as https://mirror.example/debian. A password belongs into /etc/apt/auth.conf.'
   }),
   'apt-failed': (p: { command: string; detail: string }) => ({
     message: `The package sources of this machine could not be read: ${p.command} failed (${p.detail}).`,
@@ -69,7 +78,7 @@ export const doctorErrors = {
   }),
   'packages-not-installed': (p: { packages: string; detail: string }) => ({
     message: `apt-get could not install ${p.packages}: ${p.detail}`,
-    fix: `Run as root: apt-get install ${p.packages}, fix the errors that it reports, then repeat the command.`
+    fix: `${otherWays} For other errors, run as root: apt-get install ${p.packages}, fix what it reports, then repeat the command.`
   }),
   'daemon-not-starting': (p: { name: string; folder: string }) => ({
     message: `The engine ${p.name} was started but does not answer in time.`,

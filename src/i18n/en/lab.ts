@@ -1,3 +1,5 @@
+import { otherWays } from './downloads.ts'
+
 const meant = (name: string | undefined): string => (name === undefined ? '' : ` Did you mean ${name}?`)
 
 export const lab = {
@@ -181,7 +183,7 @@ export const labErrors = {
   }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `The packages of this lab could not be fetched (${p.detail}).`,
-    fix: 'This needs the network once. Check that this machine reaches its mirror of Debian (`apt-get update`), or deb.debian.org if it has no apt. Then try again.'
+    fix: `This needs the network once. Try again: the packages that were downloaded are kept. ${otherWays}`
   }),
   'lab-packages-not-copied': (p: { node: string; detail: string }) => ({
     message: `The packages of this lab could not be copied to ${p.node} (${p.detail}).`,

@@ -1,3 +1,5 @@
+import { otherWays } from './downloads.ts'
+
 type Kind = 'lima' | 'wsl'
 
 const names = { lima: 'Lima', wsl: 'WSL' } as const
@@ -32,6 +34,8 @@ That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Eac
     'This computer has a lab of its own, so the command runs here. To move into the virtual machine, first run: quorate destroy. Your progress is kept.',
   lowDisk: (p: { folder: string; free: number }) =>
     `Only ${p.free} GB are free on the disk of ${p.folder}. Free some space now: if it gets full, the virtual machine may not start again, and your progress is in there.`,
+  localProxy:
+    'Your proxy has a loopback address, which WSL cannot reach, so WSL downloads without it. To use it, write the lines [wsl2] and networkingMode=mirrored into the file .wslconfig in your Windows user folder (this needs Windows 11). Then run: quorate down, and in PowerShell: wsl --shutdown',
   notForClasses: 'Other computers cannot reach this machine. For a class, run Quorate on one of its servers.',
   removeQuestion:
     'Remove the virtual machine, with all files in it, the controllers and their snapshots? Your progress and the recordings of drills are copied out first. Labs and exams are graded on the controllers, so hand them in before.',
@@ -81,7 +85,7 @@ export const vmErrors = {
     message: p.reason
       ? `The call ${p.call} failed: ${p.reason}`
       : `This call failed, for the reason that it has printed above: ${p.call}`,
-    fix: 'Check the network and the free disk, then repeat the command: it continues where it stopped. You can also make the call by hand.'
+    fix: `Check the network and the free disk, then repeat the command: it continues where it stopped. ${otherWays}`
   }),
   'vm-not-made': (_: object) => ({
     message: 'The virtual machine is not there, although the call that makes it has ended well.',

@@ -110,6 +110,7 @@ export const cli = {
     lang: '语言',
     engine: '运行控制节点的引擎',
     course: '课程所在的目录',
+    mirror: '今后所有下载都使用这个 Debian 镜像站；写 default 则取消',
     yes: '对所有询问回答“是”',
     color: '不使用颜色',
     ascii: '只使用 ASCII 字符',

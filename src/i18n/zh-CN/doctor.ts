@@ -1,3 +1,4 @@
+import { otherWays } from './downloads.ts'
 import { buildObstacle } from './engines/build-obstacles.ts'
 import { hostFindings } from './engines/host.ts'
 import { lxd } from './engines/lxd.ts'
@@ -16,12 +17,20 @@ export const doctorErrors = {
   }),
   'image-build-failed': (p: { program: string; detail: string }) => ({
     message: `控制节点镜像构建失败：${p.program} 出错（${p.detail}）。`,
-    fix: '如果是下载失败，请先确认本机的 `apt-get update` 能够成功。然后重新运行同一条命令：镜像会从头构建，已经完成的部分保持不变。'
+    fix: `请重新运行同一条命令，已下载的软件包会保留。${otherWays}`
   }),
   'image-not-as-user': (p: { obstacle: string }) => buildObstacle(p.obstacle),
   'image-mirror-lacks': (p: { detail: string }) => ({
     message: `控制节点镜像构建失败：镜像站缺少控制节点所用 Debian 版本的部分内容（${p.detail}）。`,
-    fix: '镜像站可能正在同步，请稍后重新运行同一条命令。如果仍然失败，请联系镜像站的管理员，请对方提供该版本及其更新和安全更新。'
+    fix: '镜像站可能正在同步，请稍后重新运行同一条命令。如果仍然失败，请指定一个同时提供 /debian 和 /debian-security 的镜像站：quorate --mirror 网址'
+  }),
+  'image-not-signed': (p: { detail: string }) => ({
+    message: `没有构建控制节点镜像，因为无法验证软件包列表上的 Debian 签名（${p.detail}）。`,
+    fix: '如果当前网络有登录页面，请先登录。`quorate doctor` 会说明本机的密钥是否太旧。否则请另外指定一个镜像站：quorate --mirror 网址'
+  }),
+  'mirror-invalid': (p: { mirror: string }) => ({
+    message: `“${p.mirror}”不是镜像站的地址，或者其中带有密码。`,
+    fix: '请在 --mirror 或 QUORATE_MIRROR 中写出镜像站上 Debian 所在的目录，例如 https://mirror.example/debian。密码应写在 /etc/apt/auth.conf 中。'
   }),
   'apt-failed': (p: { command: string; detail: string }) => ({
     message: `无法确定本机的软件源：${p.command} 出错（${p.detail}）。`,
@@ -67,7 +76,7 @@ export const doctorErrors = {
   }),
   'packages-not-installed': (p: { packages: string; detail: string }) => ({
     message: `apt-get 无法安装 ${p.packages}：${p.detail}`,
-    fix: `请以 root 身份运行：apt-get install ${p.packages}，解决它提示的问题，然后重新运行同一条命令。`
+    fix: `${otherWays}如果是其他错误，请以 root 身份运行：apt-get install ${p.packages}，解决它提示的问题，然后重新运行同一条命令。`
   }),
   'daemon-not-starting': (p: { name: string; folder: string }) => ({
     message: `引擎 ${p.name} 已启动，但没有及时应答。`,

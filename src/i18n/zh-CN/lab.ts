@@ -1,3 +1,5 @@
+import { otherWays } from './downloads.ts'
+
 const meant = (name: string | undefined): string => (name === undefined ? '' : `你是不是要找 ${name}？`)
 
 export const lab = {
@@ -174,7 +176,7 @@ export const labErrors = {
   }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `无法下载本实验的软件包（${p.detail}）。`,
-    fix: '这一步需要联网一次。请确认本机的 `apt-get update` 能够成功，然后再试。已下载的部分会保留。'
+    fix: `这一步需要联网一次。请再试一次，已下载的软件包会保留。${otherWays}`
   }),
   'lab-packages-not-copied': (p: { node: string; detail: string }) => ({
     message: `无法把本实验的软件包复制到 ${p.node}（${p.detail}）。`,

@@ -1,3 +1,5 @@
+import { otherWays } from './downloads.ts'
+
 type Kind = 'lima' | 'wsl'
 
 const names = { lima: 'Lima', wsl: 'WSL' } as const
@@ -29,6 +31,8 @@ export const vm = {
   labIsHere: '本机已有自己的实验环境，所以命令在本机运行。要改用虚拟机，请先运行：quorate destroy。你的进度会保留。',
   lowDisk: (p: { folder: string; free: number }) =>
     `${p.folder} 所在的磁盘只剩 ${p.free} GB。请现在就腾出空间：磁盘写满后虚拟机可能无法再启动，而你的进度就在其中。`,
+  localProxy:
+    '你的代理使用回环地址，WSL 连不上它，所以 WSL 会直接下载。要使用该代理，请在 Windows 用户文件夹的 .wslconfig 文件中写入 [wsl2] 和 networkingMode=mirrored 两行（需要 Windows 11）。然后运行 quorate down，再在 PowerShell 中运行：wsl --shutdown',
   notForClasses: '其他计算机连不上这台虚拟机。如果要开班，请在班级的一台服务器上运行 Quorate。',
   removeQuestion:
     '删除虚拟机，连同其中的所有文件、控制节点和它们的快照？你的进度和故障演习的记录会先复制出来。实验和考试要在控制节点上评分，所以请先提交。',
@@ -75,7 +79,7 @@ export const vmErrors = {
   }),
   'vm-call-failed': (p: { call: string; reason?: string }) => ({
     message: p.reason ? `命令 ${p.call} 失败了：${p.reason}` : `这条命令失败了，原因见它在上方的输出：${p.call}`,
-    fix: '请检查网络和磁盘空间，然后再运行一次：会从中断处继续。你也可以手动执行这条命令。'
+    fix: `请检查网络和磁盘的剩余空间，然后再运行一次：会从中断处继续。${otherWays}`
   }),
   'vm-not-made': (_: object) => ({
     message: '创建虚拟机的命令正常结束了，但虚拟机并不存在。',

@@ -1,6 +1,7 @@
 // The part of the setup that needs root, for a user who is not root: one call of sudo, so one question for the password.
 
 import { userInfo } from 'node:os'
+import { mirrorAssignment, proxyVariables } from '../../downloads.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { thisHost } from '../../engine/host.ts'
@@ -19,6 +20,12 @@ export interface RootRequest extends Pick<LabContext, 'program' | 'home' | 'cour
   readonly canAsk: boolean
 }
 
+/** sudo and su clear the environment. This option names only the variables of the proxy, because their values may have a password. */
+export const keepingProxy = (option: '--preserve-env' | '--whitelist-environment'): readonly string[] => {
+  const names = Object.keys(proxyVariables(process.env))
+  return names.length === 0 ? [] : [`${option}=${names.join(',')}`]
+}
+
 /**
  * Runs `doctor --fix` as root, and lets this user use the engine.
  * @param show gets the call before it is made
@@ -27,7 +34,7 @@ export interface RootRequest extends Pick<LabContext, 'program' | 'home' | 'cour
 export const fixAsRoot = async (request: RootRequest, show: (call: string) => void): Promise<void> => {
   const { program, engine, findings, locale, canAsk } = request
   // Root would leave files in the clone that the user cannot remove.
-  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', process.execPath]
+  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...mirrorAssignment(process.env), process.execPath]
   const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
   const mayNotBuild = findings.some(({ id }) => id === 'lxd.builder')
   const image = mayNotBuild ? ['--image', String(await releaseOfLab(request))] : []
@@ -36,7 +43,9 @@ export const fixAsRoot = async (request: RootRequest, show: (call: string) => vo
   // Debian installs no sudo where root was given a password.
   const hasSudo = (await thisHost(runProgram).findProgram('sudo')) !== undefined
   if (!hasSudo && !canAsk) throw environmentError('root-needed', { command })
-  const [file, args] = hasSudo ? ['sudo', [...(canAsk ? [] : ['-n']), ...words]] : ['su', ['--login', '-c', command]]
+  const [file, args] = hasSudo
+    ? ['sudo', [...(canAsk ? [] : ['-n']), ...keepingProxy('--preserve-env'), ...words]]
+    : ['su', ['--login', ...keepingProxy('--whitelist-environment'), '-c', command]]
   show(commandLine([file, ...args]))
   const exitCode = await runInForeground(file, args, { isAside: true })
   if (exitCode === 130) throw new Interrupted()

@@ -14,6 +14,8 @@ export interface Home {
   readonly journal: string
   /** The course of `course use`, and the points of courses that extend the built-in one. */
   readonly course: string
+  /** The mirror of `--mirror`. */
+  readonly mirror: string
   /** Where the learner was reading. */
   readonly places: string
   /** Setups of the controllers from times when checks passed. */
@@ -76,6 +78,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     record: file('lab.json'),
     journal: file('journal.jsonl'),
     course: file('course.json'),
+    mirror: file('mirror.json'),
     places: file('places.json'),
     earlier: file('earlier.json'),
     pending: file('pending.json'),

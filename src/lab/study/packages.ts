@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { CourseLab } from '../../course/course.ts'
 import { isInDesk } from '../../desk.ts'
+import { namedMirror } from '../../downloads.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions } from '../../engine/engine.ts'
 import { availableMemory } from '../../engine/host.ts'
@@ -108,7 +109,7 @@ export const providePackages = async ({ home, record, controllers }: OpenLab, la
   const lock = await machineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
   try {
     for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-      const order = { target, packages: lab.packages, installed, folder }
+      const order = { target, packages: lab.packages, installed, folder, mirror: namedMirror(process.env) }
       const archive = await fetchPackages(order, job).catch((error: unknown) => {
         const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
         // Containers have no way to the internet.

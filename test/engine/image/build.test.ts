@@ -138,6 +138,22 @@ describe('builtImage', () => {
     expect(error.render(en).message).toContain('http://mirror.example/debian bookworm')
   })
 
+  it.each([
+    ['W: GPG error: BADSIG 6ED0E7B82643E131', 'image-not-signed'],
+    [
+      'E: Failed to fetch http://ada:hunter2@mirror.example/InRelease  407  Proxy Authentication Required',
+      'image-build-failed'
+    ]
+  ])('tells a bad signature from a refused download, and shows no password: %s', async (cause, code) => {
+    const log = `${cause}\nE: The repository 'http://mirror.example trixie InRelease' is not signed.\n`
+    const failing = contextOf(async (program, args, options) =>
+      args.includes('mmdebstrap') ? ended(1, '', log) : leavings(program, args, options)
+    )
+    const error = await failureOf(build(failing))
+    expect(error.code).toBe(code)
+    expect(error.render(en).message).not.toContain('hunter2')
+  })
+
   it('uses a user namespace only for users who are not root', async () => {
     await build(contextOf(leavings))
     await rm(join(imagesFolder, hash), { recursive: true })

@@ -28,6 +28,12 @@ if [ ! -e "$archive/Release" ]; then
     mkdir "$archive.new"
     tar --extract --file "$brought" --directory "$archive.new"
   else
+    if [ -n "${QUORATE_MIRROR:-}" ]; then
+      name=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+      rm -f /etc/apt/sources.list.d/*
+      printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s main\n' "$QUORATE_MIRROR $name" \
+        "$QUORATE_MIRROR $name-updates" "$QUORATE_MIRROR-security $name-security" >/etc/apt/sources.list
+    fi
     apt-get -qq update
     command -v apt-ftparchive >/dev/null || apt-get -qq install apt-utils
     QUORATE_PACKAGES="$base $packages" QUORATE_ARCHIVE=$archive.new MMDEBSTRAP_APT_CONFIG=$options \

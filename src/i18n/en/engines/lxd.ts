@@ -110,11 +110,11 @@ export const lxd = {
     ),
     'lxd.mirror': {
       ok: ({ detail }: { detail: string }) => ({
-        message: `The packages of the controller image come from the Debian mirror of this machine: ${detail}.`
+        message: `The packages of the controller image come from the Debian mirror ${detail}.`
       }),
       warn: ({ detail }: { detail: string }) => ({
         message: `This machine has no Debian mirror: the packages of the controller image come from ${detail}.`,
-        fix: 'Nothing to do if that host can be reached.'
+        fix: 'Nothing to do if that host can be reached. Otherwise name a mirror: quorate --mirror URL'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt cannot read the package sources of this machine, from which the controller image is built.',

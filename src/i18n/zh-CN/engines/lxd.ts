@@ -110,11 +110,11 @@ export const lxd = {
     ),
     'lxd.mirror': {
       ok: ({ detail }: { detail: string }) => ({
-        message: `控制节点镜像的软件包来自本机使用的 Debian 镜像站：${detail}。`
+        message: `控制节点镜像的软件包来自 Debian 镜像站 ${detail}。`
       }),
       warn: ({ detail }: { detail: string }) => ({
         message: `本机没有配置 Debian 镜像站：控制节点镜像的软件包将从 ${detail} 下载。`,
-        fix: '如果能访问该主机，就不必处理。'
+        fix: '如果能访问该主机，就不必处理。否则请指定一个镜像站：quorate --mirror 网址'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt 无法给出本机的软件源，而控制节点镜像要用它们来构建。',

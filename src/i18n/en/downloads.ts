@@ -1,0 +1,3 @@
+/** The advice for every download that fails. */
+export const otherWays =
+  'If this network blocks the mirror, name another one: quorate --mirror URL. Behind a proxy, set http_proxy and https_proxy.'
