@@ -31,6 +31,8 @@ export interface EngineDefinition {
   }
   /** Findings of `doctor` that decide the steps of the setup. Others are only shown. */
   readonly findings: {
+    /** Tell whether this machine can hold controllers at all. After an error in one of them, nothing is installed. */
+    readonly requirements: readonly DoctorFindingId[]
     /** Name missing packages. */
     readonly packages: readonly DoctorFindingId[]
     /** Tell whether the engine runs and has what labs need. */

@@ -83,10 +83,13 @@ export class Launcher {
 
   /**
    * Checks that this computer can get a machine.
-   * @returns the version of Lima or WSL @throws environment error `vm-manager-missing` or `vm-disk-small`
+   * @returns the version of Lima or WSL @throws environment error `vm-memory-small`, `vm-manager-missing` or `vm-disk-small`
    */
   async requireComputer(): Promise<string> {
-    const { kind, leastVersion } = this.manager
+    const { kind, leastVersion, leastMemory } = this.manager
+    // The firmware and the graphics keep a part of the memory for themselves.
+    const memory = Math.ceil(totalmem() / 2 ** 30)
+    if (memory < leastMemory) throw environmentError('vm-memory-small', { memory, needed: leastMemory })
     const version = await this.manager.version(runProgram)
     if (version === undefined || !isAtLeast(version, leastVersion))
       throw environmentError('vm-manager-missing', { kind, leastVersion, version, platform: process.platform })

@@ -13,6 +13,7 @@ const start: Call = ['limactl', 'start', '--tty=false', vmName]
 export const lima: VmManager = {
   kind: 'lima',
   leastVersion: '2.0.0',
+  leastMemory: 6,
   version: async (run) => {
     const result = await run('limactl', ['--version'])
     return result.kind === 'ended' ? versionIn(result.stdout) : undefined

@@ -15,6 +15,8 @@ export interface VmManager {
   readonly kind: 'lima' | 'wsl'
   /** The oldest version that has all options used here. */
   readonly leastVersion: string
+  /** In GB: a computer with less memory cannot hold the machine. */
+  readonly leastMemory: number
   /** Undefined where it is not installed. */
   version(run: RunProgram): Promise<string | undefined>
   state(run: RunProgram): Promise<VmState>

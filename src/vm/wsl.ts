@@ -59,6 +59,7 @@ const settings = '[boot]\\nsystemd=true\\n[interop]\\nappendWindowsPath=false\\n
 export const wsl: VmManager = {
   kind: 'wsl',
   leastVersion: '2.4.4',
+  leastMemory: 4,
   version: async (run) => versionIn((await ask(run, '--version')) ?? ''),
   // Without any distribution, the list fails. One that is stopped starts with its first command.
   state: async (run) => ((await ask(run, '--list', '--quiet'))?.split(/\s+/).includes(vmName) ? 'running' : 'absent'),

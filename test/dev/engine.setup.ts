@@ -12,10 +12,11 @@ declare module 'vitest' {
 }
 
 /** Decides whether the tests run, after it has installed the engine if that is needed and allowed. */
-const decide = async (): Promise<EngineVerdict> => {
-  const isCi = process.env['CI'] === 'true'
+const decide = async ({ name }: TestProject): Promise<EngineVerdict> => {
+  // `npm test` passes with what it can run, also in a container that sets CI. The end-to-end tests of `.ci/run` fail there.
+  const isCi = process.env['CI'] === 'true' && name !== 'smoke'
   // src/launch/run.js sets it, from `--yes` or the answer to its question.
-  const mayInstall = isCi || process.env['QUORATE_TEST_MAY_INSTALL'] === 'true'
+  const mayInstall = process.env['CI'] === 'true' || process.env['QUORATE_TEST_MAY_INSTALL'] === 'true'
   const needs = await findEngineNeeds()
   const verdict = engineVerdict(needs, { mayInstall, isCi })
   if (verdict.kind !== 'install') return verdict
@@ -33,7 +34,7 @@ const cleanUp = async (project: TestProject): Promise<void> => {
 
 /** Decides once for all tests of a project whether they run. */
 export default async (project: TestProject): Promise<() => unknown> => {
-  const verdict = await decide()
+  const verdict = await decide(project)
   project.provide('engineVerdict', verdict)
   return () => ('reason' in verdict ? undefined : cleanUp(project))
 }

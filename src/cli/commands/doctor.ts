@@ -9,7 +9,7 @@ import { fixAsRoot } from '../../lab/machines/as-root.ts'
 import { examineNetwork } from '../../lab/machines/network.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
-import { needsFix } from '../../lab/machines/setup-plan.ts'
+import { findBlockers, needsFix } from '../../lab/machines/setup-plan.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { runProgram } from '../../process/run.ts'
 import { type Release, releaseOf } from '../../release.ts'
@@ -17,6 +17,7 @@ import { rootFolder } from '../../root.ts'
 import { confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { hostReport } from '../host-report.ts'
+import { machineUnfit } from '../unfit.ts'
 
 interface Options {
   readonly fix?: boolean
@@ -33,6 +34,9 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
   if (user !== undefined && !fix) throw callError('user-without-fix', {})
   if (report && !fix) return printReport(context, kind, engine.examine(release))
   let findings = await engine.examine(release)
+  const blockers = fix ? findBlockers(kind, findings) : []
+  if (blockers.length > 0 && (report || context.json)) return run(context, report ? { report } : {})
+  if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
   const isFixing = fix && findings.some(needsFix)
   if (isFixing) {
     for (const finding of findings.filter(needsFix)) context.remark(plannedText(context, finding))

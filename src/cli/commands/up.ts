@@ -5,10 +5,12 @@ import { fixAsRoot } from '../../lab/machines/as-root.ts'
 import { noticeText } from '../../lab/machines/notice-text.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { survey } from '../../lab/machines/setup.ts'
+import { findBlockers } from '../../lab/machines/setup-plan.ts'
 import { up } from '../../lab/machines/up.ts'
 import { type Release, releaseOf } from '../../release.ts'
 import type { MachineSize } from '../../topology.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { machineUnfit } from '../unfit.ts'
 import { run as showStatus } from './status.ts'
 
 const isEngineDown = (error: unknown): boolean =>
@@ -18,6 +20,8 @@ const isEngineDown = (error: unknown): boolean =>
 const startEngine = async (context: CliContext, asked: EngineKind | undefined): Promise<boolean> => {
   const { lab, locale, interactive } = context
   const { engine, findings, plan } = await survey({ ...lab, engine: asked })
+  const blockers = findBlockers(engine, findings)
+  if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
   const steps = plan.map(({ kind }) => kind)
   if (!steps.includes('engine') || steps.includes('packages')) return false
   if (steps.includes('root')) {

@@ -29,6 +29,7 @@ const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinitio
     controllers: { download: 0, disk: 4_300 * megabyte }
   },
   findings: {
+    requirements: ['lxd.platform', 'lxd.rights', 'lxd.keyring', 'lxd.disk', 'lxd.memory', 'wsl.version'],
     packages: ['lxd.packages', 'lxd.image-tools'],
     engine: [
       'lxd.daemon',

@@ -25,14 +25,23 @@ import {
   startDaemon
 } from './daemon.ts'
 import { translateErrors } from './failure.ts'
-import { findLimits, inotifyInstances, type LimitFound, raiseLimits, socketBuffers } from './kernel-limits.ts'
+import { limaFindings, wslFindings } from './in-vm.ts'
+import {
+  canRaise,
+  findLimits,
+  inotifyInstances,
+  type LimitFound,
+  raiseLimits,
+  raisingCommand,
+  socketBuffers
+} from './kernel-limits.ts'
 import { keys, poolName, projectName } from './names.ts'
 import { missingBuildPackages, missingEnginePackages } from './packages.ts'
 import { findPoolGrowth, growPool, type PoolGrowth, poolSpace } from './pool.ts'
 import { ensureProjectAndPool } from './prepare.ts'
+import { hasOldKeyring, lacksRootRights } from './requirements.ts'
 import type { SelfTest } from './self-test/self-test.ts'
 import { isTemplateReady, lastSelfTest } from './template.ts'
-import { wslFindings } from './wsl.ts'
 
 /** An engine on a host, with the release of its controllers and the hash of the recipe that their template should have. */
 export interface Installation {
@@ -153,18 +162,28 @@ const kernelLimitsOf = (host: Host, controllers: number): Promise<readonly Limit
 const findingOf = ({ limit }: LimitFound): DoctorFindingId =>
   limit === inotifyInstances ? 'lxd.watchers' : socketBuffers.includes(limit) ? 'lxd.buffers' : 'lxd.keys'
 
-const kernelFindings = (found: readonly LimitFound[]): readonly DoctorFinding[] =>
-  [...Map.groupBy(found, findingOf)].map(([id, own]) => {
+const kernelFindings = async (host: Host, controllers: number): Promise<readonly DoctorFinding[]> => {
+  const [here, outside]: [LimitFound[], LimitFound[]] = [[], []]
+  for (const found of await kernelLimitsOf(host, controllers))
+    (found.isEnough || (await canRaise(host, found.limit)) ? here : outside).push(found)
+  const findings = [...Map.groupBy(here, findingOf)].map(([id, own]): DoctorFinding => {
     const low = own.find(({ isEnough }) => !isEnough)
     return { id, level: low === undefined ? 'ok' : 'warn', fixable: true, detail: String((low ?? own[0])?.value) }
   })
+  if (outside.length === 0) return findings
+  const detail = raisingCommand(
+    outside.map(({ limit }) => limit),
+    controllers
+  )
+  return [...findings, { id: 'lxd.outer-limits', level: 'warn', fixable: false, detail }]
+}
 
 /** Findings that members of the engine's group can fix. The others need root. */
 const fixableByMembers: readonly DoctorFindingId[] = ['lxd.project', 'lxd.pool']
 
 /** Finds what this machine has and lacks, in the order of the findings in the catalogue. Changes nothing. */
 export const examine = async (installation: Installation): Promise<readonly DoctorFinding[]> => {
-  const { kind, host, hash } = installation
+  const { kind, host, release, hash } = installation
   const finding = (
     id: DoctorFindingId,
     level: DoctorFinding['level'],
@@ -188,11 +207,13 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     host.freeDiskBytes('socketPath' in daemon ? disksFolder(daemon.socketPath) : '/var/lib'),
     belongingsOf(host, daemon, hash)
   ])
+  // Root has to start the engine, and builds in namespaces of its own.
+  const isRootNeeded = !('socketPath' in daemon) || (host.user === 'root' && !ours.hasTemplate)
+  if (isRootNeeded && (await lacksRootRights(host))) return [finding('lxd.rights', 'error')]
   const packages = (id: DoctorFindingId, missing: readonly string[], level: DoctorFinding['level']): DoctorFinding =>
     missing.length === 0 ? finding(id, 'ok') : finding(id, level, missing.join(' '), hasApt)
   const disk = Math.min(hostFree, ours.pool?.free ?? hostFree)
   const memory = host.freeMemoryBytes()
-  const kernel = await kernelLimitsOf(host, ours.controllers)
 
   const findings = [
     finding('lxd.platform', 'ok', platform),
@@ -212,8 +233,11 @@ export const examine = async (installation: Installation): Promise<readonly Doct
   }
   findings.push(
     lxcfs ? finding('lxd.lxcfs', 'ok') : finding('lxd.lxcfs', 'warn', undefined, true),
-    ...kernelFindings(kernel),
+    ...(await kernelFindings(host, ours.controllers)),
     packages('lxd.image-tools', buildPackages, ours.hasTemplate ? 'warn' : 'error'),
+    ...(!ours.hasTemplate && (await hasOldKeyring(host, release))
+      ? [finding('lxd.keyring', 'error', String(release))]
+      : []),
     ...(ours.hasTemplate ? [] : await builderFinding(installation)),
     ...(hasApt && !ours.hasTemplate ? await mirrorFinding(installation) : [])
   )
@@ -223,7 +247,11 @@ export const examine = async (installation: Installation): Promise<readonly Doct
     finding('lxd.disk', levelOf(disk, limits.disk), amount(disk)),
     finding('lxd.memory', levelOf(memory, limits.memory), amount(memory))
   )
-  return markNeedsRoot(host, [...findings, ...(await wslFindings(host))], fixableByMembers)
+  return markNeedsRoot(
+    host,
+    [...findings, ...(await wslFindings(host)), ...(await limaFindings(host))],
+    fixableByMembers
+  )
 }
 
 /** Packages that a running daemon does not notice: without the first it creates no networks, without the second slow pools. */

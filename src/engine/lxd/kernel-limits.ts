@@ -69,12 +69,26 @@ export const raisingCommand = (limits: readonly KernelLimit[], controllers: numb
   return `sysctl -w ${settings.join(' ')} | tee -a ${settingsFile}`
 }
 
+const readLimit = async (host: Host, limit: KernelLimit): Promise<string | undefined> => {
+  const text = await host.readText(fileOf(limit))
+  if (text !== undefined || limit.command === undefined) return text
+  const result = await host.runProgram('sh', ['-c', limit.command])
+  return result.kind === 'ended' ? result.stdout : undefined
+}
+
 /** Judges the limits of this machine. */
 export const findLimits = async (host: Host, controllers: (limit: KernelLimit) => number): Promise<LimitFound[]> => {
   const found = await Promise.all(
-    kernelLimits.map(async (limit) => judgeLimit(limit, await host.readText(fileOf(limit)), controllers(limit)))
+    kernelLimits.map(async (limit) => judgeLimit(limit, await readLimit(host, limit), controllers(limit)))
   )
   return found.filter((one) => one !== undefined)
+}
+
+/** Whether root may raise a limit. In a container, its file is read-only or hidden. Another user can only look at its mode. */
+export const canRaise = async ({ user, runProgram }: Host, limit: KernelLimit): Promise<boolean> => {
+  const test = user === 'root' ? 'test -w "$1"' : 'test -n "$(find "$1" -perm -u+w)"'
+  const result = await runProgram('sh', ['-c', test, 'sh', fileOf(limit)])
+  return result.kind === 'ended' && result.exitCode === 0
 }
 
 /** Not by `sysctl`, which a small system may lack. */

@@ -1,5 +1,6 @@
 import type { Host } from '../host.ts'
 import { buildPrograms } from '../image/build.ts'
+import { keyring } from '../image/sources.ts'
 import { type Daemon, type DaemonKind, daemonPackage, isSnap } from './daemon.ts'
 
 interface Requirement {
@@ -30,13 +31,11 @@ export const missingEnginePackages = async (host: Host, kind: DaemonKind, daemon
   return [...own, ...(await missingOf(host, daemonRequirements))]
 }
 
-/** The keys that sign Debian. Other distributions do not install them by default. */
-const keyring = { path: '/usr/share/keyrings/debian-archive-keyring.gpg', package: 'debian-archive-keyring' }
-
 /** The missing packages that building an image needs. */
 export const missingBuildPackages = async (host: Host): Promise<string[]> => {
   const programs = Object.entries(buildPrograms)
     .filter(([program]) => host.user === 'other' || program !== 'newuidmap')
     .map(([program, name]) => ({ programs: [program], package: name }))
-  return [...(await missingOf(host, programs)), ...((await host.exists(keyring.path)) ? [] : [keyring.package])]
+  // Other distributions do not install the keys of Debian by default.
+  return [...(await missingOf(host, programs)), ...((await host.exists(keyring)) ? [] : ['debian-archive-keyring'])]
 }

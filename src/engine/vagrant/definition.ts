@@ -14,6 +14,7 @@ export const vagrant: EngineDefinition = {
     controllers: { download: 0, disk: 4_300 * megabyte }
   },
   findings: {
+    requirements: ['vagrant.disk', 'vagrant.memory'],
     packages: ['vagrant.packages', 'vagrant.box-tools'],
     engine: ['vagrant.libvirt'],
     image: 'vagrant.box'

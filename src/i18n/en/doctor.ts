@@ -54,6 +54,10 @@ export const doctorErrors = {
     message: `Containers need Linux on a 64-bit Intel, AMD or ARM processor; this machine is ${p.platform}.`,
     fix: 'Use a Linux machine, or a Linux virtual machine on this one.'
   }),
+  'machine-unfit': (p: { reasons: string; fixes: readonly string[] }) => ({
+    message: `Nothing was installed. ${p.reasons}`,
+    fix: `${p.fixes.map((fix) => fix.replace(/\.?$/, '.')).join(' ')} Lessons and questions work without controllers: quorate learn`
+  }),
   'engine-group': (p: { group: string }) => ({
     message: `The engine runs, but you are not a member of the group ${p.group}, whose members may use it.`,
     fix: 'Run: quorate doctor --fix, which adds you. Then repeat the command.'

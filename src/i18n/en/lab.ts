@@ -191,7 +191,7 @@ export const labErrors = {
   }),
   'lab-no-room': (p: { lab: string; kind: 'memory' | 'disk'; node: string; needed: number; free: number }) => ({
     message: `The services of ${p.lab} need ${p.needed} MB of ${p.kind === 'disk' ? 'disk space' : 'memory'} on ${p.node || 'the lab host'}, which has ${p.free} MB free.`,
-    fix: `Nothing was installed. ${p.kind === 'disk' ? 'Delete files or snapshots' : 'End programs there'} that you do not need, then try again.`
+    fix: `Nothing was installed. ${p.kind === 'disk' ? 'Delete files or snapshots' : 'End programs there'} that you do not need, then try again.${p.kind === 'memory' && !p.node ? ' With WSL or Lima, `quorate doctor` says how to give the virtual machine more memory.' : ''}`
   }),
   'script-too-slow': (p: { script: string; node: string }) => ({
     message: `${p.script} took too long on ${p.node}: it waited for a service, and gave up.`,

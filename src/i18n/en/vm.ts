@@ -47,6 +47,8 @@ That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Eac
   }
 } as const
 
+const withoutMachine = 'Lessons and questions work without controllers: quorate read LAB, quorate quiz LAB'
+
 export const vmErrors = {
   'vm-manager-missing': (p: { kind: Kind; leastVersion: string; version: string | undefined; platform: string }) => ({
     message: `The controllers run in a virtual machine with Debian, which needs ${names[p.kind]} ${p.leastVersion} or newer. This computer has ${p.version ?? 'none'}.`,
@@ -62,9 +64,13 @@ export const vmErrors = {
     message: `Your lab and your progress are in a virtual machine of ${names[p.kind]}, which is not found on this computer.`,
     fix: `Install ${names[p.kind]} again, or add its folder to PATH. If you have removed that machine yourself, delete ${p.file}`
   }),
+  'vm-memory-small': (p: { memory: number; needed: number }) => ({
+    message: `This computer has ${p.memory} GB of memory. With the virtual machine for the controllers, it needs at least ${p.needed} GB.`,
+    fix: `Use a larger computer, or ask your instructor for a seat in a class. ${withoutMachine}`
+  }),
   'vm-disk-small': (p: { folder: string; free: number; needed: number }) => ({
     message: `Only ${p.free} GB are free on the disk of ${p.folder}, and the virtual machine needs up to ${p.needed} GB there.`,
-    fix: 'Free some space, then repeat the command.'
+    fix: `Free some space, then repeat the command. ${withoutMachine}`
   }),
   'vm-not-created': (p: { kind: Kind; call: string }) => ({
     message: `The virtual machine was not made, for the reason that this call has printed above: ${p.call}`,

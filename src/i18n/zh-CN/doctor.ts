@@ -54,6 +54,10 @@ export const doctorErrors = {
     message: `容器需要 64 位 Intel、AMD 或 ARM 处理器上的 Linux；本机是 ${p.platform}。`,
     fix: '请使用一台 Linux 机器，或在本机上使用 Linux 虚拟机。'
   }),
+  'machine-unfit': (p: { reasons: string; fixes: readonly string[] }) => ({
+    message: `没有安装任何东西。${p.reasons}`,
+    fix: `${p.fixes.map((fix) => fix.replace(/。?$/, '。')).join('')}没有控制节点也可以阅读讲义和做题：quorate learn`
+  }),
   'engine-group': (p: { group: string }) => ({
     message: `引擎正在运行，但只有 ${p.group} 组的成员可以使用它，当前用户不在该组中。`,
     fix: '请运行 quorate doctor --fix，它会把你加入该组。然后再运行一次。'

@@ -184,7 +184,7 @@ export const labErrors = {
   }),
   'lab-no-room': (p: { lab: string; kind: 'memory' | 'disk'; node: string; needed: number; free: number }) => ({
     message: `${p.lab} 的服务在${p.node ? ` ${p.node} ` : '实验主机'}上需要 ${p.needed} MB ${p.kind === 'disk' ? '磁盘空间' : '内存'}，那里只剩 ${p.free} MB。`,
-    fix: `没有安装任何东西。请${p.kind === 'disk' ? '删除不再需要的文件或快照' : '结束那里不需要的程序'}，然后再试。`
+    fix: `没有安装任何东西。请${p.kind === 'disk' ? '删除不再需要的文件或快照' : '结束那里不需要的程序'}，然后再试。${p.kind === 'memory' && !p.node ? '如果使用 WSL 或 Lima，`quorate doctor` 会说明如何给虚拟机更多内存。' : ''}`
   }),
   'script-too-slow': (p: { script: string; node: string }) => ({
     message: `${p.script} 在 ${p.node} 上用时过长：它一直在等某个服务，最后放弃了。`,

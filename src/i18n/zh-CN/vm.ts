@@ -43,6 +43,8 @@ export const vm = {
   }
 } as const
 
+const withoutMachine = '没有控制节点也可以阅读讲义和做题：quorate read 实验，quorate quiz 实验'
+
 export const vmErrors = {
   'vm-manager-missing': (p: { kind: Kind; leastVersion: string; version: string | undefined; platform: string }) => ({
     message: `控制节点运行在一台 Debian 虚拟机中，这需要 ${names[p.kind]} ${p.leastVersion} 或更新的版本。${p.version ? `本机的版本是 ${p.version}` : '本机没有安装'}。`,
@@ -58,9 +60,13 @@ export const vmErrors = {
     message: `你的实验环境和进度都在 ${names[p.kind]} 的一台虚拟机中，但本机找不到 ${names[p.kind]}。`,
     fix: `请重新安装 ${names[p.kind]}，或把它所在的目录加入 PATH。如果你已经自己删除了那台虚拟机，请删除 ${p.file}`
   }),
+  'vm-memory-small': (p: { memory: number; needed: number }) => ({
+    message: `本机有 ${p.memory} GB 内存，而运行控制节点的虚拟机至少需要本机有 ${p.needed} GB。`,
+    fix: `请换一台内存更大的计算机，或者请教师在班级中给你一个座位。${withoutMachine}`
+  }),
   'vm-disk-small': (p: { folder: string; free: number; needed: number }) => ({
     message: `${p.folder} 所在的磁盘只剩 ${p.free} GB，而虚拟机在那里最多需要 ${p.needed} GB。`,
-    fix: '请腾出空间，然后再运行一次。'
+    fix: `请腾出空间，然后再运行一次。${withoutMachine}`
   }),
   'vm-not-created': (p: { kind: Kind; call: string }) => ({
     message: `没能创建虚拟机，原因见这条命令在上方的输出：${p.call}`,

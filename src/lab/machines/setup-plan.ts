@@ -25,6 +25,14 @@ export interface Survey {
 /** Whether `doctor --fix` is to put it right. */
 export const needsFix = ({ level, fixable }: DoctorFinding): boolean => level !== 'ok' && fixable
 
+/** The findings that forbid installing anything. An engine that is installed may still be started, for example to free its disk. */
+export const findBlockers = (engine: EngineKind, findings: readonly DoctorFinding[]): readonly DoctorFinding[] => {
+  const { requirements, packages } = engines[engine].findings
+  const ofPackages = findings.filter(({ id }) => packages.includes(id))
+  const isInstalled = ofPackages.length > 0 && ofPackages.every(({ level }) => level !== 'error')
+  return isInstalled ? [] : findings.filter(({ id, level }) => level === 'error' && requirements.includes(id))
+}
+
 /**
  * The steps of the setup. An engine that does not answer yet cannot say whether it has an image: then it has none.
  * @param wasRestarted this machine was restarted while the controllers ran

@@ -35,6 +35,7 @@ class Machine implements Host {
     [`${keyFolder}/maxkeys`, '200\n'],
     [`${keyFolder}/maxbytes`, '20000\n'],
     ['/proc/sys/net/core/rmem_max', '4194304\n'],
+    ['/proc/sys/net/core/wmem_max', '4194304\n'],
     ['/usr/share/keyrings/debian-archive-keyring.gpg', ''],
     ['/usr/lib/systemd/system/lxd.service', '']
   ])
@@ -121,8 +122,14 @@ describe('examine', () => {
     prepared()
     const findings = await examine(patient)
     // The requirements of an image build are reported only as long as one has to be built.
-    const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror']
-    const ofOtherHosts: readonly string[] = ['lxd.units', 'lxd.sandbox', 'lxd.pool-size']
+    const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror', 'lxd.keyring']
+    const ofOtherHosts: readonly string[] = [
+      'lxd.units',
+      'lxd.sandbox',
+      'lxd.pool-size',
+      'lxd.rights',
+      'lxd.outer-limits'
+    ]
     expect(findings.map(({ id }) => id)).toEqual(
       findingIds.filter((id) => id.startsWith('lxd.') && ![...ofBuilding, ...ofOtherHosts].includes(id))
     )
@@ -144,9 +151,9 @@ describe('examine', () => {
     })
   })
 
-  it('only asks apt, and changes nothing on the engine', async () => {
+  it('only asks apt and tries a namespace, and changes nothing on the engine', async () => {
     await examine(patient)
-    expect(machine.calls.every((call) => call.startsWith('apt-get indextargets '))).toBe(true)
+    expect(machine.calls.every((call) => /^apt-get indextargets |^unshare .* true$/.test(call))).toBe(true)
     expect(engine.changes).toBe(0)
   })
 
@@ -158,7 +165,7 @@ describe('examine', () => {
     expect(await found('lxd.mirror')).toMatchObject({ level: 'warn', detail: 'deb.debian.org' })
     machine.answer = (call) => ended(0, call.includes('--no-release-info') ? source('$(ORIGIN)', 'mirror.example') : '')
     expect(await found('lxd.mirror')).toBeUndefined()
-    machine.answer = () => ended(100, '', 'E: Malformed entry')
+    machine.answer = (call) => (call.startsWith('apt-get') ? ended(100, '', 'E: Malformed entry') : ended(0))
     expect(await found('lxd.mirror')).toMatchObject({ level: 'error', fixable: false })
   })
 
@@ -305,7 +312,7 @@ describe('examine', () => {
     machine.files.set('/proc/sys/net/core/wmem_max', '212992\n')
     expect(await found('lxd.buffers')).toMatchObject({ level: 'warn', detail: '212992', fixable: true })
     await fix(patient, job())
-    expect(machine.calls.filter((call) => call.includes('mem_max'))).toEqual([
+    expect(machine.calls.filter((call) => call.includes('sysctl.d'))).toEqual([
       expect.stringContaining('net.core.wmem_max 4194304')
     ])
     machine.files.set('/proc/sys/net/core/wmem_max', '4194304\n')

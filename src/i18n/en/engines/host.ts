@@ -30,6 +30,13 @@ export const hostFindings = {
       fix: 'Run quorate down before you close the last window. Or start Quorate from Windows, where it keeps WSL running.'
     })
   ),
+  'lima.memory': finding(
+    ({ detail }) => ({ message: `The virtual machine has ${detail} of memory.` }),
+    ({ detail }) => ({
+      message: `The virtual machine has ${detail} of memory. The labs from keystone on need 6 GB.`,
+      fix: 'Run: quorate vm stop, then: limactl edit --memory 6 quorate'
+    })
+  ),
   'lab.peers': finding(
     () => ({ message: 'The controllers reach one another.' }),
     ({ detail }) => ({

@@ -1,3 +1,4 @@
+import { orInVm } from '../vm.ts'
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
 
@@ -18,6 +19,14 @@ export const lxd = {
       ({ detail }) => ({
         message: `Containers need Linux on a 64-bit Intel, AMD or ARM processor; this machine is ${detail}.`,
         fix: 'On Windows and macOS, leave out --engine: Quorate then makes a Linux virtual machine. Or use: quorate --engine vagrant'
+      })
+    ),
+    'lxd.rights': finding(
+      () => ({ message: 'Root may create containers here.' }),
+      () => ({
+        message:
+          'Quorate runs in a container or a sandbox in which not even root may create namespaces and networks. The controllers need both.',
+        fix: 'Run Quorate on the computer itself, or in a virtual machine. A container works only if it is privileged (docker run --privileged), which gives it the power of root on its host.'
       })
     ),
     'desk.gate': finding(
@@ -97,11 +106,26 @@ export const lxd = {
         fix: 'Run: quorate doctor --fix, which raises net.core.rmem_max and wmem_max for now and for later starts.'
       })
     ),
+    'lxd.outer-limits': finding(
+      () => ({ message: 'The limits of the kernel are enough for the controllers.' }),
+      ({ detail }) => ({
+        message:
+          'Some limits of the kernel are too low for Corosync or for the controllers, and this container may not raise them.',
+        fix: `Run this as root on the computer that hosts the container: ${detail}`
+      })
+    ),
     'lxd.image-tools': finding(
       () => ({ message: 'The programs that build the controller image are installed.' }),
       ({ detail }) => ({
         message: `Programs that build the controller image are missing. Their packages: ${detail}`,
         fix: 'Run: quorate doctor --fix'
+      })
+    ),
+    'lxd.keyring': finding(
+      ({ detail }) => ({ message: `This system has the keys that verify Debian ${detail}.` }),
+      ({ detail }) => ({
+        message: `The package debian-archive-keyring of this system is too old to verify Debian ${detail}, from which the controllers are built.`,
+        fix: orInVm('Install the updates of your system. Ubuntu has the keys from 24.04 on, and Linux Mint from 22 on.')
       })
     ),
     'lxd.builder': finding(
@@ -151,7 +175,7 @@ export const lxd = {
       ({ detail }) => ({ message: `${detail} of memory are free.` }),
       ({ detail }) => ({
         message: `Only ${detail} of memory are free; three controllers with every service of the course take 2 to 3 GiB.`,
-        fix: 'Close other programs before the later labs.'
+        fix: 'Close other programs. A computer with less than 4 GB is too small: use a larger one, or ask your instructor for a seat in a class.'
       })
     )
   }

@@ -88,7 +88,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `${detail} of memory are free.` }),
       ({ detail }) => ({
         message: `Only ${detail} of memory are free; three machines take up to 4.5 GiB.`,
-        fix: 'Close other programs.'
+        fix: 'Close other programs. Or leave out --engine: containers need less memory.'
       })
     )
   },

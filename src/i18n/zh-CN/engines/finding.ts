@@ -8,6 +8,6 @@ export const disk = (needed: string) =>
     ({ detail }) => ({ message: `磁盘剩余空间 ${detail}。` }),
     ({ detail }) => ({
       message: `存放控制节点的磁盘只剩 ${detail}；完成整个课程并保留快照需要 ${needed}。`,
-      fix: '请腾出空间，或删除快照：quorate snapshot list，quorate snapshot delete 名称'
+      fix: '请腾出空间或扩大磁盘。如果已有实验环境，也可以删除快照：quorate snapshot list，quorate snapshot delete 名称'
     })
   )

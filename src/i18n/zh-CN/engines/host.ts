@@ -30,6 +30,13 @@ export const hostFindings = {
       fix: '关闭最后一个窗口之前，请运行 quorate down。也可以从 Windows 启动 Quorate，那样它会让 WSL 保持运行。'
     })
   ),
+  'lima.memory': finding(
+    ({ detail }) => ({ message: `虚拟机有 ${detail} 内存。` }),
+    ({ detail }) => ({
+      message: `虚拟机只有 ${detail} 内存。从 keystone 开始的实验需要 6 GB。`,
+      fix: '请先运行 quorate vm stop，再运行：limactl edit --memory 6 quorate'
+    })
+  ),
   'lab.peers': finding(
     () => ({ message: '控制节点之间可以互通。' }),
     ({ detail }) => ({

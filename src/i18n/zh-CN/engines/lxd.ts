@@ -1,3 +1,4 @@
+import { orInVm } from '../vm.ts'
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
 
@@ -18,6 +19,13 @@ export const lxd = {
       ({ detail }) => ({
         message: `容器需要 64 位 Intel、AMD 或 ARM 处理器上的 Linux；本机是 ${detail}。`,
         fix: '在 Windows 和 macOS 上请去掉 --engine，Quorate 会创建一台 Linux 虚拟机。也可以使用：quorate --engine vagrant'
+      })
+    ),
+    'lxd.rights': finding(
+      () => ({ message: 'root 可以在这里创建容器。' }),
+      () => ({
+        message: 'Quorate 正运行在容器或沙箱中，这里连 root 也无权创建命名空间和网络，而控制节点两者都需要。',
+        fix: '请直接在计算机上或在虚拟机中运行 Quorate。只有特权容器（docker run --privileged）才可以，但那样它在外层计算机上就拥有 root 的全部权力。'
       })
     ),
     'desk.gate': finding(
@@ -97,11 +105,25 @@ export const lxd = {
         fix: '请运行：quorate doctor --fix。它会调高 net.core.rmem_max 和 wmem_max，立即生效，重启后依然有效。'
       })
     ),
+    'lxd.outer-limits': finding(
+      () => ({ message: '内核的各项上限足够控制节点使用。' }),
+      ({ detail }) => ({
+        message: '内核的某些上限对 Corosync 或控制节点来说太低，而当前容器无权调高它们。',
+        fix: `请在运行该容器的计算机上以 root 身份运行：${detail}`
+      })
+    ),
     'lxd.image-tools': finding(
       () => ({ message: '构建控制节点镜像的程序都已安装。' }),
       ({ detail }) => ({
         message: `缺少构建控制节点镜像的程序，它们在这些软件包中：${detail}`,
         fix: '请运行：quorate doctor --fix'
+      })
+    ),
+    'lxd.keyring': finding(
+      ({ detail }) => ({ message: `本系统有验证 Debian ${detail} 所需的密钥。` }),
+      ({ detail }) => ({
+        message: `本系统的软件包 debian-archive-keyring 太旧，无法验证构建控制节点所用的 Debian ${detail}。`,
+        fix: orInVm('请安装系统更新。Ubuntu 从 24.04 起、Linux Mint 从 22 起才带有这些密钥。')
       })
     ),
     'lxd.builder': finding(
@@ -151,7 +173,7 @@ export const lxd = {
       ({ detail }) => ({ message: `可用内存 ${detail}。` }),
       ({ detail }) => ({
         message: `可用内存只有 ${detail}；三个控制节点运行课程中的全部服务需要 2 到 3 GiB。`,
-        fix: '在进行靠后的实验之前，请关闭其他程序。'
+        fix: '请关闭其他程序。内存不足 4 GB 的计算机太小：请换一台更大的，或者请教师在班级中给你一个座位。'
       })
     )
   }

@@ -86,7 +86,7 @@ export const vagrant = {
       ({ detail }) => ({ message: `可用内存：${detail}。` }),
       ({ detail }) => ({
         message: `可用内存只有 ${detail}；三台虚拟机最多占用 4.5 GiB。`,
-        fix: '请关闭其他程序。'
+        fix: '请关闭其他程序。也可以去掉 --engine：容器需要的内存更少。'
       })
     )
   },

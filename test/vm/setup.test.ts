@@ -1,7 +1,16 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { folderWith } from '../dev/folder.ts'
 import { computerWith } from './computer.ts'
+
+describe('a computer with too little memory for the virtual machine', () => {
+  it('is told so before anything is made', async () => {
+    const { quorate, calls, file } = computerWith('lima', folderWith({ memory: '3.8' }), [])
+    expect(await quorate('up')).toMatchObject({ code: 3, stderr: expect.stringContaining('has 4 GB of memory') })
+    expect(calls()).toEqual([])
+    expect(existsSync(file('state'))).toBe(false)
+  })
+})
 
 describe('a virtual machine behind a proxy', () => {
   it('gets the remembered mirror and the proxy, whose password is not shown, and opens a shell after a failure', async () => {

@@ -2,7 +2,7 @@ import { amount, gibibyte } from '../amounts.ts'
 import type { DoctorFinding } from '../engine.ts'
 import type { Host } from '../host.ts'
 
-/** For the whole course. WSL gets half of the computer's memory unless it is told otherwise. */
+/** For the whole course. WSL and Lima get half of the computer's memory unless they are told otherwise. */
 const wantedMemory = 5.5 * gibibyte
 
 /** The known problems of Windows Subsystem for Linux. None on other systems. */
@@ -19,4 +19,11 @@ export const wslFindings = async (host: Host): Promise<readonly DoctorFinding[]>
     // The launcher on Windows sets this variable, and keeps WSL running.
     { id: 'wsl.stops', ...warnUnless(host.environment['QUORATE_LAUNCHER'] !== undefined) }
   ]
+}
+
+/** The size of the virtual machine that Quorate has made with Lima. None on other systems. */
+export const limaFindings = async (host: Host): Promise<readonly DoctorFinding[]> => {
+  if ((await host.readText('/proc/sys/kernel/hostname'))?.trim() !== 'lima-quorate') return []
+  const memory = host.memoryBytes()
+  return [{ id: 'lima.memory', level: memory >= wantedMemory ? 'ok' : 'warn', fixable: false, detail: amount(memory) }]
 }

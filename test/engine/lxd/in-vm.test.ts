@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { thisHost } from '../../../src/engine/host.ts'
-import { wslFindings } from '../../../src/engine/lxd/wsl.ts'
+import { wslFindings } from '../../../src/engine/lxd/in-vm.ts'
 import { runProgram } from '../../../src/process/run.ts'
 
 const levelsOn = async (kernel: string, gibibytes: number, environment: NodeJS.ProcessEnv = {}) => {
