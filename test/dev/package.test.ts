@@ -42,6 +42,7 @@ describe('the package', () => {
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/experiment/relay.py',
       'src/lab/inspect/slow-machine.bash',
+      'src/lab/machines/network-trial.pl',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)

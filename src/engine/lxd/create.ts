@@ -18,6 +18,10 @@ export const createNetworks = async (
     'ipv4.nat': 'false',
     'ipv4.dhcp': 'false',
     'ipv4.firewall': 'false',
+    // Otherwise the engine turns on forwarding for the whole computer.
+    'ipv4.routing': 'false',
+    // LXD starts dnsmasq in spite of `dns.mode`, and fails where another resolver has port 53.
+    'raw.dnsmasq': 'port=0',
     'ipv6.address': 'none',
     'dns.mode': 'none'
   }

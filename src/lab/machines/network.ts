@@ -1,33 +1,67 @@
 // Whether a firewall of the lab host stands in the way. Nothing on the host shows that, so a controller tries it.
 
+import { randomInt } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { isInDesk } from '../../desk.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import { QuorateError } from '../../errors.ts'
-import { hostPorts, nodeNames } from '../../topology.ts'
+import { rootFolder } from '../../root.ts'
+import { hostPorts, type NodeName, nodeNames } from '../../topology.ts'
 import { readHostServices } from '../host-services/host-services.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { identityOf, readRecord } from '../store/record.ts'
 import type { LabContext } from './session.ts'
+
+const trialFile = join(rootFolder, 'src', 'lab', 'machines', 'network-trial.pl')
+
+/**
+ * Tries TCP and UDP on both networks. A ping would show nothing, because firewalls let it pass.
+ * @returns what got no answer, such as `UDP 10.77.1.12`
+ */
+const findBlocked = async ({ controllers }: OpenLab, seconds: string): Promise<readonly string[]> => {
+  const { management, cluster } = controllers.identity.topology.nodes.controller2
+  const script = await readFile(trialFile, 'utf8')
+  // Above the ports of the services, and above those that the kernel gives to clients.
+  const port = String(randomInt(61_000, 65_000))
+  const run = (node: NodeName, role: 'answer' | 'ask') =>
+    controllers.exec(node, ['perl', '-e', script, role, seconds, port, management, cluster])
+  const [{ stdout }] = await Promise.all([run('controller1', 'ask'), run('controller2', 'answer')])
+  return [management, cluster]
+    .flatMap((address) => [`TCP ${address}`, `UDP ${address}`])
+    .filter((name) => stdout.split('\n').includes(name))
+}
 
 /** No findings unless all controllers run. */
 export const tryNetwork = async (lab: OpenLab): Promise<readonly DoctorFinding[]> => {
   const { controllers, record, home } = lab
   const states = await Promise.all(nodeNames.map((node) => controllers.stateOf(node)))
   if (isInDesk() || states.some((state) => state !== 'running')) return []
-  const { labHost, nodes } = controllers.identity.topology
-  const seconds = String(Math.ceil(2 * slownessOf(lab)))
-  const levelOf = async (...command: readonly string[]): Promise<DoctorFinding['level']> =>
-    (await controllers.exec('controller1', command)).exitCode === 0 ? 'ok' : 'warn'
-  const peer = nodes.controller2.management
+  const seconds = String(Math.ceil(3 * slownessOf(lab)))
+  const toHost = ['nc', '-z', '-w', seconds, controllers.identity.topology.labHost, String(hostPorts.bmc)]
   const isListening = (await readHostServices(home)).bmc === 'running'
-  const [peers, host] = await Promise.all([
-    levelOf('ping', '-c', '1', '-w', seconds, peer),
-    isListening ? levelOf('nc', '-z', '-w', seconds, labHost, String(hostPorts.bmc)) : undefined
+  const [blocked, host] = await Promise.all([
+    findBlocked(lab, seconds),
+    isListening ? controllers.exec('controller1', toHost) : undefined
   ])
+  const finding = (id: DoctorFinding['id'], isOpen: boolean, detail: string): DoctorFinding => ({
+    id,
+    level: isOpen ? 'ok' : 'warn',
+    detail,
+    fixable: false
+  })
   return [
-    { id: 'lab.peers', level: peers, detail: `controller1: ping ${peer}`, fixable: false },
-    ...(host ? [{ id: 'lab.host', level: host, detail: `${record.prefix}.0.0/24`, fixable: false } as const] : [])
+    finding('lab.peers', blocked.length === 0, blocked.join(', ')),
+    ...(host ? [finding('lab.host', host.exitCode === 0, `${record.prefix}.0.0/24`)] : [])
   ]
+}
+
+/** Whether the learner has put a packet filter on one of the controllers that `tryNetwork` uses. */
+export const hasOwnFilter = async ({ controllers }: OpenLab): Promise<boolean> => {
+  const lists = await Promise.all(
+    (['controller1', 'controller2'] as const).map((node) => controllers.exec(node, ['nft', 'list', 'ruleset']))
+  )
+  return lists.some(({ stdout }) => /\b(?:drop|reject)\b/.test(stdout))
 }
 
 /** The same for `doctor`, which changes nothing and has other findings for an engine that does not answer. */

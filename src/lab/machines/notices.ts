@@ -1,5 +1,6 @@
 // What a learner should know after the controllers were started, although nothing has failed.
 
+import { isInDesk } from '../../desk.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { Job } from '../../job.ts'
 import { stripControl } from '../../text/control.ts'
@@ -11,7 +12,7 @@ import { readJson, removeFile } from '../store/files.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { machinesSchema } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import { tryNetwork } from './network.ts'
+import { hasOwnFilter, tryNetwork } from './network.ts'
 
 export type LabNotice =
   /** This machine was restarted while the controllers ran. `failed` are the services that are not back. */
@@ -50,9 +51,11 @@ export const afterDown = async (lab: OpenLab, job: Job): Promise<readonly LabNot
 /** Milliseconds for the services of the lab host to listen. */
 const listenLimit = 5000
 
-/** For a new lab, in which the learner has blocked nothing yet. */
+/** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
 export const firewallNotices = async (lab: OpenLab, { signal }: Job): Promise<readonly LabNotice[]> => {
+  if (isInDesk()) return []
   const hasStarted = async () => ['running', 'blocked'].includes((await readHostServices(lab.home)).bmc) || undefined
   await waitFor(hasStarted, { limit: listenLimit * slownessOf(lab), interval: 50, signal })
-  return (await tryNetwork(lab)).filter(({ level }) => level !== 'ok').map((finding) => ({ kind: 'finding', finding }))
+  const failed = (await tryNetwork(lab)).filter(({ level }) => level !== 'ok')
+  return failed.length === 0 || (await hasOwnFilter(lab)) ? [] : failed.map((finding) => ({ kind: 'finding', finding }))
 }

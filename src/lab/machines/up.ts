@@ -148,7 +148,8 @@ const startLab = async (
   // Controllers ask for the time when they boot, and again only after a minute: the time source has to run before. New
   // controllers do not ask yet, and need not wait for it.
   if (!isNew) await ensureHostServices(home, record.id, program)
-  if (machines.some(({ state }) => state !== 'running')) {
+  const isStarting = machines.some(({ state }) => state !== 'running')
+  if (isStarting) {
     job.report({ step: 'start-controllers' })
     await controllers.start(nodeNames)
   }
@@ -157,7 +158,13 @@ const startLab = async (
     if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
   })
   const measured = await withSpeed(lab)
-  if (!isNew) return isAfterRestart ? [await afterRestart(measured)] : afterDown(measured, job)
+  if (!isNew) {
+    const [ofFirewall, ofServices] = await Promise.all([
+      isStarting || isAfterRestart ? firewallNotices(measured, job) : [],
+      isAfterRestart ? afterRestart(measured).then((notice) => [notice]) : afterDown(measured, job)
+    ])
+    return [...ofFirewall, ...ofServices]
+  }
   await trustEachOther(controllers)
   await saveSnapshot(measured, untouched, job)
   await ensureHostServices(home, record.id, program)

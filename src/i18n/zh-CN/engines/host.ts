@@ -38,10 +38,10 @@ export const hostFindings = {
     })
   ),
   'lab.peers': finding(
-    () => ({ message: '控制节点之间可以互通。' }),
+    () => ({ message: '控制节点之间在两个网络上都能用 TCP 和 UDP 互通。' }),
     ({ detail }) => ({
-      message: `控制节点之间无法互通（${detail}）。`,
-      fix: '如果不是你在实验中造成的，那就是本机的防火墙丢弃了它们的数据包，Docker 的规则就会这样。请运行：sudo sysctl net.bridge.bridge-nf-call-iptables=0'
+      message: `控制节点之间无法互通：controller1 得不到 ${detail} 的应答。`,
+      fix: '如果不是你在实验中造成的，那就是本机的防火墙丢弃了它们的数据包。下列规则对所有实验环境都有效，重启后也不会失效。使用 ufw 时：sudo ufw route allow in on qr+ out on qr+。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+，然后 sudo firewall-cmd --reload。使用 Docker 时：运行 sudo systemctl edit docker，写入 [Service] 和 ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT 两行，再重启 Docker。'
     })
   ),
   'lab.host': finding(
