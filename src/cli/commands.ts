@@ -73,7 +73,7 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--size <size>', help: 'size', choices: machineSizeNames },
       { flags: '--release <release>', help: 'release', choices: releaseNames },
       { flags: '--seed <seed>', help: 'seed' },
-      { flags: '--box <file>', help: 'boxSource' }
+      { flags: '--box <box>', help: 'boxSource' }
     ],
     load: async () => (await import('./commands/up.ts')).run
   },

@@ -170,7 +170,7 @@ export interface Engine {
   isPrepared(release: Release): Promise<boolean>
   /** Makes or fetches what new controllers are made from, where it is missing for the present recipe. Idempotent. */
   prepare(release: Release, job: Job): Promise<void>
-  /** Makes new controllers from a box in a file or at a URL. Only engines of virtual machines have it. */
+  /** Makes new controllers from a box in a file, at a URL or in a catalogue. Only engines of virtual machines have it. */
   takeBox?(source: string, release: Release, job: Job): Promise<void>
   /** @throws environment error `box-needed` where there is no box and `prepare` cannot build one */
   requireBox?(release: Release): Promise<void>

@@ -1,11 +1,11 @@
-import { copyFile, mkdir, readdir, rm } from 'node:fs/promises'
+import { copyFile, mkdir, readdir, readFile, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { namedMirror } from '../../downloads.ts'
+import { namedMirror, withoutLogins } from '../../downloads.ts'
 import { environmentError, messageOf, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import type { Release } from '../../release.ts'
+import { type Release, releases } from '../../release.ts'
 import type { Belonging } from '../engine.ts'
 import type { Host } from '../host.ts'
 import type { BuildContext } from '../image/build.ts'
@@ -38,6 +38,9 @@ export const canBuildBox = async ({ platform, architecture, findProgram }: Host)
 
 /** A Vagrantfile from which `vagrant status` names the provider that Vagrant would choose. */
 const anyMachine = `Vagrant.configure("2") { |config| %w[${providers.join(' ')}].each { |name| config.vm.provider name } }\n`
+
+/** The name of a box in a catalogue, such as `bento/debian-13`. A path to a file `.box` may look the same. */
+const isCatalogueName = (source: string): boolean => /^\w[\w.-]*\/\w[\w.-]*$/.test(source) && !source.endsWith('.box')
 
 /** The folder of Vagrant's own files for a user. */
 const vagrantHome = (environment: NodeJS.ProcessEnv): string =>
@@ -86,6 +89,11 @@ export class Boxes {
     return join(this.#cache, 'archives')
   }
 
+  /** Vagrant keeps a box from a catalogue only under its own name, so this file says which one `--box` has named. */
+  #choiceFile(release: Release): string {
+    return join(this.#cache, 'vagrant', `box-${release}`)
+  }
+
   /** Chooses the box: that of `--box`, else the one that is built here. @param asked the provider; without it, Vagrant chooses */
   async choose(release: Release, asked?: string): Promise<BoxChoice> {
     const provider = asked ?? (await this.#defaultProvider())
@@ -93,7 +101,7 @@ export class Boxes {
     if (!providers.includes(provider) || architecture === undefined)
       throw environmentError('vagrant-provider', { provider, known: providers.join(', ') })
     const names = (await this.#known()).filter((one) => one.provider === provider).map(({ name }) => name)
-    const given = givenBoxName(release)
+    const given = await readFile(this.#choiceFile(release), 'utf8').catch(() => givenBoxName(release))
     if (names.includes(given)) {
       const hash = await recipeHash(recipeFolder, { architecture, release })
       return { provider, box: given, isThere: true, archive: join(this.#archives, `given-${release}-${hash}.tar`) }
@@ -135,21 +143,32 @@ export class Boxes {
     if (!isThere && buildable !== undefined) await this.build(release, buildable, job)
   }
 
-  /** Makes a box in a file or at a URL the one for new labs. @throws environment error `box-not-added` */
+  /** Makes a box in a file, at a URL or in a catalogue the one for new labs. @throws environment error `box-not-added` */
   async take(source: string, release: Release, job: Job): Promise<void> {
     const isUrl = /^[a-z]+:\/\//i.test(source)
-    // Vagrant would look for it in the registry.
-    if (!isUrl && !(await this.#host.exists(source)))
+    const isFile = !isUrl && (await this.#host.exists(source))
+    if (!isUrl && !isFile && !isCatalogueName(source))
       throw environmentError('box-not-added', { source, detail: 'ENOENT' })
-    const [name, provider] = [givenBoxName(release), await this.#defaultProvider()]
-    await this.#add(['--force', '--name', name, '--provider', provider, isUrl ? source : resolve(source)], job).catch(
-      (error: unknown) => {
+    const provider = await this.#defaultProvider()
+    const add = (...args: readonly string[]): Promise<void> =>
+      this.#add(['--provider', provider, ...args], job).catch((error: unknown) => {
         if (!(error instanceof QuorateError && ['vagrant-box', 'vagrant-failed'].includes(error.code))) throw error
-        throw environmentError('box-not-added', { source, detail: messageOf(error.cause) }, error)
-      }
-    )
-    // Those of an earlier box with this name.
-    await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
+        throw environmentError(
+          'box-not-added',
+          { source: withoutLogins(source), detail: messageOf(error.cause) },
+          error
+        )
+      })
+    if (isUrl || isFile) {
+      const name = givenBoxName(release)
+      await add('--force', '--name', name, isUrl ? source : resolve(source))
+      await rm(this.#choiceFile(release), { force: true })
+      // Those of an earlier box with this name.
+      await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
+    } else {
+      if (!(await this.#known()).some((box) => box.name === source && box.provider === provider)) await add(source)
+      await writeFileAtomic(this.#choiceFile(release), source)
+    }
     const { archive } = await this.choose(release, provider)
     if (archive !== undefined) await rm(archive, { force: true })
   }
@@ -211,7 +230,7 @@ export class Boxes {
     ]
   }
 
-  /** Removes everything that `belongings` lists. */
+  /** Removes everything that `belongings` lists. A box from a catalogue stays, because other projects may use it. */
   async remove(): Promise<void> {
     const vagrant = await this.#vagrant()
     for (const name of await this.#own()) {
@@ -219,5 +238,6 @@ export class Boxes {
       await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
     }
     await rm(this.#archives, { recursive: true, force: true })
+    for (const release of releases) await rm(this.#choiceFile(release), { force: true })
   }
 }

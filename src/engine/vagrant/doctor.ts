@@ -7,7 +7,7 @@ import { installPackages, missingPackages } from '../install.ts'
 import { markNeedsRoot } from '../user-rights.ts'
 import { boxPrograms } from './box.ts'
 import { type BoxChoice, canBuildBox } from './boxes.ts'
-import { shownDetail } from './failure.ts'
+import { isEncodingFailure, shownDetail } from './failure.ts'
 import { kvmWorks } from './hardware.ts'
 import { libvirtUri } from './libvirt.ts'
 
@@ -99,6 +99,8 @@ const examineBox = async (
 export const examine = async (host: Host, { choose, hasLab }: BoxSituation): Promise<readonly DoctorFinding[]> => {
   const hasApt = (await host.findProgram('apt-get')) !== undefined
   const [vagrant, ssh, memory] = [await askVagrant(host), await host.findProgram('ssh'), host.freeMemoryBytes()]
+  if (!vagrant.works && isEncodingFailure.test(vagrant.text))
+    return [finding('vagrant.encoding', 'error', vagrant.text)]
   const version = await host.runProgram('vagrant', ['--version'], { limit: 60_000 })
   // It fails where Vagrant has no suitable provider.
   const choice = vagrant.works ? await choose().catch(() => undefined) : undefined

@@ -7,6 +7,8 @@ import { errorIn, type VagrantError, type VagrantMessage } from './machine-reada
 type FailureCode =
   | 'vagrant-no-provider'
   | 'vagrant-virtualisation'
+  | 'vagrant-kvm-loaded'
+  | 'vagrant-encoding'
   | 'vagrant-range'
   | 'vagrant-box'
   | 'vagrant-locked'
@@ -16,9 +18,15 @@ type FailureCode =
   | 'vagrant-libvirt-down'
   | 'vagrant-plugin'
 
+/** Ruby's errors for a path with letters that the code page of Windows writes in another way. */
+export const isEncodingFailure = /Encoding::\w+Error|incompatible character encodings/
+
 /** Recognises a failure by the class of Vagrant's error or by its text. The first match counts. */
 const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
   ['vagrant-disk-full', 'text', /no space left on device|ENOSPC|VERR_DISK_FULL|failure writing output to destination/i],
+  ['vagrant-encoding', 'text', isEncodingFailure],
+  ['vagrant-encoding', 'type', isEncodingFailure],
+  ['vagrant-kvm-loaded', 'text', /VERR_VMX_IN_VMX_ROOT_MODE|VERR_SVM_IN_USE/],
   ['vagrant-range', 'text', /not within the\s+allowed ranges|networks\.conf/i],
   [
     'vagrant-virtualisation',

@@ -123,7 +123,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     user: 'as root, with --fix: let this user use the engine',
     image: 'as root: build the image of this Debian release, for users who may not',
     report: 'print a description of this machine to paste into a bug report',
-    boxSource: 'file or URL of the box for virtual machines, in place of one that is built here',
+    boxSource: 'file, URL or name in a catalogue of the box for virtual machines, in place of one that is built here',
     boxProvider: 'the provider of Vagrant; a box for virtualbox is written to a file that you can hand out',
     adjustments: 'a file with extensions, extra time, excused labs and corrected grades',
     brightspace: 'fill in grades that Brightspace has exported',

@@ -121,7 +121,7 @@ export const cli = {
     user: '以 root 身份与 --fix 一起使用：允许这个用户使用引擎',
     image: '以 root 身份使用：为无权构建镜像的用户构建这个 Debian 版本的镜像',
     report: '输出本机的说明，供粘贴到问题报告中',
-    boxSource: '虚拟机所用 box 的文件或网址，代替在本机制作的 box',
+    boxSource: '虚拟机所用 box 的文件、网址或在 box 目录中的名称，代替在本机制作的 box',
     boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
     adjustments: '记录延期、加时、免做的实验和成绩更正的文件',
     brightspace: '填写从 Brightspace 导出的成绩表',

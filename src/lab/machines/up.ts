@@ -32,7 +32,7 @@ export interface UpOptions {
   readonly size?: MachineSize
   readonly seed?: string
   readonly release?: Release
-  /** The file or URL of a box for Vagrant. */
+  /** The file, URL or name of a box for Vagrant. */
   readonly box?: string
 }
 

@@ -1,7 +1,12 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  'Name a box with Debian in a file or at a URL, such as one from your instructor: quorate up --box FILE. Debian or Ubuntu on an Intel or AMD processor can make one for libvirt or VirtualBox: quorate box build --provider PROVIDER --out FILE. Or leave out --engine: containers need no box.'
+  'Name a box with Debian 13. Use the file or URL from your instructor (quorate up --box FILE), or a name from a catalogue (quorate up --box bento/debian-13). Debian or Ubuntu on an Intel or AMD processor can make one for libvirt or VirtualBox: quorate box build --provider PROVIDER --out FILE. Or leave out --engine: containers need no box.'
+
+const encoding = (p: { detail: string }): { message: string; fix: string } => ({
+  message: `Vagrant cannot handle letters outside ASCII in a path, such as a Chinese user name of Windows: ${p.detail}`,
+  fix: 'Run: setx VAGRANT_HOME C:\\vagrant-home, and: setx QUORATE_HOME C:\\quorate. To keep your progress, move the files of %LOCALAPPDATA%\\quorate\\Data there. Also give VirtualBox such a folder for its machines, in its preferences. Then open a new terminal, and repeat the command.'
+})
 
 export const vagrant = {
   setup: {
@@ -18,6 +23,7 @@ export const vagrant = {
         fix: 'Install it from your distribution or from HashiCorp, or run: quorate doctor --engine vagrant --fix. A broken plug-in: vagrant plugin repair'
       })
     ),
+    'vagrant.encoding': finding(() => ({ message: 'Vagrant can read its folders.' }), encoding),
     'vagrant.packages': finding(
       () => ({ message: 'The programs that virtual machines need are installed.' }),
       ({ detail }) => ({
@@ -109,6 +115,11 @@ export const vagrant = {
       message: `The processor does not run virtual machines: ${p.detail}`,
       fix: 'Switch on virtualisation in the firmware of this machine (VT-x, AMD-V or SVM). On Windows, Hyper-V may hold it for itself.'
     }),
+    'vagrant-kvm-loaded': (p: { detail: string }) => ({
+      message: `VirtualBox cannot use the processor while the KVM of Linux holds it: ${p.detail}`,
+      fix: 'Stop other virtual machines, and run: sudo modprobe -r kvm_intel kvm_amd. That lasts until the next boot; a newer VirtualBox does not need it. Or use libvirt, or leave out --engine.'
+    }),
+    'vagrant-encoding': encoding,
     'vagrant-range': (p: { detail: string }) => ({
       message: `VirtualBox does not allow the addresses of the lab: ${p.detail}`,
       fix: "Add the line «* 10.0.0.0/8 192.168.56.0/21» to /etc/vbox/networks.conf, then repeat the command. The second range is VirtualBox's default. Other projects may use it, and VirtualBox allows it by itself only while there is no such file."
@@ -131,7 +142,7 @@ export const vagrant = {
     }),
     'box-not-added': (p: { source: string; detail: string }) => ({
       message: `Vagrant could not take the box ${p.source}: ${p.detail}`,
-      fix: 'Check the file or URL, and that the box is made for your provider and processor. An instructor makes one with: quorate box build --provider virtualbox'
+      fix: 'Check the file, URL or name, and that the box is made for your provider and processor. VAGRANT_SERVER_URL names another catalogue. Without a catalogue, an instructor makes a file with: quorate box build --provider virtualbox'
     }),
     'vagrant-locked': (p: { detail: string }) => ({
       message: `Another Vagrant process is working on this machine of the lab: ${p.detail}`,
@@ -167,7 +178,7 @@ export const vagrant = {
     }),
     'vagrant-setup': (p: { detail: string }) => ({
       message: `A new machine could not be set up as a controller: ${p.detail}`,
-      fix: 'The box has to be the Debian release of the lab, and its first machine needs a network to download the packages of the labs. Check both, then repeat the command. A box from quorate box build needs no network.'
+      fix: 'The box has to be the Debian release of the lab, and its first machine needs a network to download the packages of the labs. Check both, then repeat the command. It can use a mirror (quorate --mirror URL), and a proxy in http_proxy unless that has a loopback address. A box from quorate box build needs no network.'
     }),
     'vagrant-links': (_: object) => ({
       message: 'This provider of Vagrant cannot disconnect the networks of a running machine.',

@@ -1,7 +1,12 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  '请用文件或网址指定一个装有 Debian 的 box，例如教师提供的：quorate up --box 文件。在 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上，可以为 libvirt 或 VirtualBox 制作一个：quorate box build --provider 提供者 --out 文件。也可以去掉 --engine：容器不需要 box。'
+  '请指定一个装有 Debian 13 的 box：可以用教师提供的文件或网址（quorate up --box 文件），也可以用 box 目录中的名称（quorate up --box bento/debian-13）。在 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上，可以为 libvirt 或 VirtualBox 制作一个：quorate box build --provider 提供者 --out 文件。也可以去掉 --engine：容器不需要 box。'
+
+const encoding = (p: { detail: string }): { message: string; fix: string } => ({
+  message: `Vagrant 无法处理路径中的非 ASCII 字符，例如 Windows 的中文用户名：${p.detail}`,
+  fix: '请运行 setx VAGRANT_HOME C:\\vagrant-home 和 setx QUORATE_HOME C:\\quorate。要保留进度，请把 %LOCALAPPDATA%\\quorate\\Data 中的文件移到那里。再在 VirtualBox 的全局设定中，把虚拟机的默认位置也改成这样的目录。然后打开新的终端，再运行一次。'
+})
 
 export const vagrant = {
   setup: {
@@ -18,6 +23,7 @@ export const vagrant = {
         fix: '请从发行版或 Vagrant 官方安装，或运行：quorate doctor --engine vagrant --fix。如果是插件损坏：vagrant plugin repair'
       })
     ),
+    'vagrant.encoding': finding(() => ({ message: 'Vagrant 可以读取它的目录。' }), encoding),
     'vagrant.packages': finding(
       () => ({ message: '虚拟机需要的程序都已安装。' }),
       ({ detail }) => ({
@@ -107,6 +113,11 @@ export const vagrant = {
       message: `处理器不能运行虚拟机：${p.detail}`,
       fix: '请在本机的固件设置中打开虚拟化（VT-x、AMD-V 或 SVM）。在 Windows 上，它可能被 Hyper-V 独占。'
     }),
+    'vagrant-kvm-loaded': (p: { detail: string }) => ({
+      message: `Linux 的 KVM 占用着处理器的虚拟化功能，VirtualBox 无法使用：${p.detail}`,
+      fix: '请停止其他虚拟机，然后运行：sudo modprobe -r kvm_intel kvm_amd。这在下次开机之前有效；较新的 VirtualBox 不需要这一步。也可以改用 libvirt，或去掉 --engine。'
+    }),
+    'vagrant-encoding': encoding,
     'vagrant-range': (p: { detail: string }) => ({
       message: `VirtualBox 不允许使用实验环境的地址：${p.detail}`,
       fix: '请在 /etc/vbox/networks.conf 中加入一行 `* 10.0.0.0/8 192.168.56.0/21`，然后重试。第二段是 VirtualBox 的默认范围，其他项目可能在用；一旦有了这个文件，默认范围就不再自动生效。'
@@ -129,7 +140,7 @@ export const vagrant = {
     }),
     'box-not-added': (p: { source: string; detail: string }) => ({
       message: `Vagrant 无法使用 box ${p.source}：${p.detail}`,
-      fix: '请检查文件或网址，并确认这个 box 适用于你的提供者和处理器。教师可以这样制作：quorate box build --provider virtualbox'
+      fix: '请检查文件、网址或名称，并确认这个 box 适用于你的提供者和处理器。可以用 VAGRANT_SERVER_URL 指定另一个 box 目录。没有可用的目录时，教师可以这样制作文件：quorate box build --provider virtualbox'
     }),
     'vagrant-locked': (p: { detail: string }) => ({
       message: `另一个 Vagrant 正在操作实验环境中的这台机器：${p.detail}`,
@@ -165,7 +176,7 @@ export const vagrant = {
     }),
     'vagrant-setup': (p: { detail: string }) => ({
       message: `新建的虚拟机没能配置成控制节点：${p.detail}`,
-      fix: 'box 的 Debian 版本必须与实验环境相同，而且第一台虚拟机要联网下载实验所需的软件包。请检查这两点，然后重试。用 quorate box build 制作的 box 不需要网络。'
+      fix: 'box 的 Debian 版本必须与实验环境相同，而且第一台虚拟机要联网下载实验所需的软件包。请检查这两点，然后重试。它可以使用镜像站（quorate --mirror 网址）和 http_proxy 中的代理，但代理不能是回环地址。用 quorate box build 制作的 box 不需要网络。'
     }),
     'vagrant-links': (_: object) => ({
       message: '在 Vagrant 的这个提供者上，无法从外部切断运行中虚拟机的网络。',
