@@ -1,7 +1,7 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  'Name a box with Debian 13. Use the file or URL from your instructor (quorate up --box FILE), or a name from a catalogue (quorate up --box bento/debian-13). Debian or Ubuntu on an Intel or AMD processor can make one for libvirt or VirtualBox: quorate box build --provider PROVIDER --out FILE. Or leave out --engine: containers need no box.'
+  'Name a box with the Debian release of the lab, by default 13. Use the file or URL from your instructor (quorate up --box FILE), or a name from a catalogue (quorate up --box bento/debian-13). Debian or Ubuntu on an Intel or AMD processor can make one for libvirt or VirtualBox: quorate box build --provider PROVIDER --out FILE. Or leave out --engine: containers need no box.'
 
 const encoding = (p: { detail: string }): { message: string; fix: string } => ({
   message: `Vagrant cannot handle letters outside ASCII in a path, such as a Chinese user name of Windows: ${p.detail}`,

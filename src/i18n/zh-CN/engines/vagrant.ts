@@ -1,7 +1,7 @@
 import { disk, finding } from './finding.ts'
 
 const boxWays =
-  '请指定一个装有 Debian 13 的 box：可以用教师提供的文件或网址（quorate up --box 文件），也可以用 box 目录中的名称（quorate up --box bento/debian-13）。在 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上，可以为 libvirt 或 VirtualBox 制作一个：quorate box build --provider 提供者 --out 文件。也可以去掉 --engine：容器不需要 box。'
+  '请指定一个 Debian 版本与实验环境相同（默认是 13）的 box：可以用教师提供的文件或网址（quorate up --box 文件），也可以用 box 目录中的名称（quorate up --box bento/debian-13）。在 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上，可以为 libvirt 或 VirtualBox 制作一个：quorate box build --provider 提供者 --out 文件。也可以去掉 --engine：容器不需要 box。'
 
 const encoding = (p: { detail: string }): { message: string; fix: string } => ({
   message: `Vagrant 无法处理路径中的非 ASCII 字符，例如 Windows 的中文用户名：${p.detail}`,
