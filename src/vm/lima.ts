@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { proxyNames } from '../downloads.ts'
 import { environmentError } from '../errors.ts'
 import { type Call, type VmManager, type VmState, versionIn, vmName } from './vm.ts'
 
@@ -12,6 +13,7 @@ const start: Call = ['limactl', 'start', '--tty=false', vmName]
 export const lima: VmManager = {
   kind: 'lima',
   leastVersion: '2.0.0',
+  leastMemory: 6,
   version: async (run) => {
     const result = await run('limactl', ['--version'])
     return result.kind === 'ended' ? versionIn(result.stdout) : undefined
@@ -49,9 +51,11 @@ export const lima: VmManager = {
     '--workdir',
     '/tmp',
     vmName,
-    ...(as === 'root' ? ['sudo'] : []),
+    ...(as === 'root' ? ['sudo', `--preserve-env=${proxyNames.join(',')}`] : []),
     ...command
   ],
+  // Lima does that when it starts the machine, also for a proxy on this computer.
+  passProxy: () => ({}),
   user: [],
   stop: ['limactl', 'stop', vmName],
   remove: ['limactl', 'delete', '--force', vmName]

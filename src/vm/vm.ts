@@ -15,6 +15,8 @@ export interface VmManager {
   readonly kind: 'lima' | 'wsl'
   /** The oldest version that has all options used here. */
   readonly leastVersion: string
+  /** In GB: a computer with less memory cannot hold the machine. */
+  readonly leastMemory: number
   /** Undefined where it is not installed. */
   version(run: RunProgram): Promise<string | undefined>
   state(run: RunProgram): Promise<VmState>
@@ -26,6 +28,8 @@ export interface VmManager {
   start(state: VmState): readonly Call[]
   /** A command in the machine. */
   inside(as: 'root' | 'user', command: readonly string[]): Call
+  /** Variables for these calls, with which the proxy of this computer reaches the machine; undefined where it cannot. */
+  passProxy(environment: NodeJS.ProcessEnv): Readonly<Record<string, string>> | undefined
   /** The last arguments of lab-host.sh. */
   readonly user: readonly string[]
   /** Started in the background before each command, where the machine would otherwise stop by itself. */

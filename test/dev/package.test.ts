@@ -37,10 +37,12 @@ describe('the package', () => {
       ...filesBelow('labs').filter((path) => !isOnlyForAuthors(path.slice('labs/'.length))),
       ...filesBelow('src/engine/vagrant/box'),
       ...filesBelow('src/engine/lxd/self-test').filter((path) => path.endsWith('.sh')),
+      'src/engine/image/cached-apt-get.sh',
       'src/engine/lxd/grow-pool.sh',
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/experiment/relay.py',
       'src/lab/inspect/slow-machine.bash',
+      'src/lab/machines/network-trial.pl',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',
       ...(await recipeFiles(image)).map((file) => `${image}/${file}`)

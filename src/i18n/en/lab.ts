@@ -1,3 +1,5 @@
+import { otherWays } from './downloads.ts'
+
 const meant = (name: string | undefined): string => (name === undefined ? '' : ` Did you mean ${name}?`)
 
 export const lab = {
@@ -181,7 +183,7 @@ export const labErrors = {
   }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `The packages of this lab could not be fetched (${p.detail}).`,
-    fix: 'This needs the network once. Check that this machine reaches its mirror of Debian (`apt-get update`), or deb.debian.org if it has no apt. Then try again.'
+    fix: `This needs the network once. Try again: the packages that were downloaded are kept. ${otherWays}`
   }),
   'lab-packages-not-copied': (p: { node: string; detail: string }) => ({
     message: `The packages of this lab could not be copied to ${p.node} (${p.detail}).`,
@@ -189,7 +191,7 @@ export const labErrors = {
   }),
   'lab-no-room': (p: { lab: string; kind: 'memory' | 'disk'; node: string; needed: number; free: number }) => ({
     message: `The services of ${p.lab} need ${p.needed} MB of ${p.kind === 'disk' ? 'disk space' : 'memory'} on ${p.node || 'the lab host'}, which has ${p.free} MB free.`,
-    fix: `Nothing was installed. ${p.kind === 'disk' ? 'Delete files or snapshots' : 'End programs there'} that you do not need, then try again.`
+    fix: `Nothing was installed. ${p.kind === 'disk' ? 'Delete files or snapshots' : 'End programs there'} that you do not need, then try again.${p.kind === 'memory' && !p.node ? ' With WSL or Lima, `quorate doctor` says how to give the virtual machine more memory.' : ''}`
   }),
   'script-too-slow': (p: { script: string; node: string }) => ({
     message: `${p.script} took too long on ${p.node}: it waited for a service, and gave up.`,
