@@ -220,7 +220,7 @@
       run: { file: scripts/start-writer.sh }
       undo: |
         systemctl stop quorate-ovn-writer 2>/dev/null; rm -f /run/quorate-ovn-*
-        ovn-nbctl -t 10 --no-leader-only --if-exists ls-del quorate-test
+        ovn-nbctl -t 10 --no-leader-only --if-exists ls-del quorate-test -- --if-exists ls-del quorate-translated
     - says:
         en: All of OVN hangs on that controller
         zh-CN: 该控制节点上的 OVN 全部卡死
@@ -241,7 +241,6 @@
         zh-CN: 另一个控制节点上的 ovn-northd 继续转换变更
       on: { kept: leader }
       run: { file: scripts/translates.sh }
-      undo: ovn-nbctl -t 10 --no-leader-only --if-exists ls-del quorate-translated
       within: 90s
     - says:
         en: The old leader continues
