@@ -58,3 +58,6 @@ monitoring-plugins-contrib: [/usr/lib/nagios/plugins/pmp-check-mysql-status]
 ovn-central: [ovn-appctl, ovn-nbctl, ovn-sbctl, ovsdb-client, ovsdb-tool]
 placement-api: [placement-manage]
 prometheus: [promtool]
+
+# The start of this lab installs its client.
+grow: [orders]

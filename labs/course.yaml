@@ -21,9 +21,10 @@ labs:
   - takeover
   - two-nodes
   - ovn
+  - grow
 
 # Remove a lab from this list to make it count for the grade.
-ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn]
+ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn, grow]
 
 drills:
   - api-trouble

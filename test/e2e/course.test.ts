@@ -25,7 +25,9 @@ const all = labs.filter(({ checks }) => checks.length > 0).map(({ id }) => id)
 /** The commands that their lessons may name. */
 const commands = Object.entries(commandsSchema.parse(parse(readFileSync('labs/commands.yaml', 'utf8')))).flatMap(
   ([name, ofPackage]) =>
-    course.labs.some(({ packages }) => packages.includes(name)) || name === 'mariadb-backup' ? [] : ofPackage
+    course.labs.some(({ packages }) => packages.includes(name)) || ['mariadb-backup', 'grow'].includes(name)
+      ? []
+      : ofPackage
 )
 
 const solvedState = 'course-solved'

@@ -14,6 +14,7 @@ import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
+import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { nearest } from '../../text/nearest.ts'
@@ -194,7 +195,7 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
   if (report.outcome !== 'pass' && isHostOverloaded()) context.remark(context.messages.lab.overloaded)
   for (const lab of labs) {
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
-    if (lab.defects !== undefined && isNotBegun) context.remark(texts.otherCluster(lab.id))
+    if (isNotBegun && (await lacksDefects(open, lab, context.job.signal))) context.remark(texts.otherCluster(lab.id))
   }
   await record(session, checked, began)
   return report
