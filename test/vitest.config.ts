@@ -45,8 +45,6 @@ const withoutControllers = {
     QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
   },
   globalSetup: ['test/dev/course-cache.setup.ts'],
-  // With the default of a few megabytes, collecting young objects takes a sixth of the time.
-  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
   unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
@@ -83,6 +81,8 @@ export default defineConfig({
           include: [all],
           exclude: [endToEnd, smoke, ...onRequest, alone, browser, ...isolated],
           isolate: false,
+          // With the default of a few megabytes, collecting young objects takes a sixth of the time.
+          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
           ...withoutControllers
         }
       },

@@ -119,7 +119,8 @@ describe('a recording is stale', () => {
       experiment: isBehaviour(check) ? check.experiment.map((step) => ({ ...step, run: `${step.run}\ntrue` })) : []
     }))
     const found = await replay(original, changed, ['solved', 'solved-again', 'mistake.stopped'])
-    expect(stale(found)).toEqual({ solved: ['experiment loses-a-third'] })
+    expect(stale(found)).toMatchObject({ solved: ['experiment loses-a-third'] })
+    expect(statesToRecord(found, []).flat()).toEqual(['solved'])
   })
 
   it('where a section that its lab reads has another script, and not in other labs', async () => {
