@@ -69,6 +69,7 @@ orders work     writes a row and sends a message, twice a second (orders.service
 import itertools
 import os
 import re
+import signal
 import subprocess
 import sys
 import threading
@@ -180,6 +181,7 @@ def close():
 action = {'work': work, 'report': report, 'close': close}.get(' '.join(sys.argv[1:]))
 if action is None or not os.path.isdir(os.path.dirname(LOG)):
     sys.exit(__doc__)
+signal.signal(signal.SIGINT, signal.SIG_DFL)
 action()
 PY
 

@@ -8,7 +8,8 @@ members=$(rabbitmqctl -q cluster_status --formatter json | jq -r '.disk_nodes[]'
 for name in controller2 controller3; do
   if grep -qx "rabbit@$name" <<<"$members"; then continue; fi
   ssh -n $name systemctl stop rabbitmq-server
-  rsync -aR /var/lib/rabbitmq/.erlang.cookie /etc/rabbitmq/rabbitmq.conf --no-implied-dirs $name:/
+  # Each installation has made a cookie of the same size, maybe in the same second.
+  rsync -aR --checksum /var/lib/rabbitmq/.erlang.cookie /etc/rabbitmq/rabbitmq.conf --no-implied-dirs $name:/
   timeout 300 ssh -n $name 'systemctl enable --quiet --now rabbitmq-server &&
     rabbitmqctl -q stop_app && rabbitmqctl -q join_cluster rabbit@controller1 && rabbitmqctl -q start_app'
 done
