@@ -77,8 +77,10 @@ vi.mock('../../src/lab/store/journal.ts', () => {
   const lines = () => (memory.files.get('journal') ?? []) as object[]
   return {
     readJournal: async () => lines(),
-    appendJournal: (_home: unknown, ...events: object[]) =>
-      write('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
+    appendJournal: async (_home: unknown, ...events: object[]) => {
+      await beforeChange()
+      memory.files.set('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
+    }
   }
 })
 vi.mock('../../src/lab/store/lock.ts', () => {

@@ -3,6 +3,7 @@
 import { type CourseLab, isStandalone } from '../../course/course.ts'
 import { callError, environmentError, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
+import { allOf } from '../../runtime/all-of.ts'
 import type { NodeName } from '../../topology.ts'
 import { type LabContext, withLab } from '../machines/session.ts'
 import { checkRebuild, finishRebuild, saveAndRebuild } from '../snapshots/rebuild.ts'
@@ -88,23 +89,30 @@ const rebuild = async (
 const greenLabs = ({ course, closed }: Study, contents: Contents | undefined): readonly CourseLab[] =>
   course.labs.filter((lab) => !closed.has(lab.id) && isGreen(lab, contents?.labs[lab.id]))
 
+/** Deletes the undo points that are not kept. */
+type Prune = (open: OpenLab) => Promise<OpenLab>
+
 const restore = async (
   open: OpenLab,
   { study, isInDrill }: ChangePlan,
   base: Milestone,
-  job: Job
+  job: Job,
+  prune: Prune
 ): Promise<OpenLab> => {
   await forgetEarlier(open.home)
   const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.record, base.name), job))
-  if (!isInDrill) await waitUntilGreen(restored, study, greenLabs(study, base.holds), job)
-  return restored
+  // Not earlier, because the oldest point may be the one to restore.
+  const pruning = prune(restored)
+  await allOf([pruning, waitUntilGreen(restored, study, isInDrill ? [] : greenLabs(study, base.holds), job)])
+  return pruning
 }
 
 const replaceState = async (
   before: OpenLab,
   plan: ChangePlan,
   job: Job,
-  { onSolve }: ChangeHooks
+  { onSolve }: ChangeHooks,
+  prune: Prune
 ): Promise<readonly string[]> => {
   const {
     request,
@@ -112,7 +120,7 @@ const replaceState = async (
     study,
     solving: [solving]
   } = plan
-  const open = base === undefined ? before : await restore(before, plan, base, job)
+  const open = await (base === undefined ? prune(before) : restore(before, plan, base, job, prune))
   if (request.kind === 'start') await buildStart(open, plan, labToWorkOn(study, request.lab), job, onSolve)
   else if (request.kind === 'solve' && solving !== undefined) {
     await noteOpened(open.home, study, solving.lab)
@@ -164,10 +172,9 @@ export const performChange = (
       if (!isRefusedSave(error)) throw error
       await hooks.onUnsaved(error)
     }
-    const solved = await replaceState(await reread(open), plan, job, hooks)
-    // Afterwards, because the oldest point may be the one to restore.
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
-    await pruneUndoPoints(await reread(open), { ...job, report: () => undefined }, used)
+    const prune: Prune = (lab) => pruneUndoPoints(lab, { ...job, report: () => undefined }, used)
+    const solved = await replaceState(await reread(open), plan, job, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline
     const broken = greenLabs(study, base ? base.holds : plan.holds).filter((lab) => !isGreen(lab, present.labs[lab.id]))
     return { saved, solved, broken: broken.map(({ id }) => id) }
