@@ -39,9 +39,16 @@ describe('the capstone and its short form', () => {
     })
   })
 
-  it('test every promise when each controller is lost, and every fault that the course has', async () => {
+  it('test every promise when each controller is lost, and every fault that the course has for it', async () => {
     const { experiments } = parseCourse(await readSources('labs'))
-    const names = (list: 'promises' | 'faults') => experiments?.content[list].map(({ id }) => id).sort()
+    const ofOtherLabs = ['galera', 'haproxy']
+      .flatMap((id) => requireCourseLab(course, id).checks)
+      .flatMap((check) => [
+        ...(check.promises ?? []),
+        ...(isBehaviour(check) ? (check.faults ?? []).map(({ fault }) => fault) : [])
+      ])
+    const names = (list: 'promises' | 'faults') =>
+      experiments?.content[list].flatMap(({ id }) => (ofOtherLabs.includes(id) ? [] : id)).sort()
     const faults = capstone.checks.filter(isBehaviour).flatMap((check) => check.faults ?? [])
     const last = capstone.checks.filter(isBehaviour).at(-1)
     expect([...new Set(faults.map(({ fault }) => fault))].sort()).toEqual(names('faults'))

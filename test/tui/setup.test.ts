@@ -168,7 +168,7 @@ describe('the first run', () => {
     await window.shows(
       '✖ Building the controller image',
       'mmdebstrap failed (no route to host)',
-      'If a download failed',
+      'Repeat the command',
       'Enter tries again.'
     )
     window.setUp = async () => undefined

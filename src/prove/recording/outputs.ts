@@ -58,7 +58,7 @@ export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part:
     listSections([probe]).some((section) => nameOfSection(section) in recorded)
   const checks = lab.checks.map((check) => {
     const version = isBehaviour(check) ? check : findVersion(check, hasProbe)
-    if (version !== check) onEarlier(`section of ${lab.id}.${check.id}`)
+    if (version !== check) onEarlier(`newer check ${lab.id}.${check.id}`)
     return version
   })
   return { ...lab, checks }

@@ -1,9 +1,9 @@
 /** The differences between a recording and today's course, by name. `evidence`: today's checks collect it, and it is not recorded. */
 export type Changes = Map<string, 'own' | 'below' | 'evidence'>
 
-/** Without the parts of the description, whose lack makes no recording stale. */
+/** Without the parts of the description and the newer versions of checks, whose lack makes no recording stale. */
 export const changedScripts = (changes: Changes): readonly string[] =>
-  [...changes.keys()].filter((name) => !name.startsWith('description'))
+  [...changes.keys()].filter((name) => !/^(?:description|newer check)/.test(name))
 
 /**
  * Only a `fresh` recording proves today's course. A `carried` one is still replayed. The two others are stale, but one that
