@@ -47,7 +47,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   const title = new Localization({ ...context, values }).text(lab.title)
   if (html !== undefined)
     await writeOut(html, (await import('../lesson-page.ts')).lessonPage({ id: lab.id, title }, markdown, context))
-  // Whoever reads a lesson without the UI runs its commands next.
+  // A learner without the UI runs the lesson's commands next.
   const problem = isForOthers || context.json ? undefined : await tryProvidingPackages(context, lab)
   if (problem !== undefined && !process.stdout.isTTY) context.remark(problem)
   if (context.json) {

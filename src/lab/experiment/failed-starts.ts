@@ -42,7 +42,7 @@ interface FailedStart {
   readonly restartsBefore: number
 }
 
-/** What is known about a daemon after another look at it. */
+/** Updates the record of a daemon with the newest answer of systemd. */
 export const afterLook = (
   before: Pick<FailedStart, 'since' | 'restartsBefore'> | undefined,
   { restarts }: Pick<NotRunning, 'restarts'>,
