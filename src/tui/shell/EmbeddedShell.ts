@@ -75,7 +75,7 @@ export class EmbeddedShell {
   #earlyInput = Buffer.alloc(0)
   /** Keys that wait behind a block which cannot be typed yet. */
   #heldInput: Buffer | undefined
-  /** What was sent last: a block, other keys, or the end of a line. */
+  /** The kind of the last input: a block, other keys, or the end of a line. */
   #lastInput: 'block' | 'keys' | 'line-end' = 'line-end'
   #isClosed = false
 
