@@ -1,6 +1,7 @@
 import type { Difference } from '../check/outcome.ts'
 import { probeIds, probeOf } from '../probe/registry.ts'
 import { isState } from '../probe/setup/state.ts'
+import { remember } from '../runtime/remember.ts'
 import { type NodeName, nodeNames, type Topology } from '../topology.ts'
 import { type Description, isFileOf, isPlace } from './description.ts'
 
@@ -44,7 +45,7 @@ const selfOf = (node: NodeName, { nodes }: Topology): readonly (readonly [own: s
 ]
 
 /** A name or an address as a whole word, wherever it stands. */
-const wordOf = (word: string): RegExp => new RegExp(`\\b${word.replaceAll('.', '\\.')}\\b`, 'g')
+const wordOf = remember((word: string): RegExp => new RegExp(`\\b${word.replaceAll('.', '\\.')}\\b`, 'g'), String)
 
 /** Lines of a file on one controller, as they stand there and without its own name and addresses. */
 class Lines {
@@ -75,7 +76,7 @@ class Lines {
   isAboutSelf(line: string): boolean {
     const named = nodeNames.filter((name) => {
       const { management, cluster } = this.#topology.nodes[name]
-      return [name, management, cluster].some((word) => wordOf(word).test(line))
+      return [name, management, cluster].some((word) => line.search(wordOf(word)) >= 0)
     })
     return named.length === 1 && named[0] === this.#node
   }

@@ -1,6 +1,7 @@
 // Compares the words of settings from two labs, whose learners have drawn different values.
 
 import type { Values } from '../course/variables.ts'
+import { remember } from '../runtime/remember.ts'
 
 export type Words = readonly string[]
 
@@ -34,9 +35,11 @@ export const comparerFor = (theirs: Values, own: Values): ((right: string, word:
         typeof one === 'number' &&
         unitFactors.some((factor) => one * factor === right && Number(other) * factor === found)
     )
+  const variantsOf = remember((right: string) => texts.map(([one, other]) => right.replaceAll(one, other)), String)
+  const partsOf = remember(splitAtNumbers, String)
   return (right, word) => {
-    if (right === word || texts.some(([one, other]) => right.replaceAll(one, other) === word)) return true
-    const [parts, found] = [splitAtNumbers(right), splitAtNumbers(word)]
+    if (right === word || variantsOf(right).includes(word)) return true
+    const [parts, found] = [partsOf(right), partsOf(word)]
     return (
       parts.length === found.length &&
       parts.every((part, at) => part === found[at] || (at % 2 === 1 && isSameNumber(Number(part), Number(found[at]))))
