@@ -33,9 +33,14 @@ if [ "$states" != gone ]; then
 else
   read -r init </proc/1/stat
   echo "init $init"
+  while read -r line; do own=$line; done </proc/self/cgroup
   for folder in /proc/[0-9]*; do
     read -r name <"$folder/comm" || continue
     case " $2 " in *" $name "*) ;; *) continue ;; esac
+    # A check runs commands such as `haproxy -c`. They start as this script does: by the engine, and without a terminal.
+    read -r _ _ _ parent _ _ terminal _ <"$folder/stat" || continue
+    while read -r line; do group=$line; done <"$folder/cgroup"
+    if [ "$group" = "$own" ] && [ "$terminal" = 0 ] && [ "$parent" != 1 ]; then continue; fi
     # Daemons of one name are told apart by an argument.
     wanted=
     for pair in $3; do [ "${pair%%:*}" != "$name" ] || wanted="$wanted -e ${pair#*:}"; done
