@@ -5,6 +5,7 @@ import { isOfQuestions } from '../course/course.ts'
 import { isInDesk } from '../desk.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
+import { findHolder } from '../lab/store/lock.ts'
 import { openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
@@ -114,6 +115,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
         throw error
       }
     })
+  /** A suspended UI would keep the lock of the lab, and during a snapshot leave the controllers frozen. */
+  const suspendUnlessBusy = async (): Promise<void> => {
+    if ((await findHolder(home.lock))?.pid === process.pid) say(messages.tui.cannotSuspend)
+    else await handOver(services.stop)
+  }
   /** Leaves the UI. Where that would end a program in a shell, it warns first and leaves the second time. */
   const leaveWith = (code: number): void => {
     const running = loaded?.shells.running ?? []
@@ -127,7 +133,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     help: () => setOverlay('help'),
     palette: () => setOverlay('palette'),
     language: switchLanguage,
-    suspend: () => void handOver(services.stop),
+    suspend: () => void suspendUnlessBusy().catch(sayProblem),
     quit: () => leaveWith(interruptedCode),
     leave: () => leaveWith(0),
     back: () => dispatch({ type: 'back' }),

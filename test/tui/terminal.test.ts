@@ -101,6 +101,17 @@ describe('in a real terminal, the UI', () => {
     await isClean(terminal)
   })
 
+  it('does not stop by Ctrl-Z while it has the lock of the lab, which other commands need', async () => {
+    const { terminal, folder } = await openUi()
+    const { lock, uiLock } = homeOf({ QUORATE_HOME: folder })
+    await writeFile(lock, await readFile(uiLock))
+    terminal.press(ctrlZ)
+    await terminal.until((text) => text.includes('would block other commands') && terminal.isFullScreen(), timeout)
+    await rm(lock)
+    terminal.press(ctrlZ)
+    await terminal.until((text) => text.includes('Stopped') && !terminal.isFullScreen(), timeout)
+  })
+
   it('has saved what was answered when its terminal hangs up', async () => {
     const { terminal, folder } = await openUi()
     terminal.press('a')

@@ -146,6 +146,7 @@ export const tui = {
     close: 'Enter 执行，Esc 关闭。'
   },
   /** Quitting would end it, so the key has to be pressed twice. */
+  cannotSuspend: 'Quorate 正在操作控制节点，现在挂起会阻塞其他命令。请等它完成后再按 Ctrl-Z。',
   stillRunning: (nodes: string) => `${nodes} 上还有程序在运行。再按一次就退出，并结束它。`,
   snapshots: {
     title: '快照',
