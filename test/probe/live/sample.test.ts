@@ -187,6 +187,14 @@ describe('what daemons in trouble say', () => {
     )
   })
 
+  it('is told of a copy that Pacemaker has not promoted', () => {
+    const { text } = clusterText('pacemaker', 'standby', 'controller1', 'crm_mon')
+    const unpromoted = text.replace(/(<resource id="vip" [^>]*role=")Started/, '$1Unpromoted')
+    expect(found('pacemaker.cluster', { text: unpromoted })).toMatchObject({
+      resources: expect.arrayContaining([expect.objectContaining({ name: 'vip', unpromotedOn: [expect.any(String)] })])
+    })
+  })
+
   it('is told of RabbitMQ', () => {
     expect(found('rabbitmq.broker', { text: brokerText('paused', 'controller3') }, 'controller3')).toMatchObject({
       state: 'paused'

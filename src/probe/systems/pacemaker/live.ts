@@ -21,6 +21,8 @@ interface Resource {
   readonly name: string
   /** The members that it runs on. */
   readonly nodes: readonly string[]
+  /** The members with an unpromoted copy. For Galera's agent, that means that no server runs. */
+  readonly unpromotedOn: readonly string[]
   /** The members with a failed copy. Pacemaker names none for a copy that it has stopped already. */
   readonly failedOn: readonly string[]
   /** `wanted`: it should run somewhere and does not, or not yet. */
@@ -38,7 +40,8 @@ const resourceOf = (name: string, copies: readonly RunningResource[]): Resource 
     if (nodes.length > 0) return 'started'
     return copies.every(({ disabled }) => disabled) ? 'disabled' : 'wanted'
   }
-  return { name: safeName(name), nodes, failedOn: membersOf(broken), state: state() }
+  const unpromotedOn = membersOf(copies.filter(({ unpromoted }) => unpromoted))
+  return { name: safeName(name), nodes, unpromotedOn, failedOn: membersOf(broken), state: state() }
 }
 
 /** Copies of one resource are together; of a group each is on its own, as in its configuration. */
@@ -73,11 +76,12 @@ const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeNa
   return state === 'offline' || state === 'unclean' ? bad(text) : warning(text)
 }
 
-const resourceCell = ({ nodes, failedOn, state }: Resource, node: NodeName, isSilent: boolean) => {
+const resourceCell = ({ nodes, unpromotedOn, failedOn, state }: Resource, node: NodeName, isSilent: boolean) => {
   const runs = nodes.includes(node)
   if (runs && isSilent) return warning({ key: 'resource', state: 'started' })
   const hasFailed = failedOn.length > 0 ? failedOn.includes(node) : state === 'failed' && !runs
   if (hasFailed) return bad({ key: 'resource', state: 'failed' })
+  if (unpromotedOn.includes(node)) return quiet({ key: 'resource', state: 'unpromoted' })
   if (runs) return good({ key: 'resource', state: 'started' })
   if (nodes.length > 0) return undefined
   return state === 'disabled'

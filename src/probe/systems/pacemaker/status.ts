@@ -8,6 +8,7 @@ export interface RunningResource {
   /** `ocf:heartbeat:IPaddr2` */
   readonly agent: string
   readonly started: boolean
+  readonly unpromoted: boolean
   readonly failed: boolean
   readonly managed: boolean
   readonly blocked: boolean
@@ -133,6 +134,7 @@ const resourcesIn = (element: Element | undefined, within: string | undefined): 
         within,
         agent: (child.attributes['resource_agent'] ?? '').replace('::', ':'),
         started: ['Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'].includes(role),
+        unpromoted: ['Unpromoted', 'Slave'].includes(role),
         failed: flag(child, 'failed') === true,
         managed: flag(child, 'managed') !== false,
         blocked: flag(child, 'blocked') === true,
