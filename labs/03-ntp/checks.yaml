@@ -185,13 +185,15 @@
 - id: agree
   task: peers
   title:
-    en: Without the source, the three clocks still agree
-    zh-CN: 与时间源断开之后，三个节点仍然一致
+    en: Without the source, the three clocks still agree, and each chronyd survives a reboot
+    zh-CN: 与时间源断开之后三个节点仍然一致；节点重启之后每个 chronyd 都能恢复
   why:
     en: >-
       If a site boots while its time source is down, one controller has to lead, and the other two have to follow it.
-      For tokens, certificates and logs, it matters more that the clocks agree than that they are correct.
-    zh-CN: 如果整个站点在时间源中断时启动，就必须有一个控制节点领头，另外两个跟随。对令牌、证书和日志来说，时钟一致比准确更重要。
+      For tokens, certificates and logs, it matters more that the clocks agree than that they are correct. Then each
+      controller reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      如果整个站点在时间源中断时启动，就必须有一个控制节点领头，另外两个跟随。对令牌、证书和日志来说，时钟一致比准确更重要。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [source, peers, orphan, answers]
   points: 4
@@ -245,3 +247,13 @@
           { print host " is led by " leader ", and " $1 " by " $16 }
           END { exit !(others == 2 && agreed == 2) }'
       within: 60s
+    - says:
+        en: The time source is reachable again
+        zh-CN: 时间源恢复可达
+      run: nft delete table inet quorate_time || exit 3
+  promises: [time-servers, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 2 }]

@@ -235,16 +235,16 @@
 - id: loses-a-third
   task: lose-one
   title:
-    en: When one server stops, only a third of the keys is lost
-    zh-CN: 停掉一台服务器只丢三分之一的键
+    en: When one server stops, only a third of the keys is lost, and each server survives a reboot
+    zh-CN: 停掉一台服务器只丢三分之一的键；节点重启之后每台服务器都能恢复
   why:
     en: >-
       The other checks only read the settings. This check tests whether the settings work. It stores keys with the
-      client that a service uses, stops one server, and counts the keys that are still found. If much more than a
-      third is lost, the three names do not resolve to three different servers. An error means that a real service
-      would have failed.
+      client that a service uses, stops one server, and counts the keys that are still found. If much more than a third
+      is lost, the three names do not resolve to three different servers. An error means that a real service would have
+      failed. Then each controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
-      前面的检查看的都是设置，这一项则真的去试：用服务所用的客户端存入键，停掉一台服务器，再数还能找到多少。丢失明显多于三分之一，说明三个名称并没有指向三台服务器；如果报错，说明服务撑不过这一关。
+      前面的检查看的都是设置，这一项则真的去试：用服务所用的客户端存入键，停掉一台服务器，再数还能找到多少。丢失明显多于三分之一，说明三个名称并没有指向三台服务器；如果报错，说明服务撑不过这一关。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [same-order, reach-all]
   experiment:
@@ -270,4 +270,15 @@
         zh-CN: 剩下的两台服务器接过工作，所有的键都能重新存入
       on: [controller1]
       run: python3 /run/quorate-keys.py fill 0 0
+    - says:
+        en: memcached on controller2 starts again
+        zh-CN: controller2 上的 memcached 重新启动
+      on: [controller2]
+      run: systemctl start memcached
+  promises: [cache-servers, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
   points: 2
+  earlier: [{ steps: 4 }]

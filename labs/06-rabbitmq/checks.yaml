@@ -473,14 +473,15 @@
 - id: minority-stops
   task: cluster
   title:
-    en: A minority stops serving, and comes back by itself
-    zh-CN: 少数派停止服务，之后自己回来
+    en: A minority stops serving and comes back by itself, and each broker survives a reboot
+    zh-CN: 少数派停止服务，之后自己回来；节点重启之后每个 broker 都能恢复
   why:
     en: >-
       If a broker is cut off and keeps serving, it accepts messages that no consumer will read, and afterwards the two
-      sides have different data. So that broker has to stop, and the majority has to keep serving.
+      sides have different data. So that broker has to stop, and the majority has to keep serving. Then each controller
+      reboots once, because some mistakes show only at a boot.
     zh-CN: >-
-      失联的 broker 如果继续提供服务，就会收下没有消费者会读的消息，之后两边的数据也不再一致。所以它必须停下来，而多数派必须继续提供服务。
+      失联的 broker 如果继续提供服务，就会收下没有消费者会读的消息，之后两边的数据也不再一致。所以它必须停下来，而多数派必须继续提供服务。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [one-cluster, no-alarm, login]
   points: 2
@@ -543,3 +544,9 @@
         if nft list table inet quorate_rabbitmq >/dev/null 2>&1; then nft delete table inet quorate_rabbitmq; fi
         python3 /var/tmp/quorate-queue.py controller3 login
       within: 60s
+  promises: [broker-members, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 5 }]

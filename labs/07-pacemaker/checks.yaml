@@ -576,13 +576,14 @@
 - id: fenced
   task: fencing
   title:
-    en: A controller that is cut off is switched off, and comes back
-    zh-CN: 被切断的控制节点会被关掉，然后自己回来
+    en: A controller that is cut off is switched off and comes back, and each one rejoins after a reboot
+    zh-CN: 被切断的控制节点会被关掉，然后自己回来；每个节点重启之后都能重新加入
   why:
     en: >-
-      The other controllers cannot tell whether a silent controller is dead. They switch it off to be certain, and
-      only then take over its address.
-    zh-CN: 其他节点看不出它是不是宕机了。于是先把它关掉，确保它真的停了，然后才接管它的地址。
+      The other controllers cannot tell whether a silent controller is dead. They switch it off to be certain, and only
+      then take over its address. Then each controller reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      其他节点看不出它是不是宕机了。于是先把它关掉，确保它真的停了，然后才接管它的地址。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [fence-ready, vip]
   experiment:
@@ -650,7 +651,13 @@
         echo "$online"
         case "$online" in *'[ controller1 controller2 controller3 ]'*) ;; *) exit 1 ;; esac
       within: 90s
+  promises: [cluster-members, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
   points: 3
+  earlier: [{ steps: 6 }]
 
 - id: users-first
   task: reach

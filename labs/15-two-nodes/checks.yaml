@@ -315,6 +315,7 @@
     zh-CN: 票数
   run: corosync-quorumtool -s | grep -E '^(Expected votes|Total votes|Quorum):' | tr -s ' '
   expect: { run.lines: ['Expected votes: 3', 'Total votes: 3', 'Quorum: 2'] }
+  promises: [three-votes]
   within: 30s
   points: 2
 
@@ -382,11 +383,14 @@
 - id: database-lost
   task: arbitrator
   title:
-    en: When one database hangs, the other one accepts writes
-    zh-CN: 一个数据库卡死时，另一个仍接受写入
+    en: When one database hangs, the other one accepts writes, and each machine survives a reboot
+    zh-CN: 一个数据库卡死时，另一个仍接受写入；每台机器重启之后都能恢复
   why:
-    en: The arbitrator has to reach both databases, or it is lost together with one of them.
-    zh-CN: 仲裁器必须能连上两个数据库，否则它会随着其中一个一起失联。
+    en: >-
+      The arbitrator has to reach both databases, or it is lost together with one of them. Then each of the three
+      machines reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      仲裁器必须能连上两个数据库，否则它会随着其中一个一起失联。随后三台机器各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [three-members]
   points: 2
@@ -413,3 +417,14 @@
       on: [controller2]
       run: timeout 10 mariadb -e 'drop database if exists quorate_no_such_database'
       within: 45s
+    - says:
+        en: MariaDB continues on controller1
+        zh-CN: controller1 上的 MariaDB 恢复运行
+      on: [controller1]
+      run: systemctl kill --signal=CONT mariadb
+  promises: [two-databases]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 3 }]

@@ -301,11 +301,14 @@
 - id: empty-disk
   task: replace
   title:
-    en: With an empty disk, each controller asks to join, and creates no new cluster
-    zh-CN: 磁盘为空时，每个控制节点都会请求加入，而不是新建集群
+    en: With an empty disk, each controller asks to join and creates no new cluster, and it rejoins after a reboot
+    zh-CN: 磁盘为空时，每个控制节点都会请求加入，而不是新建集群；重启之后它能重新加入
   why:
-    en: A new cluster has no data, but has a leader. Clients that connect to it see a cloud without networks.
-    zh-CN: 新建的集群没有数据，却有 leader。连上它的客户端看到的是一个没有任何网络的云。
+    en: >-
+      A new cluster has no data, but has a leader. Clients that connect to it see a cloud without networks. Then each
+      controller reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      新建的集群没有数据，却有 leader。连上它的客户端看到的是一个没有任何网络的云。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [three-servers, cluster-network]
   points: 3
@@ -325,6 +328,12 @@
         zh-CN: 放回文件
       run: { file: scripts/restore-files.sh }
     - *members
+  promises: [ovn-members]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 4 }]
 
 - id: timer
   task: timer

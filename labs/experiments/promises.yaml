@@ -275,6 +275,162 @@
       run: timeout 5 mariadb --no-defaults --skip-ssl -h {{vip}} -u openstack -p'{{dbPassword}}' -NBe 'select 1'
       within: 60s
 
+- id: time-servers
+  title:
+    en: Each controller finds the time source again, and serves the time
+    zh-CN: 每个控制节点都重新找到时间源，并提供时间服务
+  after:
+    - says:
+        en: The victim follows the time source
+        zh-CN: 目标节点跟随时间源
+      on: { kept: victim }
+      run: |
+        chronyc -n -c sources 2>&1 | grep -E '^\^,[*+-],{{labHost}},' ||
+          { echo "chronyd does not use the time source; its unit is $(systemctl is-active chrony)"; exit 1; }
+      within: 45s
+    - says:
+        en: Another controller gets the time from it
+        zh-CN: 另一个控制节点能从它获取时间
+      on: { kept: other }
+      run: |
+        chronyd -Q -t 4 "server $victim iburst maxsamples 1" 2>&1 | grep 'System clock wrong by' ||
+          { echo "$victim gives this controller no usable time"; exit 1; }
+      within: 20s
+
+- id: cache-servers
+  title:
+    en: Each memcached starts again, and serves clients
+    zh-CN: 每个 memcached 都会再次启动，并为客户端提供服务
+  after:
+    - says:
+        en: A service on another controller stores a key on the victim, and finds it again
+        zh-CN: 另一个控制节点上的服务在目标节点存入一个键，并能再次读到
+      on: { kept: other }
+      run: |
+        printf 'set quorate-boot 0 60 5\r\nvalid\r\nget quorate-boot\r\nquit\r\n' | nc -w 2 "$victim" 11211 | grep '^valid' ||
+          { echo "memcached on $victim does not store and return a key at port 11211"; exit 1; }
+      within: 30s
+
+- id: broker-members
+  title:
+    en: Each broker rejoins the cluster, and serves clients
+    zh-CN: 每个 broker 都重新加入集群，并为客户端提供服务
+  before:
+    - says:
+        en: Another broker confirms a message
+        zh-CN: 另一个 broker 确认了一条消息
+      on: { kept: other }
+      run: { file: scripts/boot-queue.sh }
+      within: 30s
+      undo: |
+        python3 -c "import pika
+        url = pika.URLParameters('amqp://openstack:{{messagePassword}}@$(hostname)/%2F')
+        with pika.BlockingConnection(url) as connection: connection.channel().queue_delete('quorate.boot')"
+  after:
+    - says:
+        en: The broker of the victim is one of three running members
+        zh-CN: 目标节点的 broker 是三个正在运行的成员之一
+      on: { kept: victim }
+      run: { file: scripts/broker-member.sh }
+      within: 90s
+    - says:
+        en: A service on another controller receives the message through it
+        zh-CN: 另一个控制节点上的服务能通过它收到那条消息
+      on: { kept: other }
+      run: { file: scripts/read-boot-queue.sh }
+      within: 30s
+
+- id: cluster-members
+  title:
+    en: Each controller rejoins the cluster, and can hold the VIP
+    zh-CN: 每个控制节点都重新加入集群，并且能够持有虚拟 IP
+  healthy:
+    - says:
+        en: Each controller sees all three online
+        zh-CN: 每个控制节点都看到三个节点在线
+      run: |
+        online=$(crm_mon -1 2>&1 | grep -E 'Online:|rror' | xargs)
+        echo "${online:-no node is online}"; [[ $online = *'[ controller1 controller2 controller3 ]'* ]]
+      within: 90s
+  after:
+    - says:
+        en: Pacemaker is told to move the VIP to the victim, and starts it there
+        zh-CN: 让 Pacemaker 把虚拟 IP 移到目标节点，它在那里启动成功
+      on: { kept: victim }
+      run: { file: scripts/take-vip.sh }
+      within: 60s
+      undo: |
+        cibadmin --delete --xml-text '<rsc_location id="quorate-boot"/>'
+    - says:
+        en: The VIP answers another controller
+        zh-CN: 虚拟 IP 应答另一个控制节点
+      on: { kept: other }
+      run: |
+        ping -q -c 1 -W 2 {{vip}} >/dev/null || { echo 'the VIP does not answer'; exit 1; }
+        cibadmin --delete --xml-text '<rsc_location id="quorate-boot"/>'
+      within: 20s
+
+- id: three-votes
+  title:
+    en: Both controllers and the witness vote again
+    zh-CN: 两个控制节点和见证节点都重新参与投票
+  healthy:
+    - says:
+        en: Corosync has three votes, and the service runs
+        zh-CN: Corosync 有三张票，服务正在运行
+      on: [controller1, controller2]
+      run: { file: scripts/two-nodes-whole.sh }
+      within: 2m
+
+- id: two-databases
+  title:
+    en: Both databases and the arbitrator rejoin the cluster
+    zh-CN: 两个数据库和仲裁器都重新加入集群
+  healthy:
+    - says:
+        en: Galera has three members, and both databases are Synced
+        zh-CN: Galera 有三个成员，两个数据库都处于 Synced 状态
+      on: [controller1, controller2]
+      run: { file: scripts/member-synced.sh }
+      within: 90s
+    - says:
+        en: A service on controller3 can use both databases
+        zh-CN: controller3 上的服务能使用两个数据库
+      on: [controller3]
+      run: |
+        for name in controller1 controller2; do
+          timeout 5 mariadb --no-defaults --skip-ssl -h $name -u openstack -p'{{dbPassword}}' openstack -NBe 'select 1' || exit 1
+        done
+      within: 15s
+
+- id: ovn-members
+  title:
+    en: Each controller rejoins both clusters, and serves clients
+    zh-CN: 每个控制节点都重新加入两个集群，并为客户端提供服务
+  before:
+    - says:
+        en: A client adds a switch
+        zh-CN: 客户端添加一个交换机
+      on: { kept: other }
+      run: |
+        ovn-nbctl -t 10 --db=tcp:{{controller1}}:6641,tcp:{{controller2}}:6641,tcp:{{controller3}}:6641 --may-exist ls-add "quorate-$victim"
+      within: 40s
+      undo: |
+        for name in controller1 controller2 controller3; do ovn-nbctl -t 10 --no-leader-only --if-exists ls-del quorate-$name || exit; done
+  after:
+    - says:
+        en: Both databases of the victim are members again, and its ovn-northd is connected
+        zh-CN: 目标节点的两个数据库重新成为成员，它的 ovn-northd 也已连上
+      on: { kept: victim }
+      run: { file: scripts/ovn-member.sh }
+      within: 60s
+    - says:
+        en: A client on another controller reads both of them
+        zh-CN: 另一个控制节点上的客户端能读取这两个数据库
+      on: { kept: other }
+      run: { file: scripts/use-ovn.sh }
+      within: 20s
+
 # It cannot fail: a service that is still starting belongs to another lab, and only needs time before the next controller reboots.
 - id: boot-ends
   title:

@@ -41,8 +41,9 @@ describe('the capstone and its short form', () => {
 
   it('test every promise when each controller is lost, and every fault that the course has for it', async () => {
     const { experiments } = parseCourse(await readSources('labs'))
-    const ofOtherLabs = ['galera', 'haproxy']
-      .flatMap((id) => requireCourseLab(course, id).checks)
+    const ofOtherLabs = course.labs
+      .filter((lab) => lab !== capstone && lab !== takeover)
+      .flatMap(({ checks }) => checks)
       .flatMap((check) => [
         ...(check.promises ?? []),
         ...(isBehaviour(check) ? (check.faults ?? []).map(({ fault }) => fault) : [])
