@@ -24,6 +24,20 @@ const endToEnd = 'test/e2e/**/*.test.ts'
 /** The one test on real controllers that `npm test` runs. */
 const smoke = 'test/smoke/*.test.ts'
 
+/** These start the program, or open its whole UI, many times. Together they take as long as all other unit tests. */
+const wholeProgram = [
+  'test/cli/{calls,exam,regrade,verify}.test.ts',
+  'test/tui/{drills,experiments,looks,screens,setup,sizes,snapshots,terminal}.test.ts',
+  'test/class/commands.test.ts',
+  'test/course/extends.test.ts',
+  'test/dev/package.test.ts',
+  'test/docs/samples.test.ts',
+  'test/grade/pool.test.ts',
+  'test/lab/host-services/host-services.test.ts',
+  'test/launch/run.test.ts',
+  'test/vm/launcher.test.ts'
+]
+
 /** These take long, and have configurations of their own. */
 const onRequest = ['test/vagrant/**', 'test/class/{cluster,crash}/**', 'test/hosts/**', 'test/engines/**']
 
@@ -45,12 +59,20 @@ const withoutControllers = {
     QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
   },
   globalSetup: ['test/dev/course-cache.setup.ts'],
+  setupFiles: ['test/dev/low-priority.setup.ts'],
   unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
   maxWorkers,
   // Not 0: with a single worker, Vitest would run that group last.
   sequence: { groupOrder: 1 }
+}
+
+const sharingModules = {
+  ...withoutControllers,
+  isolate: false,
+  // With the default of a few megabytes, collecting young objects takes a sixth of the time.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128']
 }
 
 const onControllers = {
@@ -79,13 +101,11 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: [all],
-          exclude: [endToEnd, smoke, ...onRequest, alone, browser, ...isolated],
-          isolate: false,
-          // With the default of a few megabytes, collecting young objects takes a sixth of the time.
-          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
-          ...withoutControllers
+          exclude: [endToEnd, smoke, ...onRequest, alone, browser, ...isolated, ...wholeProgram],
+          ...sharingModules
         }
       },
+      { extends: true, test: { name: 'program', include: wholeProgram, ...sharingModules } },
       {
         extends: true,
         test: { name: 'isolated', include: isolated, exclude: [endToEnd, ...onRequest, alone], ...withoutControllers }

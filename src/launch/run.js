@@ -166,7 +166,7 @@ const onRequest = (configuration, ...options) => ({
 const tasks = {
   start: { needs: [packagesStep, buildStep], argv: ['dist/bin.js', 'start'], conclude: restoreTerminal },
   test: testTask(['unit', 'smoke']),
-  'test:full': testTask(['unit', 'browser', 'smoke', 'alone', 'e2e']),
+  'test:full': testTask(['unit', 'program', 'browser', 'smoke', 'alone', 'e2e']),
   'test:class': onRequest('test/class.config.ts'),
   'test:vagrant': onRequest('test/vagrant.config.ts'),
   'test:hosts': onRequest('test/hosts.config.ts', '--exclude=test/engines/**', '--bail=1'),
