@@ -47,12 +47,14 @@ class Way {
   readonly #blocks: ReadonlyMap<string, readonly Entry[]>
   readonly #nameLengths = new Map<Entry, number>()
   readonly #isSame: (right: string, word: string) => boolean
+  readonly #values: Values
 
   constructor({ values, nodes }: RightSetup, node: NodeName, own: Values) {
     const [from, to] = [`${values['prefix']}.`, `${own['prefix']}.`]
     this.entries = nodes[node].map((one) => entryOf({ ...one, text: one.text.replaceAll(from, to) }))
     this.#blocks = Map.groupBy(this.entries, ({ block }) => block)
     this.#isSame = comparerFor(values, own)
+    this.#values = values
   }
 
   in(block: string): readonly Entry[] {
@@ -82,6 +84,15 @@ class Way {
     return right.words.length === own.words.length && this.#begins(right, own, right.words.length)
   }
 
+  /** Whether another right setup has the same setting, but for the values that each has drawn. */
+  agreesWith(other: Way, right: Entry, theirs: Entry): boolean {
+    const isSame = comparerFor(this.#values, other.#values)
+    return (
+      right.words.length === theirs.words.length &&
+      right.words.every((word, at) => isSame(word, theirs.words[at] ?? ''))
+    )
+  }
+
   has(own: Entry): boolean {
     return this.in(own.block).some((right) => this.isEqual(right, own))
   }
@@ -105,8 +116,12 @@ const findUnknown = (own: readonly Entry[], ways: readonly Way[]): readonly Entr
     // The learner may have given the block another name.
     const near = (way: Way): readonly Entry[] => (isKnownBlock(entry.block) ? way.in(entry.block) : inScope(way))
     if (ways.some((way) => near(way).some((right) => way.isEqual(right, entry)))) return false
-    const values = ways.flatMap((way) => way.in(entry.block).find((right) => way.isNamedAlike(right, entry)) ?? [])
-    return new Set(values.map(({ words }) => words.join())).size <= 1 && !isHeading(entry, own)
+    const [first, ...others] = ways.flatMap((way) => {
+      const right = way.in(entry.block).find((one) => way.isNamedAlike(one, entry))
+      return right === undefined ? [] : [{ way, right }]
+    })
+    const allAgree = others.every(({ way, right }) => first?.way.agreesWith(way, first.right, right))
+    return allAgree && !isHeading(entry, own)
   })
 }
 

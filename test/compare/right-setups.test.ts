@@ -37,6 +37,20 @@ describe('the difference from right setups', () => {
     ])
   })
 
+  it('shows a wrong value although the right setups have drawn different ones', () => {
+    const setups = [7, 12].map((days) => {
+      const settings = settingsOf(mysql(`expire_logs_days = ${days}`))
+      return {
+        values: { ...theirs, days },
+        nodes: { controller1: settings, controller2: settings, controller3: settings }
+      }
+    })
+    const own = { settings: settingsOf(mysql('expire_logs_days = 90')), values }
+    expect(fromRightSetups('controller1', own, { setups, isToFind: () => false }, () => true)).toMatchObject([
+      { lines: ['[mysqld] expire_logs_days = 90'] }
+    ])
+  })
+
   it('names a missing setting without its value, also where another file has a default', () => {
     const right = { ...mysql('bind-address = 127.0.0.1', '50-server.cnf'), ...mysql('bind-address = 10.80.0.11') }
     expect(compare(mysql('bind-address = 127.0.0.1', '50-server.cnf'), [right])).toEqual([
