@@ -75,7 +75,12 @@ const open = (): OpenLab => {
         }
       }
     },
-    exec: async () => ({ exitCode: 0, stdout: '', stderr: '' }),
+    exec: async (_node, command, options) => {
+      // The steps that choose the victim of a fault have to name a controller.
+      const stdout = /\$(?:first|second|third)/.test(command.join(' ')) ? 'controller2\n' : ''
+      options?.onOutput?.('stdout', Buffer.from(stdout))
+      return { exitCode: 0, stdout, stderr: '' }
+    },
     withIdentity: () => controllers
   }
   return { home, record, controllers }

@@ -265,7 +265,7 @@ describe('an experiment in a submission', () => {
       const item = grade.labs.flatMap(({ items }) => items).find((one) => one.id === `memcached.${check.id}`)
       return [item?.outcome, findings.some(({ code }) => code === 'experiment')]
     }
-    const given = { check: `memcached.${check.id}`, steps, undone: true }
+    const given = { check: `memcached.${check.id}`, steps, undone: true, revision: check.earlier?.length }
     expect(await outcome([given])).toEqual(['pass', false])
     expect(await outcome([])).toEqual(['error', false])
     expect(await outcome([{ ...given, undone: false }])).toEqual(['fail', false])

@@ -156,7 +156,8 @@ export const tui = {
     close: 'Enter runs it, Esc closes.'
   },
   /** Quitting would end it, so the key has to be pressed twice. */
-  cannotSuspend: 'Quorate is working on the controllers, and would block other commands. Press Ctrl-Z again when it is done.',
+  cannotSuspend:
+    'Quorate is working on the controllers, and would block other commands. Press Ctrl-Z again when it is done.',
   stillRunning: (nodes: string) => `A program is still running on ${nodes}. Press the key again to quit and end it.`,
   snapshots: {
     title: 'Snapshots',

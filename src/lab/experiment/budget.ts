@@ -22,5 +22,9 @@ export const judgeOutage = async (
   const results = await run(outage)
   if (outage === withoutLoad || judgeStepResults(results) !== 'failed') return results
   if (judgeStepResults(await run(withoutLoad)) !== 'held') return results
-  return results.map((result) => ({ ...result, exitCode: 3, printed: `${result.printed.trimEnd().replace(/\.$/, '')}. ${busy}` }))
+  return results.map((result) => ({
+    ...result,
+    exitCode: 3,
+    printed: `${result.printed.trimEnd().replace(/\.$/, '')}. ${busy}`
+  }))
 }

@@ -189,9 +189,9 @@ describe('what daemons in trouble say', () => {
 
   it('is told of a copy that Pacemaker has not promoted', () => {
     const { text } = clusterText('pacemaker', 'standby', 'controller1', 'crm_mon')
-    const unpromoted = text.replace(/(<resource id="vip" [^>]*role=")Started/, '$1Unpromoted')
+    const unpromoted = text.replace(/(<resource id="p_api-ip" [^>]*role=")Started/, '$1Unpromoted')
     expect(found('pacemaker.cluster', { text: unpromoted })).toMatchObject({
-      resources: expect.arrayContaining([expect.objectContaining({ name: 'vip', unpromotedOn: [expect.any(String)] })])
+      resources: expect.arrayContaining([expect.objectContaining({ name: 'p_api-ip', unpromotedOn: ['controller2'] })])
     })
   })
 

@@ -14,7 +14,13 @@ export const en = {
   member: members,
   /** DC: designated coordinator. */
   coordinator: (p: { state: Member }) => `DC ${members[p.state]}`,
-  resource: { started: 'runs', unpromoted: 'unpromoted', wanted: 'not started', disabled: 'disabled', failed: 'failed' },
+  resource: {
+    started: 'runs',
+    unpromoted: 'unpromoted',
+    wanted: 'not started',
+    disabled: 'disabled',
+    failed: 'failed'
+  },
   coordinates: (p: { name: string }) => `${p.name} coordinates the cluster`,
   noCoordinator: 'the cluster has no coordinator',
   memberBecame: (p: { name: string; state: Member }) => `${p.name}: is ${members[p.state]} in Pacemaker`,
