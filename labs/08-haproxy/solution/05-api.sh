@@ -65,8 +65,9 @@ listen api
 CONF
 )
 
-if [ "$(sed -n '/^listen api$/,$p' "$file")" != "${wanted#$'\n'}" ]; then
-  sed -i '/^listen api$/,$d' "$file"
+# The section ends with the file, or with an empty line where those of later labs follow.
+if [ "$(sed -n '/^listen api$/,/^$/p' "$file")" != "${wanted#$'\n'}" ]; then
+  sed -i '/^listen api$/,/^$/d' "$file"
   sed -i '${/^$/d}' "$file"
   echo "$wanted" >> "$file"
   haproxy -c -q -f "$file"
