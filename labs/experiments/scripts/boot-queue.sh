@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2154
 # Sends the victim's name to a replicated queue through the broker of this controller, with a confirmation.
 set -o pipefail
 timeout 15 python3 - <<PY 2>&1 | tail -n 1 || exit 1

@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2154
 # Looks through the victim's broker for the message of boot-queue.sh. It stays in the queue, so that this can be repeated.
 set -o pipefail
 timeout 15 python3 - <<PY 2>&1 | tail -n 1 || exit 1

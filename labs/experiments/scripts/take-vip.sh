@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2154
 # Makes Pacemaker start the VIP on this controller.
 # The lab haproxy ties the VIP to HAProxy. A HAProxy that does not start costs points there, and not here.
 for other in $(cibadmin -Q --xpath '//rsc_colocation[@rsc="vip"]' 2>/dev/null | grep -oP 'with-rsc="\K[^"]+'); do

@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2154
 # Reads the two databases of the victim as a client does.
 address=$(getent ahostsv4 "$victim" | awk '{ print $1; exit }')
 ovn-nbctl -t 5 --no-leader-only --db="tcp:$address:6641" ls-list | grep -qF "(quorate-$victim)" ||
