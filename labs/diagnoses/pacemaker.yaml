@@ -306,9 +306,10 @@
   message:
     en: >-
       Not every controller pings {{pacemaker.pinged}}: the cluster has results only from {{pacemaker.reaching}}. A
-      resource runs on only one controller, unless it is a clone.
+      resource runs on only one controller, unless it is a clone. If the clone runs on all three, the cluster has lost
+      the results during a short split: `attrd_updater --refresh` writes them again.
     zh-CN: >-
-      并非每个控制节点都在 ping {{pacemaker.pinged}}：集群只有 {{pacemaker.reaching}} 的结果。一个资源只在一个节点上运行，除非它是克隆。
+      并非每个控制节点都在 ping {{pacemaker.pinged}}：集群只有 {{pacemaker.reaching}} 的结果。一个资源只在一个节点上运行，除非它是克隆。如果克隆已经在三个节点上运行，那么是集群在短暂分裂时丢失了这些结果：用 `attrd_updater --refresh` 可以重新写入。
   look: crm_mon -1A; crm configure show type:clone
 
 - code: pacemaker.too-sticky
