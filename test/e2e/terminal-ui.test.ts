@@ -114,7 +114,8 @@ describe.each(windows)('the lab memcached by typing, in $locale at $columns x $r
     await shows(terminal, tui.check.steps)
     terminal.press('e')
     await shows(terminal, tui.check.underWay)
-    await terminal.until((text) => !text.includes(tui.check.underWay), timeout)
+    // It reboots each controller.
+    await terminal.until((text) => !text.includes(tui.check.underWay), 3 * timeout)
     await shows(terminal, /^✔/m)
     terminal.press('q', 'q', 'q')
     expect(await terminal.ended).toBe(0)
