@@ -10,7 +10,8 @@ import {
 import { buildSetupScript, type ConfigurationFile, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
 import { buildCommandsScript, buildStateScript, isState, listStates, readState } from '../probe/setup/state.ts'
 import { withUnseen } from '../text/unseen.ts'
-import { normalizeLines } from './lines.ts'
+import { lineText, normalizeLines } from './lines.ts'
+import { readXmlLines } from './pacemaker-lines.ts'
 
 /**
  * The setup of a controller, as lines by place: configuration files by their path, state that is in no file, and `places`.
@@ -98,6 +99,9 @@ const socketsIn = (text: string): readonly string[] =>
       : [`${address}:${port} ${program ?? ''}`.trimEnd()]
   })
 
+const linesIn = (path: string, text: string): readonly string[] =>
+  readXmlLines(path, text)?.map(lineText) ?? normalizeLines(text)
+
 /** The longest line of a state, such as a grant with many privileges. */
 const maxStateLine = 400
 
@@ -115,7 +119,7 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
 export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
     raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
-      if (word === 'file') return [[first, [`(${about})`, ...normalizeLines(withoutSecrets(content))]]]
+      if (word === 'file') return [[first, [`(${about})`, ...linesIn(first, withoutSecrets(content))]]]
       const state = isState(word) ? readState(word, first) : undefined
       if (state !== undefined)
         return [[word, state.map((line) => withUnseen(withoutSecrets(line)).slice(0, maxStateLine))]]

@@ -13,14 +13,18 @@ const maxPlaces = 3
 
 type Kind = Pick<Difference, 'from' | 'node' | 'since'>
 
+/** The name of a section needs no line of its own where it stands before a setting. */
+const shorten = (lines: readonly string[]): readonly string[] =>
+  lines.filter((line, at) => !(line.endsWith(']') && lines[at + 1]?.startsWith(`${line} `))).slice(0, maxLines)
+
 /** A difference at one place, or none where nothing differs. A port that nobody uses is a consequence, and no cause. */
 const difference = (
   kind: Kind,
   place: string,
   lines: { readonly here: readonly string[]; readonly there: readonly string[] }
 ): readonly Difference[] => {
-  const here = lines.here.slice(0, maxLines)
-  const there = place === 'sockets' ? [] : lines.there.slice(0, maxLines)
+  const here = shorten(lines.here)
+  const there = place === 'sockets' ? [] : shorten(lines.there)
   return here.length + there.length === 0 ? [] : [{ ...kind, place, here, there }]
 }
 
@@ -152,6 +156,8 @@ export const fromEarlier = (
     .filter((place) => isDescribed(now, place) && isDescribed(before.description, place))
     .flatMap((place) => {
       const [here, there] = [now[place] ?? [], before.description[place] ?? []]
+      // Earlier versions of Quorate have stored Pacemaker's configuration as XML, in which every line would differ.
+      if (place.endsWith('.xml') && there.some((line) => line.startsWith('<'))) return []
       return difference({ from: 'earlier', node, since: before.at }, place, {
         here: here.filter((line) => !there.includes(line)),
         there: there.filter((line) => !here.includes(line))

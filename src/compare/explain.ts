@@ -162,6 +162,26 @@ export const withSettings = (
   return { ...report, labs: report.labs.map((lab) => ({ ...lab, checks: lab.checks.map(explain) })) }
 }
 
+/**
+ * Evidence is shown once, so it has to go to the failed experiment that the screen lists first. The screen sorts by task, and
+ * experiments run in another order.
+ */
+export const inScreenOrder = (
+  labs: readonly CourseLab[],
+  report: CheckReport,
+  explain: (sorted: CheckReport) => CheckReport
+): CheckReport => {
+  const sort = (one: CheckReport, rankOf: (check: CheckResult) => number): CheckReport => ({
+    ...one,
+    labs: one.labs.map((lab) => ({ ...lab, checks: lab.checks.toSorted((a, b) => rankOf(a) - rankOf(b)) }))
+  })
+  const taskOf = ({ id, task }: CheckResult): number =>
+    labs.find((lab) => id.startsWith(`${lab.id}.`))?.tasks.findIndex((one) => one.id === task) ?? 0
+  const ids = report.labs.flatMap(({ checks }) => checks.map(({ id }) => id))
+  const sorted = sort(report, (check) => (probesOfCheck(labs, check.id).length > 0 ? -1 : taskOf(check)))
+  return sort(explain(sorted), ({ id }) => ids.indexOf(id))
+}
+
 /** Gives an experiment the evidence of the check that fails since it has run. */
 export const withEvidenceOfLaterChecks = (report: CheckReport): CheckReport => ({
   ...report,

@@ -13,6 +13,7 @@ import { fromEarlier, fromOthers, together } from './differences.ts'
 import {
   findElsewhere,
   hasCause,
+  inScreenOrder,
   isExplained,
   probesOfCheck,
   scopeOf,
@@ -111,10 +112,10 @@ export const explainerOf = (comparison: Comparison): ((report: CheckReport) => C
     return own.length > 0 ? own : subjectOf(labs.filter((lab) => id.startsWith(`${lab.id}.`))).probes
   }
 
-  return (report) => {
+  const explain = (report: CheckReport): CheckReport => {
     const explained = withServiceFindings(report, services, probesOf)
-    return withEvidenceOfLaterChecks(
-      withOptionLines(withSettings(withDifferences(explained, differencesOf), settingsOf), files)
-    )
+    return withOptionLines(withSettings(withDifferences(explained, differencesOf), settingsOf), files)
   }
+
+  return (report) => withEvidenceOfLaterChecks(inScreenOrder(labs, report, explain))
 }

@@ -1,6 +1,6 @@
 // Reads Pacemaker's configuration as lines, without the ids that crmsh and pcs make up, each in its own way.
 
-import type { Element } from '../probe/systems/pacemaker/xml.ts'
+import { type Element, readXml } from '../probe/systems/pacemaker/xml.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { Line } from './lines.ts'
 
@@ -13,7 +13,7 @@ const sections: Readonly<Record<string, string>> = {
   op_defaults: 'op_defaults:'
 }
 
-export const readElement = ({ name, attributes, children }: Element, heading: string): readonly Line[] => {
+const readElement = ({ name, attributes, children }: Element, heading: string): readonly Line[] => {
   const { id = '', uname = id, name: key, value = '', ...others } = attributes
   const inside = (under: string): readonly Line[] => children.flatMap((child) => readElement(child, under))
   const line = (...words: readonly string[]): Line => ({ section: '', heading, text: withUnseen(words.join(' ')) })
@@ -36,4 +36,10 @@ export const readElement = ({ name, attributes, children }: Element, heading: st
     return [line(name, ...pairs, ...inside('').map(({ text }) => text))]
   const own = name === 'cib' || pairs.length === 0 ? [] : [line(name, ...(key === undefined ? [] : [key]), ...pairs)]
   return [...own, ...inside(sections[name] ?? heading)]
+}
+
+/** Undefined for a file that is no XML. */
+export const readXmlLines = (path: string, text: string): readonly Line[] | undefined => {
+  const xml = path.endsWith('.xml') ? readXml(text) : undefined
+  return xml && readElement(xml, '')
 }

@@ -2,6 +2,7 @@
 
 import type { CheckReport, CheckResult, ErrorOutput, FileProblem } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
+import { isContainerNoise } from '../probe/debian/journal.ts'
 import { isGeneralId } from '../probe/general/general.ts'
 import { splitLines } from '../probe/probe.ts'
 import type { ProbeId } from '../probe/registry.ts'
@@ -25,7 +26,7 @@ export const pickErrors = (unit: string, journal: string): readonly string[] => 
   const tellsEnd = (line: string): boolean =>
     /process exited|timed out|Failed (?:at step|to (?:locate|load))/i.test(line)
   const tries = journal.split(/^(?=(?:Starting|Reloading) \S+\.service\b)/m).map((one) => {
-    const lines = splitLines(one)
+    const lines = splitLines(one).filter((line) => !isContainerNoise(line))
     const own = lines.filter((line) => !isOfSystemd(line) && !harmlessLevel.test(line.slice(0, 60)))
     const errors = own.filter((line) => soundsLikeError.test(line))
     if (errors.length > 0) return errors

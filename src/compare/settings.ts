@@ -2,10 +2,9 @@
 
 import { dirname } from 'node:path/posix'
 import type { RawSetup } from '../probe/setup/setup.ts'
-import { readXml } from '../probe/systems/pacemaker/xml.ts'
 import { listFiles, readDescription } from './description.ts'
 import { type Line, readLines } from './lines.ts'
-import { readElement } from './pacemaker-lines.ts'
+import { readXmlLines } from './pacemaker-lines.ts'
 
 export interface Setting extends Line {
   /** The path of a file, or the name of a state such as `grants`. */
@@ -42,8 +41,7 @@ export const listSettings = (raw: RawSetup, withoutSecrets: (text: string) => st
   )
   return [
     ...files.flatMap(({ path, text }) => {
-      const xml = path.endsWith('.xml') ? readXml(text) : undefined
-      const lines = xml === undefined ? readLines(splitOptions(text)).filter(isSetting) : readElement(xml, '')
+      const lines = readXmlLines(path, text) ?? readLines(splitOptions(text)).filter(isSetting)
       return lines.map((line) => ({ ...line, place: path, scope: scopeOf(path) }))
     }),
     ...Object.entries(description).flatMap(([place, lines]) =>

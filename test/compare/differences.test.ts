@@ -119,6 +119,33 @@ describe('what changed since a check passed last', () => {
     expect(fromEarlier('controller1', now, before, everything)).toEqual([])
   })
 
+  it('leaves room for four settings of a new section', () => {
+    const settings = ['a=1', 'b=2', 'c=3', 'd=4']
+    const now = { [file]: normalizeLines(['[Service]', ...settings].join('\n')) }
+    expect(fromEarlier('controller1', now, before, everything)[0]?.here).toEqual(
+      settings.map((line) => `[Service] ${line}`)
+    )
+  })
+
+  describe("in Pacemaker's configuration", () => {
+    const cib = '/var/lib/pacemaker/cib/cib.xml'
+    const vip = (inside: string) => `<cib><configuration>\n<primitive id="vip">${inside}</primitive>\n</configuration></cib>`
+    const describeCib = (text: string) => readDescription([['file', cib, '600', text]], String)
+    const now = describeCib(vip('<meta_attributes id="m"><nvpair id="n" name="is-managed" value="false"/></meta_attributes>'))
+
+    it('names the resource and the setting, without XML', () => {
+      const description = describeCib(vip(''))
+      expect(fromEarlier('controller1', now, { ...before, description }, everything)).toMatchObject([
+        { here: ['primitive vip: is-managed=false'], there: [] }
+      ])
+    })
+
+    it('is nothing where an earlier version has stored XML', () => {
+      const description = { [cib]: ['(600)', ...normalizeLines(vip(''))] }
+      expect(fromEarlier('controller1', now, { ...before, description }, everything)).toEqual([])
+    })
+  })
+
   it('is told once if the other controllers show it, too', () => {
     const others = fromOthers('controller1', cluster('c', 'b', 'b'), everything, topology)
     const earlier = fromEarlier(

@@ -28,6 +28,18 @@ describe('the errors of a unit', () => {
     expect(pickErrors('garb', `2026-12-31 11:18:17.588  INFO: restore pc from disk failed\n${error}`)).toEqual([error])
   })
 
+  it('leave out what corosync says at every start in a container', () => {
+    const ended = 'corosync.service: Control process exited, code=exited, status=1/FAILURE'
+    const journal = [
+      '[MAIN  ] Could not set SCHED_RR at priority 99: Operation not permitted (1)',
+      '[MAIN  ] Could not set priority -2147483648: Permission denied (13)',
+      '[MAIN  ] Could not increase RLIMIT_MEMLOCK, not locking memory: Operation not permitted (1)',
+      '[MAIN  ] Corosync Cluster Engine exiting normally',
+      ended
+    ]
+    expect(pickErrors('corosync', journal.join('\n'))).toEqual(['[MAIN  ] Corosync Cluster Engine exiting normally', ended])
+  })
+
   const start = 'Starting web.service - A server...'
 
   it('are the first of its last start that had any, without the words of systemd', () => {

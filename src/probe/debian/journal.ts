@@ -6,6 +6,10 @@ export const journalSection = (unit: string): ProbeSection => ({
   command: `journalctl -u ${unit} -n 30 -o short-unix --no-hostname -q --no-pager | cut -c 1-300`
 })
 
+/** chronyd and corosync log these messages in every container, and run all the same. */
+export const isContainerNoise = (line: string): boolean =>
+  /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME|Could not set priority/.test(line)
+
 /** The lines that a daemon has printed since its last start, if it has failed since. */
 export const readStartErrors = ({ output }: SectionOutput): string[] => {
   const lines = splitLines(output)

@@ -1,5 +1,6 @@
 // Parses options, changes and the journal.
 
+import { isContainerNoise } from '../../debian/journal.ts'
 import { readStat } from '../../debian/processes.ts'
 import { type SectionOutput, splitLines } from '../../probe.ts'
 import { type ChronyConfiguration, leavesClockAlone } from './configuration.ts'
@@ -56,13 +57,10 @@ export const readChanges = ({ output, exitCode }: SectionOutput) => {
   return { now, clock, files: newest('changed'), sources: newest('source') }
 }
 
-/** Messages that chronyd logs in any container, where it runs all the same. */
-const isNoise = (line: string): boolean => /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME/.test(line)
-
 /** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */
 const errorsIn = (journal: string): readonly string[] =>
   splitLines(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
-    .filter((line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isNoise(line))
+    .filter((line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isContainerNoise(line))
     .map((line) => line.replace(/^Fatal error : /, '').slice(0, 200))
 
 export const firstErrorIn = (journal: string): string | undefined => errorsIn(journal)[0]
