@@ -305,11 +305,11 @@
     pacemaker.symmetric: true
   message:
     en: >-
-      Not every controller pings {{pacemaker.pinged}}: the cluster has results only from {{pacemaker.reaching}}. A
+      Not every controller pings {{pacemaker.pinged}}. Controllers with a result: {{pacemaker.reaching}}. A
       resource runs on only one controller, unless it is a clone. If the clone runs on all three, the cluster has lost
       the results during a short split: `attrd_updater --refresh` writes them again.
     zh-CN: >-
-      并非每个控制节点都在 ping {{pacemaker.pinged}}：集群只有 {{pacemaker.reaching}} 的结果。一个资源只在一个节点上运行，除非它是克隆。如果克隆已经在三个节点上运行，那么是集群在短暂分裂时丢失了这些结果：用 `attrd_updater --refresh` 可以重新写入。
+      并非每个控制节点都在 ping {{pacemaker.pinged}}。有结果的节点：{{pacemaker.reaching}}。一个资源只在一个节点上运行，除非它是克隆。如果克隆已经在三个节点上运行，那么是集群在短暂分裂时丢失了这些结果：用 `attrd_updater --refresh` 可以重新写入。
   look: crm_mon -1A; crm configure show type:clone
 
 - code: pacemaker.too-sticky

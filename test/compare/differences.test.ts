@@ -129,9 +129,12 @@ describe('what changed since a check passed last', () => {
 
   describe("in Pacemaker's configuration", () => {
     const cib = '/var/lib/pacemaker/cib/cib.xml'
-    const vip = (inside: string) => `<cib><configuration>\n<primitive id="vip">${inside}</primitive>\n</configuration></cib>`
+    const vip = (inside: string) =>
+      `<cib><configuration>\n<primitive id="vip">${inside}</primitive>\n</configuration></cib>`
     const describeCib = (text: string) => readDescription([['file', cib, '600', text]], String)
-    const now = describeCib(vip('<meta_attributes id="m"><nvpair id="n" name="is-managed" value="false"/></meta_attributes>'))
+    const now = describeCib(
+      vip('<meta_attributes id="m"><nvpair id="n" name="is-managed" value="false"/></meta_attributes>')
+    )
 
     it('names the resource and the setting, without XML', () => {
       const description = describeCib(vip(''))

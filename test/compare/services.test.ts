@@ -37,7 +37,10 @@ describe('the errors of a unit', () => {
       '[MAIN  ] Corosync Cluster Engine exiting normally',
       ended
     ]
-    expect(pickErrors('corosync', journal.join('\n'))).toEqual(['[MAIN  ] Corosync Cluster Engine exiting normally', ended])
+    expect(pickErrors('corosync', journal.join('\n'))).toEqual([
+      '[MAIN  ] Corosync Cluster Engine exiting normally',
+      ended
+    ])
   })
 
   const start = 'Starting web.service - A server...'

@@ -60,7 +60,9 @@ export const readChanges = ({ output, exitCode }: SectionOutput) => {
 /** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */
 const errorsIn = (journal: string): readonly string[] =>
   splitLines(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
-    .filter((line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isContainerNoise(line))
+    .filter(
+      (line) => /^Fatal error : |failed : |^Could not |not permitted|denied/.test(line) && !isContainerNoise(line)
+    )
     .map((line) => line.replace(/^Fatal error : /, '').slice(0, 200))
 
 export const firstErrorIn = (journal: string): string | undefined => errorsIn(journal)[0]
