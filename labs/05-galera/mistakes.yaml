@@ -187,3 +187,9 @@
   undo: nft delete table inet mistake
 - { name: always-bootstraps, on: [controller1], fails: [power-loss], undo: false }
 - { name: folder-of-root, on: [controller1, controller2, controller3], fails: [power-loss], undo: false }
+- { name: heavy-node, on: [controller1], fails: [power-loss], undo: false }
+- name: small-account
+  on: [controller1]
+  fails: [row-on-every-node]
+  shows: max_user_connections
+  undo: mariadb -e "alter user openstack@'%' with max_user_connections 0"

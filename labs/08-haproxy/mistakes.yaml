@@ -179,3 +179,4 @@
   undo: false
 - { name: no-quorum, on: [controller2, controller3], fails: [listening], diagnosis: pacemaker.no-quorum, undo: false }
 - { name: folder-made-by-hand, on: [controller2], fails: [vip-moves], undo: false }
+- { name: old-server-state, on: [controller2], fails: [vip-moves], undo: false }

@@ -530,11 +530,14 @@
 - id: survives
   task: lose-one
   title:
-    en: Tokens and logins survive the loss of the controller with the VIP
-    zh-CN: 持有虚拟 IP 的控制节点宕机后，令牌和登录依然可用
+    en: Tokens and logins survive the loss of the controller with the VIP, and a reboot of each controller
+    zh-CN: 持有虚拟 IP 的控制节点宕机后，或任一节点重启后，令牌和登录依然可用
   why:
-    en: A control plane is highly available only if users can continue to work after a controller has failed.
-    zh-CN: 控制节点宕机后用户还能继续工作，控制平面才算高可用。
+    en: >-
+      A control plane is highly available only if users can continue to work after a controller has failed. Then each
+      controller reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      控制节点宕机后用户还能继续工作，控制平面才算高可用。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [same-keys, endpoints, placement-at-vip]
   points: 3
@@ -594,3 +597,17 @@
       run: |
         curl -sSf -m 10 -H "X-Auth-Token: $token" http://{{vip}}:8778/resource_providers
       within: 40s
+    - says:
+        en: The controller is switched on again
+        zh-CN: 该控制节点重新开机
+      on: { kept: client }
+      run: |
+        curl -sSfk -m 50 -u admin:{{bmcPassword}} --json '{"ResetType": "On"}' \
+          https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$holder/Actions/ComputerSystem.Reset
+      within: 2m
+  promises: [identity-servers, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 7 }]

@@ -520,11 +520,14 @@
 - id: watcher
   task: watcher
   title:
-    en: A page arrives when a controller that runs the monitoring is switched off
-    zh-CN: 监控所在的控制节点被关掉时，仍能收到通知
+    en: A page arrives when a controller that runs the monitoring is switched off, and the monitoring survives a reboot
+    zh-CN: 监控所在的控制节点被关掉时仍能收到通知；节点重启之后监控能够恢复
   why:
-    en: If the monitoring runs on only one machine, it cannot report the failure of that machine.
-    zh-CN: 只跑在一台机器上的监控，恰恰报不出这台机器的故障。
+    en: >-
+      If the monitoring runs on only one machine, it cannot report the failure of that machine. Then each controller
+      reboots once, because some mistakes show only at a boot.
+    zh-CN: >-
+      只跑在一台机器上的监控，恰恰报不出这台机器的故障。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [heartbeat]
   points: 3
@@ -579,3 +582,18 @@
         open=$(jq -r --arg words "$words" '[.pages[] | select(.resolvedAt | not).what | select(test($words; "i"))] | join("; ")' <<< "$pages")
         [ -n "$open" ] || { echo "no page names $words, which was switched off"; exit 1; }
       within: 75s
+    - says:
+        en: The controller is switched on again
+        zh-CN: 该控制节点重新开机
+      on: { kept: witness }
+      run: |
+        crm_attribute --name stonith-action --update "$action" &&
+        curl -sSfk -m 50 -u admin:{{bmcPassword}} --json '{"ResetType": "On"}' \
+          https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$words/Actions/ComputerSystem.Reset
+      within: 2m
+  promises: [monitors, boot-ends]
+  faults:
+    - { fault: quick-reboot, victim: first }
+    - { fault: quick-reboot, victim: second }
+    - { fault: quick-reboot, victim: third }
+  earlier: [{ steps: 7 }]

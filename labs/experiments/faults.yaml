@@ -303,11 +303,18 @@
   inject:
     - *note-disabled
     - says:
-        en: The database of the victim stops, and loses its position in the cluster
-        zh-CN: 目标节点的数据库停止，并丢失它在集群中的位置
+        en: The database of the victim crashes, and loses its position in the cluster
+        zh-CN: 目标节点的数据库崩溃，并丢失它在集群中的位置
       on: { kept: victim }
       run: { file: scripts/forget-position.sh }
       undo: { file: scripts/put-data-back.sh }
+    - says:
+        en: The other two databases keep their majority, and serve clients
+        zh-CN: 另外两个数据库仍是多数派，并继续为客户端提供服务
+      on: { others: victim }
+      # With wsrep_sync_wait, the answer comes only after the cluster has noticed the loss.
+      run: timeout 20 mariadb -NBe 'set session wsrep_sync_wait = 1; select count(*) from mysql.global_priv'
+      within: 30s
     - *shut-down
     - *is-off
   repair: *boot

@@ -274,6 +274,13 @@
         zh-CN: 从每个控制节点访问虚拟 IP，都有数据库应答
       run: timeout 5 mariadb --no-defaults --skip-ssl -h {{vip}} -u openstack -p'{{dbPassword}}' -NBe 'select 1'
       within: 60s
+  after:
+    - says:
+        en: The HAProxy of the victim can send clients to each healthy database
+        zh-CN: 目标节点的 HAProxy 能把客户端转发到每个健康的数据库
+      on: { kept: victim }
+      run: { file: scripts/balancer-uses-databases.sh }
+      within: 30s
 
 - id: time-servers
   title:
@@ -369,6 +376,43 @@
         ping -q -c 1 -W 2 {{vip}} >/dev/null || { echo 'the VIP does not answer'; exit 1; }
         cibadmin --delete --xml-text '<rsc_location id="quorate-boot"/>'
       within: 20s
+
+- id: identity-servers
+  title:
+    en: Each Keystone and Placement starts again, and serves clients
+    zh-CN: 每个 Keystone 和 Placement 都会再次启动，并为客户端提供服务
+  after:
+    - says:
+        en: A client logs in at the Keystone of the victim, and its Placement accepts the token
+        zh-CN: 客户端在目标节点的 Keystone 登录，该节点的 Placement 接受这个令牌
+      on: { kept: other }
+      run: { file: scripts/use-identity.sh }
+      within: 2m
+
+- id: monitors
+  title:
+    en: The monitoring starts again on each controller
+    zh-CN: 每个控制节点上的监控都会再次启动
+  before:
+    - says:
+        en: The units of the monitoring on the victim are noted
+        zh-CN: 记下目标节点上属于监控的单元
+      on: { kept: victim }
+      run: { file: scripts/list-monitors.sh }
+      keep: monitors
+  after:
+    - says:
+        en: The units of the monitoring are enabled, and run again
+        zh-CN: 监控的各个单元已设为开机自启，并且重新运行
+      on: { kept: victim }
+      run: { file: scripts/monitors-run.sh }
+      within: 90s
+    - says:
+        en: A new heartbeat arrives at the pager
+        zh-CN: 寻呼器收到新的心跳
+      on: { kept: other }
+      run: { file: scripts/new-heartbeat.sh }
+      within: 90s
 
 - id: three-votes
   title:
