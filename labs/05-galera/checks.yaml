@@ -298,8 +298,9 @@
         en: Each server accepts 20 connections of the account at once, as the pools of four workers open them
         zh-CN: 每台服务器都能同时接受该账户的 20 个连接，相当于四个工作进程的连接池
       run: |
+        # The client writes an error in pieces. The first `grep` joins them, so that the lines of 20 clients do not mix.
         ! for _ in {1..20}; do
-          mariadb --no-defaults --skip-ssl -h "$(hostname)" -u openstack -p'{{dbPassword}}' -e 'do sleep(2)' 2>&1 &
+          mariadb --no-defaults --skip-ssl -h "$(hostname)" -u openstack -p'{{dbPassword}}' -e 'do sleep(2)' 2>&1 | grep ERROR &
         done | sort -u | grep ERROR
       within: 10s
   points: 2

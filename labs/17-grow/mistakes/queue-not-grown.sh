@@ -2,4 +2,10 @@
 # The brokers have joined, but the old queue has only its first member.
 set -euo pipefail
 
-for name in controller2 controller3; do rabbitmq-queues -q delete_member orders "rabbit@$name"; done
+# Raft refuses a change of members until the one before it is committed.
+for name in controller2 controller3; do
+  until rabbitmq-queues -q delete_member orders "rabbit@$name"; do
+    ((SECONDS < 60))
+    sleep 1
+  done
+done

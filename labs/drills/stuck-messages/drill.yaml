@@ -148,7 +148,10 @@ causes:
     inject:
       - on: { kept: first }
         run: |
-          for name in $second $third; do rabbitmq-queues -q delete_member quorate.drill rabbit@$name || exit; done
+          # Raft refuses a change of members until the one before it is committed.
+          for name in $second $third; do
+            until rabbitmq-queues -q delete_member quorate.drill rabbit@$name; do ((SECONDS < 20)) || exit 1; sleep 1; done
+          done
       - &stop { on: { kept: first }, run: systemctl stop rabbitmq-server }
     shows: [message]
     answer: { system: rabbitmq, cause: one-copy, nodes: [first] }

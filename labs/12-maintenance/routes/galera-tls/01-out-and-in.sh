@@ -48,6 +48,7 @@ until problem=$(test-controller "$1"); do
   sleep 1
 done
 ssh -n "$1" rabbitmq-upgrade revive
+ssh -n "$1" rabbitmq-queues grow "rabbit@$1" all
 for section in galera keystone placement api; do
   set-server $section "$1" ready
 done
