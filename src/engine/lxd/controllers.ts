@@ -284,7 +284,10 @@ export class LxdControllers implements Controllers {
       // `su -l` clears the environment, except for the variables that -w names.
       const kept = Object.keys(environment).join()
       const login = ['su', '-l', ...(kept === '' ? [] : ['-w', kept]), 'root']
-      const session = await this.#client.startSession(instanceName(this.identity, node), login, {
+      // A shutdown stops and continues every process. `su` stops itself again when it sees that its shell was stopped, and
+      // systemd would then wait for it. So it dies with a parent that reacts to the signals.
+      const command = ['sh', '-c', 'setpriv --pdeathsig KILL "$@"; exit', 'sh', ...login]
+      const session = await this.#client.startSession(instanceName(this.identity, node), command, {
         terminal: size,
         environment: { ...environment, TERM: size.term }
       })
