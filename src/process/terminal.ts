@@ -22,9 +22,13 @@ export interface TerminalSize {
 /**
  * Connects this process's terminal to a shell until the shell ends. All keys go to the shell, also Ctrl-C. Afterwards the
  * terminal has its old mode again.
+ * @param signal closes the shell, which would otherwise outlive a closed window
  * @returns the shell's exit code
  */
-export const attachShell = async (open: (size: TerminalSize) => Promise<AttachableShell>): Promise<number> => {
+export const attachShell = async (
+  open: (size: TerminalSize) => Promise<AttachableShell>,
+  signal: AbortSignal
+): Promise<number> => {
   const { stdin, stdout } = process
   const shell = await open({ ...windowSizeOf(stdout), term: process.env['TERM'] ?? 'xterm' })
   const onInput = (chunk: Buffer): void => shell.write(chunk)
@@ -38,9 +42,13 @@ export const attachShell = async (open: (size: TerminalSize) => Promise<Attachab
   stdin.on('data', onInput)
   stdin.resume()
   stdout.on('resize', onResize)
+  const close = (): void => shell.close()
+  signal.addEventListener('abort', close)
+  if (signal.aborted) close()
   try {
     return await shell.exited
   } finally {
+    signal.removeEventListener('abort', close)
     stdin.off('data', onInput)
     stdout.off('resize', onResize)
     stdin.setRawMode(wasRaw)

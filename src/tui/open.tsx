@@ -122,11 +122,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
       const reached = await machines.get()
       await handOver(suspend, async () => {
         stdout.write(`${paint('quiet', intro)}\n`)
-        await terminal.attachShell(async (size) => {
-          const shell = await reached.openShell(node, size)
-          signal.addEventListener('abort', () => shell.close(), { once: true })
-          return shell
-        })
+        await terminal.attachShell((size) => reached.openShell(node, size), signal)
       })
     }
   }

@@ -165,6 +165,17 @@ describe('shell', () => {
     expect(await exited).toBe(7)
   }, 60_000)
 
+  it('ends with its terminal, and leaves no program on the controller', async () => {
+    const terminal = pty.spawn(process.execPath, [program, 'shell', 'controller2'], { env: environment })
+    const exited = new Promise((resolve) => terminal.onExit(resolve))
+    const left = async () => (await quorate(['exec', 'controller2', '--', 'pgrep', '-xf', 'sleep 333'])).code
+    terminal.write('sleep 333\r')
+    await expect.poll(left, { timeout: 30_000 }).toBe(0)
+    terminal.kill('SIGHUP')
+    await exited
+    await expect.poll(left, { timeout: 30_000 }).toBe(1)
+  }, 90_000)
+
   it('needs a terminal, and says so', async () => {
     const ran = await quorate(['shell', 'controller1'])
     expect(ran.code).toBe(2)

@@ -246,8 +246,9 @@ export class Window {
     const terminal: UiTerminal = {
       stdin: screen.stdin,
       stdout: screen.stdout,
-      attachShell: async (open) => {
+      attachShell: async (open, signal) => {
         const shell = await open({ ...size, term: 'xterm' })
+        signal.addEventListener('abort', () => shell.close())
         const forward = (chunk: Buffer): void => shell.write(chunk)
         screen.keys.on('data', forward)
         screen.keys.resume()

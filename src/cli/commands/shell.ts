@@ -27,6 +27,6 @@ export const run: CommandHandler<[string]> = async (context, name) => {
           listener(chunk)
         })
       return { ...shell, onOutput }
-    })
+    }, context.job.signal)
   })
 }

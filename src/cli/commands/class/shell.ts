@@ -19,7 +19,7 @@ const enter = async (
   { controllers }: OpenLab,
   node: NodeName
 ): Promise<number> => {
-  if (interactive) return attachShell((size) => controllers.openShell(node, size))
+  if (interactive) return attachShell((size) => controllers.openShell(node, size), job.signal)
   const { exitCode, stdout, stderr } = await controllers.exec(node, ['bash'], {
     stdin: process.stdin,
     signal: job.signal
