@@ -6,6 +6,7 @@ import type { ExperimentOptions } from '../check/run.ts'
 import { subjectOf } from '../compare/explain.ts'
 import { type CourseLab, factChecksOf } from '../course/course.ts'
 import { isOfRightSetup } from '../course/recordings.ts'
+import { hostSlowness } from '../engine/host-slowness.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
@@ -152,6 +153,8 @@ export const observe = async (
   waiting: Waiting = {}
 ): Promise<Observed> => {
   const observed = await observeOnce(context, lab, states, waiting)
-  // With other labs proved at the same time, a machine may be too busy to answer in time.
-  return hadNoAnswer(lab, observed.result) ? observeOnce(context, lab, states, waiting) : observed
+  if (!hadNoAnswer(lab, observed.result)) return observed
+  // A proof takes hours, and the machine may be busier now than when its speed was measured.
+  const slowness = Math.max(2 * slownessOf(context.open), hostSlowness())
+  return observeOnce({ ...context, open: { ...context.open, slowness } }, lab, states, waiting)
 }
