@@ -118,10 +118,12 @@ const levelOfUnusual = ({ text }: Unusual, causes: readonly Diagnosis[]): Level 
   namesPlace(text) && causes.every(({ fallback }) => fallback) ? 'error-at-place' : 'unusual'
 
 /** A newer file may have been loaded without systemd. A cause that names a file has said what is wrong with it. */
-const levelOfFile = ({ kind, path, lines }: QuotedFile, causes: readonly Diagnosis[]): Level => {
-  if (causes.some(({ message, fallback }) => !fallback && message.includes(path))) return 'side-issue'
-  if (kind !== 'newer') return 'unread-file'
-  return lines === undefined ? 'newer-file' : 'confirmed-place'
+const levelOfFile = (file: QuotedFile, causes: readonly Diagnosis[]): Level => {
+  if (causes.some(({ message, fallback }) => !fallback && message.includes(file.path))) return 'side-issue'
+  if (file.kind !== 'newer') return 'unread-file'
+  if (file.lines !== undefined) return 'confirmed-place'
+  // The lessons reload Corosync with its own command, which systemd does not see.
+  return file.unit === 'corosync' ? 'side-issue' : 'newer-file'
 }
 
 const isNewerFileOf = ({ kind, node, path }: FileProblem, option: OptionLines): boolean =>

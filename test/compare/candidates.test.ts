@@ -125,6 +125,14 @@ describe('the order of candidates', () => {
     })
   })
 
+  it('has a difference before a newer corosync.conf, which Corosync may have reloaded by itself', () => {
+    const files = [{ node, kind: 'newer', path: '/etc/corosync/corosync.conf', unit: 'corosync' }] as const
+    expect(rank({ files, differences: [differs('/etc/a.conf', 'a = 1')] })).toMatchObject({
+      best: [{ kind: 'difference' }],
+      others: [{ kind: 'file' }]
+    })
+  })
+
   it('has a rule that drops packets before error lines', () => {
     const differences = [differs('firewall', 'dport 4369 reject')]
     expect(bestOf({ differences, ownWords: [says('nodistribution')] })).toEqual([
