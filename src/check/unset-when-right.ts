@@ -69,6 +69,7 @@ export const unsetWhenRight: readonly string[] = [
   'galera.silentAt',
   'galera.transferStuck',
   'galera.problems',
+  'galera.errors',
   'galera.donorError',
   'galera.complaints',
   'galera.unknownOptions',
