@@ -16,6 +16,12 @@ const lab = requireCourseLab(original, 'lab-tour')
 const mistakes = lab.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-loopback'].includes(name))
 const { replayed } = await replay(original, lab)
 
+/** A recording may have other mistakes, too. Their failures are left out. */
+const resultIn = (state: State) => {
+  const result = replayed.find((one) => one.states.includes(state))?.result
+  return { ...result, checks: result?.checks.filter(({ id }) => id === 'lab-tour.names') }
+}
+
 /** What becomes of the script of the second mistake. */
 type Second = 'works' | 'fails until a rollback' | 'changes nothing'
 
@@ -38,8 +44,7 @@ const prove = async (second: Second) => {
   }
   vi.mocked(passes).mockImplementation(async () => state === 'solved')
   vi.mocked(observe).mockImplementation(
-    async (_context, _lab, states) =>
-      ({ states, result: replayed.find((one) => one.states.includes(state))?.result }) as Observed
+    async (_context, _lab, states) => ({ states, result: resultIn(state) }) as Observed
   )
   const context = {
     open: { controllers: { exec }, record: { slowness: 1 } },

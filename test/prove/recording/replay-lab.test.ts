@@ -83,10 +83,10 @@ describe('a recording is stale', () => {
 
   it('for one mistake whose script has changed, and only that one is recorded again', async () => {
     const { course, lab } = copyOf('lab-tour')
-    append(lab, 'mistakes', 'overwritten.sh')
+    append(lab, 'mistakes', 'own-name-on-loopback.sh')
     const found = await replay(course, lab)
-    expect(stale(found)).toEqual({ 'mistake.overwritten': ['mistake overwritten'] })
-    expect(statesToRecord(found, []).flat()).toEqual(['mistake.overwritten'])
+    expect(stale(found)).toEqual({ 'mistake.own-name-on-loopback': ['mistake own-name-on-loopback'] })
+    expect(statesToRecord(found, []).flat()).toEqual(['mistake.own-name-on-loopback'])
   })
 
   it('for a route whose script has changed', async () => {

@@ -50,8 +50,8 @@ describe('after a change of a solution', () => {
     expect(found).toMatchObject({ proof: { ok: true }, unrecorded: [] })
     expect(statuses(found)).toMatchObject({ 'mistake.overwritten': 'carried', 'route.by-name': 'carried' })
     expect(proofText(plainPage, found.proof, '', ['mistake.overwritten'])).toMatch(/^ {2}carried .*overwritten/m)
-    editFile(join(copy.lab.folder, 'mistakes/overwritten.sh'), (text) => `${text}true\n`)
-    expect(statesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.overwritten']])
+    editFile(join(copy.lab.folder, 'mistakes/own-name-on-loopback.sh'), (text) => `${text}true\n`)
+    expect(statesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.own-name-on-loopback']])
   })
 
   it('they stay stale if it has failed', async () => {
