@@ -28,13 +28,17 @@ describe('quorate verify', () => {
     rmSync(join(course, '02-lab-tour'))
     cpSync('labs/02-lab-tour', join(course, '02-lab-tour'), { recursive: true })
     symlinkSync(resolve('labs/recordings'), join(course, 'recordings'))
-    editFile(join(course, '02-lab-tour/mistakes/overwritten.sh'), (text) => `${text}true\n`)
+    editFile(join(course, '02-lab-tour/mistakes/own-name-on-loopback.sh'), (text) => `${text}true\n`)
     const { code, stdout, stderr } = await verify('--replay', 'lab-tour', '--course', course, '--json')
     expect(code).toBe(1)
     expect(JSON.parse(stdout)).toMatchObject({
       ok: false,
       labs: [
-        { release: 13, ok: false, unrecorded: [{ state: 'mistake.overwritten', changed: ['mistake overwritten'] }] },
+        {
+          release: 13,
+          ok: false,
+          unrecorded: [{ state: 'mistake.own-name-on-loopback', changed: ['mistake own-name-on-loopback'] }]
+        },
         { release: 12, ok: true }
       ]
     })

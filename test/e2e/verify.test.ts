@@ -29,20 +29,22 @@ describe('a mistake whose script has changed', () => {
   it('is recorded again by itself, on controllers that are gone afterwards, and is not proved if it does nothing', async () => {
     const course = folderWith({})
     cpSync('labs', course, { recursive: true })
-    editFile(join(course, '02-lab-tour/mistakes/overwritten.sh'), () => 'true\n')
+    editFile(join(course, '02-lab-tour/mistakes/own-name-on-loopback.sh'), () => 'true\n')
     const proof = await json(['verify', '--record', 'lab-tour', '--course', course, '--yes'], 1)
     const [{ mistakes, unrecorded }] = proof['labs'] as unknown as [LabProof & { unrecorded: unknown }]
     expect(unrecorded).toEqual([])
-    expect(mistakes.filter(({ ok }) => !ok)).toMatchObject([{ name: 'overwritten', caught: [] }])
+    expect(mistakes.filter(({ ok }) => !ok)).toMatchObject([{ name: 'own-name-on-loopback', caught: [] }])
 
     const folder = 'recordings/debian-13/lab-tour'
     const contentIn = (root: string, name: string): Buffer => readFileSync(join(root, folder, name))
     const rewritten = readdirSync(join(course, folder)).filter(
       (name) => !contentIn(course, name).equals(contentIn('labs', name))
     )
-    expect(rewritten).toEqual(['mistake.overwritten.json.br'])
+    expect(rewritten).toEqual(['mistake.own-name-on-loopback.json.br'])
     const { seed } = JSON.parse(readFileSync(join(testHome, 'learner.json'), 'utf8'))
-    expect(brotliDecompressSync(contentIn(course, 'mistake.overwritten.json.br')).toString()).not.toContain(seed)
+    expect(brotliDecompressSync(contentIn(course, 'mistake.own-name-on-loopback.json.br')).toString()).not.toContain(
+      seed
+    )
     expect(readdirSync(testHome)).not.toContain('recording')
   })
 })
