@@ -19,7 +19,7 @@ const { replayed } = await replay(original, lab)
 /** A recording may have other mistakes, too. Their failures are left out. */
 const resultIn = (state: State) => {
   const result = replayed.find((one) => one.states.includes(state))?.result
-  return { ...result, checks: result?.checks.filter(({ id }) => id === 'lab-tour.names') }
+  return result && { ...result, checks: result.checks.filter(({ id }) => id === 'lab-tour.names') }
 }
 
 /** What becomes of the script of the second mistake. */
