@@ -5,13 +5,12 @@ cat > /var/lib/quorate/record-vip <<'SH'
 ip -oneline monitor address | {
   # The line without an address ends what was recorded before a power loss.
   echo "$EPOCHREALTIME 0"
-  has=$(ip -oneline address show to {{vip}} | grep -cm 1 .)
-  while echo "$EPOCHREALTIME $has"; do
+  line=start
+  while :; do
+    # A time-out can cut a line in two, so a line only tells that something has changed.
+    [ -z "$line" ] || has=$(ip -oneline address show to {{vip}} | grep -cm 1 .)
+    echo "$EPOCHREALTIME $has"
     read -r -t 0.5 line || (($? > 128)) || exit
-    case $line in
-      Deleted*' inet {{vip}}/'*) has=0 ;;
-      *' inet {{vip}}/'*) has=1 ;;
-    esac
   done
 } >> /var/lib/quorate/vip.log
 SH
