@@ -4,7 +4,7 @@
 import type { OtherSettings } from '../check/outcome.ts'
 import { fill, findPlaceholders, type Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
-import type { NodeName } from '../topology.ts'
+import { type NodeName, nodeNames } from '../topology.ts'
 import { lineText } from './lines.ts'
 import type { Setting } from './settings.ts'
 import { comparerFor, normalize, splitWords, type Words } from './words.ts'
@@ -93,6 +93,11 @@ class Way {
     )
   }
 
+  /** Whether a word is a value that was drawn for this setup, such as the name of a project. The learner has drawn another. */
+  isDrawn(word: string): boolean {
+    return Object.values(this.#values).includes(word) && !nodeNames.some((node) => node === word)
+  }
+
   has(own: Entry): boolean {
     return this.in(own.block).some((right) => this.isEqual(right, own))
   }
@@ -153,7 +158,8 @@ const findLacking = (
     const near = blocks.get(right.block)
     // Of a missing block only the heading is named, and nothing where the system is not installed or has not answered.
     if (near === undefined || near.some((entry) => way.isNamedAlike(right, entry))) return []
-    if (!isHeading(right, way.entries)) return [{ ...right, name: nameOf(right, way.lengthOfName(right)) }]
+    const length = way.isDrawn(right.words[1] ?? '') ? 1 : way.lengthOfName(right)
+    if (!isHeading(right, way.entries)) return [{ ...right, name: nameOf(right, length) }]
     return mayBeRenamed(right) ? [] : [{ ...right, name: splitWords(right.setting.text.replace(/\{$/, '')) }]
   })
 }

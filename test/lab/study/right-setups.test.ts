@@ -37,6 +37,18 @@ describe('the recorded right setups', () => {
     }
   )
 
+  it('do not name their own project as missing to a learner who has drawn another name', async () => {
+    const all = await readRightSetups(course, requireCourseLab(course, 'keystone'), 13)
+    const solution = all.setups[0]!
+    const settings = solution.nodes.controller1.map((setting) => ({
+      ...setting,
+      text: setting.text.replace(`project ${solution.values['projectName']}`, 'project test')
+    }))
+    const values = { ...solution.values, projectName: 'another' }
+    const found = fromRightSetups('controller1', { settings, values }, { ...all, setups: [solution] }, () => true)
+    expect(found.flatMap(({ lines, missing }) => [...lines, ...missing])).toEqual(['project test'])
+  })
+
   it.each([
     ['timeout client 90m', 'timeout client 60m'],
     ['maxconn 4000', 'maxconn 2000'],
