@@ -14,7 +14,8 @@
 - name: project-lost
   on: [controller1]
   fails: [project]
-  shows: 'projects: service'
+  # The projects come in any order.
+  shows: test
   undo: |
     mariadb -e "update keystone.project set name = '{{projectName}}' where name = 'test'"
 - name: package-questions
