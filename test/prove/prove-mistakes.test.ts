@@ -44,7 +44,7 @@ const prove = async (second: Second) => {
   }
   vi.mocked(passes).mockImplementation(async () => state === 'solved')
   vi.mocked(observe).mockImplementation(
-    async (_context, _lab, states) => ({ states, result: resultIn(state) }) as Observed
+    async (_context, _lab, states) => ({ states, result: resultIn(state) }) as unknown as Observed
   )
   const context = {
     open: { controllers: { exec }, record: { slowness: 1 } },
