@@ -6,11 +6,11 @@ import type { ExperimentOptions } from '../check/run.ts'
 import { subjectOf } from '../compare/explain.ts'
 import { type CourseLab, factChecksOf } from '../course/course.ts'
 import { isOfRightSetup } from '../course/recordings.ts'
-import { hostSlowness } from '../engine/host-slowness.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { runExperiment } from '../lab/experiment/experiment.ts'
 import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-reader.ts'
+import { presentSlowness } from '../lab/inspect/speed.ts'
 import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import { openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
@@ -40,6 +40,8 @@ export interface ProofContext {
 
 /** A result of checks on real controllers, with the output that it was made from. */
 export interface Observed extends Checked {
+  /** The factor by which the time limits of this run were multiplied. */
+  readonly slowness: number
   readonly outputs: Outputs
   readonly experiments: ReadonlyMap<string, RecordedExperiment & { readonly sent: string }>
   /** Where a check has failed, and in the recording of a solution or route. */
@@ -136,7 +138,7 @@ const observeOnce = async (
     })
     if (experiments.size === 0) await complete()
     const explained = described === undefined ? result : addDifferences(setting, lab, result, described)
-    return { states, result: explained, outputs, experiments, described }
+    return { states, result: explained, outputs, experiments, described, slowness }
   } finally {
     reader.close()
   }
@@ -152,9 +154,11 @@ export const observe = async (
   states: readonly State[],
   waiting: Waiting = {}
 ): Promise<Observed> => {
-  const observed = await observeOnce(context, lab, states, waiting)
+  const observeWith = (slowness: number): Promise<Observed> =>
+    observeOnce({ ...context, open: { ...context.open, slowness } }, lab, states, waiting)
+  // A proof takes hours, and its first measurement may be from the boot of the controllers, when they are far slower.
+  const observed = await observeWith(await presentSlowness(context.open))
   if (!hadNoAnswer(lab, observed.result)) return observed
-  // A proof takes hours, and the machine may be busier now than when its speed was measured.
-  const slowness = Math.max(2 * slownessOf(context.open), hostSlowness())
-  return observeOnce({ ...context, open: { ...context.open, slowness } }, lab, states, waiting)
+  // The load may have risen since the measurement.
+  return observeWith(2 * Math.max(observed.slowness, await presentSlowness(context.open)))
 }

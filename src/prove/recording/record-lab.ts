@@ -1,7 +1,6 @@
 import type { LabResult } from '../../check/outcome.ts'
 import { type Course, type CourseLab, factChecksOf } from '../../course/course.ts'
 import { labFolder, removeRecording, writeRecording } from '../../course/recordings.ts'
-import { slownessOf } from '../../lab/store/open-lab.ts'
 import type { Release } from '../../release.ts'
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
@@ -51,7 +50,7 @@ const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): Lab
 const recordingOf = (
   { open, study }: ProofContext,
   lab: CourseLab,
-  { states, result, outputs, experiments, described }: Observed,
+  { states, result, outputs, experiments, described, slowness }: Observed,
   { madeBy, tookMs }: Pick<LabRecording, 'madeBy' | 'tookMs'>
 ): LabRecording => {
   const { release, prefix } = open.record
@@ -78,7 +77,7 @@ const recordingOf = (
       }
     }),
     experiments: Object.fromEntries(experiments),
-    waited: waitedFor(lab, result, slownessOf(open))
+    waited: waitedFor(lab, result, slowness)
   }
 }
 

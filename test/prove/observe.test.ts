@@ -1,0 +1,44 @@
+import { expect, it, vi } from 'vitest'
+import type { LabResult } from '../../src/check/outcome.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { checkLab } from '../../src/prove/check-state.ts'
+import { observe, type ProofContext } from '../../src/prove/observe.ts'
+import { defaultPrefix, topologyOf } from '../../src/topology.ts'
+import { folderWith } from '../dev/folder.ts'
+import { original } from './copy.ts'
+
+vi.mock('../../src/prove/check-state.ts')
+
+/** The factor of the time limits in each try, on controllers that are now three times slower than a fast machine. */
+const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => {
+  const factors: unknown[] = []
+  vi.mocked(checkLab).mockImplementation(async (_setting, _lab, { settle }) => {
+    factors.push(settle?.slowness)
+    return { checks: [{ id: 'lab-tour.names', outcome }] } as unknown as LabResult
+  })
+  const controllers = {
+    identity: { topology: topologyOf(defaultPrefix) },
+    stateOf: async () => 'running',
+    openChannel: async () => ({ ask: async () => ({ kind: 'output', text: '0.180 0.030 0.030' }), close: () => {} })
+  }
+  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const context = {
+    open: { home, controllers, record: { slowness: 1 }, slowness: slownessAtStart },
+    study: { course: original },
+    job: { signal: new AbortController().signal }
+  } as unknown as ProofContext
+  await observe(context, requireCourseLab(original, 'lab-tour'), ['solved'])
+  return factors
+}
+
+it.each([1, 38])(
+  'the time limits of a state follow the present speed, also if the proof began at %d',
+  async (atStart) => {
+    expect(await factorsOf(atStart, 'pass')).toEqual([3])
+  }
+)
+
+it('a state in which a controller did not answer gets a second try with twice the time', async () => {
+  expect(await factorsOf(1, 'error')).toEqual([3, 6])
+})
