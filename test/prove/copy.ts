@@ -21,7 +21,6 @@ export const copyOf = (id: string) => {
   const recordings = join('recordings', 'debian-13', id)
   cpSync(own.folder, lab.folder, { recursive: true })
   cpSync(join('labs', recordings), join(folder, recordings), { recursive: true })
-  cpSync('labs/recordings/earlier-scripts.json.br', join(folder, 'recordings/earlier-scripts.json.br'))
   return { course: { ...original, folder }, lab, recordings: join(folder, recordings) }
 }
 

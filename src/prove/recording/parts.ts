@@ -1,7 +1,6 @@
 // The parts of a course that make a recorded state. A recording has a stamp for each.
 
 import { readFile } from 'node:fs/promises'
-import { relative, sep } from 'node:path'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
@@ -17,33 +16,24 @@ import type { Rehearsal } from '../prove-drills.ts'
 import { mistakeState, mistakesIn, routeIn } from '../states.ts'
 import { digest, digestOfImage } from './digests.ts'
 
-export interface Script {
-  /** Without the values filled in. */
-  readonly text: string
-  /** For a file of a lab: the id of the lab, and the path in its folder. */
-  readonly path?: string
-}
-
 export interface Part {
   /** Such as `solution galera`. It is shown to people. */
   readonly name: string
   /** `below`: it makes the cluster on which the state's own scripts run. */
   readonly kind: 'own' | 'below'
-  /** @param textOf gives each script in the form that is hashed */
-  readonly stamp: (textOf: (script: Script) => string) => string
+  /** @param textOf turns a script with placeholders into the text that is hashed */
+  readonly stamp: (textOf: (script: string) => string) => string
   /** Earlier releases had one stamp for a route together with the scripts that it takes from the solution. */
-  readonly earlier?: { readonly part: Part; readonly ignored: readonly Script[] }
+  readonly earlier?: Part
 }
 
-const readScript = async (lab: CourseLab, file: string): Promise<Script> => ({
-  text: await readFile(file, 'utf8'),
-  path: `${lab.id}/${relative(lab.folder, file).replaceAll(sep, '/')}`
-})
+const listSolution = async (lab: CourseLab, route?: string): Promise<readonly string[]> =>
+  (await solutionScripts(lab, route)).map(({ file }) => file)
 
-const readSolution = async (lab: CourseLab, route?: string): Promise<readonly Script[]> =>
-  Promise.all((await solutionScripts(lab, route)).map(({ file }) => readScript(lab, file)))
+const readScripts = (files: readonly string[]): Promise<readonly string[]> =>
+  Promise.all(files.map((file) => readFile(file, 'utf8')))
 
-const solutionOf = (lab: CourseLab, scripts: readonly Script[]): Part => {
+const solutionOf = (lab: CourseLab, scripts: readonly string[]): Part => {
   const rebuilt = lab.tasks.flatMap(({ id, rebuilds }) => (rebuilds === undefined ? [] : [[id, rebuilds]]))
   return {
     name: `solution ${lab.id}`,
@@ -52,22 +42,18 @@ const solutionOf = (lab: CourseLab, scripts: readonly Script[]): Part => {
   }
 }
 
-export const solutionPart = async (lab: CourseLab): Promise<Part> => solutionOf(lab, await readSolution(lab))
+export const solutionPart = async (lab: CourseLab): Promise<Part> =>
+  solutionOf(lab, await readScripts(await listSolution(lab)))
 
 const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[]> => {
-  const scripts = await readSolution(lab, route)
-  const shared = scripts.filter(({ path }) => path?.startsWith(`${lab.id}/solution/`))
-  const own = scripts.filter((script) => !shared.includes(script))
+  const [files, ofSolution] = await Promise.all([listSolution(lab, route), listSolution(lab)])
+  const shared = await readScripts(files.filter((file) => ofSolution.includes(file)))
+  const own = await readScripts(files.filter((file) => !ofSolution.includes(file)))
   const name = `route ${route}`
-  const part = { ...solutionOf(lab, scripts), name }
+  const earlier = { ...solutionOf(lab, await readScripts(files)), name }
   return [
-    { ...solutionOf(lab, shared), earlier: { part, ignored: own } },
-    {
-      name,
-      kind: 'own',
-      stamp: (textOf) => digest(own.map(textOf)),
-      earlier: { part, ignored: shared }
-    }
+    { ...solutionOf(lab, shared), earlier },
+    { name, kind: 'own', stamp: (textOf) => digest(own.map(textOf)), earlier }
   ]
 }
 
@@ -87,7 +73,7 @@ export const partsOfState = async (
   const isSolved = route === undefined && !states.includes('start') && !states.includes('start-again')
   const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
     async ({ name, on }): Promise<Part> => {
-      const script = await readScript(lab, mistakeScript(lab, name))
+      const script = await readFile(mistakeScript(lab, name), 'utf8')
       const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
       return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
     }
@@ -114,11 +100,9 @@ export const partsOfRehearsal = async (
   for (const step of [...phases.flat(), ...repair.steps]) {
     if (!('power' in step || 'bmc' in step)) texts.set(step, await scriptOfStep(course, step))
   }
-  const sent = (steps: readonly DrillStep[], textOf: (script: Script) => string): readonly unknown[] =>
+  const sent = (steps: readonly DrillStep[], textOf: (script: string) => string): readonly unknown[] =>
     steps.map((step) =>
-      'power' in step || 'bmc' in step
-        ? step
-        : [step.on, textOf({ text: texts.get(step) ?? '' }), step.within, step.keep]
+      'power' in step || 'bmc' in step ? step : [step.on, textOf(texts.get(step) ?? ''), step.within, step.keep]
     )
   const watched = cause.kind === 'fault' ? [cause.shows, cause.again?.watch] : []
   return [
@@ -140,8 +124,8 @@ export const experimentPart = ({ id, experiment }: BehaviourCheck): Part => ({
     digest(
       experiment.map(({ on, run, undo, within, keep, keepEach, client }) => [
         on,
-        textOf({ text: run }),
-        undo && textOf({ text: undo }),
+        textOf(run),
+        undo && textOf(undo),
         within,
         keep,
         ...(client === undefined ? [] : [client]),

@@ -52,7 +52,7 @@ export const replayRun = async (
 ): Promise<DrillReplay> => {
   const setting = settingOf(course, recording, 'en')
   const today = await partsOfRehearsal(setting, mainRelease(course), rehearsal)
-  const changes = await findChanges(setting, today, recording.madeBy)
+  const changes = findChanges(today, setting.values, recording.madeBy)
   // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
   const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
   const judged = labsOfDrill(course, rehearsal.drill).map((lab) =>

@@ -57,14 +57,14 @@ export const replayRecording = async (
   const setting = settingOf(course, recording, locale)
   const { topology, values } = setting
   const states = statesToProve(lab, release, 'full').filter((state) => recording.states.includes(state))
-  const changes = await findChanges(setting, await partsOfState(setting, release, lab, states), recording.madeBy)
+  const changes = findChanges(await partsOfState(setting, release, lab, states), values, recording.madeBy)
   for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
   const run: ExperimentOptions['run'] = async (_lab, check) => {
     const recorded = experiments[check.id]
     const experiment = check.experiment.map((step) => ({ ...step, run: fill(step.run, values) }))
     const part = experimentPart(check)
-    const isCurrent = recorded !== undefined && (await isUnchanged(setting, part, { [part.name]: recorded.sent }))
+    const isCurrent = recorded !== undefined && isUnchanged(part, values, { [part.name]: recorded.sent })
     const end = isCurrent ? judgeRecordedExperiment({ ...check, experiment }, recorded, values) : undefined
     if (end === undefined) changes.set(part.name, part.kind)
     return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }

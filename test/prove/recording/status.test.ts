@@ -1,11 +1,17 @@
-import { globSync } from 'node:fs'
+import { cpSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { proofText } from '../../../src/cli/proof-text.ts'
-import { writeRecording } from '../../../src/course/recordings.ts'
+import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
+import { labRecordingSchema } from '../../../src/prove/recording/format.ts'
 import { partsOfState } from '../../../src/prove/recording/parts.ts'
 import { statesToRecord } from '../../../src/prove/recording/record-lab.ts'
-import { type LabReplay, readLabRecordings, settingOf } from '../../../src/prove/recording/replay-lab.ts'
+import {
+  type LabReplay,
+  readLabRecordings,
+  replayRecording,
+  settingOf
+} from '../../../src/prove/recording/replay-lab.ts'
 import { stampsOf } from '../../../src/prove/recording/stamps.ts'
 import { statusOfRecording } from '../../../src/prove/recording/status.ts'
 import { copyOf, editFile, plainPage, replay } from '../copy.ts'
@@ -61,9 +67,23 @@ describe('after a change of a solution', () => {
   })
 })
 
-it('changed comments change nothing, for stamps of earlier releases and for new ones', async () => {
+it('a recording of an earlier release fits its scripts, until one of them changes', async () => {
+  const { course, lab } = copyOf('lab-tour')
+  const released = 'test/fixtures/released/proof-1'
+  cpSync(join(released, 'lab-tour'), lab.folder, { recursive: true })
+  const recording = await readRecording(released, 'lab-tour.route.by-name', labRecordingSchema)
+  if (recording === undefined) throw new Error('the recording cannot be read')
+  const changedScripts = async () =>
+    [...(await replayRecording(course, lab, recording, 'en')).changes.keys()].filter((name) =>
+      /^(?:route|solution) /.test(name)
+    )
+  expect(await changedScripts()).toEqual([])
+  for (const file of globSync(join(lab.folder, 'routes/by-name/*'))) editFile(file, (text) => `${text}true\n`)
+  expect(await changedScripts()).toContain('route by-name')
+})
+
+it('changed comments make no recording stale', async () => {
   const copy = copyOf('lab-tour')
-  await recordSolved(copy, 'solved')
   for (const file of globSync(join(copy.lab.folder, '{solution,mistakes,routes/*}/*.sh'))) {
     editFile(file, (text) => `${text.replace(/\n# .*/, '\n# Other words.')}\n# One more.\n`)
   }
