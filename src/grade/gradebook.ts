@@ -1,6 +1,6 @@
 import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
-import { type Counts, findCounted, newestFirst } from './counted.ts'
+import { type Counts, findCounted, lacksVerdicts, newestFirst, withoutSettled } from './counted.ts'
 import { type CsvValue, toCsv } from './csv.ts'
 import { type Adjustment, type Finding, heaviest } from './finding.ts'
 import { comparable } from './names.ts'
@@ -62,23 +62,28 @@ export const buildGradebook = (
   const known = new Set(roster?.map(({ student }) => comparable(student)))
   const compared = roster === undefined ? all : all.map((one) => comparedToRoster(one, find, likely))
   const keyOf = studentOf(find)
-  const byStudent = Map.groupBy(compared.filter(isGraded), keyOf)
+  const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
+  const files = Map.groupBy(compared.filter(isGraded), keyOf)
+  const labs = scope.parts.map(({ id }) => id)
+  const judged = compared.map((file): ComparedSubmission => {
+    if (!isGraded(file)) return file
+    const key = keyOf(file)
+    const { findings } = withoutSettled(file, files.get(key) ?? [], labs, exceptions.get(key) ?? [], scope.counts)
+    // Which labs a student lacks shows only in all files together, and is a finding of the row.
+    return { ...file, findings: findings.filter(({ code }) => code !== 'labs-missing') }
+  })
+  const byStudent = Map.groupBy(judged.filter(isGraded), keyOf)
   const strangers = [...byStudent]
     .flatMap(([name, [one]]) => (one === undefined || known.has(name) ? [] : [{ student: one.regraded.student }]))
     .sort((one, other) => byNumber.compare(one.student, other.student))
-  const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
   const rows = [...(roster ?? []), ...strangers].map((one) => {
     const key = comparable(one.student)
     return rowOf(one, byStudent.get(key) ?? [], { ...scope, adjustments: exceptions.get(key) ?? [] })
   })
-  // Which labs a student lacks shows only in all files together, and is a finding of the row.
-  const judged = compared.map((one) => ({ ...one, findings: one.findings.filter(isOfFile) }))
   return { rows, refused: judged.filter(({ kind }) => kind === 'refused'), judged }
 }
 
 const isGraded = (one: ComparedSubmission): one is GradedSubmission => one.kind === 'graded'
-
-const isOfFile = ({ code }: Finding): boolean => code !== 'labs-missing'
 
 /** Sorts numbers in names as numbers: s-2 before s-10. */
 const byNumber = new Intl.Collator('en', { numeric: true })
@@ -123,7 +128,9 @@ const rowOf = (
   )
   if (graded.length + sources.length === 0) return { enrolled, standing: 'missing', graded, findings: adjusted }
   const lacking = results.flatMap(({ hasResult, lab }) => (hasResult ? [] : lab.id))
-  const ofFiles = sources.flatMap((one) => one.findings.filter(isOfFile))
+  const ofFiles = newestFirst(own).flatMap((file) =>
+    sources.includes(file) ? file.findings : file.findings.filter(lacksVerdicts)
+  )
   const findings: readonly Finding[] = [
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
     ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),

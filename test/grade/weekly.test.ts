@@ -118,3 +118,52 @@ describe("the instructor's adjustment", () => {
     expect(creditsIn(bookOf([], given))).toEqual([undefined, undefined, 17])
   })
 })
+
+describe('an incomplete lab', () => {
+  /** A file in which a check of memcached, with 4 points, has no verdict. */
+  const incomplete = (week: number, memcached: number): SubmissionResult => {
+    const file = handIn(week, { concepts: 20, memcached })
+    if (file.kind !== 'graded') throw new Error('not graded')
+    const { grade } = file.regraded
+    const item = {
+      id: 'memcached.reboot',
+      kind: 'check',
+      outcome: 'error',
+      points: 0,
+      possible: 4,
+      credit: 0,
+      reductions: []
+    } as const
+    const labs = grade.labs.map((lab) => (lab.id === 'memcached' ? { ...lab, items: [item] } : lab))
+    const findings = [{ code: 'incomplete', checks: [item.id] }] as const
+    return { ...file, regraded: { ...file.regraded, grade: { ...grade, labs }, findings } }
+  }
+  const first = incomplete(1, 14)
+  const exception = { student: 's-1', lab: 'memcached', reason: 'shown in class' }
+  const bestOf = (...files: SubmissionResult[]) =>
+    buildGradebook(compare(files), undefined, { parts, adjustments: [], counts: 'best' })
+
+  it.each([
+    ['alone', bookOf([first])],
+    ['after a complete result', bookOf([handIn(0, { memcached: 20 }), first])],
+    ['after a newer result of another lab', bookOf([first, handIn(2, { concepts: 20 })])],
+    ['if it could become the best result', bestOf(handIn(0, { memcached: 16 }), first, handIn(2, { concepts: 20 }))]
+  ])('withholds the grade %s', (_, book) => {
+    expect(book.rows[0]?.standing).toBe('withheld')
+    expect(canvas(book)).toEqual(['7', '8', '33'])
+  })
+
+  it.each([
+    ['a newer, complete result', bookOf([first, handIn(2, { memcached: 12 })]), 12],
+    ['a newer, complete result that is not the best', bestOf(first, handIn(2, { memcached: 12 })), 14],
+    ['a best result that it cannot exceed', bestOf(handIn(0, { memcached: 18 }), first), 18],
+    ['a credit', bookOf([first], [{ ...exception, kind: 'credit', credit: 19 }]), 19],
+    ['an excuse', bookOf([first], [{ ...exception, kind: 'excused' }]), undefined],
+    ['a gradebook without it', bookOf([first], [], parts.slice(0, 1)), undefined]
+  ])('is settled by %s', (_, book, credit) => {
+    expect(book.rows[0]?.standing).toBe('graded')
+    expect(creditsIn(book)[1]).toBe(credit)
+    expect(canvas(book)?.[0]).toBe('10')
+    expect(book.judged.flatMap(({ findings }) => findings.map(({ code }) => code))).not.toContain('incomplete')
+  })
+})

@@ -1,7 +1,7 @@
 import { adjustGrade, remarksOnAdjustments } from '../../grade/adjustments.ts'
 import type { ComparedSubmission } from '../../grade/compare.ts'
 import { studentOf } from '../../grade/compare.ts'
-import { findCounted } from '../../grade/counted.ts'
+import { findCounted, withoutSettled } from '../../grade/counted.ts'
 import { weightOf } from '../../grade/finding.ts'
 import { loadGradingContext } from '../../grade/grading-context.ts'
 import { readSubmission } from '../../grade/intake.ts'
@@ -40,11 +40,13 @@ const withExceptions = (
     if (submission.kind === 'refused') return submission
     const { regraded } = submission
     const own = exceptions.of(regraded.student)
-    const fallen = regraded.handedIn.flatMap(
-      (lab) =>
-        findCounted(byStudent.get(keyOf(submission)) ?? [], lab, grading.course.file.grading?.counts)?.findings ?? []
-    )
-    const findings = [...submission.findings, ...fallen, ...remarksOnAdjustments(own, regraded.grade.labs)]
+    const files = byStudent.get(keyOf(submission)) ?? []
+    const counts = grading.course.file.grading?.counts
+    const findings = [
+      ...withoutSettled(submission, files, regraded.handedIn, own, counts).findings,
+      ...regraded.handedIn.flatMap((lab) => findCounted(files, lab, counts)?.findings ?? []),
+      ...remarksOnAdjustments(own, regraded.grade.labs)
+    ]
     const adjusted = own.length > 0 && {
       document: packedDocument({ ...regraded, grade: adjustGrade(regraded.grade.labs, own) }, grading)
     }
