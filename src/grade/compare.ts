@@ -1,3 +1,4 @@
+import { newestFirst } from './counted.ts'
 import type { Finding } from './finding.ts'
 import type { SubmissionResult } from './intake.ts'
 import { comparable } from './names.ts'
@@ -113,9 +114,9 @@ const severalByOne = (
     several.flatMap((own) => {
       const keys = new Set(own.map(({ regraded }) => regraded.fingerprints.key))
       const isOwn = keys.size === 1 && own.every(isSigned)
-      const newestFirst = own.toSorted((one, other) => (one.regraded.createdAt < other.regraded.createdAt ? 1 : -1))
+      const sorted = newestFirst(own)
       return own.flatMap(({ file, regraded: { handedIn } }) => {
-        const rivals = newestFirst.filter(
+        const rivals = sorted.filter(
           ({ regraded }) => !isOwn || regraded.handedIn.some((lab) => handedIn.includes(lab))
         )
         const files = rivals.map((one) => one.file)

@@ -9,11 +9,17 @@ export type Counts = 'newest' | 'best'
 
 export interface GradedFile {
   readonly file: string
-  readonly regraded: Pick<Regraded, 'student' | 'createdAt' | 'handedIn' | 'grade' | 'findings'>
+  readonly regraded: Pick<Regraded, 'student' | 'createdAt' | 'startedAt' | 'handedIn' | 'grade' | 'findings'>
 }
 
+export const handedInAt = ({ regraded }: GradedFile): string => regraded.startedAt ?? regraded.createdAt
+
 export const newestFirst = <T extends GradedFile>(files: readonly T[]): readonly T[] =>
-  files.toSorted((first, second) => second.regraded.createdAt.localeCompare(first.regraded.createdAt))
+  files.toSorted(
+    (first, second) =>
+      handedInAt(second).localeCompare(handedInAt(first)) ||
+      second.regraded.createdAt.localeCompare(first.regraded.createdAt)
+  )
 
 /** The results of a lab, newest first. */
 const resultsOf = <T extends GradedFile>(

@@ -1,6 +1,6 @@
 import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
-import { type Counts, findCounted, lacksVerdicts, newestFirst, withoutSettled } from './counted.ts'
+import { type Counts, findCounted, handedInAt, lacksVerdicts, newestFirst, withoutSettled } from './counted.ts'
 import { type CsvValue, toCsv } from './csv.ts'
 import { type Adjustment, type Finding, heaviest } from './finding.ts'
 import { comparable } from './names.ts'
@@ -142,7 +142,7 @@ const rowOf = (
   return {
     enrolled,
     standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded',
-    ...(newest && { file: newest.file, submittedAt: newest.regraded.createdAt }),
+    ...(newest && { file: newest.file, submittedAt: handedInAt(newest) }),
     grade: adjustGrade(labs, adjustments),
     graded,
     findings

@@ -58,9 +58,11 @@ export interface Fingerprints {
 export interface Regraded {
   readonly student: string
   readonly createdAt: string
+  /** The start of the hand-in. Files of earlier versions, and those with only answers, have none. */
+  readonly startedAt?: string | undefined
   /** The labs that were handed in. The grade has all labs of the course, the others without points. */
   readonly handedIn: readonly string[]
-  /** Time of the last probe run on the controllers. */
+  /** The start of the hand-in, or else the time of the last probe run on the controllers. */
   readonly at: string
   readonly values: Values
   readonly fingerprints: Fingerprints
@@ -99,7 +101,8 @@ export const regrade = async (
     failedOn.flatMap((node) => fromOthers(node, files, concerns(probesOfCheck(submitted, id)), topology))
   )
   const report = withWitnesses(compared, submission.witnesses)
-  const at = submission.looks.at(-1)?.at ?? submission.createdAt
+  const startedAt = findStart(submission, chained.lines)
+  const at = startedAt ?? submission.looks.at(-1)?.at ?? submission.createdAt
   const drillsOf = (of: ScheduledExam | undefined) => {
     const isHandedIn = of ? of === exam : submission.labs.includes(drillsPart)
     const { seed, drills: recordings = [] } = submission
@@ -139,7 +142,13 @@ export const regrade = async (
     machines: machines.map(({ id }) => id),
     journal: JSON.stringify(chained.lines[0] ?? '')
   }
-  return { student, createdAt, handedIn, at, values, fingerprints, report, grade, findings }
+  return { student, createdAt, startedAt, handedIn, at, values, fingerprints, report, grade, findings }
+}
+
+/** The journal also has the starts of other hand-ins. That of this file is in a line from after its first probe run. */
+const findStart = ({ looks: [first] }: Submission, journal: readonly JournalLine[]): string | undefined => {
+  const line = journal.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
+  return first && line && Date.parse(line.at) >= Date.parse(first.at) ? line.startedAt : undefined
 }
 
 /** A check without any evidence was not in the learner's version of the course, which has a finding of its own. */

@@ -1,9 +1,8 @@
-import type { CheckReport, CheckResult, Outcome } from '../check/outcome.ts'
+import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import { judge, readAnswer } from '../course/quiz.ts'
-import type { Question } from '../course/schema/question.ts'
 import type { Values } from '../course/variables.ts'
-import type { JournalLine } from '../lab/store/journal.ts'
+import { countPoints, latest } from '../lab/study/points.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from '../lab/study/reductions.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 
@@ -59,7 +58,7 @@ export interface GradeInput extends CreditRules {
   readonly values: Values
   /** The last results of the checks. */
   readonly report: CheckReport
-  /** When the checks were run. */
+  /** When the grading began. */
   readonly at: string
 }
 
@@ -93,36 +92,33 @@ const gradeDrillsPart = (work: GradeInput): LabGrade => {
 
 const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
   const own = work.journal.filter((line) => 'lab' in line && line.lab === lab.id)
-  const solved = new Set<string>()
-  const hints = new Map<string, number>()
-  for (const line of own) {
-    if (line.event === 'solved') solved.add(line.task)
-    if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))
-  }
   const results = work.report.labs.find(({ id }) => id === lab.id)?.checks ?? []
-  const reached = [
-    ...lab.checks.map((check) => ({ ...checkReached(lab, check, results, own, work), task: check.task })),
-    ...lab.quiz.map((question) => ({ ...answerReached(lab, question, own, work.values), task: question.task }))
-  ]
-  const items = reached.map(({ at, task, ...item }): Credit => {
-    const taken = task === undefined ? 0 : (hints.get(task) ?? 0)
-    const reductions =
-      item.points === 0
-        ? []
-        : reductionsOf(work, lab, { at, hints: taken, isSolved: item.kind === 'check' && solved.has(task ?? '') })
-    return {
-      ...item,
-      ...(task === undefined ? {} : { task }),
-      credit: creditOf(item.points, reductions),
-      reductions
-    }
+  const checkOutcome = (name: string): Credit['outcome'] =>
+    results.find(({ id }) => id === `${lab.id}.${name}`)?.outcome ?? 'not-checked'
+  const answerOutcome = (name: string, isRight: boolean): AnswerOutcome => {
+    if (isRight) return 'right'
+    return own.some((line) => line.event === 'answered' && line.question === name) ? 'wrong' : 'unanswered'
+  }
+  const { solved, hints, ...counted } = countPoints(work, lab, {
+    passes: ({ id }) => checkOutcome(id) === 'pass',
+    // A grade does not trust the verdict in the journal.
+    isRight: (question, typed) => {
+      const answer = readAnswer(question, typed)
+      return answer !== undefined && judge(question, answer, work.values).right
+    },
+    at: work.at
   })
+  const items = counted.items.map(
+    ({ name, kind, reachedAt, ...points }): Credit => ({
+      id: `${lab.id}.${name}`,
+      kind,
+      outcome: kind === 'check' ? checkOutcome(name) : answerOutcome(name, reachedAt !== undefined),
+      ...points
+    })
+  )
   items.push(...drillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
   const openedAt = own.find(({ event }) => event === 'opened')?.at
-  const reachedAt = reached
-    .flatMap(({ at, points }) => (points > 0 ? [at] : []))
-    .sort(byTime)
-    .at(-1)
+  const reachedAt = latest(counted.items.filter(({ points }) => points > 0).map((item) => item.reachedAt))
   return {
     id: lab.id,
     ...addSums(items),
@@ -131,67 +127,6 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     ...(openedAt === undefined ? {} : { openedAt }),
     ...(reachedAt === undefined ? {} : { reachedAt }),
     items
-  }
-}
-
-/** Points before reductions, and when they were reached. */
-type Reached = Pick<Credit, 'id' | 'kind' | 'outcome' | 'points' | 'possible'> & { readonly at: string }
-
-/**
- * When a check passed for the first time. If only the instructor's grading has seen it pass, that is the earliest time that the
- * journal allows: after the learner last saw it fail, and after the checks that it needs.
- */
-const findReachedAt = (lab: CourseLab, name: string, own: readonly JournalLine[], work: GradeInput): string => {
-  const runs = own.filter((line) => line.event === 'checked')
-  const first = runs.find(({ checks }) => checks[name] === 'pass')
-  if (!first?.isByInstructor) return first?.at ?? work.at
-  const needs = lab.checks.find(({ id }) => id === name)?.needs ?? []
-  const ofLearner = runs.filter(({ isByInstructor }) => !isByInstructor)
-  const earlier = [
-    work.journal[0],
-    ofLearner.findLast(({ checks }) => checks[name] !== undefined && checks[name] !== 'error'),
-    ...needs.map((need) => ofLearner.find(({ checks }) => checks[need] === 'pass'))
-  ]
-  return (
-    earlier
-      .flatMap((line) => line?.at ?? [])
-      .sort(byTime)
-      .at(-1) ?? work.at
-  )
-}
-
-/** The last result of a check counts. */
-const checkReached = (
-  lab: CourseLab,
-  { id: name, points: possible }: CourseLab['checks'][number],
-  results: readonly CheckResult[],
-  own: readonly JournalLine[],
-  work: GradeInput
-): Reached => {
-  const id = `${lab.id}.${name}`
-  const outcome = results.find((result) => result.id === id)?.outcome ?? 'not-checked'
-  return {
-    id,
-    kind: 'check',
-    outcome,
-    points: outcome === 'pass' ? possible : 0,
-    possible,
-    at: findReachedAt(lab, name, own, work)
-  }
-}
-
-/** The first answer counts. It is judged here again; the verdict in the journal is not used. */
-const answerReached = (lab: CourseLab, question: Question, own: readonly JournalLine[], values: Values): Reached => {
-  const line = own.find((one) => one.event === 'answered' && one.question === question.id)
-  const answer = line?.event === 'answered' ? readAnswer(question, line.answer) : undefined
-  const verdict = answer && judge(question, answer, values)
-  return {
-    id: `${lab.id}.${question.id}`,
-    kind: 'question',
-    outcome: line === undefined ? 'unanswered' : verdict?.right === true ? 'right' : 'wrong',
-    points: verdict?.points ?? 0,
-    possible: question.points,
-    at: line?.at ?? ''
   }
 }
 
@@ -209,5 +144,3 @@ export const addSums = (all: readonly Sum[]): Sum => {
     credit: sum(({ credit }) => credit)
   }
 }
-
-const byTime = (one: string, other: string): number => Date.parse(one) - Date.parse(other)

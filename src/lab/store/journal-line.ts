@@ -13,6 +13,8 @@ const eventSchema = z.discriminatedUnion('event', [
     points: z.number(),
     possible: z.number(),
     checks: z.record(z.string(), outcome),
+    /** The start of the hand-in or grade that ran these checks. They are about the controllers as they were then. */
+    startedAt: z.iso.datetime().optional(),
     /** `class grade` ran these checks on a copy, so the time of this line says nothing about the learner. */
     isByInstructor: z.literal(true).optional()
   }),

@@ -2,14 +2,13 @@
 
 import type { Course, CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
-import type { CheckDefinition } from '../../course/schema/check.ts'
-import { remember } from '../../runtime/remember.ts'
 import { isOfHomework, type Timeline } from '../snapshots/timeline.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { Contents } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
+import { countPoints } from './points.ts'
 import type { LabProgress } from './progress.ts'
-import { creditOf, hundredths, reductionsOf } from './reductions.ts'
+import { hundredths } from './reductions.ts'
 import { countedChecks } from './work.ts'
 
 interface Learner {
@@ -22,9 +21,8 @@ interface Learner {
 const creditCounter = (
   { course, journal, briefing }: Learner,
   lab: CourseLab,
-  { solved, hints, answers }: Pick<LabProgress, 'solved' | 'hints' | 'answers'>
+  { answers }: Pick<LabProgress, 'answers'>
 ): ((passing: readonly string[] | undefined) => number) => {
-  const own = journal.filter((line) => 'lab' in line && line.lab === lab.id)
   const allowance = briefing && {
     ...briefing,
     due: new Map(Object.entries(briefing.due)),
@@ -32,30 +30,16 @@ const creditCounter = (
   }
   // The clock of an exam is the instructor's, who may grant extra time.
   const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
-  const creditFor = (
-    { points, task = '' }: { readonly points: number; readonly task?: string | undefined },
-    isSolved: boolean,
-    isFirstPass: (line: JournalLine) => boolean
-  ): number => {
-    const at = own.find(isFirstPass)?.at ?? new Date().toISOString()
-    return creditOf(points, reductionsOf(rules, lab, { at, hints: hints[task] ?? 0, isSolved }))
-  }
-  const ofQuestions = lab.quiz
-    .filter(({ id }) => answers[id] === true)
-    .map((question) => creditFor(question, false, (line) => line.event === 'answered' && line.question === question.id))
-  const ofCheck = remember(
-    (check: CheckDefinition) =>
-      creditFor(
-        check,
-        solved.includes(check.task),
-        (line) => line.event === 'checked' && line.checks[check.id] === 'pass'
-      ),
-    ({ id }) => id
-  )
+  const { items } = countPoints(rules, lab, {
+    passes: () => true,
+    // During an exam, a desk has no right answers to judge by.
+    isRight: ({ id }) => answers[id] === true,
+    at: new Date().toISOString()
+  })
   return (passing) => {
-    const counted = countedChecks(lab, passing)
-    const ofChecks = lab.checks.filter(({ id }) => counted.includes(id)).map(ofCheck)
-    return hundredths([...ofChecks, ...ofQuestions].reduce((sum, points) => sum + points, 0))
+    const checks = countedChecks(lab, passing)
+    const counted = items.filter(({ kind, name }) => kind === 'question' || checks.includes(name))
+    return hundredths(counted.reduce((sum, { credit }) => sum + credit, 0))
   }
 }
 
@@ -74,7 +58,7 @@ export const findPresentProgress = (
   learner: Learner,
   { present, milestones }: Timeline,
   lab: CourseLab,
-  progress: Pick<LabProgress, 'solved' | 'hints' | 'answers'>
+  progress: Pick<LabProgress, 'answers'>
 ): Pick<LabProgress, 'pointsNow' | 'better' | 'passing'> => {
   const countCredit = creditCounter(learner, lab, progress)
   const passing = countedChecks(lab, present.labs[lab.id]?.passing)

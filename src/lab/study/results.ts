@@ -22,8 +22,20 @@ const eventOf = ({ id, outcome, points, possible, checks }: LabResult): JournalE
 })
 
 /** Records the results of checks without marking labs as passed. */
-export const noteChecked = (home: Home, report: CheckReport, isByInstructor = false): Promise<void> =>
-  appendJournal(home, ...report.labs.map((lab) => ({ ...eventOf(lab), ...(isByInstructor && { isByInstructor }) })))
+export const noteChecked = (
+  home: Home,
+  report: CheckReport,
+  isByInstructor = false,
+  startedAt?: string
+): Promise<void> =>
+  appendJournal(
+    home,
+    ...report.labs.map((lab) => ({
+      ...eventOf(lab),
+      ...(startedAt && { startedAt }),
+      ...(isByInstructor && { isByInstructor })
+    }))
+  )
 
 /** Whether a lab still needs experiments after this result. */
 export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>

@@ -26,14 +26,14 @@ export const findStanding = (
   lab: CourseLab,
   { checks }: LabResult
 ): Standing => {
-  const { solved = [], hints = {}, answers = {} } = study.progress.get(lab.id) ?? {}
+  const { solved = [], answers = {} } = study.progress.get(lab.id) ?? {}
   const outcomeOf = (id: string) => checks.find((check) => check.id === `${lab.id}.${id}`)?.outcome
   const work = study.timeline.present.labs[lab.id] ?? noWork
   const passing = lab.checks.flatMap(({ id }) =>
     outcomeOf(id) === 'pass' || (!outcomeOf(id) && work.passing.includes(id)) ? id : []
   )
   // The points would tell which answers of an exam are right.
-  const shown = { solved, hints, answers: isInExam(study.course, lab.id) ? {} : answers }
+  const shown = { answers: isInExam(study.course, lab.id) ? {} : answers }
   const present = { labs: { [lab.id]: { ...work, passing } } }
   const now = findPresentProgress(study, { ...study.timeline, present }, lab, shown)
   const reached = [

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest'
+import type { Grading } from '../../src/course/schema/course.ts'
+import { compare } from '../../src/grade/compare.ts'
+import { buildGradebook } from '../../src/grade/gradebook.ts'
+import { regrade } from '../../src/grade/regrade.ts'
+import { computeGrade } from '../../src/grade/score.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
+import { creditIn } from '../../src/lab/study/credit.ts'
+import { computeProgress } from '../../src/lab/study/progress.ts'
+import { noteChecked } from '../../src/lab/study/results.ts'
+import { folderWith } from '../dev/folder.ts'
+import { honest, ownGradingContext, regraded } from './handed-in.ts'
+import { checkedLine, lab, line, reportWith, values } from './lab.ts'
+
+const own = await ownGradingContext()
+const courseWith = (grading: Grading) => ({ ...own.course, file: { ...own.course.file, grading } })
+const dueAt = (due: string): Grading => ({ hintCost: 0, late: { due, labs: {}, perDay: 50, most: 50 } })
+
+const opened = line(0, { event: 'opened', lab: 'ring' })
+const timeOf = (minute: number): string => new Date(Date.parse(opened.at) + minute * 60_000).toISOString()
+const late = dueAt(timeOf(60))
+const passing = lab.checks.map(({ id }) => id)
+const passed = (minute: number): JournalLine => checkedLine(minute, ...passing)
+const handIn = (start: number, end: number) => ({ ...passed(end), startedAt: timeOf(start) })
+
+const creditOf = (grading: Grading, ...lines: JournalLine[]): number =>
+  computeGrade({ labs: [lab], grading, values, journal: [opened, ...lines], report: reportWith(), at: timeOf(999) })
+    .credit
+
+describe('a hand-in is dated by its start', () => {
+  it.each([
+    ['that ends after the deadline', [checkedLine(10), handIn(50, 90)], 7],
+    ['that starts after the deadline', [handIn(61, 90)], 3.5],
+    ['that is resumed after other checks', [checkedLine(70), passed(80), handIn(50, 90)], 7]
+  ])('in the grade and on the screens, for a hand-in %s', (_, journal, credit) => {
+    const study = { course: courseWith(late), journal, briefing: undefined, progress: computeProgress([lab], journal) }
+    expect(creditOf(late, ...journal)).toBe(credit)
+    expect(creditIn(study, lab, { labs: { ring: { passing, reached: {}, solved: [] } } })).toBe(credit)
+  })
+
+  it('in a course that is an exam', () => {
+    const grading = { hintCost: 0, exam: { labs: ['ring'], minutes: 60 } }
+    expect([creditOf(grading, handIn(50, 90)), creditOf(grading, handIn(61, 90))]).toEqual([7, 0])
+  })
+
+  it('in a class, unless the journal has late results of the same checks', () => {
+    const graded = { ...handIn(200, 210), isByInstructor: true } as const
+    const credits = [checkedLine(10), checkedLine(70), passed(70)].map((before) =>
+      creditOf(late, before, handIn(50, 90), graded)
+    )
+    expect(credits).toEqual([7, 3.5, 3.5])
+  })
+
+  it('but not in a scheduled exam, which goes by the time of its saving', () => {
+    const exam = { id: 'ring', labs: [], opens: timeOf(0), closes: timeOf(60), minutes: 60, taught: true }
+    const begun = line(0, { event: 'exam-begun', exam: 'ring' })
+    const stopped = line(95, { event: 'exam-stopped', exam: 'ring' })
+    expect(creditOf({ hintCost: 0, exams: [exam] }, begun, handIn(50, 90), stopped)).toBe(0)
+  })
+
+  it('for the instructor, without a remark, although it was resumed days later', async () => {
+    const base = await honest('s-1')
+    const startedAt = '2026-03-01T12:58:00.000Z'
+    const between = await regraded(base)
+    const home = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
+    await appendJournal(home, { event: 'snapshot-restored', name: 'grade/before' })
+    await noteChecked(home, between.report)
+    await noteChecked(home, between.report, false, startedAt)
+    const submission = { ...base, createdAt: new Date().toISOString(), journal: await readJournalText(home) }
+    expect(parseJournal(submission.journal).lines.at(-1)).toMatchObject({ startedAt })
+    const grading = { ...own, course: courseWith(dueAt('2026-03-01T12:59:00Z')), now: Date.now() }
+    const resumed = await regrade({ submission, key: 'key', isSigned: true }, grading)
+    expect(resumed).toMatchObject({ findings: [], at: startedAt, grade: { credit: base.claimed.credit } })
+
+    const files = compare([
+      { kind: 'graded', file: 'resumed', regraded: resumed },
+      { kind: 'graded', file: 'between', regraded: between }
+    ])
+    const { rows } = buildGradebook(files, undefined, { parts: [{ id: 'memcached', points: 24 }], adjustments: [] })
+    expect(rows).toMatchObject([{ file: 'between', findings: [{ code: 'twice', counts: 'between' }] }])
+  })
+})
