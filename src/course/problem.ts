@@ -28,6 +28,7 @@ export const forms = [
   'package-name',
   'command-name',
   'moment',
+  'version',
   'time-zone',
   'exam',
   'one-kind-of-exam',

@@ -57,8 +57,8 @@ export const findCounted = <T extends GradedFile>(
 
 const labOf = (check: string): string => check.slice(0, check.indexOf('.'))
 
-export const lacksVerdicts = (finding: Finding): finding is Extract<Finding, { checks: unknown }> =>
-  finding.code === 'incomplete'
+export const lacksVerdicts = (finding: Finding): finding is Extract<Finding, { code: 'incomplete' | 'newer-checks' }> =>
+  finding.code === 'incomplete' || finding.code === 'newer-checks'
 
 /** The most credit that a result could have if all its checks had a verdict. */
 const highestCreditOf = ({ credit, items }: LabGrade): number =>

@@ -42,6 +42,11 @@ export type Finding =
   | { readonly code: 'other-course'; readonly found: string; readonly expected: string }
   | { readonly code: 'other-content' }
   | { readonly code: 'other-version'; readonly found: string; readonly expected: string }
+  /** The learner's program is older than `grading.minVersion`. */
+  | { readonly code: 'too-old'; readonly found: string; readonly expected: string }
+  | { readonly code: 'earlier-checks'; readonly checks: readonly string[] }
+  /** The instructor's course does not have the version of these experiments that the learner ran. */
+  | { readonly code: 'newer-checks'; readonly checks: readonly string[] }
   | { readonly code: 'time-future' }
   | { readonly code: 'time-order'; readonly what: 'journal' | 'looks' | 'lab'; readonly at: string }
   | { readonly code: 'lab-not-created'; readonly lab: string }
@@ -104,6 +109,7 @@ export const weightOf = (finding: Finding): Weight => {
       return 'refused'
     case 'other-content':
     case 'other-version':
+    case 'earlier-checks':
     case 'labs-missing':
     case 'no-result':
     case 'exam-remark':

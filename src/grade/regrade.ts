@@ -30,6 +30,7 @@ import { addSums, computeGrade, type Grade } from './score.ts'
 import type { OpenedSubmission } from './seal.ts'
 import type { Submission } from './submission.ts'
 import { claimedFacts } from './submit.ts'
+import { aboutEarlierVersions, findNewerChecks } from './versions.ts'
 
 /** The instructor's own course, with the language and time of grading. */
 export interface GradingContext {
@@ -91,11 +92,17 @@ export const regrade = async (
   const chained = journalOf(submission, findings)
   const labs = gradedLabs(course)
   const handedIn = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
-  const submitted = labs.filter(({ id }) => handedIn.includes(id)).map((lab) => asSubmitted(lab, submission))
+  const current = labs.filter(({ id }) => handedIn.includes(id))
+  // A learner who had the instructor's course cannot have run an earlier version of a check.
+  const submitted =
+    submission.course.digest === grading.digest ? current : current.map((lab) => asSubmitted(lab, submission))
+  const newer = findNewerChecks(submission, current)
+  if (newer.length > 0) findings.push({ code: 'newer-checks', checks: newer })
+  const experiments = submission.experiments.filter(({ check }) => !newer.includes(check))
   const journal = withExamsAsLabs(chained.lines)
   const facts = parseRecordedFacts(submission.looks, submitted, topology, submission.quorate)
   const machines = machinesIn(facts)
-  const judged = await judgeAgain(submission.experiments, facts, submitted, values, grading, findings)
+  const judged = await judgeAgain(experiments, facts, submitted, values, grading, findings)
   const files = descriptionsOf(submission)
   const compared = withDifferences(judged, ({ id, failedOn = [] }) =>
     failedOn.flatMap((node) => fromOthers(node, files, concerns(probesOfCheck(submitted, id)), topology))
@@ -124,12 +131,13 @@ export const regrade = async (
     report,
     at
   })
-  const unchecked = uncheckedIn(report).filter((id) => wasTried(submission, submitted, id))
+  const unchecked = uncheckedIn(report).filter((id) => wasTried({ ...submission, experiments }, submitted, id))
   if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
   if (exam && hasOtherControllers(chained.lines, exam.id)) findings.push({ code: 'other-controllers', exam: exam.id })
   findings.push(
     ...[drills, ...examDrills].flatMap((one) => one.findings),
     ...aboutCourse(submission, grade.labs, grading),
+    ...aboutEarlierVersions(submission, current, submitted, course.file.grading?.minVersion),
     ...aboutMachines(machines, topology),
     ...aboutTimes(submission, chained.lines, grading.now),
     ...aboutClaims(submission, { labs: submitted, facts, report, grade, journal: chained.lines }, grading)

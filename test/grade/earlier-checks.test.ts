@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readRecording } from '../../src/course/recordings.ts'
+import { heaviest } from '../../src/grade/finding.ts'
 import { regrade } from '../../src/grade/regrade.ts'
 import type { Submission } from '../../src/grade/submission.ts'
 import { joinOutput } from '../../src/probe/output.ts'
@@ -31,6 +32,7 @@ const submissionOf = async (name: string): Promise<Submission> => {
   }
   return {
     ...base,
+    course: { ...base.course, digest: '0'.repeat(64) },
     seed,
     lab: { ...base.lab, prefix },
     labs: [lab],
@@ -85,5 +87,42 @@ describe('a submission that was made with earlier checks', () => {
   it("gets none for the earlier steps if it says that it has run today's", async () => {
     const whole = await submissionOf('takeover.solved')
     expect(await pointsOf({ ...whole, experiments: whole.experiments.map((one) => ({ ...one, revision: 1 })) })).toBe(4)
+  })
+})
+
+describe('the version of a submission', () => {
+  const findingsOf = async (submission: Submission, minVersion?: string) => {
+    const course = { ...grading.course, file: { ...grading.course.file, grading: { hintCost: 0, minVersion } } }
+    return (await regrade({ submission, key: 'key', isSigned: true }, { ...grading, course })).findings
+  }
+
+  it("allows no earlier checks if the course is the instructor's", async () => {
+    expect(await pointsOf({ ...(await submissionOf('takeover.solved')), course: base.course })).toBeLessThan(5)
+  })
+
+  it('gives a note that names the checks of an earlier version', async () => {
+    const submission = await submissionOf('takeover.solved')
+    const notes = (await findingsOf(submission)).filter(({ code }) => code === 'earlier-checks')
+    expect(notes).toMatchObject([{ checks: expect.arrayContaining([submission.experiments[0]?.check]) }])
+    expect(heaviest(notes)).toBe('note')
+  })
+
+  it('asks for an update, and not for another grading, if an experiment is newer', async () => {
+    const whole = await submissionOf('takeover.solved')
+    const experiments = whole.experiments.map((experiment) => ({ ...experiment, revision: 99 }))
+    const findings = await findingsOf({ ...whole, experiments })
+    expect(findings.filter(({ code }) => ['newer-checks', 'experiment', 'incomplete'].includes(code))).toEqual([
+      { code: 'newer-checks', checks: experiments.map(({ check }) => check) }
+    ])
+  })
+
+  it.each([
+    ['0.9.9', 'withheld'],
+    ['unknown', 'withheld'],
+    ['0.10.0', undefined],
+    ['1.0.0', undefined]
+  ])('%s is compared with the lowest version of the course', async (quorate, weight) => {
+    const findings = await findingsOf({ ...base, quorate }, '0.10.0')
+    expect(heaviest(findings.filter(({ code }) => code === 'too-old'))).toBe(weight)
   })
 })

@@ -72,6 +72,11 @@ const grading = z
       .enum(['newest', 'best'])
       .optional()
       .describe('Which of several results of a student in one lab counts; the newest by default'),
+    minVersion: z
+      .string(form('version'))
+      .regex(/^\d+\.\d+\.\d+$/, form('version'))
+      .optional()
+      .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
     drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
     late: z
       .strictObject({

@@ -39,6 +39,7 @@ const forms: Record<Form, string> = {
   'package-name': 'the name of a Debian package, such as memcached',
   'command-name': 'the name of a command or an absolute path, such as chronyc',
   moment: 'a date with the year first, such as 2026-03-01 or 2026-03-01 14:30',
+  version: 'a version with three numbers, such as 0.6.0',
   'time-zone': 'the name of a time zone, such as Europe/Berlin',
   exam: 'labs or drills, with at least one entry',
   'one-kind-of-exam': 'either exam or exams',

@@ -43,6 +43,12 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'other-course': (p) => `It is about the course ${p.found}, not ${p.expected}.`,
   'other-content': () => 'The learner had another version of this course. Yours counts.',
   'other-version': (p) => `It was made with Quorate ${p.found}; this is ${p.expected}.`,
+  'too-old': (p) =>
+    `It was made with Quorate ${p.found}, but the course requires ${p.expected} or later (grading.minVersion). Ask the learner to update and hand in again, and replace this file.`,
+  'earlier-checks': (p) =>
+    `These checks were judged by an earlier version, which may be easier to pass: ${p.checks.join(', ')}.`,
+  'newer-checks': (p) =>
+    `The learner ran a newer version of these experiments, so they have no points yet: ${p.checks.join(', ')}. Update your Quorate and your course, and grade the file again.`,
   'time-future': () => 'It was made in the future, by the clock of this machine.',
   'time-order': (p) =>
     ({

@@ -39,6 +39,7 @@ const forms: Record<Form, string> = {
   'package-name': 'Debian 软件包的名称，例如 memcached',
   'command-name': '命令名或绝对路径，例如 chronyc',
   moment: '年份在前的日期，例如 2026-03-01 或 2026-03-01 14:30',
+  version: '由三个数字组成的版本号，例如 0.6.0',
   'time-zone': '时区的名称，例如 Asia/Shanghai',
   exam: 'labs 或 drills，其中至少有一项',
   'one-kind-of-exam': 'exam 和 exams 中的一个',

@@ -41,6 +41,11 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'other-course': (p) => `这份提交属于课程 ${p.found}，而不是 ${p.expected}。`,
   'other-content': () => '学生使用的是这门课程的另一个版本，评分以你的版本为准。',
   'other-version': (p) => `提交由 Quorate ${p.found} 生成，现在使用的是 ${p.expected}。`,
+  'too-old': (p) =>
+    `提交由 Quorate ${p.found} 生成，但课程要求 ${p.expected} 或更高版本（grading.minVersion）。请让学生更新后重新提交，并替换这个文件。`,
+  'earlier-checks': (p) => `这些检查是按较早的版本评判的，可能更容易通过：${p.checks.join('、')}。`,
+  'newer-checks': (p) =>
+    `学生运行的是这些演练的较新版本，因此暂不计分：${p.checks.join('、')}。请更新你的 Quorate 和课程，再为这个文件评分。`,
   'time-future': () => '按本机的时钟，它的提交时间在未来。',
   'time-order': (p) =>
     ({
