@@ -122,10 +122,14 @@ export const runInVm = async (
     const content = await launcher.fetch('[ -f "./$1" ]; cat "./$1"', output.inside)
     if (content === undefined) continue
     if (command === 'submit' || unnamed.includes(output)) {
+      const { loadCourse } = await import('../course/loader.ts')
+      // The rule is only for a warning, so a broken course must not keep the file from the learner.
+      const loaded = await loadCourse(context.courseFolder).catch(() => undefined)
       const notes = await (await import('./submission-file.ts')).writeSubmissionFile(
         output.outside,
         content,
-        context.messages
+        context.messages,
+        loaded?.file.grading?.counts
       )
       for (const note of [context.messages.handIn.copied(output.outside), ...notes]) context.remark(note)
     } else await writeOut(output.outside, content)

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { extname } from 'node:path'
+import type { Counts } from '../grade/counted.ts'
 import { unseal } from '../grade/seal.ts'
 import type { Messages } from '../i18n/messages.ts'
 import { writeOut } from './out.ts'
@@ -19,7 +20,8 @@ const claimOf = (content: Buffer): { readonly labs: string; readonly points: num
 export const writeSubmissionFile = async (
   file: string,
   content: Buffer,
-  { handIn }: Messages
+  { handIn }: Messages,
+  counts: Counts | undefined
 ): Promise<readonly string[]> => {
   const found = await stat(file).catch(() => undefined)
   const notes: string[] = []
@@ -34,7 +36,7 @@ export const writeSubmissionFile = async (
     notes.push(handIn.keptEarlier(nameWith(number)))
     const [before, now] = [claimOf(earlier), claimOf(content)]
     if (before && before.labs === now?.labs && before.points > now.points)
-      notes.push(handIn.lower({ file: nameWith(number), points: before.points }))
+      notes.push(handIn.lower({ file: nameWith(number), points: before.points, isBestCounted: counts === 'best' }))
   }
   await writeOut(file, content)
   return notes

@@ -14,13 +14,16 @@ it('a submission keeps every earlier file of its name, and warns where that has 
   const key = await loadSigningKey(homeOf({ QUORATE_HOME: folder }))
   const { submission } = unseal(readFileSync('test/fixtures/released/submission-1.quorate')) as OpenedSubmission
   const withCredit = (credit: number) => seal({ ...submission, claimed: { ...submission.claimed, credit } }, key)
-  const write = (credit: number) => writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en)
+  const write = (credit: number, counts?: 'best') =>
+    writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en, counts)
   expect(await write(31)).toHaveLength(1)
   expect((await write(2))[1]).toContain('work.earlier-2.quorate has more points for the same labs (31)')
   const files = ['work.earlier-1', 'work.earlier-2', 'work'].map((name) =>
     readFileSync(join(folder, `${name}.quorate`))
   )
   expect(files).toEqual([Buffer.from('notes'), withCredit(31), withCredit(2)])
+  expect((await write(1))[1]).toContain('the newer one counts')
+  expect((await write(0, 'best'))[1]).toContain('the best result of each lab counts')
 })
 
 it('the default name of a submission is never a path or an option', () => {

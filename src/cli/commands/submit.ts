@@ -98,7 +98,7 @@ export const handIn = async (
   await writeStudent(home, student)
   const keep = async (examined: Examined): Promise<void> => {
     const { grade, submission, sealed } = await sealSubmission(context, plan, examined, student)
-    const notes = await writeSubmissionFile(file, sealed, messages)
+    const notes = await writeSubmissionFile(file, sealed, messages, plan.study.course.file.grading?.counts)
     const { points, possible, credit } = grade
     const unchecked = uncheckedIn(examined.report)
     if (context.json)
