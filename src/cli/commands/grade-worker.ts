@@ -15,7 +15,11 @@ const brief = (taken: SubmissionResult): SubmissionResult =>
 const packed = (taken: SubmissionResult, grading: GradingContext): SubmissionResult => {
   if (taken.kind === 'refused') return taken
   const { regraded } = taken
-  const grade = { ...regraded.grade, labs: regraded.grade.labs.map((lab) => ({ ...lab, items: [] })) }
+  // The items of an incomplete lab tell whether it could have been the student's best result.
+  const labs = regraded.grade.labs.map((lab) =>
+    lab.items.some(({ outcome }) => outcome === 'error') ? lab : { ...lab, items: [] }
+  )
+  const grade = { ...regraded.grade, labs }
   return {
     ...taken,
     regraded: { ...regraded, grade, report: reportLabs([], 0) },
