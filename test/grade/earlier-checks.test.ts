@@ -65,9 +65,13 @@ describe('a submission that was made with earlier checks', () => {
 
   it('keeps its points after steps were added to checks with faults', async () => {
     const whole = await submissionOf('capstone.with-faults')
-    expect(await pointsOf({ ...whole, experiments: whole.experiments.map((one) => ({ ...one, revision: 1 })) })).toBe(
-      46
+    const revised = own.course.labs.flatMap((lab) =>
+      lab.checks.flatMap(({ id, earlier }) => (earlier ? `${lab.id}.${id}` : []))
     )
+    const experiments = whole.experiments.map((given) =>
+      revised.includes(given.check) ? { ...given, revision: 1 } : given
+    )
+    expect(await pointsOf({ ...whole, experiments })).toBe(46)
   })
 
   it('keeps its failure, with what the controller printed', async () => {

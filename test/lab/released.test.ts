@@ -87,7 +87,8 @@ describe('a submission of format 1', () => {
       'other-total',
       'other-content',
       'other-version',
-      'labs-missing'
+      'labs-missing',
+      'earlier-checks'
     ])
   })
 })
