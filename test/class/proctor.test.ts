@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
-import { assert, expect, it } from 'vitest'
+import { assert, expect, it, vi } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
 import { type ExamSeats, Proctor } from '../../src/class/exam/proctor.ts'
 import type { Learner } from '../../src/class/store.ts'
@@ -167,4 +167,25 @@ it.each([
 it('extra time after an outage at the deadline is given in full', async () => {
   const { results } = await hold({ stories: [{ begins: 0, outages: [[590, 40]], extension: [620, 30] }] })
   expect(results).toMatchObject([{ savedAt: length + 30 * 60 }])
+})
+
+it('extra time that could not be written is written at the next tick', async () => {
+  const writeGrant = vi.fn().mockRejectedValueOnce('full')
+  const seats = { writeGrant, readGrant: async () => 0, readAttempt: vi.fn(), ask: async () => ({}) }
+  const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => opening)
+  const rules = { exam, learners: [{ id: 'ada' } as Learner], extraMinutesOf: () => 30, hasWrongEntries: false }
+  for (const _ of [1, 2, 3]) await proctor.tick(rules)
+  expect(writeGrant).toHaveBeenCalledTimes(2)
+})
+
+it('an exam does not end during extra time that cannot be written', async () => {
+  const seats = {
+    writeGrant: () => Promise.reject('full'),
+    readGrant: async () => 0,
+    readAttempt: vi.fn(),
+    ask: async () => ({})
+  }
+  const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => Date.parse(dateOf(closes + 3000)))
+  const rules = { exam, learners: [{ id: 'ada' } as Learner], extraMinutesOf: () => 60, hasWrongEntries: false }
+  expect(await proctor.tick(rules)).toBe(false)
 })

@@ -52,6 +52,8 @@ type WorkKind = 'ask' | 'look-ahead' | 'seat'
 interface LearnerWatch {
   clock: ClockState
   grant: Grant
+  /** The extra minutes that are known to be on disk. */
+  writtenMinutes?: number
   desk: DeskReport
   askedAt: number
   dueAt: number | undefined
@@ -104,9 +106,10 @@ export class Proctor {
     this.#watches.set(learner.id, watch)
     const [now, extraMinutes] = [this.#now(), extraMinutesOf(learner)]
     const { desk, grant } = watch
+    watch.writtenMinutes ??= grant.minutes
     watch.grant = stepGrant(grant, { now, extraMinutes, hasWrongEntries })
     const grantedMinutes = watch.grant.minutes
-    if (grantedMinutes !== grant.minutes) await seats.writeGrant(learner, grantedMinutes)
+    if (grantedMinutes !== watch.writtenMinutes) await this.#writeGrant(learner, watch, grantedMinutes)
     if (now >= watch.askedAt + askPeriod) this.#start(learner, watch, 'ask', () => this.#ask(learner, watch, now))
     // A saving writes the attempt, too.
     const isSeatBusy = watch.running.has('seat')
@@ -133,6 +136,16 @@ export class Proctor {
     if (task === 'save' || task === 'thaw')
       this.#start(learner, watch, 'seat', () => this.#workOnSeat(learner, watch, task))
     return isOver
+  }
+
+  /** After a failure, the clock runs on with the extra time, and the next tick writes it again. */
+  async #writeGrant(learner: Learner, watch: LearnerWatch, minutes: number): Promise<void> {
+    try {
+      await this.#seats.writeGrant(learner, minutes)
+      watch.writtenMinutes = minutes
+    } catch (error) {
+      this.#report(learner, { kind: 'failed', error })
+    }
   }
 
   async #ask(learner: Learner, watch: LearnerWatch, now: number): Promise<void> {
