@@ -21,7 +21,7 @@ import { remember } from '../../src/runtime/remember.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { forEachNode } from '../../src/topology.ts'
 import { beforeChange, memory, newControllers } from './memory.ts'
-import { courseFolder } from './model.ts'
+import { courseFolder, type Disturbance } from './model.ts'
 
 const { write, once } = vi.hoisted(() => ({
   write: async (path: string, value?: unknown) => {
@@ -65,6 +65,7 @@ vi.mock(import('../../src/course/variables.ts'), async (real) => {
   const variables = await real()
   return { ...variables, drawValues: once(variables.drawValues, ([, seed, , exam]) => `${seed} ${exam}`) }
 })
+vi.mock('../../src/cli/confirm.ts', () => ({ confirm: async () => !memory.saysNo }))
 vi.mock('../../src/cli/out.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
 vi.mock('../../src/lab/store/files.ts', async (real) => ({
   ...(await real<object>()),
@@ -97,6 +98,7 @@ vi.mock('../../src/lab/store/lock.ts', () => {
 })
 vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
   FactsReader: class {
+    slowness = 1
     readonly #controllers
     constructor(controllers: ReturnType<typeof newControllers>['controllers']) {
       this.#controllers = controllers
@@ -109,6 +111,12 @@ vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
       const facts = await forEachNode(async (node) =>
         Object.fromEntries(probes.map((probe) => [probe, this.#controllers.running(node).observe(probe)]))
       )
+      if (memory.timeOuts > 0 && probes.includes('unit(store)')) {
+        memory.timeOuts -= 1
+        Object.assign(facts.controller2, {
+          'unit(store)': { facts: { kind: 'unknown', reason: 'time-out' }, evidence: {} }
+        })
+      }
       return { facts, explained: async () => facts, recorded: { sections: [], nodes: {} } }
     }
     close() {}
@@ -122,7 +130,11 @@ vi.mock('../../src/runtime/pause.ts', () => ({
 vi.mock('../../src/lab/store/backups.ts', () => ({ snapshotBackups: async () => undefined }))
 vi.mock('../../src/lab/store/activity.ts', () => ({ noteActivity: async () => undefined }))
 vi.mock('../../src/lab/host-services/host-services.ts', () => ({ ensureHostServices() {}, requestHostServices() {} }))
-vi.mock('../../src/lab/inspect/speed.ts', () => ({ guessSlowness: () => 1, presentSlowness: async () => 1 }))
+vi.mock('../../src/lab/inspect/speed.ts', () => ({
+  guessSlowness: () => 1,
+  presentSlowness: async () => 1,
+  measureSpeed() {}
+}))
 vi.mock('../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, isHostOverloaded: () => false }))
 vi.mock('../../src/cli/interruptions.ts', () => ({ remarkOnInterruption() {} }))
 vi.mock('../../src/lab/live/live.ts', () => ({
@@ -149,7 +161,8 @@ vi.stubGlobal(
 performance.now = () => memory.now
 
 const call = (context: CliContext, [command, first = '', second = '']: readonly string[]) => {
-  if (command === 'check') return check(context, [first], { all: first === '--all', behaviour: second !== '' })
+  if (command === 'check')
+    return check(context, first === '--all' ? [] : [first], { all: first === '--all', behaviour: second !== '' })
   if (command === 'goto') return goTo(context, first, { needed: second !== '' })
   if (command === 'snapshot') return (first === 'save' ? save : restore)(context, second)
   if (command === 'submit') return submit(context, [first], { student: 's1', out: '/out/work.quorate' })
@@ -163,7 +176,10 @@ const mostChanges = 60
 const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
 const paint = paintFor(false, true)
 
+const disturb = ({ saysNo = false, timeOuts = 0 }: Disturbance) => void Object.assign(memory, { saysNo, timeOuts })
+
 export const newSystemInMemory = async () => {
+  disturb({})
   memory.files.clear()
   memory.locks.clear()
   const record = newRecord('lxd', '10.77')
@@ -178,6 +194,7 @@ export const newSystemInMemory = async () => {
   return {
     context: lab,
     power,
+    disturb,
     quorate: async (args: readonly string[], killAt = Number.POSITIVE_INFINITY) => {
       const [stdout, stderr] = [[] as string[], [] as string[]]
       const output = { print: (text: string) => stdout.push(text), remark: (text: string) => stderr.push(text) }
@@ -187,7 +204,8 @@ export const newSystemInMemory = async () => {
         locale: 'en',
         home,
         courseFolder,
-        yes: true,
+        yes: !memory.saysNo,
+        interactive: memory.saysNo,
         paint,
         columns: 200,
         job,

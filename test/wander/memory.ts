@@ -9,6 +9,9 @@ export const memory = {
   files: new Map<string, unknown>(),
   locks: new Set<string>(),
   now: 0,
+  saysNo: false,
+  /** In how many more probe runs the probe of the store's unit times out. */
+  timeOuts: 0,
   /** How many more changes the running command makes before it is killed. */
   changesLeft: Number.POSITIVE_INFINITY,
   onKilled: (): void => undefined

@@ -21,12 +21,21 @@ const needsOf = (lab: string) => (lab === 'api' ? ['cache', 'store'] : [])
 /** The files of /srv/wander. `LAB.TASK` says who did that task. With `mistake`, the store cannot start. */
 export type Disk = Readonly<Record<string, string>>
 
+export interface Disturbance {
+  /** The learner is at a terminal, and declines each question. */
+  readonly saysNo?: boolean
+  /** The number of probe runs in which the store does not answer in time. */
+  readonly timeOuts?: number
+}
+
 export interface System {
   readonly context: LabContext
   /** Runs a command with `--yes`. With `killAt`, from 0 to 1, it is killed on its way, and ends with 137. */
   quorate(args: readonly string[], killAt?: number): Promise<Ran>
   /** Runs a script on all controllers, as in a shell: Quorate does not see it. */
   shell(script: string): Promise<void>
+  /** Applies until the next call. Real controllers do not have it. */
+  disturb?(how: Disturbance): void
   readDisk(): Promise<Disk>
   countSubmissions(): Promise<number>
 }
@@ -244,14 +253,18 @@ const submit =
     return ran
   }
 
-/** The learner finishes the store first, so that this step is not rare. */
+/** Comes before the steps that need the store, so that they are not rare. */
+const finishStore = async (model: Model, system: System) => {
+  for (const _ of tasks) {
+    await work('store', false)(model, system)
+    model.disk = await system.readDisk()
+  }
+}
+
 const experiment =
   (hasMistake: boolean): Act =>
   async (model, system) => {
-    for (const _ of tasks) {
-      await work('store', false)(model, system)
-      model.disk = await system.readDisk()
-    }
+    await finishStore(model, system)
     if (hasMistake) await system.shell('touch /srv/wander/mistake')
     const ran = await system.quorate(['check', 'store', '--behaviour'])
     const outcome = hasMistake ? 'FAILED' : 'passed'
@@ -285,6 +298,45 @@ const kill =
     return ran
   }
 
+const listSolved = async ({ context }: System) =>
+  (await readJournal(context.home)).flatMap((line) => (line.event === 'solved' ? `${line.lab}.${line.task}` : []))
+
+const decline =
+  (args: readonly string[]): Act =>
+  async (model, system) => {
+    const [command, id = ''] = args
+    // `solve` asks only where it takes points.
+    if (command === 'solve' && (passes(model.disk, id) || model.forfeited.has(`${id}.start`))) return undefined
+    const readState = () => Promise.all([system.readDisk(), readRecord(system.context.home), listSolved(system)])
+    const before = await readState()
+    system.disturb?.({ saysNo: true })
+    const { code } = await system.quorate(args)
+    system.disturb?.({})
+    assert.include(command === 'undo' ? [1, 2] : [1], code)
+    assert.deepEqual(await readState(), before, 'something has changed after a no')
+    return undefined
+  }
+
+/** Runs a command while the store is done and slow. */
+const timeOut =
+  (command: 'solve' | 'save', timeOuts: number): Act =>
+  async (model, system) => {
+    await finishStore(model, system)
+    // With unseen work in an unchecked snapshot, `goto` may need a second try, which `undo.test.ts` covers.
+    if (command === 'save' && timeOuts > 1) await system.quorate(['check', '--all'])
+    const before = new Set(await listSolved(system))
+    system.disturb?.({ timeOuts })
+    const ran = await (command === 'save' ? save(model, system) : system.quorate(['solve', 'store']))
+    system.disturb?.({})
+    assert.include(timeOuts === 1 ? [0] : [0, 3], ran?.code)
+    assert.deepEqual(new Set(await listSolved(system)), before, 'a time-out has cost points')
+    if (ran?.stderr.includes('is saved first')) {
+      model.replaced = model.disk
+      model.starts.clear()
+    }
+    return ran
+  }
+
 const lab = fc.constantFrom(...labs)
 const killable = fc.oneof(
   fc.tuple(fc.constantFrom('reset', 'goto', 'solve', 'submit'), lab),
@@ -313,14 +365,32 @@ const steps = fc.oneof(
     .map(([args, percent]) => step(`kill ${args.join(' ')} at ${percent} %`, kill(args, percent / 100)))
 )
 
+const stepsWithDisturbances = fc.oneof(
+  { arbitrary: steps, weight: 16 },
+  fc
+    .oneof(
+      fc.tuple(fc.constantFrom('reset', 'goto', 'solve'), lab),
+      fc.constantFrom(['undo'], ['snapshot', 'restore', 'untouched'])
+    )
+    .map((args) => step(`say no to ${args.join(' ')}`, decline(args))),
+  fc
+    .tuple(fc.constantFrom('solve', 'save'), fc.constantFrom(1, Number.POSITIVE_INFINITY))
+    .map(([command, count]) => step(`${command} with ${count} time-outs`, timeOut(command, count)))
+)
+
 /** Runs sequences of steps, each on a new system. `QUORATE_WANDER_SEED` and `QUORATE_WANDER_RUNS` choose others. */
 export const wander = (
   newSystem: () => Promise<System>,
-  { minLength, ...run }: { seed: number; numRuns: number; minLength: number; endOnFailure?: boolean }
+  {
+    minLength,
+    isDisturbed,
+    ...run
+  }: { seed: number; numRuns: number; minLength: number; isDisturbed?: boolean; endOnFailure?: boolean }
 ) =>
   fc.assert(
-    fc.asyncProperty(fc.array(steps, { minLength, maxLength: 15, size: 'max' }), (sequence) =>
-      fc.asyncModelRun(async () => ({ model: newModel(), real: await newSystem() }), sequence)
+    fc.asyncProperty(
+      fc.array(isDisturbed ? stepsWithDisturbances : steps, { minLength, maxLength: 15, size: 'max' }),
+      (sequence) => fc.asyncModelRun(async () => ({ model: newModel(), real: await newSystem() }), sequence)
     ),
     {
       ...run,

@@ -12,20 +12,23 @@ import { lacksStart, saveStart } from '../study/lab-start.ts'
 import { findDoneTasks } from '../study/own-tasks.ts'
 import { providePackages } from '../study/packages.ts'
 import { experimentsOwed } from '../study/progress.ts'
-import { judgeOnce, type Scan, scanWork } from '../study/scan.ts'
+import { hasTimedOut, judgeWithRetry, type Scan, scanWork } from '../study/scan.ts'
 import { makeDefects, type OnSolve, solveForLearner } from '../study/solve.ts'
 import type { Study } from '../study/study.ts'
 import type { ChangePlan } from './plan.ts'
 import { waitUntilGreen } from './until-green.ts'
 import { missingTasks, type Solving } from './way-to-start.ts'
 
-/** The tasks of a lab that are done on the controllers now. */
+/** The tasks of a lab that are done on the controllers now. A time-out is no reason to overwrite a learner's work. */
 const readDoneTasks = (open: OpenLab, study: Study, lab: CourseLab): Promise<readonly string[]> =>
   withReaders(open, async ({ facts }) => {
-    const judgements = (await judgeOnce(facts, study, [lab]))?.get(lab) ?? []
+    const judgements = (await judgeWithRetry(facts, study, [lab]))?.get(lab) ?? []
+    const late = judgements.filter(hasTimedOut).map(({ check }) => check.id)
     return findDoneTasks(
       lab,
-      judgements.flatMap(({ check, outcome }) => (outcome === 'pass' ? check.id : []))
+      judgements.flatMap(({ check, outcome, blockedBy }) =>
+        outcome === 'pass' || late.includes(blockedBy ?? check.id) ? check.id : []
+      )
     )
   })
 

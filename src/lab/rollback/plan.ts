@@ -1,13 +1,13 @@
 // Decides what a command that replaces the state of the controllers will do. The question and the work follow the same plan.
 
 import { isInExam } from '../../course/exam.ts'
-import { callError } from '../../errors.ts'
+import { callError, environmentError } from '../../errors.ts'
 import type { NodeName } from '../../topology.ts'
 import { noWork } from '../store/contents.ts'
 import { findDoneTasks } from '../study/own-tasks.ts'
 import type { Scan } from '../study/scan.ts'
 import { closureError, labToWorkOn } from '../study/study.ts'
-import { findWayToStart, type StartKind, type Way } from './way-to-start.ts'
+import { findWayToStart, forfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
 
 export type ChangeRequest =
   | { readonly kind: 'restore'; readonly name: string }
@@ -71,13 +71,18 @@ const findWay = ({ study, holds }: Scan, request: ChangeRequest): Way => {
   }
 }
 
-/** @throws call errors where there is nothing to restore, or a lab may not be solved now */
+/** @throws call errors where there is nothing to restore, or a lab may not be solved now; environment error `work-unchecked` */
 export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false): ChangePlan => {
   const way = findWay(scan, request)
-  for (const { lab } of way.solving) {
+  const isTaskNamed = request.kind === 'solve' && request.task !== undefined
+  for (const step of way.solving) {
+    const { lab } = step
     if (isInExam(scan.study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
     const closed = closureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
+    // The learner may have done these tasks, and no `undo` gives their points back.
+    if (!isTaskNamed && scan.timedOut?.includes(lab.id) && forfeitedChecks(scan.study, step).length > 0)
+      throw environmentError('work-unchecked', { lab: lab.id })
   }
   return { ...scan, ...way, request, isInDrill }
 }

@@ -6,9 +6,11 @@ import { expectedFacts } from '../../check/run.ts'
 import { type CourseLab, factChecksOf, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { fill } from '../../course/variables.ts'
+import { hostSlowness } from '../../engine/host-slowness.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
 import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
+import { createLimitExtender } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
@@ -27,6 +29,8 @@ export interface Scan {
   readonly study: Study
   /** What the controllers hold; undefined where they could not be checked. */
   readonly holds: Contents | undefined
+  /** The ids of the labs whose probes took too long. They may have work that the journal does not know. */
+  readonly timedOut?: readonly string[]
   /** Of the services of the scanned labs. With it, a rollback needs no second probe run for its undo point. */
   readonly health?: Readonly<Record<NodeName, Health>> | undefined
 }
@@ -48,24 +52,47 @@ const labsToScan = (
     return !isOfStandalone(course, present) && (isOpened || neededFor(course, lab).every(isBegun))
   })
 
-/** Runs the checks of labs once, without looking for causes. @returns undefined where a controller does not answer */
+/** Whether a check has no result because its probe took too long. */
+export const hasTimedOut = ({ outcome, nodes }: Judgement): boolean =>
+  outcome === 'error' &&
+  nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'time-out'))
+
+type LabJudgements = ReadonlyMap<CourseLab, readonly Judgement[]>
+
+/** Runs the checks of labs once, without looking for causes. @returns undefined where a controller cannot be asked */
 export const judgeOnce = async (
   reader: Pick<FactsReader, 'probe'>,
   { values }: Study,
   labs: readonly CourseLab[]
-): Promise<ReadonlyMap<CourseLab, readonly Judgement[]> | undefined> => {
+): Promise<LabJudgements | undefined> => {
   const run = await reader.probe({ facts: expectedFacts(labs), toExplain: [], fillIn: (text) => fill(text, values) })
-  if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply)) return undefined
+  if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply && reply.reason !== 'time-out'))
+    return undefined
   return new Map(labs.map((lab) => [lab, evaluate(factChecksOf(lab), run.facts, values)]))
 }
 
-/** Journals the results that differ from what is known. @returns the study after that */
-export const noteChanges = async (
-  home: Home,
+/** As `judgeOnce`, but after a time-out it asks again with longer limits, by the rule of `check`. */
+export const judgeWithRetry = async (
+  reader: FactsReader,
   study: Study,
-  judged: ReadonlyMap<CourseLab, readonly Judgement[]>
-): Promise<Study> => {
+  labs: readonly CourseLab[],
+  probe: FactsReader['probe'] = (wanted) => reader.probe(wanted)
+): Promise<LabJudgements | undefined> => {
+  const extendLimits = createLimitExtender(reader, labs.length, {
+    ofHost: hostSlowness,
+    ofControllers: async () => undefined
+  })
+  for (;;) {
+    const judged = await judgeOnce({ probe }, study, labs)
+    const isLate = [...(judged?.values() ?? [])].flat().some(hasTimedOut)
+    if (!isLate || !(await extendLimits({ isLate, took: 0 }))) return judged
+  }
+}
+
+/** Journals the results that differ from what is known, except for labs with a time-out. @returns the study after that */
+export const noteChanges = async (home: Home, study: Study, judged: LabJudgements): Promise<Study> => {
   const events = [...judged].flatMap(([lab, judgements]): JournalEvent[] => {
+    if (judgements.some(hasTimedOut)) return []
     const { passing } = study.timeline.present.labs[lab.id] ?? noWork
     if (judgements.every(({ check, outcome }) => passing.includes(check.id) === (outcome === 'pass'))) return []
     const scores = judgements.map(({ check, outcome }) => ({
@@ -79,6 +106,11 @@ export const noteChanges = async (
   if (events.length === 0) return study
   await appendJournal(home, ...events)
   return openStudy(home, study.course.folder)
+}
+
+const hasErrorInLastCheck = ({ journal }: Study, lab: string): boolean => {
+  const last = journal.findLast((line) => line.event === 'checked' && line.lab === lab)
+  return last?.event === 'checked' && Object.values(last.checks).includes('error')
 }
 
 interface ScanOptions {
@@ -102,17 +134,23 @@ export const scanWork = (open: OpenLab, courseFolder: string, { known = [], also
         Object.assign(health[node], healthIn(run.facts[node], beside.services))
       return run
     }
+    const scanned = known.filter((id) => !hasErrorInLastCheck(study, id))
+    const timedOut: string[] = []
     // Work that is found in one lab can make the next one possible.
-    for (const scanned = [...known]; ; ) {
+    for (;;) {
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
-      if (labs.length === 0) return { study, holds: study.timeline.present, health }
-      const late = Promise.withResolvers<undefined>()
-      const timer = setTimeout(() => late.resolve(undefined), scanLimit * slownessOf(open))
-      const judged = await Promise.race([judgeOnce({ probe }, study, labs), late.promise]).finally(() =>
+      if (labs.length === 0) break
+      const ids = labs.map(({ id }) => id)
+      const late = Promise.withResolvers<'late'>()
+      const timer = setTimeout(() => late.resolve('late'), scanLimit * slownessOf(open))
+      const judged = await Promise.race([judgeWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
         clearTimeout(timer)
       )
-      if (judged === undefined) return { study, holds: undefined }
+      if (judged === 'late') return { study, holds: undefined, timedOut: [...timedOut, ...ids] }
+      if (judged === undefined) return { study, holds: undefined, timedOut }
       study = await noteChanges(open.home, study, judged)
-      scanned.push(...labs.map(({ id }) => id))
+      scanned.push(...ids)
+      for (const [lab, judgements] of judged) if (judgements.some(hasTimedOut)) timedOut.push(lab.id)
     }
+    return { study, holds: timedOut.length > 0 ? undefined : study.timeline.present, timedOut, health }
   })
