@@ -81,13 +81,13 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
     ports.add(port)
     added.push({ id: newId(), student, ...names, seed, password: newPassword(), seat: await newSeat(site, port) })
   }
-  const updated = learners.map((learner) => {
+  const update = (learner: Learner): Learner => {
     const {
       student: _,
       seed: __,
       ...given
     } = students.find(({ student }) => comparable(student) === comparable(learner.student)) ?? {}
     return { ...learner, ...given }
-  })
-  await work.open.change({ learners: [...updated, ...added] })
+  }
+  await work.open.change((now) => ({ learners: [...now.learners.map(update), ...added] }))
 }

@@ -2,7 +2,7 @@
 
 import { copyFile } from 'node:fs/promises'
 import { deskPrefix } from '../desk.ts'
-import { environmentError, explained, type QuorateError } from '../errors.ts'
+import { environmentError, explained, Interrupted, type QuorateError } from '../errors.ts'
 import { loadSigningKey } from '../grade/key.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
@@ -15,14 +15,16 @@ import { GradingPlace } from './copies/place.ts'
 import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
 import { adoptAttempt, savedOriginal } from './exam/save.ts'
 import { maxSlowness } from './limits.ts'
+import type { LockSeat } from './locks.ts'
 import { copyHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
-import { onServer } from './servers/reach.ts'
+import { countCopies } from './servers/placement.ts'
+import { onServer, type Site } from './servers/reach.ts'
 import { fetchedHome, type Learner, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
 import { holdingLab } from './visit.ts'
-import { atOnce, type ClassWork, machineOf } from './work.ts'
+import { type ClassWork, machineOf, shellTurn } from './work.ts'
 
 /** Grades the copy in a home, and writes the submission. `boot` starts its controllers, for labs that need them. */
 export type Examine<T> = (home: Home, boot: <R>(use: (lab: OpenLab) => Promise<R>) => Promise<R>) => Promise<T>
@@ -37,12 +39,21 @@ export class Grader {
   readonly #work: ClassWork
   readonly #needsControllers: boolean
   readonly #onTrouble: OnTrouble
-  readonly #firstTurn: number
+  readonly #lockSeat: LockSeat
+  readonly #fixedTurn: number | undefined
+  readonly #placeCounts = new Map<Site, Promise<number>>()
   readonly #turns = new Turns()
 
-  /** @param firstTurn the number of its first place on each machine */
-  constructor(work: ClassWork, needsControllers: boolean, onTrouble: OnTrouble, firstTurn = 0) {
-    this.#firstTurn = firstTurn
+  /** @param fixedTurn the number of the place, for a single copy */
+  constructor(
+    work: ClassWork,
+    lockSeat: LockSeat,
+    needsControllers: boolean,
+    onTrouble: OnTrouble,
+    fixedTurn?: number
+  ) {
+    this.#fixedTurn = fixedTurn
+    this.#lockSeat = lockSeat
     this.#work = work
     this.#needsControllers = needsControllers
     this.#onTrouble = onTrouble
@@ -87,7 +98,8 @@ export class Grader {
     const work = this.#work
     const error = errorOfAttempt(exam, found)
     if (error !== undefined) throw error
-    const attempt = await adoptAttempt({ work, seat, learner, exam }, found)
+    const lock = await this.#lockSeat(learner.seat)
+    const attempt = await adoptAttempt({ work, seat, learner, exam }, found).finally(lock.release)
     const { seat: where = learner.seat, running = {} } = attempt
     const kept = keptHome(work.open.home, learner, exam)
     return this.#inPlace(where, learner, examine, async (place) => {
@@ -102,6 +114,14 @@ export class Grader {
     })
   }
 
+  async #countPlaces(site: Site): Promise<number> {
+    const { open, serverPool } = this.#work
+    const count = countCopies(await fetchCapacity(serverPool, site, open.record), open.record)
+    // A cluster makes no bridges while a member is away, and only those of the first places are made in advance.
+    const isComplete = (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline)
+    return isComplete ? count : Math.min(count, shellTurn)
+  }
+
   #inPlace<T>(
     where: Pick<Seat, 'server' | 'member'>,
     learner: Learner,
@@ -111,18 +131,23 @@ export class Grader {
     const work = this.#work
     const { open, serverPool } = work
     return serverPool.at(where, async (site) => {
-      // Learners are at work on the same machine, and keep their memory.
-      const { available } = await fetchCapacity(serverPool, site, open.record)
-      const places = Math.max(1, Math.min(atOnce, Math.floor(available / open.record.memory)))
+      // The learners of a machine come together, and share an answer.
+      const counting =
+        this.#placeCounts.get(site) ?? this.#countPlaces(site).finally(() => this.#placeCounts.delete(site))
+      this.#placeCounts.set(site, counting)
+      const places = await counting
       return this.#turns.take(machineOf(where), places, async (turn) => {
-        const place = new GradingPlace(work, site, this.#firstTurn + turn)
+        if (work.job.signal.aborted) throw new Interrupted()
+        const place = new GradingPlace(work, site, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
         const warn = (isLeft: boolean) => (error: unknown) =>
           this.#onTrouble(learner, explained(error, open.home.folder), isLeft)
         // A copy that is left there has the same addresses as the next one.
         await place.remove()
+        const lock = await this.#lockSeat(learner.seat)
         try {
           await place.note()
           const copied = await fill(place)
+          await lock.release()
           if (this.#needsControllers) await place.checkKernel().catch(warn(false))
           await writeRecord(place.home, copied.record)
           await writeLearner(place.home, { version: 1, seed: learner.seed })
@@ -132,6 +157,8 @@ export class Grader {
           return await examine(place.home, (use) => place.boot({ ...copied, seed: learner.seed }, use))
         } finally {
           await onServer(site.name, () => place.remove()).catch(warn(true))
+          // After a failed copy, the removal may have to stop the desk.
+          await lock.release()
         }
       })
     })

@@ -14,10 +14,11 @@ import { classFilter, classProject, gradingNetworks, measuringPool, programVolum
 import { dropBridges } from './seats/parts.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
+import { maxCopies } from './servers/placement.ts'
 import { onServer } from './servers/reach.ts'
 import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
 import { webFiles } from './web/logins.ts'
-import { atSeat, type ClassWork, shellTurn } from './work.ts'
+import { atSeat, type ClassWork } from './work.ts'
 
 /** Whether the fetched journal has work on a lab or a drill from after the last grade. */
 export const hasUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<boolean> =>
@@ -42,7 +43,7 @@ export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: 
   // Those on a machine that the learner has left go with the class.
   await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
-  await open.change({ learners: open.record.learners.filter(({ id }) => id !== learner.id) })
+  await open.change(({ learners }) => ({ learners: learners.filter(({ id }) => id !== learner.id) }))
 }
 
 /** Frees the disk that a learner's exam takes. Its record and its submissions stay. */
@@ -89,7 +90,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
       }
       if (site !== sites.at(-1)) return
       await drop(shared, `/1.0/projects/${name}`, signal)
-      for (let turn = 0; turn <= shellTurn; turn += 1)
+      for (let turn = 0; turn <= maxCopies; turn += 1)
         await dropBridges(shared, gradingNetworks(open.record.id, turn), signal)
       await drop(shared, `/1.0/storage-pools/${measuringPool(open.record.id)}`, signal)
       await drop(shared, `/1.0/network-acls/${classFilter(open.record.id)}`, signal)

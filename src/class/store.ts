@@ -142,20 +142,29 @@ export class OpenClass {
     this.#record = await requireClass(this.home)
   }
 
-  change(changes: Partial<ClassRecord>): Promise<void> {
-    this.#record = { ...this.#record, ...changes }
+  /** Applies changes to the record as it is on disk, because a grade writes to it beside other commands. */
+  change(changes: Partial<ClassRecord> | ((now: ClassRecord) => Partial<ClassRecord>)): Promise<void> {
     const writing = this.#written.then(async () => {
-      await writeJson(classFile(this.home), this.#record)
-      await writeLogins(this.home, this.#record)
+      // An interrupted command still has to note what it has done.
+      const waiting: Waiting = { signal: new AbortController().signal, onWait: () => undefined }
+      const lock = await acquireWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
+      try {
+        const now = (await readClass(this.home)) ?? this.#record
+        this.#record = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
+        await writeJson(classFile(this.home), this.#record)
+        await writeLogins(this.home, this.#record)
+      } finally {
+        await lock.release()
+      }
     })
     this.#written = writing.catch(() => undefined)
     return writing
   }
 
   changeLearner({ id }: Pick<Learner, 'id'>, change: (now: Learner) => Partial<Learner>): Promise<void> {
-    return this.change({
-      learners: this.#record.learners.map((one) => (one.id === id ? { ...one, ...change(one) } : one))
-    })
+    return this.change(({ learners }) => ({
+      learners: learners.map((learner) => (learner.id === id ? { ...learner, ...change(learner) } : learner))
+    }))
   }
 }
 

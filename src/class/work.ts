@@ -2,6 +2,7 @@
 
 import { explained, Interrupted, type QuorateError } from '../errors.ts'
 import type { Job } from '../job.ts'
+import type { LockSeat } from './locks.ts'
 import { SeatOnSite } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
 import type { Learner, OpenClass, Seat } from './store.ts'
@@ -11,13 +12,22 @@ export interface ClassWork {
   readonly open: OpenClass
   readonly serverPool: ServerPool
   readonly job: Job
+  /** For commands that change seats. `atSeat` then locks its seat. */
+  readonly lockSeat?: LockSeat
+  /** How many learners of a machine `forLearners` takes at once, in place of `atOnce`. */
+  readonly concurrency?: number
 }
 
-export const atSeat = <T>(
-  { open, serverPool, job }: ClassWork,
+export const atSeat = async <T>(
+  { open, serverPool, job, lockSeat }: ClassWork,
   seat: Seat,
   work: (seat: SeatOnSite) => Promise<T>
-): Promise<T> => serverPool.at(seat, (site) => work(new SeatOnSite(serverPool, site, open.record, seat, job.signal)))
+): Promise<T> => {
+  const lock = await lockSeat?.(seat)
+  return serverPool
+    .at(seat, (site) => work(new SeatOnSite(serverPool, site, open.record, seat, job.signal)))
+    .finally(lock?.release)
+}
 
 export type Done<T> =
   | { readonly learner: Learner; readonly result: T }
@@ -26,8 +36,8 @@ export type Done<T> =
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
 export const atOnce = 3
 
-/** Grading numbers its places from 0. The copy for `class shell` has the place after them. @alias */
-export const shellTurn = atOnce
+/** The number of the place for `class shell`, which is stored in notes. Grading numbers its places from 0, and skips this. */
+export const shellTurn = 3
 
 /** Tells the machines of a class apart. */
 export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
@@ -58,7 +68,7 @@ export const forLearners = async <T>(
   const queues = [...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()]
   // All have ended before an error is thrown: the caller then closes their connections.
   const ended = await Promise.allSettled(
-    queues.flatMap((queue) => Array.from({ length: atOnce }, () => takeFrom(queue)))
+    queues.flatMap((queue) => Array.from({ length: work.concurrency ?? atOnce }, () => takeFrom(queue)))
   )
   if (work.job.signal.aborted) throw new Interrupted()
   for (const one of ended) if (one.status === 'rejected') throw one.reason

@@ -1,6 +1,7 @@
 import { compareCourses, keepCourse, keptCourse } from '../class/course.ts'
 import type { OpenClass } from '../class/store.ts'
 import { builtInFolder } from '../course/built-in.ts'
+import { copyCourse } from '../course/copy.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam } from '../course/exam.ts'
 import { loadCourse } from '../course/loader.ts'
@@ -17,6 +18,15 @@ export const withDesksCourse = (context: CliContext): CliContext => {
 /** Uses the course of this home's class, if there is one, unless `--course` names another. */
 export const withClassCourse = (context: CliContext): CliContext =>
   context.isCourseNamed ? context : withDesksCourse(context)
+
+/** The same for `class grade`. It gets a copy, because `class add` may replace the course of the class meanwhile. */
+export const withGradingCourse = async (context: CliContext): Promise<CliContext> => {
+  const kept = keptCourse(context.home)
+  if (context.isCourseNamed || kept === undefined) return context
+  const courseFolder = `${kept}-for-grading`
+  await copyCourse(kept, courseFolder)
+  return { ...context, courseFolder, lab: { ...context.lab, courseFolder } }
+}
 
 /**
  * Gives the class the course of `--course`, or else the present state of the one that it has, and says what that changes.

@@ -45,11 +45,9 @@ sync() { :; }`
     removeControllers: async () => undefined,
     stop: async () => void calls.push('stop')
   } as unknown as SeatOnSite
-  const learner = { id: 'ada', seed: 'her seed', seat: { isReady: true } } as Learner
-  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), {
-    key: 'key',
-    learners: [learner]
-  } as ClassRecord)
+  const record: ClassRecord = JSON.parse(readFileSync('test/fixtures/released/class-1/class.json', 'utf8'))
+  const learner = { ...record.learners[0], seed: 'her seed', fetchedAt: undefined, gradedAt: undefined } as Learner
+  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { ...record, learners: [learner] })
   return { desk, seat, learner, calls, work: { open } as ClassWork, copy: fetchedHome(open.home, learner) }
 }
 

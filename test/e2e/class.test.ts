@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { appendFileSync, readFileSync } from 'node:fs'
+import { appendFileSync, globSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { classProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { allOf } from '../../src/runtime/all-of.ts'
 import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
 import { inventoryOf } from '../class/crash/in-class.ts'
 import {
@@ -141,7 +142,16 @@ describe('a learner of a class, with nothing but ssh', () => {
     const creditNow = async (): Promise<string> =>
       (await instructor.succeed('class', 'grade', '--lab', 'first', '--out', out)).stderr
     await desk('quorate exec controller3 -- systemctl stop memcached')
-    expect(await creditNow()).toMatch(/ada: 0 of 3/)
+    const besideGrade = async () => {
+      const notes = join(instructor.environment.QUORATE_HOME, 'class', 'copies-*', '*', 'place.json')
+      await vi.waitFor(() => expect(globSync(notes)).toHaveLength(1), { timeout: 120_000 })
+      // Without --yes, this removes nobody even if the grade is over.
+      expect((await instructor.json('class', 'remove', 'ada')).error.code).toBe('class-grading')
+      await instructor.succeed('class', 'fetch', 'ada')
+    }
+    const grading = creditNow()
+    await allOf([grading, besideGrade()])
+    expect(await grading).toMatch(/ada: 0 of 3/)
     await desk('quorate exec controller3 -- systemctl start memcached')
     const boot = async () =>
       (await desk('quorate exec all -- systemctl show -P UserspaceTimestamp')).stdout.split('\n').sort()

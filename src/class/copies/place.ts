@@ -24,6 +24,7 @@ import { type NodeName, nodeNames } from '../../topology.ts'
 import { newCredentials } from '../enrol.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, maxSlowness } from '../limits.ts'
+import { gradingLock } from '../locks.ts'
 import { classProject, deskHome, gradingNetworks, idFrom, inside, seatNames, templateProject } from '../names.ts'
 import { putFiles } from '../seats/home-copy.ts'
 import { asLabHost, engineDevice, ensureBridges, programDevice, trustGate } from '../seats/parts.ts'
@@ -166,7 +167,8 @@ export class GradingPlace {
   async checkKernel(): Promise<void> {
     const machine = machineOf({ server: this.#site.server.fingerprint, member: this.#site.member })
     const seats = this.#work.open.record.learners.filter(({ seat }) => machineOf(seat) === machine)
-    judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + this.#turn + 1)
+    const copies = this.#turn > shellTurn ? this.#turn : this.#turn + 1
+    judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + copies)
   }
 
   /** Starts time source, virtual BMC, pager and backup store, with the learner's values and files. */
@@ -246,7 +248,8 @@ export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
   for (const name of await namesIn(placesFolder(work))) {
     try {
       const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
-      if (note?.turn === shellTurn && (await findHolder(shellLock(work.open.home)))) continue
+      const lockOf = note?.turn === shellTurn ? shellLock : gradingLock
+      if (await findHolder(lockOf(work.open.home))) continue
       if (note) await work.serverPool.at(note, (site) => new GradingPlace(work, site, note.turn).remove())
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error

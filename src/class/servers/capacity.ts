@@ -9,21 +9,27 @@ import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
-const resourcesSchema = z.object({ memory: z.object({ total: z.number(), used: z.number() }) })
+const resourcesSchema = z.object({
+  cpu: z.object({ total: z.number() }),
+  memory: z.object({ total: z.number(), used: z.number() })
+})
 const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))
 
 /** The engine lists all hardware with it. On a busy server that fails now and then, for example at a network card. */
-export const fetchMemory = async (machine: Pick<LxdClient, 'get'>): Promise<{ total: number; used: number }> => {
+export const fetchResources = async (machine: Pick<LxdClient, 'get'>): Promise<z.infer<typeof resourcesSchema>> => {
   const ask = (): Promise<unknown> => machine.get('/1.0/resources')
   return resourcesSchema.parse(await retryWhileRefused(/^Failed to retrieve/, { limit: 5000, interval: 200 }, ask))
-    .memory
 }
 
 /** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
-export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<Capacity> =>
+export const fetchCapacity = (
+  serverPool: ServerPool,
+  site: Site,
+  record: ClassRecord
+): Promise<Capacity & { readonly cores: number }> =>
   onServer(site.name, async () => {
     const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
-    const memory = await fetchMemory(machine)
+    const { cpu, memory } = await fetchResources(machine)
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
     const own: readonly string[] = record.learners.flatMap(({ seat }) =>
       seat.server === site.server.fingerprint && seat.member === site.member ? seatNames(seat.id).project : []
@@ -33,6 +39,7 @@ export const fetchCapacity = (serverPool: ServerPool, site: Site, record: ClassR
       others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * record[kind])
     const { size, free } = await fetchDisk(serverPool, site, record)
     return {
+      cores: cpu.total,
       memory: memory.total / gibibyte,
       available: (memory.total - memory.used) / gibibyte,
       disk: size,

@@ -53,3 +53,20 @@ export const place = <T>(
   }
   return chosen
 }
+
+/** The most copies that a machine grades at once. */
+export const maxCopies = 16
+
+/** With fewer, right solutions miss the time limits of their experiments. */
+const coresPerCopy = 2
+
+/** How many copies a machine grades at once. Learners are at work on it, and keep their memory. */
+export const countCopies = (
+  {
+    cores,
+    available,
+    freeDisk = Number.POSITIVE_INFINITY
+  }: Pick<Capacity, 'available' | 'freeDisk'> & { readonly cores: number },
+  seat: Amounts
+): number =>
+  Math.max(1, Math.floor(Math.min(maxCopies, cores / coresPerCopy, available / seat.memory, freeDisk / seat.disk)))

@@ -314,6 +314,10 @@ export const classErrors = {
     message: 'This learner has no controllers.',
     fix: 'Make them: quorate class open LEARNER'
   }),
+  'class-grading': (p: { pid: number; name: string | undefined }) => ({
+    message: `Another command is grading ${p.name ?? 'this class'} (process ${p.pid}).`,
+    fix: 'Wait until it is done, or stop it with Ctrl-C. The results that it has written are kept.'
+  }),
   'class-lab-busy': (_: object) => ({
     message: 'A command or a drill is at work on this lab, or its desk does not answer.',
     fix: 'Repeat the command later, or after: quorate class close LEARNER'

@@ -276,6 +276,10 @@ export const classErrors = {
     fix: '把它放回去：quorate class recover 学生'
   }),
   'class-no-lab': (_) => ({ message: '这名学生没有控制节点。', fix: '创建控制节点：quorate class open 学生' }),
+  'class-grading': (p) => ({
+    message: `另一条命令正在给${p.name === undefined ? '这个班级' : ` ${p.name} `}评分（进程号 ${p.pid}）。`,
+    fix: '请等它完成，或者按 Ctrl-C 中止它。已经写出的结果会保留。'
+  }),
   'class-lab-busy': (_) => ({
     message: '有命令或演习正在使用这个实验环境，或者课桌没有应答。',
     fix: '请稍后再运行，或者先运行：quorate class close 学生'

@@ -3,8 +3,8 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { classProject, idFrom, seatNames } from '../../../src/class/names.ts'
+import { maxCopies } from '../../../src/class/servers/placement.ts'
 import { requireClass } from '../../../src/class/store.ts'
-import { shellTurn } from '../../../src/class/work.ts'
 import { sittingKeyPrefix } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { type Instructor, lxc } from '../instructor.ts'
@@ -27,7 +27,7 @@ export const inventoryOf = async ({ environment }: Instructor): Promise<readonly
   const named = await Promise.all(['projects', 'certificates'].map((all) => query<Instance>(`/1.0/${all}?recursion=1`)))
   // Other classes on this engine have places for grading, too.
   const places = learners.flatMap(({ seat }) =>
-    Array.from({ length: shellTurn + 1 }, (_, turn) => idFrom(id, seat.server, seat.member, turn))
+    Array.from({ length: maxCopies + 1 }, (_, turn) => idFrom(id, seat.server, seat.member, turn))
   )
   const ofClass = new RegExp(`^quorate-(?:(?:copy|grader)-(?:${places.join('|')})|class-${id}-)`)
   return [

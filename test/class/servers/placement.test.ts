@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Capacity, place, seatsLeft } from '../../../src/class/servers/placement.ts'
+import { type Capacity, countCopies, place, seatsLeft } from '../../../src/class/servers/placement.ts'
 
 const each = { memory: 5, disk: 7 }
 const machine = (memory: number, more: Partial<Capacity> = {}): Capacity => ({
@@ -40,4 +40,15 @@ describe('learners', () => {
   it('are not placed at all if one does not fit', () => {
     expect(place(machines, 7, each)).toBeUndefined()
   })
+})
+
+it.each([
+  [{ cores: 2, available: 100 }, 1],
+  [{ cores: 16, available: 100 }, 8],
+  [{ cores: 16, available: 12 }, 2],
+  [{ cores: 16, available: 100, freeDisk: 22 }, 3],
+  [{ cores: 1, available: 0 }, 1],
+  [{ cores: 128, available: 1000 }, 16]
+])('a machine with %j grades %i copies at once', (capacity, count) => {
+  expect(countCopies(capacity, { memory: 5, disk: 7 })).toBe(count)
 })

@@ -1,5 +1,4 @@
 import { buildSeat } from '../../../class/acts.ts'
-import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
 import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
@@ -18,7 +17,7 @@ import { updateCourse } from '../../class-course.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { table } from '../../table.ts'
-import { conclude, eachLearner, lookingAtClass, numberOf, refuseInDesk, sitePreparer } from './common.ts'
+import { conclude, eachLearner, inLockedClass, numberOf, refuseInDesk, sitePreparer } from './common.ts'
 
 interface AddOptions {
   readonly server?: readonly string[]
@@ -96,21 +95,21 @@ const build = async (
   const students = await studentsOf(context, names, options)
   return withClassLock(context.home, context.lab.command, async () => {
     const joining = new OpenClass(context.home, await recordOf())
+    const { memory, disk, firstPort } = joining.record
     if (tokens.length + joining.record.servers.length === 0) throw callError('class-no-server', {})
     const known = new Set(joining.record.learners.map(({ student }) => comparable(student)))
     const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
     if (options.roster !== undefined && !(await agreesTo(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it: a token counts once.
-    await joining.change({})
+    await joining.change({ memory, disk, firstPort })
     for (const token of tokens) {
       const server = await joinServer(joining.record, token)
       const others = joining.record.servers.filter(({ fingerprint }) => fingerprint !== server.fingerprint)
       await joining.change({ servers: [...others, server] })
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
-    return lookingAtClass(context, async (work) => {
-      await removeLeftCopies(work)
+    return inLockedClass(context, async (work) => {
       await enrol(work, students)
       const named = new Set(students.map(({ student }) => comparable(student)))
       const learners = work.open.record.learners.filter(

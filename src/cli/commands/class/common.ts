@@ -3,7 +3,9 @@
 import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
+import { gradingLock, type LockSeat, refuseWhileGrading, seatLocker } from '../../../class/locks.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import { maxCopies } from '../../../class/servers/placement.ts'
 import { prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
 import type { Shipment } from '../../../class/servers/program.ts'
 import type { Site } from '../../../class/servers/reach.ts'
@@ -16,6 +18,7 @@ import { loadCourse } from '../../../course/loader.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { isInDesk } from '../../../desk.ts'
 import { callError, defect, exitCodeOf, type QuorateError } from '../../../errors.ts'
+import { acquire, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import { version } from '../../../version.ts'
 import { withDesksCourse } from '../../class-course.ts'
@@ -37,11 +40,48 @@ export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWo
   }
 }
 
+/** Says for which command this one waits. */
+export const waitingOf = (context: CliContext): Waiting => ({
+  signal: context.job.signal,
+  onWait: (command) => context.remark(context.messages.class.exam.waitingFor(stripControl(command)))
+})
+
+export const seatLockerOf = (context: CliContext): LockSeat =>
+  seatLocker(context.home, context.lab.command, waitingOf(context))
+
+/** Opens the class for a command that has its lock. */
+export const inLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
+  lookingAtClass(context, async (work) => {
+    await removeLeftCopies(work)
+    return use({ ...work, lockSeat: seatLockerOf(context) })
+  })
+
 export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
-  withClassLock(context.home, context.lab.command, () =>
+  withClassLock(context.home, context.lab.command, () => inLockedClass(context, use))
+
+/** Keeps some learners from being removed or moved, and then lets other commands change the class. */
+type ReserveLearners = (learners: readonly Learner[]) => Promise<void>
+
+/** Opens the class for a grade. @throws environment error `class-grading` */
+export const gradingClass = <T>(
+  context: CliContext,
+  use: (work: ClassWork, reserve: ReserveLearners) => Promise<T>
+): Promise<T> =>
+  withClassLock(context.home, context.lab.command, (releaseClass) =>
     lookingAtClass(context, async (work) => {
+      const { home, lab } = context
+      await refuseWhileGrading(home)
       await removeLeftCopies(work)
-      return use(work)
+      const locks = [await acquire(gradingLock(home), lab.command)]
+      try {
+        // The grader lets as many of them run as their machine has places.
+        return await use({ ...work, concurrency: maxCopies }, async (learners) => {
+          for (const learner of learners) locks.unshift(await acquire(gradingLock(home, learner), lab.command))
+          await releaseClass()
+        })
+      } finally {
+        for (const lock of locks) await lock.release()
+      }
     })
   )
 

@@ -5,24 +5,27 @@ import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { readClassAttempt } from '../../../class/exam/attempt.ts'
 import { findOffer } from '../../../class/exam/clock.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
+import { gradingLock } from '../../../class/locks.ts'
 import { briefDesk } from '../../../class/seats/briefing.ts'
 import { type Learner, withClassLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
+import { acquireWhenFree } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
-import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
-import { eachLearner, siteUpdater } from './common.ts'
+import { eachLearner, siteUpdater, waitingOf } from './common.ts'
 
 export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
 }
 
 /** An exam must not fail because the instructor has just run another command, such as the `class add` that calls it off. */
-const inTurn = <T>(context: CliContext, use: () => Promise<T>): Promise<T> =>
-  withClassLock(context.home, context.lab.command, use, {
-    signal: context.job.signal,
-    onWait: (command) => context.remark(context.messages.class.exam.waitingFor(stripControl(command)))
-  })
+const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T> => {
+  const { home, lab } = context
+  const waiting = waitingOf(context)
+  // A grade would copy the controllers of the exam, and its feedback would tell answers. The lock of the class keeps the next away.
+  const { release } = await acquireWhenFree(gradingLock(home), lab.command, waiting)
+  return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
+}
 
 /**
  * Gives the desks the course with or without the solutions of an exam. Its start also opens the seats.

@@ -30,13 +30,13 @@ import { buildDocument } from '../../../grade/report/document.ts'
 import { findStudentIn } from '../../../grade/roster.ts'
 import { hasOtherControllers } from '../../../lab/store/attempts.ts'
 import { paintFor } from '../../../terminal/paint.ts'
-import { withClassCourse } from '../../class-course.ts'
+import { withGradingCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { incompleteText } from '../../examine.ts'
 import { gradeText } from '../../grade-text.ts'
 import { writeOut } from '../../out.ts'
 import { type GradingPlan, planGrading, sealSubmission } from '../submit.ts'
-import { changingClass, conclude, eachLearner, errorText, loadRules, shellWord } from './common.ts'
+import { conclude, eachLearner, errorText, gradingClass, loadRules, seatLockerOf, shellWord } from './common.ts'
 
 interface Options {
   readonly out: string
@@ -96,8 +96,8 @@ const describeResult = async (
 
 /** `quorate class grade [LEARNER…] --out DIR`: grades a copy of each learner's lab from this machine, and writes a submission for each learner. */
 export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
-  changingClass(called, async (work) => {
-    const context = withClassCourse(called)
+  gradingClass(called, async (work, reserve) => {
+    const context = await withGradingCourse(called)
     const { messages } = context
     const course = await loadCourse(context.courseFolder)
     const parts = gradedParts(course, context).map(({ id }) => id)
@@ -114,6 +114,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
     const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
+    await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => graded.includes(id) || id === drillsPart)
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
@@ -121,7 +122,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     })
     const warn = (learner: Learner, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
-    const grader = new Grader(work, needsControllers(toGrade), (learner, error, isLeft) => {
+    const grader = new Grader(work, seatLockerOf(context), needsControllers(toGrade), (learner, error, isLeft) => {
       warn(learner, error)
       if (isLeft) context.remark(messages.class.copyLeft)
     })

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, newSeat } from '../../../class/enrol.ts'
+import { refuseWhileGrading } from '../../../class/locks.ts'
 import { fetchedHome, type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { QuorateError } from '../../../errors.ts'
@@ -28,8 +29,10 @@ const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> =>
     if (site === undefined) continue
     // A cluster makes no bridges while a member is away. The learner's own exist on all members.
     const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
-    const learners = open.record.learners.map((one) => (one.id === id ? { ...one, seat } : one))
-    await open.change({ learners, abandoned: [...open.record.abandoned, old] })
+    await open.change(({ learners, abandoned }) => ({
+      learners: learners.map((learner) => (learner.id === id ? { ...learner, seat } : learner)),
+      abandoned: [...abandoned, old]
+    }))
   }
 }
 
@@ -46,6 +49,7 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     const isInterrupted = ({ seat, fetchedAt }: Learner): boolean => !seat.isReady && fetchedAt !== undefined
     const chosen = names.length > 0 ? named : named.filter((one) => lost.includes(one) || isInterrupted(one))
     if (chosen.length === 0) return conclude(context, [], texts.nobody)
+    await refuseWhileGrading(context.home, chosen)
     const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'medium', timeStyle: 'short' })
     for (const learner of chosen) {
       // A desk that still answers loses nothing.

@@ -1,5 +1,6 @@
 import { fetchWork } from '../../../class/acts.ts'
 import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
+import { refuseWhileGrading } from '../../../class/locks.ts'
 import {
   archiveClass,
   hasUngradedWork,
@@ -66,6 +67,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
     const { open } = work
     const texts = context.messages.class.remove
     const learners = learnersNamed(open.record, names)
+    await refuseWhileGrading(context.home, names.length === 0 ? undefined : learners)
     if (exam !== undefined) return removeGradedExams(context, work, learners, exam)
     // The copy of an open shell would stay on its server.
     if (names.length === 0) await (await acquire(shellLock(context.home), context.lab.command)).release()

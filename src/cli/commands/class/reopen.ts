@@ -8,6 +8,7 @@ import {
 } from '../../../class/exam/attempt.ts'
 import { minutesToContinue } from '../../../class/exam/clock.ts'
 import { hasEndSnapshots } from '../../../class/exam/save.ts'
+import { refuseWhileGrading } from '../../../class/locks.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import { examLock } from '../../../class/store.ts'
 import { atSeat } from '../../../class/work.ts'
@@ -30,6 +31,7 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
     const texts = messages.class.reopen
     requireExam((await loadRules(context, work)).course, exam)
     const learner = learnerNamed(work, name)
+    await refuseWhileGrading(home, [learner])
     const minutes = numberOf('--minutes', options.minutes, 0, 1, 1440)
     const held = work.open.record.exam
     if (held !== undefined && held !== exam) throw callError('exam-other-held', { exam: held })

@@ -11,7 +11,7 @@ import { stripControl } from '../../../text/control.ts'
 import type { NodeName } from '../../../topology.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { nodeNamed } from '../exec.ts'
-import { errorText, learnerNamed, lookingAtClass } from './common.ts'
+import { errorText, learnerNamed, lookingAtClass, seatLockerOf } from './common.ts'
 
 /** Without a terminal, it runs the commands on standard input. */
 const enter = async (
@@ -45,6 +45,7 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
       throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: begun.join(', ') })
     const copier = new Grader(
       work,
+      seatLockerOf(context),
       true,
       (_, error) => context.remark(context.paint('warning', errorText(context, error, learner))),
       shellTurn

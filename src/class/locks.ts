@@ -1,0 +1,33 @@
+// A grade can take hours, so it does not keep the lock of the class. These locks guard what it needs.
+
+import { join } from 'node:path'
+import { environmentError } from '../errors.ts'
+import type { Home } from '../lab/store/home.ts'
+import { acquireWhenFree, findHolder, type Lock, type Waiting } from '../lab/store/lock.ts'
+import type { Learner, Seat } from './store.ts'
+
+const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)
+
+/** `class grade` takes one for its places, and one for each of its learners, while it has the lock of the class. */
+export const gradingLock = (home: Home, learner?: Learner): string =>
+  lockFile(home, learner === undefined ? 'grade' : `grade-${learner.id}`)
+
+/**
+ * The caller has the lock of the class, so no grade can begin afterwards.
+ * @param learners without them, any grade counts
+ * @throws environment error `class-grading`
+ */
+export const refuseWhileGrading = async (home: Home, learners?: readonly Learner[]): Promise<void> => {
+  for (const learner of learners ?? [undefined]) {
+    const holder = await findHolder(gradingLock(home, learner))
+    if (holder !== undefined) throw environmentError('class-grading', { pid: holder.pid, name: learner?.student })
+  }
+}
+
+export type LockSeat = (seat: Seat) => Promise<Lock>
+
+/** Keeps the copying of a lab apart from commands that start, stop or change its seat. */
+export const seatLocker =
+  (home: Home, command: string, waiting: Waiting): LockSeat =>
+  (seat) =>
+    acquireWhenFree(lockFile(home, `seat-${seat.id}`), command, waiting)
