@@ -6,6 +6,8 @@ export interface ProgressEvent {
   readonly node?: NodeName
   /** Tells the repetitions of a step apart, such as the id of a lab. */
   readonly subject?: string
+  /** Replaces the name of the step where its line is redrawn. It changes too often for a log. */
+  readonly detail?: string
   /** The finished fraction, from 0 to 1, where it is known. */
   readonly done?: number
   /** The size of a download. */
@@ -49,6 +51,9 @@ export const progressSteps = [
   'copy-packages',
   'copy-program',
   'ship-packages',
+  'run-checks',
+  'run-experiments',
+  'wait-for-host',
   'check-again',
   'check-health',
   'prepare-drill',

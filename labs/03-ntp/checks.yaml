@@ -195,6 +195,7 @@
     zh-CN: >-
       如果整个站点在时间源中断时启动，就必须有一个控制节点领头，另外两个跟随。对令牌、证书和日志来说，时钟一致比准确更重要。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
+  disturbs: [ntp, monitoring]
   needs: [source, peers, orphan, answers]
   points: 4
   experiment:
@@ -252,6 +253,7 @@
         zh-CN: 时间源恢复可达
       run: nft delete table inet quorate_time || exit 3
   promises: [time-servers, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }

@@ -278,6 +278,7 @@
       to another.
     zh-CN: 服务整天做的就是这件事：发请求的连着一个控制节点，处理请求的连着另一个。
   tier: behaviour
+  disturbs: []
   needs: [one-cluster, no-alarm, login]
   points: 2
   experiment:
@@ -379,9 +380,10 @@
     - says:
         en: Each controller reaches port 5672 of all three brokers
         zh-CN: 每个控制节点都能连上三个 broker 的 5672 端口
+      id: reach-all
       run: for name in controller1 controller2 controller3; do nc -v -z -w 3 $name 5672 2>&1 || exit 1; done
       within: 10s
-  earlier: [{ without: [4] }]
+  earlier: [{ without: [reach-all] }]
 
 - id: leader-loss
   task: survive
@@ -395,6 +397,7 @@
     zh-CN: >-
       broker 随时可能被杀掉，这时另外两个 broker 必须马上能投递全部已确认的消息。作为对照，演练还用了一个持久的经典队列，它没有副本。
   tier: behaviour
+  disturbs: [rabbitmq]
   needs: [one-cluster, no-alarm, login]
   points: 3
   experiment:
@@ -412,6 +415,7 @@
     - says:
         en: Quorate finds the controller that has the leader of the queue
         zh-CN: 找到了队列主副本所在的控制节点
+      internal: true
       on: [controller1]
       run: |
         rabbitmqctl -q eval '{ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"quorate.copied">>)),
@@ -448,6 +452,7 @@
     - says:
         en: The other two brokers deliver all one hundred messages of the replicated queue
         zh-CN: 另外两个节点能提供有副本的队列的全部一百条消息
+      final: of 100 messages
       on: { others: leader }
       run: |
         # One of the two takes them.
@@ -464,6 +469,7 @@
     - says:
         en: When its node is back, the classic queue is available again with its messages
         zh-CN: 节点恢复之后，经典队列连同消息重新可用
+      final: of 100 messages
       on: { kept: leader }
       run: |
         timeout 50 systemctl start rabbitmq-server
@@ -483,6 +489,7 @@
     zh-CN: >-
       失联的 broker 如果继续提供服务，就会收下没有消费者会读的消息，之后两边的数据也不再一致。所以它必须停下来，而多数派必须继续提供服务。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
+  disturbs: [rabbitmq]
   needs: [one-cluster, no-alarm, login]
   points: 2
   experiment:
@@ -545,6 +552,7 @@
         python3 /var/tmp/quorate-queue.py controller3 login
       within: 60s
   promises: [broker-members, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }

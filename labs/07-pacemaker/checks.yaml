@@ -493,6 +493,7 @@
       it loses quorum.
     zh-CN: 使用三个控制节点，就是为了允许其中一个出故障。也只允许一个：再少一票，票数就不足了。
   tier: behaviour
+  disturbs: [pacemaker]
   needs: [online, vip]
   experiment:
     - says:
@@ -535,6 +536,7 @@
       continue without it.
     zh-CN: 三个里的一个无法知道另外两个是宕机了还是只是连不上。它必须假定那两个没有它也在继续工作。
   tier: behaviour
+  disturbs: [pacemaker]
   needs: [online, vip]
   experiment:
     - says:
@@ -605,6 +607,7 @@
     - says:
         en: The boot time of the holder is recorded
         zh-CN: 记录持有者的开机时间
+      internal: true
       on: { kept: holder }
       run: stat -c %Y /proc/1
       keep: bootedAt
@@ -652,6 +655,7 @@
         case "$online" in *'[ controller1 controller2 controller3 ]'*) ;; *) exit 1 ;; esac
       within: 90s
   promises: [cluster-members, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }
@@ -670,6 +674,7 @@
       users, the service is down.
     zh-CN: 在集群看来一切正常：三票、三个在线、地址已启动。在用户看来，服务中断了。
   tier: behaviour
+  disturbs: [ntp, memcached, galera, rabbitmq, pacemaker]
   needs: [reach, follows-users]
   experiment:
     - says:

@@ -300,6 +300,7 @@
       stopped server had no state that the others lack.
     zh-CN: 这就是无状态服务与数据库的差别：不需要接管，因为停止的那台服务器没有别的服务器所缺的状态。
   tier: behaviour
+  disturbs: [haproxy]
   needs: [api-at-vip]
   points: 2
   experiment:
@@ -335,6 +336,7 @@
       This tests all parts together, in the way that a service uses them: it logs in through the VIP and writes a row.
     zh-CN: 像服务那样，用一个账户、写一行数据，把所有部分串起来用一遍。
   tier: behaviour
+  disturbs: []
   needs: [answers, databases-up]
   points: 1
   experiment:
@@ -367,6 +369,7 @@
       yet have the latest writes. It is running and its port is open, but no client should be sent to it.
     zh-CN: 正在把数据传给别人的节点，或被摘下来做备份的节点，会落在后面：别人写入的内容那里还没有。它在运行，端口也开着，但不应当再把客户端送过去。
   tier: behaviour
+  disturbs: [galera]
   needs: [row-through-vip]
   points: 2
   experiment:
@@ -412,6 +415,7 @@
       values of `inter` and `fall` decide how long that takes. It should take seconds, not a minute.
     zh-CN: HAProxy 在几次检查失败之后放弃一台服务器，把所有人送往第一台备用。这要多久，由你选择的 `inter` 和 `fall` 决定：应当是几秒，而不是一分钟。
   tier: behaviour
+  disturbs: [galera]
   needs: [avoids-unsynced]
   points: 2
   experiment:
@@ -473,6 +477,7 @@
     - says:
         en: Each controller records when it answers at the VIP
         zh-CN: 每个控制节点记录自己何时以虚拟 IP 的身份应答
+      internal: true
       run: |
         systemd-run --quiet --collect --unit=quorate-vip bash -c '
           : > /var/tmp/quorate-vip
@@ -542,6 +547,7 @@
     - says:
         en: Two controllers never answered at the VIP at the same time
         zh-CN: 任何时刻都没有两个控制节点同时以虚拟 IP 的身份应答
+      final: at the same time
       on: { kept: holder }
       run: |
         notes=$(mktemp -d); trap 'rm -r "$notes"' EXIT
@@ -555,6 +561,7 @@
           END { if (bad) exit 1; if (!NR) { print "nobody has answered at all"; exit 1 } }'
       within: 60s
   promises: [balancers, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }

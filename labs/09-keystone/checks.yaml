@@ -205,6 +205,7 @@
     en: 'This test uses all three classes of components: API, database and message queue.'
     zh-CN: 这一个请求贯穿了三类组件：API、数据库和消息队列。
   tier: behaviour
+  disturbs: []
   needs: [same-keys, loaded, endpoints, project]
   points: 2
   experiment:
@@ -233,6 +234,7 @@
     - says:
         en: The notifications in the queue are counted
         zh-CN: 统计现有的通知
+      internal: true
       on: [controller1]
       run: |
         python3 -c "
@@ -266,6 +268,7 @@
     en: Otherwise every third login fails, although HAProxy reports all three Keystones as UP.
     zh-CN: 否则每三次登录就有一次失败，而 HAProxy 却显示三个 Keystone 都是 UP。
   tier: behaviour
+  disturbs: [keystone]
   needs: [balanced]
   points: 3
   experiment:
@@ -326,12 +329,14 @@
     en: Users must not notice a rotation.
     zh-CN: 用户不应察觉到轮换。
   tier: behaviour
+  disturbs: [memcached, keystone]
   needs: [one-timer, same-keys, balanced]
   points: 2
   experiment:
     - says:
         en: The keys are saved, so that they can be restored at the end
         zh-CN: 先保存密钥，结束时恢复
+      internal: true
       run: cp -aT /etc/keystone/fernet-keys /run/quorate-keys
       undo: |
         [ -e /run/quorate-keys/0 ] || exit 0
@@ -486,6 +491,7 @@
     en: Requests wait in the queue while the service moves, and the new process has to read them from there.
     zh-CN: 迁移期间请求在队列里等待，接手的那一份必须能找到它们。
   tier: behaviour
+  disturbs: [keystone]
   needs: [once]
   points: 2
   experiment:
@@ -555,6 +561,7 @@
     - says:
         en: Another controller is the client
         zh-CN: 由另一个控制节点充当客户端
+      internal: true
       on: { others: holder }
       run: hostname
       keep: client
@@ -606,6 +613,7 @@
           https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$holder/Actions/ComputerSystem.Reset
       within: 2m
   promises: [identity-servers, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }

@@ -53,6 +53,7 @@
     en: If the monitoring sends pages all the time, you cannot tell a real fault from a false alert.
     zh-CN: 如果监控一直在发通知，你就分不清真正的故障和误报。
   tier: behaviour
+  disturbs: []
   needs: [heartbeat]
   points: 2
   experiment:
@@ -74,6 +75,7 @@
       says:
         en: The current time of the pager is recorded
         zh-CN: 记下寻呼器的时间
+      internal: true
       on: [controller1]
       run: |
         pages=$(curl -sSf -m 5 http://{{labHost}}:{{pagerPort}}/pages) || exit 3
@@ -115,6 +117,7 @@
     en: Without quorum, Pacemaker stops the VIP while all three machines still answer pings.
     zh-CN: 票数不足时 Pacemaker 会停掉虚拟 IP，而三台机器仍然 ping 得通。
   tier: behaviour
+  disturbs: [pacemaker]
   needs: [heartbeat]
   points: 3
   experiment:
@@ -185,6 +188,7 @@
       says:
         en: The page is resolved within 90 s
         zh-CN: 通知在 90 秒内恢复
+      onlyWaits: true
       on: [controller1]
       run: |
         pages=$(curl -sSf -m 5 http://{{labHost}}:{{pagerPort}}/pages) || exit 3
@@ -201,6 +205,7 @@
     en: HAProxy keeps clients away from that node, so users notice nothing until another node fails.
     zh-CN: HAProxy 不会让客户端连到这个节点，所以在下一个节点出故障之前，用户毫无察觉。
   tier: behaviour
+  disturbs: [galera]
   needs: [heartbeat]
   points: 3
   experiment:
@@ -248,6 +253,7 @@
     en: The requests in such a queue time out, and the queue grows until the broker runs out of disk space or memory.
     zh-CN: 这种队列里的请求会超时，而队列会一直增长，直到 broker 的磁盘或内存耗尽。
   tier: behaviour
+  disturbs: [rabbitmq]
   needs: [heartbeat]
   points: 2
   experiment:
@@ -305,6 +311,7 @@
     en: An alarm on one broker blocks the publishers on all three.
     zh-CN: 一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
   tier: behaviour
+  disturbs: [rabbitmq]
   needs: [heartbeat]
   points: 2
   experiment:
@@ -319,6 +326,7 @@
       says:
         en: The broker's limit for free disk space is recorded
         zh-CN: 记下 broker 的磁盘余量阈值
+      internal: true
       on: [controller3]
       run: |
         rabbitmqctl -q eval 'rabbit_disk_monitor:get_disk_free_limit().'
@@ -351,6 +359,7 @@
       outage.
     zh-CN: 预备密钥错了，要到下次轮换才有影响。有了这条通知，你就能在服务中断之前修好密钥。
   tier: behaviour
+  disturbs: [keystone]
   needs: [heartbeat]
   points: 2
   experiment:
@@ -390,6 +399,7 @@
     en: Only a request like the ones that users send shows that all parts work together.
     zh-CN: 只有像用户那样发出请求，才能证明各个部分在一起正常工作。
   tier: behaviour
+  disturbs: [keystone]
   needs: [heartbeat]
   points: 0
   experiment:
@@ -423,6 +433,7 @@
     en: Users notice neither fault, but the next failure causes an outage.
     zh-CN: 这两种故障用户都察觉不到，但下一次故障就会造成服务中断。
   tier: behaviour
+  disturbs: [pacemaker]
   needs: [heartbeat]
   points: 0
   experiment:
@@ -477,6 +488,7 @@
     en: Standby does not stop RabbitMQ, and an alarm on one broker blocks the publishers on all three.
     zh-CN: standby 不会停止 RabbitMQ，而一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
   tier: behaviour
+  disturbs: [rabbitmq, pacemaker]
   needs: [alarm]
   points: 0
   experiment:
@@ -507,6 +519,7 @@
       ignore pages.
     zh-CN: 之前会触发通知的故障，这次属于计划维护。如果计划维护也发出通知，人们就会学会无视通知。
   tier: behaviour
+  disturbs: [galera, pacemaker]
   needs: [non-primary]
   points: 2
   experiment:
@@ -543,12 +556,14 @@
     - says:
         en: Another controller is chosen to observe the pager
         zh-CN: 选另一个控制节点来观察寻呼器
+      internal: true
       on: { others: words }
       run: hostname
       keep: witness
     - says:
         en: The controller that runs the monitoring is up
         zh-CN: 监控所在的节点在运行
+      internal: true
       on: { kept: words }
       run: 'true'
       undo: |
@@ -557,6 +572,7 @@
     - says:
         en: The configured fencing action is recorded
         zh-CN: 记下隔离动作的设置
+      internal: true
       on: { kept: witness }
       run: |
         crm_attribute --name stonith-action --query --quiet --default reboot
@@ -592,6 +608,7 @@
           https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$words/Actions/ComputerSystem.Reset
       within: 2m
   promises: [monitors, boot-ends]
+  sharesRound: true
   faults:
     - { fault: quick-reboot, victim: first }
     - { fault: quick-reboot, victim: second }

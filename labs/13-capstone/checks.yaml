@@ -158,7 +158,7 @@
   use: [broker-rights, queue-keeps-messages]
   faults:
     - { fault: broker-crashes, victim: queue-leader }
-  earlier: [{ steps: 7 }, { without: [2] }]
+  earlier: [{ steps: 7 }, { without: [queue-keeps-messages/1] }]
 
 - id: pages
   task: pages
@@ -193,7 +193,7 @@
   use: [note-keys, rotation, new-key]
   faults:
     - { fault: keystone-hangs, victim: first }
-  earlier: [{ steps: 13 }, { without: [1, 12] }]
+  earlier: [{ steps: 13 }, { without: [note-keys/1, new-key/1] }]
 
 - id: proxy
   task: address

@@ -255,6 +255,7 @@
         stored=$(ovn-nbctl -t 5 --no-leader-only --db=unix:/run/ovn/ovnnb_db.sock get Logical_Switch quorate-test external_ids) || exit 1
         lost=$(grep -cvxFf <(grep -oE 'n[0-9]+' <<< "$stored") /run/quorate-ovn-written)
         echo "$lost acknowledged writes are missing"; ((lost == 0))
+      final: acknowledged writes are missing
       within: 40s
 
 - id: majority-lost

@@ -213,12 +213,15 @@
       says:
         en: The victim has power
         zh-CN: 目标节点已通电
+      id: switch-on
+      internal: true
       on: { kept: other }
       run: *switch-on-script
       within: 2m
     - says:
         en: The database that was cut off has taken no write
         zh-CN: 失联的数据库没有接受任何写入
+      final: has accepted a write
       on: { kept: victim }
       run: '[ ! -e /var/tmp/quorate-wrote ] || { echo ''it has accepted a write without a majority''; exit 1; }'
       within: 1m
@@ -256,6 +259,7 @@
       says:
         en: The victim shuts down
         zh-CN: 目标节点正常关机
+      id: shut-down
       on: { kept: other }
       run: |
         curl -sSfk -m 50 -u admin:{{bmcPassword}} --json '{"ResetType": "GracefulShutdown"}' \
@@ -268,6 +272,8 @@
       says:
         en: The victim is off
         zh-CN: 目标节点已关机
+      id: is-off
+      internal: true
       on: { kept: other }
       run: |
         curl -sSfk -m 10 -u admin:{{bmcPassword}} "https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$victim" |
@@ -278,12 +284,15 @@
 
 # For a lab that shares its controllers with other labs. It tests the promises only after the boot.
 - id: quick-reboot
+  round: reboot
   after: *booted
   inject:
     - &note-disabled
       says:
         en: The services of the victim that are not enabled are noted
         zh-CN: 记下目标节点上没有设为开机自启的服务
+      id: note-disabled
+      internal: true
       on: { kept: victim }
       run: { file: scripts/note-disabled.sh }
       undo: { file: scripts/start-disabled.sh }
@@ -292,13 +301,15 @@
   repair: &boot
     - *switch-on
     - says:
-        en: The victim boots, and the noted services are started
-        zh-CN: 目标节点启动，记下的服务也随之启动
+        en: The victim boots
+        zh-CN: 目标节点启动
+      id: boot
       on: { kept: victim }
       run: { file: scripts/start-disabled.sh }
       within: 2m
 
 - id: reboot-without-data
+  round: reboot
   after: { en: After the controller has booted without its copy of the database, zh-CN: 控制节点在丢失数据库副本的情况下启动之后 }
   inject:
     - *note-disabled

@@ -44,6 +44,7 @@
         en: Each database has all acknowledged rows
         zh-CN: 每个数据库都有全部已确认的行
       run: { file: scripts/has-rows.sh }
+      final: is missing in the table
       within: 20s
 
 - id: outage
@@ -120,11 +121,13 @@
         zh-CN: 50 条消息全部送达
       on: { kept: other }
       run: { file: scripts/receive-messages.sh }
+      final: confirmed messages are missing
       within: 3m
   after:
     - says: *receive
       on: { kept: other }
       run: { file: scripts/receive-messages.sh }
+      final: confirmed messages are missing
       within: 30s
 
 - id: keystones
@@ -170,6 +173,7 @@
     - says:
         en: No page is expected yet
         zh-CN: 此时不应有通知
+      internal: true
       on: { kept: other }
       run: echo none
       keep: page
@@ -201,6 +205,7 @@
     - says:
         en: Each controller begins to record its addresses
         zh-CN: 每个控制节点开始记录自己的地址
+      internal: true
       run: { file: scripts/record-vip.sh }
       undo: { file: scripts/stop-recording.sh }
   after:
@@ -213,6 +218,7 @@
     - says:
         en: Two controllers never had the VIP at the same time
         zh-CN: 从未有两个控制节点同时持有虚拟 IP
+      final: both had the VIP
       on: { kept: other }
       run: { file: scripts/one-holder.sh }
 
@@ -272,6 +278,7 @@
     - says:
         en: From each controller, a database answers at the VIP
         zh-CN: 从每个控制节点访问虚拟 IP，都有数据库应答
+      units: [haproxy]
       run: timeout 5 mariadb --no-defaults --skip-ssl -h {{vip}} -u openstack -p'{{dbPassword}}' -NBe 'select 1'
       within: 60s
   after:
@@ -345,6 +352,7 @@
         zh-CN: 另一个控制节点上的服务能通过它收到那条消息
       on: { kept: other }
       run: { file: scripts/read-boot-queue.sh }
+      final: does not deliver the message
       within: 30s
 
 - id: cluster-members
@@ -355,6 +363,7 @@
     - says:
         en: Each controller sees all three online
         zh-CN: 每个控制节点都看到三个节点在线
+      units: [corosync, pacemaker]
       run: |
         online=$(crm_mon -1 2>&1 | grep -E 'Online:|rror' | xargs)
         echo "${online:-no node is online}"; [[ $online = *'[ controller1 controller2 controller3 ]'* ]]
@@ -385,6 +394,7 @@
     - says:
         en: A client logs in at the Keystone of the victim, and its Placement accepts the token
         zh-CN: 客户端在目标节点的 Keystone 登录，该节点的 Placement 接受这个令牌
+      units: [keystone, placement-api]
       on: { kept: other }
       run: { file: scripts/use-identity.sh }
       within: 2m
@@ -397,6 +407,7 @@
     - says:
         en: The units of the monitoring on the victim are noted
         zh-CN: 记下目标节点上属于监控的单元
+      internal: true
       on: { kept: victim }
       run: { file: scripts/list-monitors.sh }
       keep: monitors
@@ -404,6 +415,7 @@
     - says:
         en: The units of the monitoring are enabled, and run again
         zh-CN: 监控的各个单元已设为开机自启，并且重新运行
+      units: [prometheus, prometheus-alertmanager, prometheus-node-exporter]
       on: { kept: victim }
       run: { file: scripts/monitors-run.sh }
       within: 90s
@@ -484,5 +496,6 @@
     - says:
         en: The services of other labs have had time to start
         zh-CN: 其他实验的服务已有足够的时间启动
+      id: boot-ends
       run: timeout 50 bash -c 'while systemctl list-jobs --no-legend | grep -q " start "; do sleep 1; done'; true
       within: 3m

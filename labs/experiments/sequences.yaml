@@ -8,6 +8,7 @@
       on: [controller1]
       run: echo "$first"
       keep: victim
+      internal: true
     - &other
       says:
         en: Another controller is chosen for the clients
@@ -15,6 +16,7 @@
       on: [controller1]
       run: if [ "$victim" = "$second" ]; then echo "$third"; else echo "$second"; fi
       keep: other
+      internal: true
 
 - id: second
   steps:
@@ -22,6 +24,7 @@
       on: [controller1]
       run: echo "$second"
       keep: victim
+      internal: true
     - *other
 
 - id: third
@@ -30,6 +33,7 @@
       on: [controller1]
       run: echo "$third"
       keep: victim
+      internal: true
     - *other
 
 - id: all
@@ -40,6 +44,7 @@
       on: [controller1]
       run: echo all controllers
       keep: victim
+      internal: true
     - *other
 
 - id: writer
@@ -207,6 +212,7 @@
         en: Each database has the row
         zh-CN: 每个数据库都有这一行数据
       run: { file: scripts/has-rows.sh }
+      final: is missing in the table
       within: 15s
     - &store-is-back
       says:
@@ -303,6 +309,7 @@
         en: Each database has the second table as it was at that time
         zh-CN: 每个数据库的第二张表都回到了该时间的状态
       run: { file: scripts/has-many-rows.sh }
+      final: at that time
       within: 15s
     - says: *before-the-drop
       on: [controller1]

@@ -1,4 +1,6 @@
+import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
+import { fill } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
 import { isNodeName, type NodeName, nodeNames } from '../topology.ts'
 import type { CheckResult } from './outcome.ts'
@@ -26,13 +28,21 @@ export interface Measured {
   readonly errors: string
 }
 
+/** Failures that are not the cluster's: of the lab host's services, of the engine, and of the machine. */
+export const hostTroubles = ['services', 'engine', 'sleep', 'overload'] as const
+export type HostTrouble = (typeof hostTroubles)[number]
+
 export type ExperimentEnd =
-  | { readonly kind: 'held'; readonly measured?: Measured }
-  /** A step failed, its script could not look, or the cluster did not come back when the steps were undone. */
+  | { readonly kind: 'host-trouble'; readonly trouble: HostTrouble }
+  | { readonly kind: 'passed'; readonly measured?: Measured }
+  /** A step failed, its script got no answer, or the cluster did not come back when the steps were undone. */
   | {
-      readonly kind: 'failed' | 'not-looked' | 'not-undone'
+      readonly kind: 'failed' | 'no-verdict' | 'not-undone'
       readonly says: LocalizedText
+      readonly victim?: string | undefined
       readonly script: string
+      /** It has failed because its script gave no verdict in two tries, although the lab host was in order. */
+      readonly hadNoAnswer?: true
       /** How many steps have passed before this one. */
       readonly stepsPassed?: number
       /** Only of the controllers where that happened. */
@@ -50,15 +60,15 @@ export type BehaviourJudgement =
     }
 
 /**
- * Exit codes that mean "could not look": 3 by convention, 126 and 127 for a missing command, undefined for no answer.
+ * Exit codes that give no verdict: 3 by convention, 126 and 127 for a missing command, undefined for no answer.
  */
-const notLooked: readonly (number | undefined)[] = [3, 126, 127, undefined]
+const withoutVerdict: readonly (number | undefined)[] = [3, 126, 127, undefined]
 
 /** Judges a step. A failure on one controller outweighs others that gave no result. */
-export const judgeStepResults = (results: readonly StepResult[]): 'held' | 'failed' | 'not-looked' => {
-  if (results.every(({ exitCode }) => exitCode === 0)) return 'held'
-  const isFailed = results.some(({ exitCode }) => exitCode !== 0 && !notLooked.includes(exitCode))
-  return isFailed ? 'failed' : 'not-looked'
+export const judgeStepResults = (results: readonly StepResult[]): 'passed' | 'failed' | 'no-verdict' => {
+  if (results.every(({ exitCode }) => exitCode === 0)) return 'passed'
+  const isFailed = results.some(({ exitCode }) => exitCode !== 0 && !withoutVerdict.includes(exitCode))
+  return isFailed ? 'failed' : 'no-verdict'
 }
 
 /** The last line that is not empty. */
@@ -109,10 +119,24 @@ export const stepsOfResult = (
 
 /** The outcome of a check from how its experiment ended. */
 export const outcomeOf = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
-  kind === 'held' ? 'pass' : kind === 'not-looked' ? 'error' : 'fail'
+  kind === 'passed' ? 'pass' : kind === 'no-verdict' || kind === 'host-trouble' ? 'error' : 'fail'
 
 /** The end of an experiment after which the cluster did not come back. A step that has failed before says more about that. */
 export const asNotUndone = (
   end: ExperimentEnd,
   undoing: { readonly says: LocalizedText; readonly script: string; readonly results: readonly StepResult[] }
 ): ExperimentEnd => ({ ...(end.kind === 'failed' ? end : undoing), kind: 'not-undone' })
+
+/** Counts a script without an answer as a failure. */
+export const asFailed = (end: ExperimentEnd): ExperimentEnd =>
+  end.kind === 'no-verdict' ? { ...end, kind: 'failed', hadNoAnswer: true } : end
+
+/** The sentence of a step, with the name of the controller in place of "the victim". */
+export const describeStep = (
+  says: LocalizedText,
+  victim: string | undefined,
+  { messages, locale, values }: Pick<Localization, 'messages' | 'locale' | 'values'>
+): string => {
+  const text = fill(says[locale], values)
+  return victim !== undefined && isNodeName(victim) ? messages.check.experiment.withVictim({ text, victim }) : text
+}

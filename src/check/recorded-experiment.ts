@@ -1,7 +1,14 @@
 import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fillText, type Values } from '../course/variables.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
-import { asNotUndone, type ExperimentEnd, judgeStepResults } from './experiment.ts'
+import {
+  asFailed,
+  asNotUndone,
+  type ExperimentEnd,
+  type HostTrouble,
+  judgeStepResults,
+  lastLineOf
+} from './experiment.ts'
 
 /** An experiment as submissions and recorded proofs keep it. */
 export interface RecordedExperiment {
@@ -12,7 +19,16 @@ export interface RecordedExperiment {
     readonly printed: string
   }[])[]
   readonly undone: boolean
+  /** The lab host's finding on why there was no answer: its own failure, or else the cluster's. */
+  readonly noAnswer?: HostTrouble | 'cluster' | undefined
 }
+
+export const recordExperiment = (end: ExperimentEnd, steps: RecordedExperiment['steps']): RecordedExperiment => ({
+  steps,
+  undone: end.kind !== 'not-undone',
+  ...(end.kind === 'host-trouble' && { noAnswer: end.trouble }),
+  ...('hadNoAnswer' in end && { noAnswer: 'cluster' })
+})
 
 /** Whether the results of a step come from the controllers that it runs on. */
 const isOfStep = ({ on }: ExperimentStep, results: RecordedExperiment['steps'][number]): boolean => {
@@ -30,11 +46,12 @@ const judgeSteps = (
   values: Values
 ): ExperimentEnd | undefined => {
   if (steps.length > check.experiment.length) return undefined
+  let victim: string | undefined
   for (const [index, step] of check.experiment.entries()) {
     const given = steps[index]
     const says = fillText(step.says, values)
     // A step for a kept controller ends before its script runs if no step kept one.
-    if (given === undefined) return { kind: 'not-looked', says, script: step.run, results: [] }
+    if (given === undefined) return { kind: 'no-verdict', says, script: step.run, results: [] }
     if (!isOfStep(step, given)) return undefined
     const results = given.map(({ node, exitCode, printed }) => ({
       node,
@@ -44,9 +61,11 @@ const judgeSteps = (
     }))
     const verdict = judgeStepResults(results)
     const wrong = results.filter(({ exitCode }) => exitCode !== 0)
-    if (verdict !== 'held') return { kind: verdict, says, script: step.run, stepsPassed: index, results: wrong }
+    if (verdict !== 'passed')
+      return { kind: verdict, says, victim, script: step.run, stepsPassed: index, results: wrong }
+    if (step.keep === 'victim') victim = lastLineOf(given.map(({ printed }) => printed).join('\n'))
   }
-  return { kind: 'held' }
+  return { kind: 'passed' }
 }
 
 /**
@@ -55,11 +74,13 @@ const judgeSteps = (
  */
 export const judgeRecordedExperiment = (
   check: BehaviourCheck,
-  { steps, undone }: RecordedExperiment,
+  { steps, undone, noAnswer }: RecordedExperiment,
   values: Values
 ): ExperimentEnd | undefined => {
-  const end = judgeSteps(check, steps, values)
-  // As in the live run, this outweighs a failed step: no later experiment has run.
+  if (noAnswer !== undefined && noAnswer !== 'cluster') return { kind: 'host-trouble', trouble: noAnswer }
+  const judged = judgeSteps(check, steps, values)
+  const end = judged && noAnswer === 'cluster' ? asFailed(judged) : judged
+  // As in the live run, this outweighs a failed step.
   return end === undefined || undone
     ? end
     : asNotUndone(end, { says: fillText(check.title, values), script: '', results: [] })

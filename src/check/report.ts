@@ -7,7 +7,7 @@ import { withUnseen } from '../text/unseen.ts'
 import type { NodeName } from '../topology.ts'
 import { type Cause, outputFacts } from './diagnose.ts'
 import type { FactJudgement, Judgement, NodeJudgement } from './evaluate.ts'
-import { type BehaviourJudgement, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
+import { type BehaviourJudgement, describeStep, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
 import { comparisonOf } from './matcher.ts'
 import { findNearMiss } from './near-miss.ts'
@@ -33,14 +33,8 @@ export interface JudgedBehaviour {
 }
 
 /** The result of a lab, with texts in one language. */
-export const reportLab = (
-  lab: CourseLab,
-  judged: readonly (JudgedCheck | JudgedBehaviour)[],
-  localization: Localization
-): LabResult => {
-  const checks = judged.map((one) =>
-    'causes' in one ? reportCheck(lab, one, localization) : reportBehaviour(lab, one, localization)
-  )
+export const reportLab = (lab: CourseLab, judged: readonly JudgedCheck[], localization: Localization): LabResult => {
+  const checks = judged.map((check) => reportCheck(lab, check, localization))
   return { id: lab.id, ...sumUp(checks), checks }
 }
 
@@ -115,9 +109,12 @@ const reportUntested = (
 }
 
 /** Describes the step at which an experiment failed, by the last line that its script printed on each controller. */
-const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Partial<CheckResult> => {
+const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<CheckResult> => {
+  const { messages } = localization
   const words = messages.check.experiment
-  if (end.kind === 'held') return end.measured ? { observed: words.measured(end.measured) } : {}
+  if (end.kind === 'passed') return end.measured ? { observed: words.measured(end.measured) } : {}
+  if (end.kind === 'host-trouble') return { observed: words.troubles[end.trouble] }
+  const says = describeStep(end.says, end.victim, localization)
   const answers = end.results.map(({ node, exitCode, printed }) => {
     const said = oneLine(lastLineOf(printed) ?? '', 400)
     const value = said === '' ? words.silent : said
@@ -125,7 +122,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
   })
   return {
     ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
-    expected: end.kind === 'not-undone' && end.stepsPassed === undefined ? words.undone : end.says[locale],
+    expected: end.kind === 'not-undone' && end.stepsPassed === undefined ? words.undone : says,
     observed:
       answers.length === 0
         ? end.kind === 'not-undone'
@@ -135,7 +132,7 @@ const reportEnd = (end: ExperimentEnd, { messages, locale }: Localization): Part
     evidence: end.results.map(({ node, printed }) => ({
       node,
       // A longer script needs what earlier steps have kept, so nobody could paste it.
-      command: /[\n$]/.test(end.script) ? `# ${end.says[locale]}` : end.script,
+      command: /[\n$]/.test(end.script) ? `# ${says}` : end.script,
       excerpt: makeExcerpt(lastLinesOf(printed))
     }))
   }

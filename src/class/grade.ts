@@ -6,12 +6,11 @@ import { environmentError, explained, Interrupted, type QuorateError } from '../
 import { loadSigningKey } from '../grade/key.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import type { OpenLab } from '../lab/store/open-lab.ts'
 import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
 import { fetchWork, withDesk } from './acts.ts'
 import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
-import { GradingPlace } from './copies/place.ts'
+import { GradingPlace, type UseCopy } from './copies/place.ts'
 import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
 import { adoptAttempt, savedOriginal } from './exam/save.ts'
 import { maxSlowness } from './limits.ts'
@@ -27,7 +26,7 @@ import { holdingLab } from './visit.ts'
 import { type ClassWork, machineOf, shellTurn } from './work.ts'
 
 /** Grades the copy in a home, and writes the submission. `boot` starts its controllers, for labs that need them. */
-export type Examine<T> = (home: Home, boot: <R>(use: (lab: OpenLab) => Promise<R>) => Promise<R>) => Promise<T>
+export type Examine<T> = (home: Home, boot: <R>(use: UseCopy<R>) => Promise<R>) => Promise<T>
 
 /** What the copies in a place are, and how they are to be booted. */
 type Copied = Omit<Parameters<GradingPlace['boot']>[0], 'seed'>

@@ -1,36 +1,42 @@
 // Runs the experiments of `check`, and tells on standard error how far they are.
 
-import type { ExperimentOptions } from '../check/run.ts'
-import type { LocalizedText } from '../i18n/messages.ts'
-import { runExperimentAlone } from '../lab/experiment/experiment.ts'
-import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
+import type { ExperimentSelection } from '../check/plan/plan.ts'
+import type { CheckRun } from '../check/run.ts'
+import type { ExperimentEvent } from '../lab/experiment/events.ts'
+import type { OpenLab } from '../lab/store/open-lab.ts'
 import type { Study } from '../lab/study/study.ts'
+import { formatElapsed } from '../text/elapsed.ts'
 import { formatCheck } from './check-blocks.ts'
 import { createPage } from './check-text.ts'
 import type { CliContext } from './context.ts'
 
-export const runAndTell = (context: CliContext, open: OpenLab, { values }: Study): ExperimentOptions => {
-  const { home, messages, locale, job, paint } = context
+export const runAndTell = (
+  context: CliContext,
+  open: OpenLab,
+  { values }: Study,
+  selection: ExperimentSelection = {}
+): CheckRun['experiments'] => {
+  const { messages, job, paint, remark } = context
   const words = messages.check.experiment
   const page = createPage(context, values)
-  return {
-    run: async (_lab, check, position) => {
-      context.remark(paint('strong', words.begins({ ...position, check: check.id })))
-      let at = 0
-      const onStep = (says: LocalizedText): void => {
-        at += 1
-        context.remark(`  ${words.step({ at, of: check.experiment.length, says: says[locale] })}`)
-      }
-      const { controllers } = open
-      const laboratory = { home, controllers, values, slowness: slownessOf(open), signal: job.signal, onStep }
-      const end = await runExperimentAlone(context.lab.command, laboratory, check)
-      if (end.kind === 'held' && end.measured) context.remark(`  ${words.measured(end.measured)}`)
-      return end
-    },
-    onVerdict: (lab, result) => {
+  const began = Date.now()
+  const onEvent = (event: ExperimentEvent): void => {
+    if (event.kind === 'begin') remark(paint('strong', words.begins({ ...event, check: event.experiment.check.id })))
+    else if (event.kind === 'step' && (context.verbose || !event.isInternal)) {
+      const step = words.step({ at: event.index + 1, of: event.experiment.check.experiment.length, says: event.says })
+      remark(`  ${paint('quiet', formatElapsed(Date.now() - began))} ${step}`)
+    } else if (event.kind === 'retry' && event.trouble)
+      remark(paint('warning', words.repeated({ check: event.id, why: words.troubles[event.trouble] })))
+    else if (event.kind === 'verdict') {
+      const { lab, result } = event
+      if (result.outcome === 'pass' && result.observed) remark(`  ${result.observed}`)
       const verdict = formatCheck(result, lab, page).filter(({ kind }) => kind === 'title' || kind === 'values')
-      const untested = (result.untested ?? []).map((one) => paint('quiet', `  ${words.untested(one)}`))
-      context.remark([...verdict.flatMap(({ lines }) => lines), ...untested, ''].join('\n'))
+      const untested = (result.untested ?? []).map((promise) => paint('quiet', `  ${words.untested(promise)}`))
+      remark([...verdict.flatMap(({ lines }) => lines), ...untested, ''].join('\n'))
     }
+  }
+  return async (checked) => {
+    const { runExperiments } = await import('../lab/experiment/runner.ts')
+    return (await runExperiments(open, checked, { ...selection, job, onEvent, lockFor: context.lab.command })).report
   }
 }

@@ -255,7 +255,8 @@ export const commands: readonly CommandDefinition[] = [
     help: 'submit',
     options: [
       { flags: '--student <id>', help: 'student' },
-      { flags: '--out <file>', help: 'out' }
+      { flags: '--out <file>', help: 'out' },
+      { flags: '--resume', help: 'resume' }
     ],
     load: async () => (await import('./commands/submit.ts')).run
   },

@@ -3,7 +3,7 @@ import type { Language } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
 import { paintFor } from '../terminal/paint.ts'
 import type { HandInAccess } from '../tui/frame/ui.ts'
-import { handIn, previewHandIn } from './commands/submit.ts'
+import { handIn, offerToResume, previewHandIn } from './commands/submit.ts'
 import type { CliContext } from './context.ts'
 
 /** The context of a command whose output the terminal UI shows. */
@@ -16,17 +16,24 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
 
 /** `quorate submit` for the terminal UI. */
 export const handInAccess = (context: CliContext): HandInAccess => ({
-  preview: (labs, language, job) => previewHandIn(inUi(context, language, job), labs),
-  perform: async ({ labs, student, onStep }, language, job) => {
+  preview: async (labs, language, job) => ({
+    ...(await previewHandIn(inUi(context, language, job), labs)),
+    resumable: (await offerToResume(inUi(context, language, job), []))?.text
+  }),
+  perform: async ({ labs, student, resume, onLine }, language, job) => {
     const words = language.messages.handIn
     const lines: string[] = []
-    const print = (line: string): void => void lines.push(line)
+    const remarks: string[] = []
+    const print = (line: string): void => {
+      lines.push(line)
+      onLine(line)
+    }
     await handIn(
-      { ...inUi(context, language, job), print, remark: onStep },
-      labs,
-      { student: parseStudent(student) },
-      print
+      { ...inUi(context, language, job), print, remark: onLine },
+      resume ? [] : labs,
+      { student: parseStudent(student), resume },
+      (line) => remarks.push(line)
     )
-    return [...lines, ...(process.env['QUORATE_LAUNCHER'] ? [words.copiedLater] : []), words.send]
+    return [...lines, ...remarks, ...(process.env['QUORATE_LAUNCHER'] ? [words.copiedLater] : []), words.send]
   }
 })

@@ -80,6 +80,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       // The command itself reports a course that cannot be read.
       if (courseFolder !== builtInFolder && showPoints.includes(command))
         await (await import('./chosen-course.ts')).warnOfChangedPoints(context).catch(() => undefined)
+      if (['check', 'labs', 'status', 'up'].includes(command) && existsSync(context.home.handIn))
+        await (await import('./interruptions.ts')).remarkOnHandIn(context)
       const inVm = manager && (await (await import('./in-vm.ts')).runInVm(context, manager, { command, globals, rest }))
       exitCode = inVm ?? (await handler(context, ...parameters))
     }

@@ -45,7 +45,7 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
   let timer: NodeJS.Timeout | undefined
   return {
     report: (event) => {
-      const isNew = event.step !== last?.step || event.subject !== last.subject
+      const isNew = event.step !== last?.step || event.subject !== last.subject || event.detail !== last.detail
       if (isNew) began = Date.now()
       const hasFirstNames = Boolean(event.awaited?.length) && last?.awaited === undefined
       last = event
@@ -54,7 +54,7 @@ export const progressOn = (target: ProgressTarget, messages: Messages, paint: Pa
         // The seconds go on while a long step reports nothing.
         clearInterval(timer)
         timer = setInterval(() => draw(event), 1000).unref()
-      } else if (isNew || hasFirstNames) {
+      } else if (event.detail === undefined && (isNew || hasFirstNames)) {
         target.write(`${stepText(event, messages)}\n`)
       }
     },

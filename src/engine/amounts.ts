@@ -12,8 +12,11 @@ export const levelOf = (bytes: number, { error, warn }: { error: number; warn: n
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
 /** The name of a step, with the size of its download or the services that it waits for. */
-export const stepText = ({ step, subject, megabytes, awaited = [] }: ProgressEvent, messages: Messages): string =>
-  messages.engine.steps[step] +
+export const stepText = (
+  { step, detail, subject, megabytes, awaited = [] }: ProgressEvent,
+  messages: Messages
+): string =>
+  (detail ?? messages.engine.steps[step]) +
   (subject === undefined ? '' : ` (${subject})`) +
   (megabytes === undefined ? '' : ` (${megabytes} MB)`) +
   (awaited.length === 0 ? '' : ` (${awaited.join(', ')})`)

@@ -13,7 +13,12 @@ const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][nu
   if (given === undefined || earlier === undefined) return check
   // With faults, the number of steps depends on the checks that have passed.
   if ('without' in earlier)
-    return { ...check, experiment: check.experiment.filter((_, at) => !earlier.without.includes(at + 1)) }
+    return {
+      ...check,
+      experiment: check.experiment.filter(
+        ({ name }, at) => !earlier.without.some((lacked) => lacked === name || lacked === at + 1)
+      )
+    }
   const experiment = Array.from({ length: earlier.steps }, (_, at) => {
     const nodes = given.steps[at]?.map(({ node }) => node) ?? []
     return { says: check.title, on: nodes.length === 0 ? ('each' as const) : nodes, run: '' }

@@ -1,41 +1,36 @@
-import type { ExperimentEnd } from '../check/experiment.ts'
 import type { CheckReport } from '../check/outcome.ts'
+import { recordExperiment } from '../check/recorded-experiment.ts'
 import { reportLabs } from '../check/report.ts'
 import { type CourseLab, isBehaviour, isOfQuestions } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { loadDrills } from '../course/drills/read.ts'
 import { examsOf, findExam, gradedDrills, gradedLabs } from '../course/exam.ts'
-import type { BehaviourCheck } from '../course/schema/check.ts'
+import { Localization } from '../course/localization.ts'
 import { drawValues } from '../course/variables.ts'
 import { isInDesk } from '../desk.ts'
 import { isOfDrill, readRecordings } from '../drill/run/recordings.ts'
-import { callError, type QuorateError } from '../errors.ts'
-import type { Locale, LocalizedText } from '../i18n/messages.ts'
-import type { Job } from '../job.ts'
-import { runExperiment } from '../lab/experiment/experiment.ts'
-import { fetchConfiguration } from '../lab/inspect/configuration.ts'
-import { FactsReader, type RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
+import { callError, explained, type QuorateError } from '../errors.ts'
+import { loadMessages } from '../i18n/locale.ts'
+import { type RunOptions, runExperiments, type SavedState } from '../lab/experiment/runner.ts'
 import { withRollback } from '../lab/snapshots/rollback.ts'
-import { endSnapshotName, findSnapshot } from '../lab/snapshots/snapshot-names.ts'
-import { restoreSnapshot } from '../lab/snapshots/snapshots.ts'
+import { endSnapshotName, findSnapshot, gradePoint, handInPoint } from '../lab/snapshots/snapshot-names.ts'
+import { deleteSnapshots, restoreSnapshot } from '../lab/snapshots/snapshots.ts'
+import { removeFile } from '../lab/store/files.ts'
+import { readHandIn, writeHandIn } from '../lab/store/hand-in.ts'
 import type { Home } from '../lab/store/home.ts'
 import { readJournal } from '../lab/store/journal.ts'
 import { acquire } from '../lab/store/lock.ts'
-import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
+import { type OpenLab, reread } from '../lab/store/open-lab.ts'
+import { readPending } from '../lab/store/pending.ts'
 import { readRecord } from '../lab/store/record.ts'
-import { openChecker } from '../lab/study/checker.ts'
-import { openDifferenceFinder } from '../lab/study/differences.ts'
 import type { Allowance } from '../lab/study/reductions.ts'
-import { requireRunning } from '../lab/study/require-running.ts'
 import { noteChecked } from '../lab/study/results.ts'
 import { closedLabs } from '../lab/study/schedule.ts'
 import { examRunning, requireCourseLab, type Study } from '../lab/study/study.ts'
-import { probesOf } from '../probe/registry.ts'
-import { pause } from '../runtime/pause.ts'
-import { defaultPrefix, forEachNode, topologyOf } from '../topology.ts'
+import { defaultPrefix, topologyOf } from '../topology.ts'
+import { checkFacts, type FactOptions } from './check-facts.ts'
 import { drillsPart, gradeDrills, ofExam } from './drills.ts'
-import { factsToGrade, machineFacts } from './evidence.ts'
-import { uncheckedIn } from './finding.ts'
+import { newResultStore, type ResultsSoFar, type ResumableHandIn } from './resume.ts'
 import { computeGrade, type Grade } from './score.ts'
 import type { Submission } from './submission.ts'
 
@@ -46,15 +41,14 @@ export interface Examined {
   readonly evidence: Pick<Submission, 'looks' | 'experiments' | 'files'>
 }
 
-export interface ExamineOptions {
-  readonly study: Study
-  readonly labs: readonly CourseLab[]
-  readonly locale: Locale
-  readonly job: Job
+export interface ExamineOptions extends FactOptions {
+  /** The time of the grade. */
+  readonly startedAt: string
   /** For homework in a class. */
   readonly isByInstructor?: boolean
-  /** Called before each step of an experiment. */
-  readonly onStep: (check: string, says: LocalizedText) => void
+  readonly onEvent?: RunOptions['onEvent']
+  /** For a hand-in, which can go on after an interruption. `labs` are the names that the learner gave. */
+  readonly handIn?: { readonly labs: readonly string[]; readonly resumed?: ResumableHandIn | undefined } | undefined
 }
 
 /**
@@ -126,116 +120,84 @@ export const examine = async <T>(
   keep: (examined: Examined) => Promise<T>,
   onTrouble: (error: QuorateError) => void
 ): Promise<T> => {
-  const { study, labs, job } = options
+  const { study, labs, job, handIn, startedAt } = options
+  const { home } = open
   const exam = findExam(study.course, labs[0]?.id)
-  const saved = exam && findSnapshot(open.record, endSnapshotName(exam))
-  const work = async (lab: OpenLab): Promise<T> =>
-    keep(await examineNow(saved === undefined ? lab : (await restoreSnapshot(lab, saved, job)).lab, options))
-  const disturbs = saved !== undefined || labs.some(({ checks }) => checks.some(isBehaviour))
-  if (!disturbs) return work(open)
-  const lock = await acquire(open.home.gradeLock, 'grade')
-  return withRollback(open, job, work, onTrouble).finally(lock.release)
-}
-
-/** Milliseconds before each further try of checks that could not look. */
-const pauses = [3000, 10_000] as const
-
-/** Runs checks again while some could not look. The try with the most points counts, and of equal ones the most complete. */
-export const untilComplete = async <T extends { readonly report: CheckReport }>(
-  attempt: () => Promise<T>,
-  wait: (milliseconds: number) => Promise<void>
-): Promise<T> => {
-  let best = await attempt()
-  for (const milliseconds of pauses) {
-    if (uncheckedIn(best.report).length === 0) break
-    await wait(milliseconds)
-    const next = await attempt()
-    const gain = next.report.points - best.report.points
-    if (gain > 0 || (gain === 0 && uncheckedIn(next.report).length < uncheckedIn(best.report).length)) best = next
-  }
-  return best
-}
-
-/** An experiment with its evidence. */
-interface Performed {
-  readonly end: ExperimentEnd
-  readonly evidence: Submission['experiments'][number]
-}
-
-const perform = async (
-  lab: OpenLab,
-  { study, job, onStep }: ExamineOptions,
-  id: string,
-  check: BehaviourCheck
-): Promise<Performed> => {
-  const steps: Performed['evidence']['steps'] = []
-  const end = await runExperiment(
-    {
-      home: lab.home,
-      controllers: lab.controllers,
-      values: study.values,
-      slowness: slownessOf(lab),
-      signal: job.signal,
-      onStep: (says) => onStep(id, says),
-      onResults: (results) =>
-        steps.push(results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed })))
-    },
-    check
-  )
-  const revision = check.earlier?.length
-  return { end, evidence: { check: id, steps, undone: end.kind !== 'not-undone', ...(revision ? { revision } : {}) } }
-}
-
-/** Runs all checks on controllers as they are, and leaves them as the experiments leave them. */
-export const examineNow = async (lab: OpenLab, options: ExamineOptions): Promise<Examined> => {
-  const { study, locale, job } = options
-  const labs = options.labs.filter((one) => !isOfQuestions(one))
-  const reader = new FactsReader(lab.controllers, slownessOf(lab))
-  const checker = openChecker(lab, study, locale)
-  /** Another try repeats only the experiments that could not look. */
-  const judged = new Map<string, Performed>()
-  const attempt = async () => {
-    const experiments: Submission['experiments'] = []
-    let looks: readonly RecordedProbeRun[] = []
-    const onProbeRun = (seen: RecordedProbeRun): void => {
-      looks = [...looks.filter(({ sections }) => !sections.every((name) => seen.sections.includes(name))), seen]
+  const earlier = handIn?.resumed?.snapshot ?? (exam && findSnapshot(open.record, endSnapshotName(exam)))
+  if (earlier === undefined && !labs.some(({ checks }) => checks.some(isBehaviour)))
+    return keep(await examineNow(open, options))
+  const begun = handIn && { labs: handIn.labs, startedAt }
+  const work = async (lab: OpenLab): Promise<T> => {
+    // An interrupted hand-in's snapshot gets its name only in the rollback.
+    const snapshot =
+      lab.record.snapshots.find(({ key }) => key === earlier?.key) ?? findSnapshot(lab.record, gradePoint)
+    if (earlier !== undefined && snapshot.key !== earlier.key) throw callError('nothing-to-resume', {})
+    const restore = async (present: OpenLab): Promise<OpenLab> =>
+      (await restoreSnapshot(await reread(present), snapshot, job)).lab
+    const store = begun && (await newResultStore(home, study.course, begun, snapshot))
+    try {
+      const kept = await keep(await examineNow(earlier ? await restore(lab) : lab, options, restore, store))
+      if (begun) await removeFile(home.handIn)
+      return kept
+    } catch (error) {
+      if (begun) await writeHandIn(home, { ...begun, ...(await readHandIn(home)), hasStopped: true })
+      throw error
     }
-    const run = async (of: CourseLab, check: BehaviourCheck): Promise<ExperimentEnd> => {
-      const id = `${of.id}.${check.id}`
-      // An experiment has more steps once other checks have passed.
-      const key = JSON.stringify([id, check.experiment])
-      const performed = judged.get(key) ?? (await perform(lab, options, id, check))
-      if (performed.end.kind !== 'not-looked') judged.set(key, performed)
-      experiments.push(performed.evidence)
-      return performed.end
-    }
-    onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
-    const at = new Date().toISOString()
-    const report = await checker.check(labs, { settle: true, ...job, onProbeRun, experiments: { run } })
-    await requireRunning(lab, report)
-    return { report, at, looks, experiments }
   }
+  const dropInterrupted = (lab: OpenLab): Promise<OpenLab> =>
+    deleteSnapshots(
+      lab,
+      lab.record.snapshots.filter(({ name }) => name === handInPoint),
+      job
+    )
+  const lock = await acquire(home.gradeLock, 'grade')
   try {
-    const { at, looks, experiments, ...checked } = await untilComplete(attempt, (milliseconds) => {
-      job.report({ step: 'check-again' })
-      return pause(milliseconds, job.signal)
-    })
-    const report = await openDifferenceFinder(lab, study).explain(checked.report)
-    const probes = probesOf(factsToGrade(labs))
-    const files = await forEachNode(async (node) => [...(await fetchConfiguration(lab.controllers, node, probes))])
-    await noteChecked(lab.home, report, options.isByInstructor)
-    return { report, at, evidence: { looks: looks.map(writable), experiments, files } }
+    const isNew = begun !== undefined && handIn?.resumed === undefined
+    if (isNew) await writeHandIn(home, begun)
+    const kept = await withRollback(isNew ? await dropInterrupted(open) : open, job, work, onTrouble)
+    // After a rollback that has failed, the next hand-in deletes it.
+    if (handIn?.resumed && (await readPending(home)) === undefined)
+      await dropInterrupted(await reread(open)).catch((error: unknown) => onTrouble(explained(error, home.folder)))
+    return kept
   } finally {
-    reader.close()
-    checker.close()
+    await lock.release()
   }
 }
 
-const writable = ({ at, sections, nodes }: RecordedProbeRun): Submission['looks'][number] => ({
-  at,
-  sections: [...sections],
-  nodes
-})
+/**
+ * Runs all checks on controllers as they are, and leaves them as the experiments leave them.
+ * @param restore brings them back to their present state
+ */
+export const examineNow = async (
+  lab: OpenLab,
+  options: ExamineOptions,
+  restore?: SavedState['restore'],
+  store?: (results: ResultsSoFar) => Promise<void>
+): Promise<Examined> => {
+  const { study, locale, job, onEvent, startedAt } = options
+  const before = options.handIn?.resumed?.results
+  const labs = options.labs.filter((graded) => !isOfQuestions(graded))
+  const facts = before?.facts ?? (await checkFacts(lab, { ...options, labs }))
+  const localization = new Localization({ messages: await loadMessages(locale), locale, values: study.values })
+  const onProgress: SavedState['onProgress'] = (progress) => store?.({ facts, progress })
+  const began = performance.now()
+  const { report, results } = await runExperiments(
+    lab,
+    { course: study.course, labs, report: facts.report, localization },
+    { job, onEvent, ...(restore && { saved: { restore, progress: before?.progress, onProgress } }) }
+  )
+  await noteChecked(lab.home, report, options.isByInstructor, startedAt)
+  const experiments = results.map(({ id, check, end, steps }) => ({
+    check: id,
+    ...recordExperiment(end, steps),
+    ...(check.earlier?.length ? { revision: check.earlier.length } : {})
+  }))
+  return {
+    report: reportLabs(report.labs, report.durationMs + performance.now() - began),
+    at: startedAt,
+    evidence: { looks: facts.looks, files: facts.files, experiments }
+  }
+}
 
 /** The grade for the results and the journal. */
 export const gradeExamined = async (

@@ -1,11 +1,16 @@
 // What a learner should know before a hand-in.
 
+import { planExperiments } from '../check/plan/plan.ts'
+import { reportLabs } from '../check/report.ts'
 import { type CourseLab, isBehaviour } from '../course/course.ts'
 import { findExam } from '../course/exam.ts'
 import type { Messages } from '../i18n/messages.ts'
+import { estimateGrade, readDurations } from '../lab/experiment/durations.ts'
+import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
 import type { LabProgress } from '../lab/study/progress.ts'
 import { hundredths } from '../lab/study/reductions.ts'
 import type { Study } from '../lab/study/study.ts'
+import type { LabGrade } from './score.ts'
 
 const openPointsOf = (
   lab: CourseLab,
@@ -26,17 +31,26 @@ const openPointsOf = (
 }
 
 /** The points so far, and those that the learner can still get. Nothing for an exam, which is over. */
-export const describeOpenPoints = (study: Study, labs: readonly CourseLab[], messages: Messages): readonly string[] => {
+export const describeOpenPoints = (
+  study: Study,
+  labs: readonly CourseLab[],
+  messages: Messages,
+  drills?: Pick<LabGrade, 'id' | 'credit' | 'possible'>
+): readonly string[] => {
   const words = messages.handIn
   const known = labs.flatMap((lab) => {
     const progress = study.progress.get(lab.id)
     return progress === undefined || findExam(study.course, lab.id) ? [] : { lab, progress }
   })
   if (known.length === 0) return []
-  const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, 0))
+  const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, drills?.credit ?? 0))
   const open = known.flatMap(({ lab, progress }) => openPointsOf(lab, progress, messages))
+  if (drills && drills.credit < drills.possible)
+    open.push(
+      `  ${words.openIn({ lab: drills.id, parts: [words.parts.drills(hundredths(drills.possible - drills.credit))] })}`
+    )
   return [
-    words.expected({ points, possible: known.reduce((sum, { lab }) => sum + lab.points, 0) }),
+    words.expected({ points, possible: known.reduce((sum, { lab }) => sum + lab.points, drills?.possible ?? 0) }),
     ...(open.length > 0 ? [words.open, ...open] : []),
     ...(labs.some(({ checks }) => checks.some(isBehaviour)) ? [words.experiments] : [])
   ]
@@ -52,3 +66,23 @@ export const describeBetterStates = (
     const { better, pointsNow = 0 } = progress.get(id) ?? {}
     return better === undefined ? [] : handIn.better({ lab: id, now: pointsNow, ...better })
   })
+
+/** How long the experiments take that can run by the last checks. */
+export const describeDuration = async (
+  open: OpenLab,
+  { course, progress }: Study,
+  labs: readonly CourseLab[],
+  { handIn }: Messages
+): Promise<readonly string[]> => {
+  const canPass = (lab: CourseLab, name: string): boolean => {
+    const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
+    return (
+      experiment?.needs.every((need) => canPass(lab, need)) ?? progress.get(lab.id)?.passing.includes(name) ?? false
+    )
+  }
+  const plan = planExperiments({ course, labs, report: reportLabs([], 0) }).filter(
+    ({ lab, check }) => findExam(course, lab.id) !== undefined || canPass(lab, check.id)
+  )
+  const minutes = Math.ceil(estimateGrade(plan, await readDurations(open.home), slownessOf(open)) / 60_000)
+  return plan.length === 0 ? [] : [handIn.duration({ experiments: plan.length, minutes })]
+}

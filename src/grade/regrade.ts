@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { ClusterFacts } from '../check/evaluate.ts'
 import type { CheckReport } from '../check/outcome.ts'
+import { addRecorded } from '../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../check/recorded-experiment.ts'
 import { runChecks } from '../check/run.ts'
 import { concerns, type Description } from '../compare/description.ts'
@@ -203,16 +204,17 @@ const judgeAgain = async (
     collect: async () => ({ facts, explained: async () => facts }),
     clock: { now: () => 0, sleep: async () => undefined },
     signal: never,
-    experiments: {
-      run: async (lab, check) => {
-        const id = `${lab.id}.${check.id}`
-        const given = experiments.find((experiment) => experiment.check === id)
-        const end = given && judgeRecordedExperiment(check, given, values)
-        if (end !== undefined) return end
-        if (given !== undefined) findings.push({ code: 'experiment', check: id })
-        return { kind: 'not-looked', says: check.title, script: '', results: [] }
-      }
-    }
+    experiments: (checked) =>
+      addRecorded(
+        checked,
+        ({ id, check }) => {
+          const given = experiments.find((experiment) => experiment.check === id)
+          const end = given && judgeRecordedExperiment(check, given, values)
+          if (given !== undefined && end === undefined) findings.push({ code: 'experiment', check: id })
+          return end
+        },
+        { runsAfterDamage: ({ id }) => experiments.some(({ check }) => check === id) }
+      )
   })
 
 const aboutCourse = (

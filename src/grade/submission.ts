@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { hostTroubles } from '../check/experiment.ts'
 import { outcomes } from '../check/outcome.ts'
 import { drillRecordingSchema } from '../drill/judge/recording.ts'
 import { engineKinds } from '../engine/engines.ts'
@@ -57,12 +58,16 @@ const experiment = z.strictObject({
           })
         )
         .max(3)
+        .readonly()
     )
-    .max(500),
+    .max(500)
+    .readonly(),
   /** How many earlier versions the check had. Without it, none. */
   revision: z.int().min(1).optional(),
   /** Whether all changes were undone. */
-  undone: z.boolean()
+  undone: z.boolean(),
+  /** The lab host's finding on why the experiment got no answer. */
+  noAnswer: z.enum([...hostTroubles, 'cluster']).optional()
 })
 
 /** Most checks with witnesses, most witnesses of a kind at a check, and most lines of each. */

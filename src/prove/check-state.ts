@@ -22,7 +22,7 @@ export interface Setting {
 }
 
 /** Where the facts and the results of experiments come from: controllers, or a recording. */
-type Source = Pick<CheckRun, 'collect' | 'experiments' | 'settle' | 'signal'>
+type Source = Pick<CheckRun, 'collect' | 'experiments' | 'extendLimits' | 'settle' | 'signal'>
 
 export const checkLabs = async (
   { course, values, locale }: Setting,

@@ -1,18 +1,16 @@
-import type { StepResult } from '../check/experiment.ts'
-import type { LabResult } from '../check/outcome.ts'
-import type { RecordedExperiment } from '../check/recorded-experiment.ts'
+import type { CheckReport } from '../check/outcome.ts'
+import type { CheckedLabs } from '../check/plan/plan.ts'
 import type { SettleOptions } from '../check/retry.ts'
-import type { ExperimentOptions } from '../check/run.ts'
 import { subjectOf } from '../compare/explain.ts'
-import { type CourseLab, factChecksOf } from '../course/course.ts'
+import type { CourseLab } from '../course/course.ts'
 import { isOfRightSetup } from '../course/recordings.ts'
 import type { Locale } from '../i18n/messages.ts'
 import type { Job } from '../job.ts'
-import { runExperiment } from '../lab/experiment/experiment.ts'
+import { runExperiments } from '../lab/experiment/runner.ts'
 import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-reader.ts'
 import { presentSlowness } from '../lab/inspect/speed.ts'
-import { type OpenLab, slownessOf } from '../lab/store/open-lab.ts'
-import { openChecker } from '../lab/study/checker.ts'
+import type { OpenLab } from '../lab/store/open-lab.ts'
+import { limitExtenderFor, openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
 import type { Study } from '../lab/study/study.ts'
 import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
@@ -21,7 +19,8 @@ import type { NodeName } from '../topology.ts'
 import { forEachNode } from '../topology.ts'
 import { addDifferences, checkLab } from './check-state.ts'
 import type { ProofPart } from './part.ts'
-import { type Checked, nameOf } from './proofs.ts'
+import type { Checked } from './proofs.ts'
+import type { LabRecording } from './recording/format.ts'
 import { Outputs } from './recording/outputs.ts'
 import { experimentPart } from './recording/parts.ts'
 import { stampOf } from './recording/stamps.ts'
@@ -43,7 +42,7 @@ export interface Observed extends Checked {
   /** The factor by which the time limits of this run were multiplied. */
   readonly slowness: number
   readonly outputs: Outputs
-  readonly experiments: ReadonlyMap<string, RecordedExperiment & { readonly sent: string }>
+  readonly experiments: ReadonlyMap<string, LabRecording['experiments'][string]>
   /** Where a check has failed, and in the recording of a solution or route. */
   readonly described: Readonly<Record<NodeName, RawSetup>> | undefined
 }
@@ -74,19 +73,22 @@ const runOtherSections = (ask: RunSections, outputs: Outputs): Promise<unknown> 
     if (late.length > 0) await ask(node, late)
   })
 
-const observeOnce = async (
-  { open, study, locale, job, records, onPart }: ProofContext,
+/** Runs the checks of a lab on the controllers, with the experiments that their state needs. */
+export const observe = async (
+  { open: unmeasured, study, locale, job, records, onPart }: ProofContext,
   lab: CourseLab,
   states: readonly State[],
-  waiting: Waiting
+  waiting: Waiting = {}
 ): Promise<Observed> => {
-  const { home, controllers } = open
+  // A proof takes hours, and its first measurement may be from the boot of the controllers, when they are far slower.
+  const slowness = await presentSlowness(unmeasured)
+  const open = { ...unmeasured, slowness }
+  const { controllers } = open
   const { topology } = controllers.identity
-  const slowness = slownessOf(open)
   const { signal } = job
   const setting = { course: study.course, values: study.values, topology, locale }
   const reader = new FactsReader(controllers, slowness)
-  const experiments = new Map<string, RecordedExperiment & { readonly sent: string }>()
+  const experiments = new Map<string, LabRecording['experiments'][string]>()
   let outputs = new Outputs()
   let hasFailed = false
   let described: Observed['described']
@@ -102,20 +104,18 @@ const observeOnce = async (
       described = await forEachNode((node) => describeNode(open, node, subjectOf([lab]), true))
     if (records) await runOtherSections(ask, outputs)
   }
-  const run: ExperimentOptions['run'] = async (_lab, check) => {
-    if (experiments.size === 0) await complete()
-    onPart({ kind: 'experiment', name: check.id })
-    const steps: RecordedExperiment['steps'][number][] = []
-    const onResults = (results: readonly StepResult[]): void =>
-      void steps.push(results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed })))
-    const laboratory = { home, controllers, values: study.values, slowness, signal, onStep: () => {}, onResults }
-    const end = await runExperiment(laboratory, check)
-    experiments.set(check.id, {
-      sent: stampOf(experimentPart(check), study.values),
-      steps,
-      undone: end.kind !== 'not-undone'
+  const runAll = async (checked: CheckedLabs): Promise<CheckReport> => {
+    await complete()
+    const { report, results } = await runExperiments(open, checked, {
+      ...experimentsIn(lab, states),
+      job,
+      onEvent: (event) => event.kind === 'begin' && onPart({ kind: 'experiment', name: event.experiment.check.id })
     })
-    return end
+    for (const { check, end, steps, durations } of results) {
+      const sent = stampOf(experimentPart(check), study.values)
+      experiments.set(check.id, { sent, steps, undone: end.kind !== 'not-undone', durations })
+    }
+    return report
   }
   let allFacts: readonly string[] | undefined
   try {
@@ -133,32 +133,13 @@ const observeOnce = async (
         return { ...probeRun, explained }
       },
       settle: { slowness, ...waiting },
-      experiments: { ...experimentsIn(lab, states), run },
+      experiments: runAll,
+      extendLimits: limitExtenderFor(open, reader, 1),
       signal
     })
-    if (experiments.size === 0) await complete()
     const explained = described === undefined ? result : addDifferences(setting, lab, result, described)
     return { states, result: explained, outputs, experiments, described, slowness }
   } finally {
     reader.close()
   }
-}
-
-const hadNoAnswer = (lab: CourseLab, { checks }: LabResult): boolean =>
-  checks.some(({ id, outcome }) => outcome === 'error' && factChecksOf(lab).some((check) => check.id === nameOf(id)))
-
-/** Runs the checks of a lab on the controllers, with the experiments that their state needs. */
-export const observe = async (
-  context: ProofContext,
-  lab: CourseLab,
-  states: readonly State[],
-  waiting: Waiting = {}
-): Promise<Observed> => {
-  const observeWith = (slowness: number): Promise<Observed> =>
-    observeOnce({ ...context, open: { ...context.open, slowness } }, lab, states, waiting)
-  // A proof takes hours, and its first measurement may be from the boot of the controllers, when they are far slower.
-  const observed = await observeWith(await presentSlowness(context.open))
-  if (!hadNoAnswer(lab, observed.result)) return observed
-  // The load may have risen since the measurement.
-  return observeWith(2 * Math.max(observed.slowness, await presentSlowness(context.open)))
 }

@@ -5,6 +5,7 @@ import { isOfQuestions } from '../course/course.ts'
 import { isInDesk } from '../desk.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
+import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
 import { openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
@@ -92,6 +93,9 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }, [home, courseFolder])
   useJournalChanges(home, refreshProgress)
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
+  useEffect(() => {
+    findInterruptedHandIn(home).then((found) => found && say(messages.handIn.interruptedInUi), sayProblem)
+  }, [home, say, sayProblem, messages])
   const { isHandedOver, handOver } = useHandOver(services.signal, sayProblem)
   const showText = useCallback(
     (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),

@@ -11,12 +11,12 @@ const result = (exitCode: number | undefined, stdout = ''): StepResult => ({
 
 describe('a step of an experiment', () => {
   it('is so where it is so everywhere', () => {
-    expect(judgeStepResults([result(0), result(0)])).toBe('held')
+    expect(judgeStepResults([result(0), result(0)])).toBe('passed')
   })
 
   it('could not be looked at where its script says so, is no command, or did not end', () => {
     for (const exitCode of [3, 126, 127, undefined])
-      expect(judgeStepResults([result(0), result(exitCode)])).toBe('not-looked')
+      expect(judgeStepResults([result(0), result(exitCode)])).toBe('no-verdict')
   })
 
   it('is surely not so where one controller says so, whatever could not be seen on another', () => {

@@ -7,9 +7,9 @@ const check = { title: says, experiment: [{ says, on: ['controller1'], run: 'tru
 
 describe('a recorded experiment ends as the live one did', () => {
   it.each([
-    [0, true, 'held'],
+    [0, true, 'passed'],
     [1, true, 'failed'],
-    [null, true, 'not-looked'],
+    [null, true, 'no-verdict'],
     [0, false, 'not-undone'],
     [1, false, 'not-undone']
   ])('exit code %s, undone %s: %s', (exitCode, undone, kind) => {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts, ProbeRun, WantedFacts } from '../../src/check/evaluate.ts'
 import type { ExperimentEnd } from '../../src/check/experiment.ts'
-import { type ExperimentOptions, runChecks } from '../../src/check/run.ts'
+import { addRecorded, type ExperimentSelection } from '../../src/check/plan/plan.ts'
+import { runChecks } from '../../src/check/run.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { Localization } from '../../src/course/localization.ts'
@@ -73,7 +74,7 @@ const runWithExperiments = async (
   facts: ClusterFacts,
   lab: CourseLab,
   ends: Readonly<Record<string, ExperimentEnd>>,
-  which: Pick<ExperimentOptions, 'only' | 'passed'> = {}
+  which: ExperimentSelection = {}
 ) => {
   const run: string[] = []
   const report = await runChecks({
@@ -83,13 +84,15 @@ const runWithExperiments = async (
     collect: async () => lookAt(facts),
     clock: { now: () => 0, sleep: async () => undefined },
     signal: new AbortController().signal,
-    experiments: {
-      ...which,
-      run: async (_lab, { id }) => {
-        run.push(id)
-        return ends[id] ?? { kind: 'held' }
-      }
-    }
+    experiments: (checked) =>
+      addRecorded(
+        checked,
+        ({ check: { id } }) => {
+          run.push(id)
+          return ends[id] ?? { kind: 'passed' }
+        },
+        which
+      )
   })
   return { run, checks: report.labs[0]?.checks ?? [], report }
 }
@@ -142,7 +145,7 @@ describe('behaviour checks', () => {
   it('that could not look are errors, and never a pass', async () => {
     const lost: ExperimentEnd = {
       ...failed,
-      kind: 'not-looked',
+      kind: 'no-verdict',
       results: [{ ...failed.results[0], exitCode: undefined }]
     }
     const { checks, report } = await runWithExperiments(solved, withExperiments({ id: 'heals', needs: [] }), {

@@ -2,16 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { CheckReport } from '../../src/check/outcome.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
-import {
-  examine,
-  gradeExamined,
-  labsToGrade,
-  needsControllers,
-  unexamined,
-  untilComplete
-} from '../../src/grade/examine.ts'
+import { examine, gradeExamined, labsToGrade, needsControllers, unexamined } from '../../src/grade/examine.ts'
 import { loadSigningKey } from '../../src/grade/key.ts'
 import { seal, unseal } from '../../src/grade/seal.ts'
 import { collectSubmission } from '../../src/grade/submit.ts'
@@ -91,39 +83,7 @@ const options = (ids: readonly string[]) => ({
   labs: labsToGrade(study, ids),
   locale: 'en' as const,
   job: { report: () => undefined, signal: new AbortController().signal },
-  onStep: () => undefined
-})
-
-describe('checks that could not look', () => {
-  const tryWith = (points: number, ...outcomes: readonly string[]) => ({
-    report: {
-      points,
-      labs: [{ checks: outcomes.map((outcome) => ({ id: 'lab.check', outcome })) }]
-    } as unknown as CheckReport
-  })
-  const outcomeOf = async (...tries: ReturnType<typeof tryWith>[]) => {
-    const left = [...tries]
-    const best = await untilComplete(
-      async () => left.shift() ?? expect.unreachable(),
-      async () => undefined
-    )
-    return { best: tries.indexOf(best), unused: left.length }
-  }
-
-  it('are asked again until they answer', async () => {
-    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 1 })
-  })
-
-  it('cost no points that an earlier try has seen', async () => {
-    expect(await outcomeOf(tryWith(3, 'error'), tryWith(1, 'fail'), tryWith(2, 'error'))).toEqual({
-      best: 0,
-      unused: 0
-    })
-  })
-
-  it('are the only ones that are', async () => {
-    expect(await outcomeOf(tryWith(0, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 0, unused: 1 })
-  })
+  startedAt: new Date().toISOString()
 })
 
 describe('grading on the lab', () => {

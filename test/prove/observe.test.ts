@@ -39,6 +39,7 @@ it.each([1, 38])(
   }
 )
 
-it('a state in which a controller did not answer gets a second try with twice the time', async () => {
-  expect(await factorsOf(1, 'error')).toEqual([3, 6])
+it('a controller that did not answer is asked again, by the same rule as in a check', async () => {
+  await factorsOf(1, 'error')
+  expect(await vi.mocked(checkLab).mock.lastCall?.[2].extendLimits?.({ isLate: true, took: 0 })).toBe(true)
 })

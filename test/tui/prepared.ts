@@ -1,13 +1,17 @@
+import { join } from 'node:path'
 import type { CheckReport, CheckResult, Outcome } from '../../src/check/outcome.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import type { BehaviourCheck } from '../../src/course/schema/check.ts'
+import { fill } from '../../src/course/variables.ts'
 import { Interrupted } from '../../src/errors.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { LabConnection } from '../../src/lab/connection/connection.ts'
+import type { ExperimentEvent } from '../../src/lab/experiment/events.ts'
 import { type LiveSnapshot, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import type { Study } from '../../src/lab/study/study.ts'
+import { openStudy } from '../../src/lab/study/study.ts'
 import type { LabRow } from '../../src/probe/live/lab-rows.ts'
 import type { AttachableShell } from '../../src/process/terminal.ts'
 
@@ -104,10 +108,19 @@ export class PreparedMachines implements LabConnection {
     check: BehaviourCheck,
     locale: Locale,
     signal: AbortSignal,
-    onStep: (of: BehaviourCheck) => void
+    onEvent: (event: ExperimentEvent) => void
   ): Promise<CheckReport> {
     const ended = Promise.withResolvers<Outcome>()
-    this.experimenting = { step: (of = check) => onStep(of), end: ended.resolve }
+    const { values } = await openStudy(this.home, join(lab.folder, '..'))
+    const begun = new Map<BehaviourCheck, number>()
+    const step = (of = check): void => {
+      const index = begun.get(of) ?? 0
+      begun.set(of, index + 1)
+      const experiment = { id: `${lab.id}.${of.id}`, lab, check: of, neededLabs: [], known: new Map() }
+      const says = fill(of.experiment[index]?.says[locale] ?? '', values)
+      onEvent({ kind: 'step', experiment, index, says, victim: undefined, isInternal: false })
+    }
+    this.experimenting = { step, end: ended.resolve }
     signal.addEventListener('abort', () => ended.reject(new Interrupted()))
     this.outcomes = { ...this.outcomes, [check.id]: await ended.promise }
     return this.check(lab, locale, true)

@@ -59,7 +59,7 @@ vi.mock('node:fs/promises', async (real) => {
 })
 vi.mock(import('../../src/course/loader.ts'), async (real) => {
   const loader = await real()
-  return { ...loader, loadCourse: once((folder) => loader.loadCourse(folder)) }
+  return { ...loader, courseDigest: async () => 'digest', loadCourse: once((folder) => loader.loadCourse(folder)) }
 })
 vi.mock(import('../../src/course/variables.ts'), async (real) => {
   const variables = await real()
@@ -130,6 +130,7 @@ vi.mock('../../src/runtime/pause.ts', () => ({
 vi.mock('../../src/lab/store/backups.ts', () => ({ snapshotBackups: async () => undefined }))
 vi.mock('../../src/lab/store/activity.ts', () => ({ noteActivity: async () => undefined }))
 vi.mock('../../src/lab/host-services/host-services.ts', () => ({ ensureHostServices() {}, requestHostServices() {} }))
+vi.mock('../../src/lab/host-services/own-host.ts', () => ({ ownHost() {} }))
 vi.mock('../../src/lab/inspect/speed.ts', () => ({
   guessSlowness: () => 1,
   presentSlowness: async () => 1,

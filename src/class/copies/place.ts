@@ -4,15 +4,18 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { namesIn } from '../../course/sources.ts'
+import type { Controllers } from '../../engine/engine.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
+import { translateErrors } from '../../engine/lxd/failure.ts'
 import { instanceName, networkNames } from '../../engine/lxd/names.ts'
 import { controllerRecipe, isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { environmentError, QuorateError } from '../../errors.ts'
 import { servicePaths } from '../../lab/host-services/paths.ts'
 import { presentSlowness } from '../../lab/inspect/speed.ts'
 import { bootAsItRan } from '../../lab/snapshots/boot.ts'
+import { backupPaths } from '../../lab/store/backups.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
@@ -28,7 +31,7 @@ import { gradingLock } from '../locks.ts'
 import { classProject, deskHome, gradingNetworks, idFrom, inside, seatNames, templateProject } from '../names.ts'
 import { putFiles } from '../seats/home-copy.ts'
 import { asLabHost, engineDevice, ensureBridges, programDevice, trustGate } from '../seats/parts.ts'
-import { gateScript, quorate, untilGateListens } from '../seats/scripts.ts'
+import { gateScript, untilGateListens } from '../seats/scripts.ts'
 import {
   copyArchive,
   drop,
@@ -43,13 +46,14 @@ import {
 } from '../servers/containers.ts'
 import { judgeKernel, limitsScript } from '../servers/kernel.ts'
 import type { Site } from '../servers/reach.ts'
-import { restrictions } from '../servers/restore-trial.ts'
+import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
 import { targetOf } from '../servers/server-pool.ts'
 import { shellLock } from '../store.ts'
 import { Turns } from '../turns.ts'
 import { atSeat, type ClassWork, machineOf, shellTurn } from '../work.ts'
 import { copyController, type Original, type Running } from './controllers.ts'
 import { putHostFiles } from './host-files.ts'
+import { areRunningScript, hostOfCopy, startServicesScript } from './lab-host.ts'
 
 /** Written before anything is made on the server, so that the next command can remove it. */
 const noteSchema = z.object({
@@ -68,8 +72,14 @@ const certificatesSchema = z.array(z.object({ name: z.string(), fingerprint: z.s
 const bridgeTurns = new Turns()
 
 const serveScript = `${untilGateListens}
-systemd-run --quiet --unit quorate-serve -p Restart=on-failure -E HOME=/root -E QUORATE_GATE=${inside.gateSocket} ${quorate} serve
-until [ "$(grep -cs '"running"' ${servicePaths(deskHome).state})" = 4 ]; do sleep 0.2; done`
+${startServicesScript}
+until ${areRunningScript}; do sleep 0.2; done`
+
+/** As in a restore, the virtual BMC fences no controller until all have booted. Its key is that of the copies' snapshots. */
+const booting = { action: 'restore', name: 'copy', key: 'copy' } as const satisfies Pending
+
+/** Gets the booted copies, and the function that brings them back to their first state. */
+export type UseCopy<T> = (lab: OpenLab, restore: () => Promise<void>) => Promise<T>
 
 export class GradingPlace {
   /** Has the learner's files for as long as the place exists. */
@@ -182,12 +192,10 @@ export class GradingPlace {
     await this.#run(gateScript, { stdin: JSON.stringify(settings) })
     const run = this.#run
     await putHostFiles({ run }, this.home)
-    // As in a restore, the virtual BMC fences no controller until all have booted.
-    const pending: Pending = { action: 'restore', name: 'copy', key: 'copy' }
     const files = [
       [deskHome.learner, { version: 1, seed }],
       [deskHome.record, record],
-      [deskHome.pending, pending],
+      [deskHome.pending, booting],
       [servicePaths(deskHome).wanted, { lab: record.id }]
     ] as const
     await putFiles(
@@ -197,26 +205,45 @@ export class GradingPlace {
     await run(serveScript)
   }
 
+  /** Brings the copies and the files of their lab host back to the state before the boot. */
+  async #restore(controllers: Controllers): Promise<void> {
+    const run = this.#run
+    const restrict = (lowLevel: LowLevel): Promise<void> =>
+      ensureProject(this.#server, this.#names.project, restrictions(lowLevel, this.#site.member), this.#work.job.signal)
+    await putFiles({ run }, [[deskHome.pending, Buffer.from(JSON.stringify(booting))]])
+    // Some engines restore no snapshot while low-level options are blocked.
+    await restrict('allow')
+    await allOf(nodeNames.map((node) => controllers.snapshots.restore(node, booting.key)))
+    await restrict('block')
+    await run(`rm -rf ${deskHome.pager} ${backupPaths(deskHome).folder}`)
+    await putHostFiles({ run }, this.home)
+  }
+
   /**
    * Boots the copies with the services that ran on the originals, and calls `use` with them.
    * @param stopsOthers also stops the services that did not run there
    */
   async boot<T>(
     { record, seed, running, stopsOthers }: { record: LabRecord; seed: string; running: Running; stopsOthers: boolean },
-    use: (lab: OpenLab) => Promise<T>
+    use: UseCopy<T>
   ): Promise<T> {
     await this.#serve(record, seed)
     const controllers = await new ClassEngine(targetOf(this.#site, this.#names.project)).controllers(identityOf(record))
     try {
-      const lab = { home: this.home, record, controllers, slowness: maxSlowness / 2 }
+      const lab = {
+        home: this.home,
+        record,
+        controllers,
+        slowness: maxSlowness / 2,
+        host: hostOfCopy((script) => translateErrors(() => this.#run(script)))
+      }
       const onBooted = async (): Promise<void> => void (await this.#run(`rm ${deskHome.pending}`))
-      await bootAsItRan(
-        lab,
-        running,
-        { signal: this.#work.job.signal, report: () => undefined },
-        { stopsOthers, onBooted }
-      )
-      return await use({ ...lab, slowness: Math.min(await presentSlowness(lab), maxSlowness) })
+      const start = (): Promise<void> =>
+        bootAsItRan(lab, running, { signal: this.#work.job.signal, report: () => undefined }, { stopsOthers, onBooted })
+      await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
+      await start()
+      const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
+      return await use({ ...lab, slowness: Math.min(await presentSlowness(lab), maxSlowness) }, restore)
     } finally {
       controllers.close()
     }

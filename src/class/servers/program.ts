@@ -15,6 +15,7 @@ import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { relayFile } from '../../lab/experiment/relay.ts'
+import { startedUnitsFile } from '../../lab/experiment/started-units.ts'
 import { slowMachineFile } from '../../lab/inspect/slow-machine.ts'
 import { fetchedNode, fetchNode, hasFetchedNode } from '../../launch/fetch-node.js'
 import { messagesFor } from '../../launch/messages.js'
@@ -42,6 +43,7 @@ const listProgramFiles = (): readonly string[] => [
   'dist',
   slowMachineFile,
   relayFile,
+  startedUnitsFile,
   ...globSync([scriptFiles, 'src/class/seats/session.*'], { cwd: rootFolder })
 ]
 

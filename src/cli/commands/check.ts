@@ -1,7 +1,7 @@
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import { narrowReport } from '../../check/report.ts'
-import type { ExperimentOptions } from '../../check/run.ts'
+import type { CheckRun } from '../../check/run.ts'
 import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
@@ -113,14 +113,11 @@ const narrow = ({ single }: CheckSession, report: CheckReport): CheckReport =>
   single === undefined ? report : narrowReport(report, `${single.lab.id}.${single.check.id}`)
 
 /** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
-const experimentsOf = (
-  { context, open, study, single }: CheckSession,
-  behaviour: boolean
-): ExperimentOptions | undefined => {
+const experimentsOf = ({ context, open, study, single }: CheckSession, behaviour: boolean): CheckRun['experiments'] => {
   if (single === undefined) return behaviour ? runAndTell(context, open, study) : undefined
   const last = study.progress.get(single.lab.id)?.passing ?? []
   const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
-  return { ...runAndTell(context, open, study), only: [single.check.id], passed }
+  return runAndTell(context, open, study, { only: [single.check.id], passed })
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */

@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { findExam } from '../../course/exam.ts'
 import { callError } from '../../errors.ts'
 import {
@@ -8,29 +9,36 @@ import {
   gradeExamined,
   labsToGrade,
   needsControllers,
-  studyToGrade
+  studyToGrade,
+  unexamined
 } from '../../grade/examine.ts'
 import { uncheckedIn } from '../../grade/finding.ts'
 import { loadSigningKey } from '../../grade/key.ts'
-import { describeBetterStates, describeOpenPoints } from '../../grade/open-points.ts'
+import { describeLostPoints } from '../../grade/lost-points.ts'
+import { describeBetterStates, describeDuration, describeOpenPoints } from '../../grade/open-points.ts'
+import { findResumable, type ResumableHandIn } from '../../grade/resume.ts'
 import { seal } from '../../grade/seal.ts'
 import { defaultFileName, parseStudent, readStudent, writeStudent } from '../../grade/student.ts'
 import { maxJournalLength } from '../../grade/submission.ts'
 import { collectSubmission } from '../../grade/submit.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { requireRecord, withLab } from '../../lab/machines/session.ts'
+import { findInterruptedHandIn } from '../../lab/store/hand-in.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { scanWork } from '../../lab/study/scan.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { outbox } from '../../vm/route.ts'
 import { askLine, confirm } from '../confirm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { examineLabs } from '../examine.ts'
+import { remarkOnHandIn } from '../interruptions.ts'
 import { requireWritable } from '../out.ts'
 import { writeSubmissionFile } from '../submission-file.ts'
 
 interface Options {
   readonly student?: string
   readonly out?: string
+  readonly resume?: boolean
 }
 
 /** Warns while there is still time to hand in, and says so where the file will be refused. */
@@ -65,15 +73,35 @@ export const previewHandIn = async (context: CliContext, labIds: readonly string
   const plan = await planGrading(context, labIds)
   // A submission names the lab that it comes from, even if it has only answers.
   await requireRecord(context.lab)
-  const isHomework = needsControllers(plan.labs) && findExam(plan.study.course, labIds[0]) === undefined
-  const { study } = isHomework
-    ? await withLab(context.lab, 'exclusively', job, (open) => scanWork(open, courseFolder))
-    : plan
+  const inspect = async (open: OpenLab) => {
+    const isExam = findExam(plan.study.course, labIds[0]) !== undefined
+    const { study, timedOut = [] } = isExam ? { ...plan, timedOut: [] } : await scanWork(open, courseFolder)
+    const unknown = timedOut.length === 0 ? [] : [messages.handIn.timedOut]
+    return { study, remarks: [...unknown, ...(await describeDuration(open, study, plan.labs, messages))] }
+  }
+  const { study, remarks } = needsControllers(plan.labs)
+    ? await withLab(context.lab, 'exclusively', job, inspect)
+    : { ...plan, remarks: [] }
+  const [drills] = (await gradeExamined(context, study, [], unexamined(), plan.drills)).labs
   return {
     student: await readStudent(context.home),
-    lines: describeOpenPoints(study, plan.labs, messages),
+    lines: [...describeOpenPoints(study, plan.labs, messages, drills), ...remarks],
     warnings: describeBetterStates(study, plan.labs, messages)
   }
+}
+
+/** The interrupted hand-in that can go on, with a sentence about it. Named labs have to be its labs. */
+export const offerToResume = async (
+  { home, courseFolder, messages, locale }: CliContext,
+  labIds: readonly string[]
+): Promise<(ResumableHandIn & { readonly text: string }) | undefined> => {
+  const found = await findResumable(home, (await openStudy(home, courseFolder)).course)
+  if (found === undefined || (labIds.length > 0 && labIds.toSorted().join() !== found.labs.toSorted().join()))
+    return undefined
+  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(
+    new Date(found.startedAt)
+  )
+  return { ...found, text: messages.handIn.canResume({ labs: messages.check.list(found.labs), time }) }
 }
 
 /** In a virtual machine, the Quorate outside fetches the files of one folder. */
@@ -87,12 +115,24 @@ const defaultFile = async (student: string, parts: readonly string[]): Promise<s
 /** Grades labs, and writes the submission. @param warn gets the remarks on the result */
 export const handIn = async (
   context: CliContext,
-  labIds: readonly string[],
-  { student, out }: Options & { readonly student: string },
+  named: readonly string[],
+  {
+    student,
+    out,
+    resume,
+    calledAt = new Date().toISOString()
+  }: Options & { readonly student: string; readonly calledAt?: string },
   warn = context.remark
 ): Promise<void> => {
   const { home, messages } = context
-  const plan = await planGrading(context, labIds)
+  const resumed = resume ? await offerToResume(context, named) : undefined
+  if (resume && resumed === undefined) throw callError('nothing-to-resume', {})
+  const labIds = resumed?.labs ?? named
+  const planned = await planGrading(context, labIds)
+  // A lab may have opened since the hand-in began.
+  const wasChecked = (lab: CourseLab): boolean =>
+    resumed?.results.facts.report.labs.some(({ id }) => id === lab.id) ?? true
+  const plan = { ...planned, labs: planned.labs.filter((lab) => isOfQuestions(lab) || wasChecked(lab)) }
   const file = out ?? (await defaultFile(student, labIds.length > 0 ? labIds : [plan.study.course.file.id]))
   await requireWritable(file)
   await writeStudent(home, student)
@@ -104,6 +144,7 @@ export const handIn = async (
     if (context.json)
       context.printJson({ file, student, points, possible, credit, ...(unchecked.length > 0 && { unchecked }) })
     else {
+      for (const line of describeLostPoints(grade, examined.report, context)) warn(line)
       context.print(messages.grade.of({ credit, possible }))
       context.print(messages.grade.submit.written({ file, student }))
       warn(messages.grade.submit.content)
@@ -111,25 +152,41 @@ export const handIn = async (
     const better = describeBetterStates(await openStudy(home, context.courseFolder), plan.labs, messages)
     for (const text of [...notes, ...better, journalWarning(submission.journal, messages)]) if (text) warn(text)
   }
-  await examineLabs(context, plan.study, plan.labs, keep, warn)
+  await examineLabs(context, plan.study, plan.labs, keep, {
+    onWarning: warn,
+    startedAt: resumed?.startedAt ?? calledAt,
+    handIn: { labs: labIds, resumed }
+  })
 }
 
-/** `quorate submit [LAB…] [--student ID] [--out FILE]`: runs all checks and writes one file that an instructor can grade again. */
+/** `quorate submit [LAB…] [--student ID] [--out FILE] [--resume]`: runs all checks and writes one file that an instructor can grade again. */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const words = context.messages.handIn
+  const calledAt = new Date().toISOString()
   const known = options.student === undefined ? await readStudent(context.home) : parseStudent(options.student)
   if (known === undefined && !context.interactive) throw callError('option-missing', { name: '--student <id>' })
   if (options.out !== undefined) await requireWritable(options.out)
   if (known !== undefined) await writeStudent(context.home, known)
-  const { lines, warnings } = await previewHandIn(context, labIds)
+  const canAsk = context.interactive && !context.yes
+  const offer = options.resume ? undefined : await offerToResume(context, labIds)
+  const resume =
+    options.resume ||
+    (offer !== undefined && canAsk && (await confirm(context, `${offer.text}\n${words.resumeQuestion}`)))
+  if (!resume && (await findInterruptedHandIn(context.home))) context.remark(words.beginsAgain)
+  const { lines, warnings } = resume ? { lines: [], warnings: [] } : await previewHandIn(context, labIds)
   for (const line of lines) context.remark(line)
   if (warnings.length > 0 && context.interactive) {
     for (const warning of warnings) context.remark(context.paint('warning', warning))
     if (!(await confirm(context, words.question))) return 1
   }
-  await handIn(context, labIds, {
-    ...options,
-    student: known ?? parseStudent(await askLine(context, `${words.askStudent} `))
-  })
+  const student = known ?? parseStudent(await askLine(context, `${words.askStudent} `))
+  // A learner could work on while a question is open, so the hand-in then starts with the answer.
+  const hasAsked = known === undefined || (canAsk && (offer !== undefined || warnings.length > 0))
+  await handIn(context, labIds, { ...options, student, resume, ...(!hasAsked && { calledAt }) }).catch(
+    async (error: unknown) => {
+      await remarkOnHandIn(context)
+      throw error
+    }
+  )
   return 0
 }

@@ -35,17 +35,34 @@ const promisesOf = (lab: LabFile, check: BehaviourCheck, all: SharedExperiments)
     }
   })
 
+/** Puts the place of steps before their names. */
+const inPlace = (place: string, steps: readonly ExperimentStep[]): readonly ExperimentStep[] =>
+  withNames(steps).map((step) => ({ ...step, name: `${place}/${step.name}` }))
+
+const withNames = (steps: readonly ExperimentStep[]): readonly ExperimentStep[] =>
+  steps.map((step, index) => ({ ...step, name: step.name ?? step.id ?? String(index + 1) }))
+
+const stepsOfPromise = (
+  promise: PromiseDefinition,
+  list: 'healthy' | 'before' | 'during' | 'after'
+): readonly ExperimentStep[] => inPlace(`${promise.id}/${list}`, promise[list])
+
 const stepsOfFault = (fault: FaultDefinition, all: readonly PromiseDefinition[]): readonly ExperimentStep[] => {
   const promises = all.filter(({ id }) => !fault.without.includes(id))
   const during = promises
     .filter(({ id }) => fault.during !== undefined && !fault.breaks.includes(id))
-    .flatMap(({ id, during }) => during.map((step) => ({ ...step, within: fault.within[id] ?? step.within })))
-  const after = promises.flatMap(({ healthy, after }) => [...healthy, ...after])
+    .flatMap((promise) =>
+      stepsOfPromise(promise, 'during').map((step) => ({ ...step, within: fault.within[promise.id] ?? step.within }))
+    )
+  const after = promises.flatMap((promise) => [
+    ...stepsOfPromise(promise, 'healthy'),
+    ...stepsOfPromise(promise, 'after')
+  ])
   return [
-    ...promises.flatMap(({ before }) => before),
-    ...inPhase('fault', fault.inject),
+    ...promises.flatMap((promise) => stepsOfPromise(promise, 'before')),
+    ...inPhase('fault', inPlace('inject', fault.inject)),
     ...inPhase('during', during, fault.during),
-    ...inPhase('repair', fault.repair),
+    ...inPhase('repair', inPlace('repair', fault.repair)),
     ...inPhase('after', after, fault.after)
   ]
 }
@@ -55,18 +72,31 @@ export const expandExperiments = (lab: LabFile, shared: SharedExperiments): LabF
   ...lab,
   checks: lab.checks.map((check) => {
     if (!isBehaviour(check)) return check
-    const { use = [], faults = [] } = check
     const sequence = (name: string): readonly ExperimentStep[] =>
       shared.sequences.find(({ id }) => id === name)?.steps ?? []
+    const faults = (check.faults ?? []).flatMap(({ fault, victim }) =>
+      shared.faults.filter(({ id }) => id === fault).map((definition) => ({ ...definition, victim }))
+    )
     const promises = faults.length === 0 ? [] : promisesOf(lab, check, shared)
+    // The steps before a round are undone before it begins, so a check has to agree to that by `sharesRound`.
+    const hasRound = check.sharesRound === true && faults.every(({ round }) => round !== undefined)
+    const round = faults.map((fault) => `${fault.round}/${fault.victim}`).join(' ')
     const added = [
-      ...use.flatMap(sequence),
-      ...promises.flatMap(({ healthy }) => healthy),
-      ...faults.flatMap(({ fault: name, victim }) => {
-        const fault = shared.faults.find(({ id }) => id === name)
-        return fault === undefined ? [] : [...sequence(victim), ...stepsOfFault(fault, promises)]
+      ...(check.use ?? []).flatMap((name) => inPlace(name, sequence(name))),
+      ...promises.flatMap((promise) => stepsOfPromise(promise, 'healthy')),
+      ...faults.flatMap((fault, index) => {
+        const choice = inPlace('victim', sequence(fault.victim))
+        const inRound = (step: ExperimentStep): ExperimentStep => {
+          const key = choice.includes(step) ? step.name : step.id
+          return { ...step, round, ...(key !== undefined && { sharedAs: `${index}/${key}` }) }
+        }
+        const steps = [...choice, ...stepsOfFault(fault, promises)]
+        return inPlace(`${fault.id}/${fault.victim}`, hasRound ? steps.map(inRound) : steps)
       })
     ]
-    return { ...check, experiment: [...check.experiment, ...added.map((step) => ({ ...step, isShared: true }))] }
+    return {
+      ...check,
+      experiment: [...withNames(check.experiment), ...added.map((step) => ({ ...step, isShared: true }))]
+    }
   })
 })

@@ -82,6 +82,7 @@ export const clientSchema = <Port extends z.ZodType>(port: Port) => {
  * not look, or with another code for a failure, whose reason is the last printed line.
  */
 export const step = z.strictObject({
+  id: id.optional().describe('Names the step in `earlier` and in stored durations. Without it, its number does'),
   says: text.describe('The outcome that is expected, as a statement; shown while the step runs and when it fails'),
   on: z
     .union(
@@ -109,6 +110,22 @@ export const step = z.strictObject({
   keepEach: keptName
     .optional()
     .describe('Like `keep`, but it keeps the last lines of all controllers, joined by spaces'),
+  internal: z.boolean().optional().describe('It only prepares other steps, and is shown only with --verbose'),
+  final: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('Words in the output of a failure that prove harm, such as lost data. A grade then gives no second try'),
+  units: z
+    .array(z.string())
+    .optional()
+    .describe('It stops waiting when one of these units has failed for good. By default, those that its script names'),
+  onlyWaits: z
+    .boolean()
+    .optional()
+    .describe(
+      'For a last step: the others are undone before it, and a grade begins the next experiment of the lab meanwhile'
+    ),
   undo: script
     .optional()
     .describe('A bash script that undoes the step. It may run more than once, and also if the step did nothing')
@@ -119,6 +136,10 @@ const behaviourCheck = z.strictObject({
   ...common,
   tier: z.literal('behaviour').describe('An experiment, which disturbs the cluster and restores it'),
   experiment: z.array(step).default([]).describe('The steps, one after another'),
+  disturbs: z
+    .array(id)
+    .optional()
+    .describe('The labs whose services its own steps disturb. With it, a grade tests unaffected labs at the same time'),
   use: z.array(id).optional().describe('Sequences of experiments/sequences.yaml. They run after the steps'),
   faults: z
     .array(
@@ -129,11 +150,19 @@ const behaviourCheck = z.strictObject({
     )
     .optional()
     .describe('They run last, one after another. The promises are tested during and after each'),
+  sharesRound: z
+    .boolean()
+    .optional()
+    .describe('Its own steps are undone before its faults. In a grade, it then shares the faults with other labs'),
   earlier: z
     .array(
       z.union([
         z.strictObject({ steps: z.int().min(1).describe('How many steps the experiment had') }),
-        z.strictObject({ without: z.array(z.int().min(1)).describe("The numbers of today's steps that it lacked") })
+        z.strictObject({
+          without: z
+            .array(z.union([z.int().min(1), z.string()]))
+            .describe("The names or numbers of today's steps that it lacked")
+        })
       ])
     )
     .optional()
@@ -147,6 +176,12 @@ export type Phase = 'fault' | 'during' | 'repair' | 'after'
 
 /** `expandExperiments` adds the keys that authors cannot write. */
 export type ExperimentStep = z.infer<typeof step> & {
+  /** Where it is written, such as `3`, `new-key/1` or `quick-reboot/first/inject/shut-down`. */
+  readonly name?: string
+  /** It belongs to the faults at the end of its check. Checks with the same round can share them. */
+  readonly round?: string
+  /** In a shared round, the steps with the same value run only once. */
+  readonly sharedAs?: string
   /** It comes from the folder `experiments`. */
   readonly isShared?: boolean
   readonly phase?: Phase

@@ -21,6 +21,11 @@ const fault = z.strictObject({
     .optional()
     .describe('Begins the sentences of the steps that run while the fault lasts. Without it, no such step runs'),
   after: text.describe('Begins the sentences of the steps that run after the repair'),
+  round: id
+    .optional()
+    .describe(
+      'In a grade, labs go through the faults of one round together. Their steps with the same `id` run only once'
+    ),
   inject: z.array(step).min(1).describe('Causes the fault'),
   repair: steps.describe('Ends the fault'),
   without: z.array(id).default([]).describe('Promises that cannot be tested with this fault'),

@@ -6,7 +6,7 @@ import type { DrillStep } from '../../course/drills/schema.ts'
 import { fill } from '../../course/variables.ts'
 import { environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
-import { runUntilHeld } from '../../lab/experiment/run-script.ts'
+import { runUntilPassed } from '../../lab/experiment/run-script.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
@@ -43,7 +43,7 @@ const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept):
   }
   const context = { controllers, signal: job.signal, slowness: slownessOf(lab) }
   const script = fill(await scriptOfStep(study.course, step), study.values)
-  const results = await runUntilHeld(context, nodes, script, kept, step.within ?? 0)
+  const results = await runUntilPassed(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {
     const detail = stripControl(lastLinesOf(failed.printed)).replaceAll('\n', ' ').slice(-300)

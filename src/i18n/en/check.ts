@@ -61,6 +61,19 @@ export const check = {
       `The client had an outage of ${(p.outageMs / 1000).toFixed(1)} s, and lost ${p.lost} of ${p.acknowledged} writes`,
     begins: (p: { at: number; of: number; check: string }) => `Experiment ${p.at} of ${p.of}: ${p.check}`,
     step: (p: { at: number; of: number; says: string }) => `step ${p.at} of ${p.of}: ${p.says}`,
+    withVictim: (p: { text: string; victim?: string }) =>
+      p.text.replace(/\b(the) victim\b/gi, p.victim ?? '$1 chosen controller'),
+    round: (labs: string) => `Each controller reboots once, for: ${labs}`,
+    reboots: (node: string) => `Rebooting ${node}`,
+    awaitsRound: (check: string) => `${check} has passed so far. Its reboots come later.`,
+    secondTry: (check: string) => `${check} has not passed. It gets one more try, alone.`,
+    repeated: (p: { check: string; why: string }) => `${p.check} is repeated at no cost, because ${p.why}.`,
+    troubles: {
+      services: "Quorate's own services (BMC, pager, time source) failed",
+      engine: 'the engine did not answer',
+      sleep: 'this machine was asleep or paused',
+      overload: 'other programs overloaded this machine'
+    },
     stepsPassed: (p: { passed: number; of: number }) => `${p.passed} of ${p.of} steps passed`,
     untested: (p: { promise: string; until: string }) => `not tested until «${p.until}» has passed: ${p.promise}`,
     running: (p: { check: string; says: string }) => `${p.check}: ${p.says}`

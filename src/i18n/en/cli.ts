@@ -157,6 +157,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     junit: 'also write the result as JUnit XML',
     answer: 'answer a question without a terminal: ID=VALUE',
     needed: 'solve only the labs that this lab needs, not all earlier ones',
+    resume: 'go on with an interrupted hand-in, from its saved state',
     student: 'your name or number in the roster; it is remembered',
     out: 'write to this file',
     server: 'tokens of servers, as `lxc config trust add` prints them',

@@ -32,6 +32,9 @@ export const engine = {
     'list-packages': 'Fetching the package lists for this lab',
     'fetch-packages': 'Fetching the packages of this lab, once',
     'copy-packages': 'Copying the packages to the controllers',
+    'run-checks': 'Running the checks',
+    'run-experiments': 'Running the experiments',
+    'wait-for-host': 'Waiting for this machine, which is busy or has had a failure',
     'check-again': 'Checking again what has just changed',
     recover: 'Finishing an interrupted operation',
     regrade: 'Grading submissions'

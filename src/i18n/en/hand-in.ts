@@ -7,12 +7,37 @@ export const handIn = {
   parts: {
     checks: (points: number) => `${points} for checks`,
     experiments: (points: number) => `${points} for experiments`,
+    drills: (points: number) => `${points} for drills`,
     questions: (points: number) => `${points} for unanswered questions`
   },
   experiments:
     'The hand-in runs all experiments, and counts those that pass. It closes your shells, and restarts the controllers.',
   better: (p: { lab: string; now: number; points: number; snapshot: string }) =>
     `Warning: ${p.lab} has ${p.now} now, and you had ${p.points} in snapshot ${p.snapshot}. To hand that state in: quorate snapshot restore ${p.snapshot}, then quorate submit ${p.lab}`,
+  timedOut: 'Some checks got no answer in time, so these numbers may be too low. The hand-in checks again.',
+  duration: (p: { experiments: number; minutes: number }) =>
+    `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. Its start counts as its time.`,
+  interrupted: (words: readonly string[]) =>
+    `Your hand-in was interrupted, and no file was written. Run: ${['quorate submit', ...words].join(' ')}`,
+  interruptedInUi: 'Your hand-in was interrupted, and no file was written. Press H.',
+  noFile: 'No file was written',
+  beginsAgain: 'Your last hand-in was interrupted, and wrote no file. This is a new one.',
+  canResume: (p: { labs: string; time: string }) =>
+    `Your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted, and no file was written. It can go on with the controllers as they were then, and keeps its time and its finished experiments. Later work is not graded, and is restored afterwards.`,
+  resumeQuestion: 'Go on with that hand-in?',
+  resumeKeys: 'Enter goes on, n begins a new hand-in, Esc goes back.',
+  mismatch: (p: { expected: string; observed: string }) => `Expected: ${p.expected}. Observed: ${p.observed}`,
+  lost: 'Points that you did not get:',
+  lostIn: (p: { lab: string; points: number; cause: string }) => `${p.points} in ${p.lab}: ${p.cause}`,
+  lostBy: {
+    fail: (p: { title: string; cause: string }) => `«${p.title}» has failed. ${p.cause}`,
+    error: (p: { title: string; cause: string }) => `«${p.title}» has no verdict: ${p.cause}`,
+    blocked: (title: string) => `checks that wait for «${title}»`,
+    notBegun: 'work that you have not begun',
+    wrong: 'wrong answers',
+    unanswered: 'unanswered questions',
+    drills: 'drills that are not done, or not with the full score'
+  },
   question: 'Hand in the present state?',
   askStudent: 'Your name or number in the roster:',
   keptEarlier: (file: string) => `The earlier file is kept as ${file}`,

@@ -1,3 +1,4 @@
+import { check } from './check.ts'
 import { otherWays } from './downloads.ts'
 
 const meant = (name: string | undefined): string => (name === undefined ? '' : ` Did you mean ${name}?`)
@@ -155,6 +156,15 @@ export const labErrors = {
   'snapshot-wrong-machine': (p: { node: string; expected: string; observed: string }) => ({
     message: `After the restore, ${p.node} is not the machine that was saved: expected ${p.expected}, found ${p.observed}.`,
     fix: 'Do not go on with this lab. Restore again, or make a new one: quorate destroy, then quorate up.'
+  }),
+  'host-trouble': (p: { trouble: keyof typeof check.experiment.troubles }) => ({
+    message: `There is no verdict, because ${check.experiment.troubles[p.trouble]} in each try. Your cluster is not the cause.`,
+    fix: 'Run `quorate doctor` and `quorate status`, mend what they name, and repeat the command.'
+  }),
+  'nothing-to-resume': (_p: object) => ({
+    message:
+      'No hand-in of these labs can go on. None was interrupted, its snapshot is gone, or Quorate or the course has changed.',
+    fix: 'Begin a new one, without --resume.'
   }),
   'services-not-back': (p: { services: string }) => ({
     message: `The snapshot is restored, but these services, which ran when it was saved, do not run: ${p.services}.`,

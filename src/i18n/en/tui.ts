@@ -107,6 +107,7 @@ export const tui = {
   experiment: {
     none: 'This lab has no experiment.',
     looking: 'checking that everything it needs is there',
+    position: (p: { at: number; of: number; elapsed: string }) => `Step ${p.at} of ${p.of}, time ${p.elapsed}`,
     underWay: (says: string) => `Experiment running: ${says}`,
     stopping: 'Stopping the experiment and restoring the cluster…',
     first: 'An experiment is running. Press e to stop it and restore the cluster.'

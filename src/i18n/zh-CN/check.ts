@@ -49,6 +49,24 @@ export const check = {
       `客户端的服务中断了 ${(p.outageMs / 1000).toFixed(1)} 秒，${p.acknowledged} 次写入中丢失了 ${p.lost} 次`,
     begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项演练（共 ${p.of} 项）：${p.check}`,
     step: (p: { at: number; of: number; says: string }) => `第 ${p.at} 步（共 ${p.of} 步）：${p.says}`,
+    withVictim: ({ text, victim }: { text: string; victim?: string }) =>
+      victim === undefined
+        ? text
+        : text
+            .replace(/ ?目标节点 ?/g, ` ${victim} `)
+            .replace(/(?<=[，。：；]) | (?=[，。：；])/g, '')
+            .trim(),
+    round: (labs: string) => `每个控制节点各重启一次，检验这些实验：${labs}`,
+    reboots: (node: string) => `正在重启 ${node}`,
+    awaitsRound: (check: string) => `${check} 目前的步骤都已通过，重启部分稍后进行。`,
+    secondTry: (check: string) => `${check} 没有通过，会单独再试一次。`,
+    repeated: (p: { check: string; why: string }) => `由于${p.why}，${p.check} 将重新运行，不会因此扣分。`,
+    troubles: {
+      services: '本程序自身的服务（BMC、寻呼器、时间源）出了故障',
+      engine: '引擎没有应答',
+      sleep: '本机曾休眠或暂停',
+      overload: '其他程序使本机过载'
+    },
     stepsPassed: (p: { passed: number; of: number }) => `${p.of} 步中通过了 ${p.passed} 步`,
     untested: (p: { promise: string; until: string }) => `“${p.until}”通过之后才会检验：${p.promise}`,
     running: (p: { check: string; says: string }) => `${p.check}：${p.says}`

@@ -154,6 +154,7 @@ export const cli = {
     junit: '同时把结果写成 JUnit XML 文件',
     answer: '在命令中直接作答，不再逐题询问：题号=答案',
     needed: '只对本实验依赖的实验应用参考解答，而不是前面的所有实验',
+    resume: '从保存的状态继续被中断的提交',
     student: '学生名单中你的姓名或学号；只需提供一次',
     out: '写入这个文件',
     server: '服务器的令牌，即 `lxc config trust add` 的输出',

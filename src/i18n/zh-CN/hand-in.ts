@@ -7,11 +7,36 @@ export const handIn = {
   parts: {
     checks: (points: number) => `检查 ${points} 分`,
     experiments: (points: number) => `演练 ${points} 分`,
+    drills: (points: number) => `故障演习 ${points} 分`,
     questions: (points: number) => `未作答的题目 ${points} 分`
   },
   experiments: '提交时会运行全部演练，通过的都计分。你的 shell 会被关闭，控制节点会重启。',
   better: (p: { lab: string; now: number; points: number; snapshot: string }) =>
     `警告：${p.lab} 现在是 ${p.now} 分，而你在快照 ${p.snapshot} 中有 ${p.points} 分。如要提交那个状态：先运行 quorate snapshot restore ${p.snapshot}，再运行 quorate submit ${p.lab}`,
+  timedOut: '有些检查没有及时得到应答，所以这些分数可能偏低。提交时会重新检查。',
+  duration: (p: { experiments: number; minutes: number }) =>
+    `共 ${p.experiments} 项演练，大约需要 ${p.minutes} 分钟；有演练失败时会更久。提交时间以开始时刻为准。`,
+  interrupted: (words: readonly string[]) =>
+    `你的提交被中断了，没有生成文件。请运行：${['quorate submit', ...words].join(' ')}`,
+  interruptedInUi: '你的提交被中断了，没有生成文件。请按 H。',
+  noFile: '没有生成文件',
+  beginsAgain: '上一次提交被中断了，没有生成文件。这是一次新的提交。',
+  canResume: (p: { labs: string; time: string }) =>
+    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了，没有生成文件。它可以从控制节点当时的状态继续，提交时间和已完成的演练都会保留。之后做的改动不参与评分，结束后会恢复。`,
+  resumeQuestion: '继续那次提交吗？',
+  resumeKeys: 'Enter 继续，n 重新提交，Esc 返回。',
+  mismatch: (p: { expected: string; observed: string }) => `预期：${p.expected}。实际：${p.observed}`,
+  lost: '没有得到的分数：',
+  lostIn: (p: { lab: string; points: number; cause: string }) => `${p.lab} ${p.points} 分：${p.cause}`,
+  lostBy: {
+    fail: (p: { title: string; cause: string }) => `“${p.title}”没有通过。${p.cause}`,
+    error: (p: { title: string; cause: string }) => `“${p.title}”没有结论：${p.cause}`,
+    blocked: (title: string) => `要等“${title}”通过的检查`,
+    notBegun: '尚未开始的任务',
+    wrong: '答错的题目',
+    unanswered: '未作答的题目',
+    drills: '没有做或没有得满分的故障演习'
+  },
   question: '确定提交当前状态吗？',
   askStudent: '学生名单中你的姓名或学号：',
   keptEarlier: (file: string) => `原来的文件已另存为 ${file}`,

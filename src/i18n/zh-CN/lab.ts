@@ -1,3 +1,4 @@
+import { check } from './check.ts'
 import { otherWays } from './downloads.ts'
 
 const meant = (name: string | undefined): string => (name === undefined ? '' : `你是不是要找 ${name}？`)
@@ -146,6 +147,14 @@ export const labErrors = {
   'snapshot-wrong-machine': (p: { node: string; expected: string; observed: string }) => ({
     message: `恢复之后，${p.node} 不是当初保存的那台机器：应为 ${p.expected}，实际是 ${p.observed}。`,
     fix: '请不要继续使用这个实验环境。请再恢复一次，或者重建：quorate destroy，然后 quorate up。'
+  }),
+  'host-trouble': (p: { trouble: keyof typeof check.experiment.troubles }) => ({
+    message: `每次尝试都受到干扰（${check.experiment.troubles[p.trouble]}），因此没有结论。原因不在你的集群。`,
+    fix: '请运行 `quorate doctor` 和 `quorate status`，解决它们指出的问题，再重新执行命令。'
+  }),
+  'nothing-to-resume': (_p: object) => ({
+    message: '这些实验没有可以继续的提交：没有提交被中断，它的快照已被删除，或者 Quorate 或课程已经改变。',
+    fix: '请去掉 --resume，重新提交。'
   }),
   'services-not-back': (p: { services: string }) => ({
     message: `快照已经恢复，但保存时正在运行的这些服务没有恢复运行：${p.services}。`,

@@ -104,6 +104,7 @@ export const tui = {
   experiment: {
     none: '本实验没有演练。',
     looking: '正在检查所需的条件',
+    position: (p: { at: number; of: number; elapsed: string }) => `第 ${p.at} 步（共 ${p.of} 步），已用时 ${p.elapsed}`,
     underWay: (says: string) => `演练进行中：${says}`,
     stopping: '正在停止演练，并把改动过的地方恢复原状…',
     first: '演练正在进行。按 e 停止，并恢复原状。'

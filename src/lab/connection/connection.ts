@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import type { ExperimentOptions } from '../../check/run.ts'
+import type { CheckRun } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
@@ -7,7 +7,8 @@ import type { Locale } from '../../i18n/messages.ts'
 import type { Job, Report } from '../../job.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
 import type { NodeName } from '../../topology.ts'
-import { runExperimentAlone } from '../experiment/experiment.ts'
+import type { ExperimentEvent } from '../experiment/events.ts'
+import { runExperiments } from '../experiment/runner.ts'
 import { servicePaths } from '../host-services/paths.ts'
 import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
@@ -34,7 +35,6 @@ export interface LabConnection {
   /**
    * Runs the checks of a lab with the experiment of one of them, after the experiments that it needs. These disturb the
    * cluster and restore it, also when the signal aborts.
-   * @param onStep called when a step begins, with the check that it belongs to
    * @param passed the names of experiments that are known to pass: they are not run again
    */
   experiment(
@@ -42,7 +42,7 @@ export interface LabConnection {
     check: BehaviourCheck,
     locale: Locale,
     signal: AbortSignal,
-    onStep: (check: BehaviourCheck) => void,
+    onEvent: (event: ExperimentEvent) => void,
     passed?: readonly string[]
   ): Promise<CheckReport>
   /** Records the results of checks in the journal. */
@@ -128,16 +128,12 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       await requireRunning(open, report)
       return differences.explain(report)
     },
-    experiment: async (lab, asked, locale, signal, onStep, passed = []) => {
+    experiment: async (lab, asked, locale, signal, onEvent, passed = []) => {
       await refuseDuringDrill(home)
       await saving
-      const { values } = study
-      const laboratory = { home, controllers, values, slowness: open.slowness, signal }
-      const experiments: ExperimentOptions = {
-        only: [asked.id],
-        passed,
-        run: (_lab, check) => runExperimentAlone(context.command, { ...laboratory, onStep: () => onStep(check) }, check)
-      }
+      const options = { only: [asked.id], passed, job: { ...silent, signal }, lockFor: context.command, onEvent }
+      const experiments: CheckRun['experiments'] = async (checked) =>
+        (await runExperiments(open, checked, options)).report
       const running = inTurn(() => checkForLearner(home, checkerIn(locale), [lab], { signal, experiments }))
       experiment = running.catch(() => undefined)
       return differences.explain(await running)

@@ -6,6 +6,8 @@ import type { Speed } from '../inspect/speed.ts'
 /** In English, like all output of scripts. */
 const busy = 'The lab host was too busy to judge this outage. Run the experiment again when it has less to do.'
 
+export const isBusyHost = ({ exitCode, printed }: StepResult): boolean => exitCode === 3 && printed.includes(busy)
+
 /** Whole seconds, as a script gets them in `$outage`. */
 export const scaleOutage = (outageMs: number, factor: number): string => String(Math.ceil(outageMs / factor / 1000))
 
@@ -21,7 +23,7 @@ export const judgeOutage = async (
   const [outage, withoutLoad] = [scaleOutage(outageMs, ofProcessor), scaleOutage(outageMs, slowness)]
   const results = await run(outage)
   if (outage === withoutLoad || judgeStepResults(results) !== 'failed') return results
-  if (judgeStepResults(await run(withoutLoad)) !== 'held') return results
+  if (judgeStepResults(await run(withoutLoad)) !== 'passed') return results
   return results.map((result) => ({
     ...result,
     exitCode: 3,

@@ -1,8 +1,7 @@
 // Notices services that cannot start. Waiting for their cluster would only use up the time limit.
 
-import { performance } from 'node:perf_hooks'
 import { type NodeName, nodeNames } from '../../topology.ts'
-import { runUntilHeld, type ScriptContext } from './run-script.ts'
+import { runUntilPassed, type ScriptContext } from './run-script.ts'
 
 const script = `systemctl show --state=failed,activating,deactivating '*.service' -p Id,Type,Transient,Result,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,InactiveExitTimestampMonotonic`
 
@@ -54,19 +53,31 @@ export const afterLook = (
 }
 
 export class FailedStarts {
-  readonly #context: ScriptContext
+  readonly #context: () => ScriptContext
   #known: readonly FailedStart[] = []
   #ignored: readonly FailedStart[] = []
   #lookedAt = Number.NEGATIVE_INFINITY
 
-  constructor(context: Omit<ScriptContext, 'signal'>) {
-    // It also serves the undoing, which no interruption stops.
-    this.#context = { ...context, signal: new AbortController().signal }
+  constructor(context: () => ScriptContext) {
+    this.#context = context
+  }
+
+  /** For use before the first experiment: the cluster has passed its checks without the services that have failed by then. */
+  static async ignoringPresent(context: () => ScriptContext): Promise<FailedStarts> {
+    const failedStarts = new FailedStarts(context)
+    await failedStarts.#look()
+    failedStarts.#ignored = failedStarts.#known
+    failedStarts.#known = []
+    return failedStarts
   }
 
   async #look(): Promise<void> {
+    // Steps that run side by side share one look.
+    this.#lookedAt = performance.now()
+    // It also serves the undoing, which no interruption stops.
+    const context = { ...this.#context(), signal: new AbortController().signal }
     // The shortest time limit, for a controller that hangs.
-    const results = await runUntilHeld(this.#context, nodeNames, script, {}, lookInterval, async () => true)
+    const results = await runUntilPassed(context, nodeNames, script, {}, lookInterval, async () => true)
     const now = performance.now()
     this.#lookedAt = now
     this.#known = results.flatMap(({ node, stdout }) =>
@@ -78,20 +89,18 @@ export class FailedStarts {
     )
   }
 
-  /** Before an experiment: the cluster has passed its checks without these services. */
-  async ignorePresent(): Promise<void> {
-    await this.#look()
-    this.#ignored = this.#known
-    this.#known = []
-  }
-
-  /** Whether a service that these scripts name has failed for good on one of these controllers. Others belong to other labs. */
-  async isAnyFinal(scripts: string, nodes: readonly NodeName[] = nodeNames): Promise<boolean> {
+  /**
+   * Whether a service that these scripts name has failed for good on one of these controllers. Others belong to other labs.
+   * @param began when the wait for it began, by `performance.now()`
+   */
+  async isAnyFinal(scripts: string, began: number, nodes: readonly NodeName[] = nodeNames): Promise<boolean> {
+    // Most waits are over before the first look is due.
+    if (performance.now() - began < lookInterval) return false
     const isFinal = ({ node, unit, since }: FailedStart): boolean =>
       since !== undefined &&
       nodes.includes(node) &&
       scripts.includes(unit.replace(/-server$/, '')) &&
-      performance.now() - since >= gracePeriod * this.#context.slowness
+      performance.now() - Math.max(since, began) >= gracePeriod * this.#context().slowness
     if (this.#known.some(isFinal) || performance.now() - this.#lookedAt >= lookInterval) await this.#look()
     return this.#known.some(isFinal)
   }

@@ -26,10 +26,13 @@ export class FaultClock {
     return { faultAt: String(Math.floor(this.#faultAt / 1000)), repairAt: String(Math.floor(this.#repairAt / 1000)) }
   }
 
-  /** The time that a step has, before it is multiplied by the slowness of the machine. */
-  limitOf({ phase, within = 0 }: ExperimentStep, slowness: number): number {
-    if (phase !== 'during') return within
-    return Math.max(Math.min(within, shortestLimit), within - (this.#now() - this.#faultAt) / slowness)
+  /**
+   * The time that a step has, before it is multiplied by the slowness of the machine.
+   * @param waited for how long it has waited for the steps of other labs
+   */
+  limitOf({ phase, within = 0 }: ExperimentStep, slowness: number, waited = 0): number {
+    const used = phase === 'during' ? this.#now() - this.#faultAt : waited
+    return Math.max(Math.min(within, shortestLimit), within - used / slowness)
   }
 
   /** Adds the victim and the time to the reason of a failure. In English, like all output of scripts. */

@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
 import { judgeStepResults, type Kept, type StepResult } from '../../check/experiment.ts'
 import type { Controllers } from '../../engine/engine.ts'
@@ -80,7 +79,7 @@ const runOn = async (
  * Runs a script on several controllers at once, repeatedly until it succeeds on all or the time is over.
  * @param isHopeless gets the failures of each attempt, and can end the attempts early
  */
-export const runUntilHeld = async (
+export const runUntilPassed = async (
   { controllers, signal, slowness }: ScriptContext,
   nodes: readonly NodeName[],
   script: string,
@@ -94,6 +93,7 @@ export const runUntilHeld = async (
   const sent = withLongerLimits(script, slowness)
   let seen: readonly StepResult[] | undefined
   for (;;) {
+    if (signal.aborted) throw new Interrupted()
     const left = within === 0 ? limit : Math.min(limit, Math.max(1000, until - performance.now()))
     const results = await Promise.all(nodes.map((node) => runOn(controllers, node, sent, kept, left, signal)))
     if (signal.aborted) throw new Interrupted()
@@ -102,11 +102,11 @@ export const runUntilHeld = async (
     // The last attempt may be cut off by the time limit. Then an earlier certain failure counts.
     const attemptPause = Math.min(maxPause, Math.max(shortestPause, (performance.now() - began) / 10))
     if (
-      verdict === 'held' ||
+      verdict === 'passed' ||
       performance.now() + attemptPause >= until ||
       (await isHopeless?.(results.filter(isWrong)))
     ) {
-      return verdict === 'not-looked' ? (seen ?? results) : results
+      return verdict === 'no-verdict' ? (seen ?? results) : results
     }
     await pause(attemptPause, signal)
   }

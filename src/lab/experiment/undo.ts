@@ -1,15 +1,59 @@
 // Takes the faults of an experiment away. That is Quorate's duty. Coming back afterwards is the duty of the learner's cluster.
 
-import { performance } from 'node:perf_hooks'
 import type { Kept, StepResult } from '../../check/experiment.ts'
+import type { Part } from '../../check/plan/parts.ts'
 import { type NodeName, nodeNames } from '../../topology.ts'
-import { isWrong, runUntilHeld, type ScriptContext } from './run-script.ts'
+import type { Home } from '../store/home.ts'
+import { clearPending, writePending } from '../store/pending.ts'
+import { isWrong, runUntilPassed, type ScriptContext } from './run-script.ts'
 
 /** The script that undoes a step. It is recorded before the step begins. */
 export interface UndoStep {
   readonly nodes: NodeName[]
   readonly script: string
   readonly kept: Kept
+}
+
+/** The undo scripts of all running experiments. If the program is killed, the next command finds them on disk, and runs them. */
+export class UndoLog {
+  readonly #home: Home
+  #entries: readonly { readonly part: Part; readonly step: UndoStep }[] = []
+  #lastWrite = Promise.resolve()
+
+  constructor(home: Home) {
+    this.#home = home
+  }
+
+  stepsOf(part: Part): readonly UndoStep[] {
+    return this.#entries.flatMap((entry) => (entry.part === part ? entry.step : []))
+  }
+
+  add(part: Part, step: UndoStep): Promise<void> {
+    this.#entries = [...this.#entries, { part, step }]
+    return this.#write()
+  }
+
+  remove(part: Part): Promise<void> {
+    this.#entries = this.#entries.filter((entry) => entry.part !== part)
+    return this.#write()
+  }
+
+  /** For a rollback, which takes all faults away. */
+  clear(): Promise<void> {
+    this.#entries = []
+    return this.#write()
+  }
+
+  #write(): Promise<void> {
+    const check = this.#entries[0]?.part.experiment.check.id
+    const undoing = this.#entries.map(({ step }) => step)
+    const write = (): Promise<void> =>
+      check === undefined
+        ? clearPending(this.#home)
+        : writePending(this.#home, { action: 'experiment', check, undoing })
+    this.#lastWrite = this.#lastWrite.then(write, write)
+    return this.#lastWrite
+  }
 }
 
 /** Time limit for undoing one step with all attempts, ms. A controller may have to boot and rejoin the cluster. */
@@ -42,7 +86,7 @@ const newPowerSwitch = ({ controllers, slowness }: ScriptContext): ((offFor?: nu
 
 interface UndoOptions {
   /** For how many milliseconds a script that fails is tried again. */
-  readonly within?: number
+  readonly within?: number | undefined
   /** Whether a service has failed for good. */
   readonly isHopeless: () => Promise<boolean>
 }
@@ -67,10 +111,13 @@ export const undo = async (
     for (const step of steps) {
       const time = failed.length === 0 ? limit : Math.min(limit, limitAfterFailure)
       // The first attempt after a failure gets the whole time of a script, so that it is not cut off in its work.
-      const first = failed.length === 0 ? undefined : await runUntilHeld(context, step.nodes, step.script, step.kept, 0)
+      const first =
+        failed.length === 0 ? undefined : await runUntilPassed(context, step.nodes, step.script, step.kept, 0)
       const isSettled =
         first !== undefined && (time === 0 || !first.some(isWrong) || (await givesUp(first.filter(isWrong))))
-      const results = isSettled ? first : await runUntilHeld(context, step.nodes, step.script, step.kept, time, givesUp)
+      const results = isSettled
+        ? first
+        : await runUntilPassed(context, step.nodes, step.script, step.kept, time, givesUp)
       if (results.some(isWrong)) failed.push({ ...step, results: results.filter(isWrong) })
     }
     return failed

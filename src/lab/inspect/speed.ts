@@ -8,7 +8,7 @@ import { readJson, writeJson } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 
 /** Starts a program with many libraries, which is most of the work of checks and solutions. Prints three times, in seconds. */
-const script = `LC_ALL=C bash -c 'TIMEFORMAT="%R %U %S"; time for _ in 1 2 3 4 5; do systemctl --version; done >/dev/null' 2>&1`
+export const speedScript = `LC_ALL=C bash -c 'TIMEFORMAT="%R %U %S"; time for _ in 1 2 3 4 5; do systemctl --version; done >/dev/null' 2>&1`
 
 /** Seconds that the script may take on a machine that counts as fast. The reference machine takes half of it. */
 const fastRun = 0.06
@@ -27,7 +27,7 @@ export interface Speed {
 const factorOf = (seconds: number): number =>
   Math.min(maxSlowness, Math.max(1, Math.round((seconds / fastRun) * 10) / 10))
 
-/** @param printed the output of `script` */
+/** @param printed the output of `speedScript` */
 export const parseSpeed = (printed: string): Speed | undefined => {
   const [, real, user, system] = /^(\d+\.\d+) (\d+\.\d+) (\d+\.\d+)$/.exec(printed.trim()) ?? []
   if (real === undefined) return undefined
@@ -36,7 +36,7 @@ export const parseSpeed = (printed: string): Speed | undefined => {
 
 const ask = async (controllers: Controllers, node: NodeName, milliseconds: number): Promise<Speed | undefined> => {
   const channel = await controllers.openChannel(node)
-  const answer = await channel.ask(script, { milliseconds, bytes: 200 }).finally(() => channel.close())
+  const answer = await channel.ask(speedScript, { milliseconds, bytes: 200 }).finally(() => channel.close())
   return answer.kind === 'output' ? parseSpeed(answer.text) : undefined
 }
 

@@ -4,6 +4,7 @@ import type { EngineKind } from '../../engine/engines.ts'
 import { callError, environmentError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
+import { ownHost } from '../host-services/own-host.ts'
 import { guessSlowness, presentSlowness } from '../inspect/speed.ts'
 import { recover } from '../snapshots/recover.ts'
 import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback.ts'
@@ -128,6 +129,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       record,
       controllers,
       slowness,
+      host: ownHost(home, record, engine, program, job),
       hasRecovered: mustRecover,
       ...(how === 'to-replace' && { startHostServices }),
       close: async () => {

@@ -165,6 +165,9 @@ const unitInterval = 3000
 /** Milliseconds that the others still get where a service has ended for good, to be multiplied by the machine's slowness. */
 const lastChance = 20_000
 
+/** If no service comes back for so many milliseconds, the rest will not come either. To be multiplied by the machine's slowness. */
+const stallLimit = 120_000
+
 /** Milliseconds that a booted controller gets for its addresses. A snapshot may hold a network that the learner has broken. */
 const addressLimit = 20_000
 
@@ -199,6 +202,8 @@ export const waitForServices = (
     const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
     const began = Date.now()
     let missing: readonly MissingServices[] = []
+    const seen = new Set<string>()
+    let stallsAt = Number.POSITIVE_INFINITY
     let ended: readonly string[] = []
     let [isBooted, lookedAt, givesUpAt] = [false, 0, Number.POSITIVE_INFINITY]
     const poll = async (): Promise<true | undefined> => {
@@ -231,7 +236,12 @@ export const waitForServices = (
       const names = missing.flatMap(({ services }) => services.map(stripControl))
       const done = 1 - names.length / Math.max(1, wanted.length)
       job.report({ step: 'wait-for-services', done, awaited: [...new Set(names)].filter((name) => !isOfSystem(name)) })
-      return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || undefined
+      if (isBooted && !seen.has(names.join())) {
+        seen.add(names.join())
+        stallsAt = Date.now() + stallLimit * slownessOf(lab)
+      }
+      const hasStalled = Date.now() > stallsAt && hostSlowness() < 2 * slownessOf(lab)
+      return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || hasStalled || undefined
     }
     job.report({ step: 'wait-for-services', done: 0 })
     const limit = (bootLimit + servicesLimit(machines)) * slownessOf(lab)

@@ -7,6 +7,7 @@ import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { finishRebuild } from './rebuild.ts'
 import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
+import { gradePoint } from './snapshot-names.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
 /** Milliseconds that the cluster gets after an interrupted experiment. What is not back then is a case for the checks. */
@@ -22,11 +23,12 @@ const undoExperiment = async (
   const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
   // No script can run. The first command after `up` undoes the steps.
   if (!states.includes('running') && intent !== 'replace') return
-  const failedStarts = new FailedStarts(context)
+  const failedStarts = new FailedStarts(() => context)
+  const began = performance.now()
   const failed = await undo(context, undoing, {
     // A shell and a rollback do not wait for the cluster.
     within: intent === 'keep' ? undoLimit : 0,
-    isHopeless: () => failedStarts.isAnyFinal(undoing.map(({ script }) => script).join('\n'))
+    isHopeless: () => failedStarts.isAnyFinal(undoing.map(({ script }) => script).join('\n'), began)
   })
   if (failed.length === 0 || intent === 'keep' || intent === 'replace') await clearPending(lab.home)
 }
@@ -43,6 +45,13 @@ export const recover = async (
     job.report({ step: 'recover' })
     return rollBack(lab, 'repair', job)
   }
+  // The rollback of a grade follows, and takes the faults away.
+  if (
+    pending.action === 'experiment' &&
+    intent !== 'replace' &&
+    lab.record.snapshots.some(({ name }) => name === gradePoint)
+  )
+    return
   // A rollback is the way out of a rebuild or a restore that cannot be finished.
   const isLeaving = intent === 'ask' || intent === 'replace'
   if (isLeaving && (pending.action === 'rebuild' || (pending.action === 'restore' && pending.isStarted)))

@@ -1,11 +1,13 @@
 import { explained, type QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { removeFile } from '../store/files.ts'
+import { readHandIn } from '../store/hand-in.ts'
+import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { reread } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import { gradePoint } from './snapshot-names.ts'
+import { type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { gradePoint, handInPoint } from './snapshot-names.ts'
 import {
   deleteSnapshot,
   type RestoreResult,
@@ -31,13 +33,21 @@ const findRollbackPoint = (record: LabRecord): SnapshotRecord | undefined =>
 /** Whether a grade, a drill or an exam has yet to roll the controllers back: it was killed, or still runs. */
 export const isRollbackDue = (record: LabRecord): boolean => findRollbackPoint(record) !== undefined
 
-/** Restores the snapshot, and deletes it. */
+const keepForHandIn = async ({ home, record }: OpenLab, { key, name }: SnapshotRecord): Promise<void> => {
+  await appendJournal(home, { event: 'snapshot-saved', name: handInPoint })
+  const snapshots = record.snapshots.map((saved) => (saved.key === key ? { ...saved, name: handInPoint } : saved))
+  await writeRecord(home, { ...record, snapshots })
+  await appendJournal(home, { event: 'snapshot-deleted', name })
+}
+
+/** Restores the snapshot, and deletes it unless an interrupted hand-in can go on from it. */
 const restoreOnce = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
   const pending = await readPending(lab.home)
   const restored = await (pending?.action === 'restore'
     ? resumeRestore(lab, snapshot, pending, job)
     : restoreSnapshot(lab, snapshot, job))
-  await deleteSnapshot(restored.lab, snapshot, job)
+  if ((await readHandIn(lab.home))?.saved?.key === snapshot.key) await keepForHandIn(restored.lab, snapshot)
+  else await deleteSnapshot(restored.lab, snapshot, job)
   return restored
 }
 

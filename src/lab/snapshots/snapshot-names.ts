@@ -15,6 +15,9 @@ export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab
 /** The snapshot to which a grade rolls the controllers back. It exists only until then. */
 export const gradePoint = 'grade/before'
 
+/** The state that an interrupted hand-in was grading. It stays until the next hand-in. */
+export const handInPoint = 'hand-in/interrupted'
+
 /** The beginning of the names of the snapshots that are saved for `undo`. A number follows. */
 export const undoPrefix = 'undo/'
 

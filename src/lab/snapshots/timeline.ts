@@ -1,7 +1,14 @@
 import { type Contents, type LabWork, noContents, noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import { doneSnapshotName, gradePoint, isUndoPoint, startSnapshotName, untouched } from './snapshot-names.ts'
+import {
+  doneSnapshotName,
+  gradePoint,
+  handInPoint,
+  isUndoPoint,
+  startSnapshotName,
+  untouched
+} from './snapshot-names.ts'
 
 /** `learner` is for snapshots that the learner saved. Quorate saves the others. */
 export type SnapshotRole = 'untouched' | 'start' | 'done' | 'undo' | 'learner'
@@ -95,7 +102,7 @@ const afterLine = (
         ...history,
         points: new Map(history.points).set(line.name, point),
         last: { point, how: 'saved', at: line.at },
-        present: line.name === gradePoint ? present : { ...present, from: line.name }
+        present: [gradePoint, handInPoint].includes(line.name) ? present : { ...present, from: line.name }
       }
     }
     case 'snapshot-restored': {

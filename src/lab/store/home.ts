@@ -28,6 +28,10 @@ export interface Home {
   readonly activity: string
   /** The last measurement of the controllers' speed. */
   readonly speed: string
+  /** How long the steps of experiments have taken. */
+  readonly durations: string
+  /** The hand-in that has begun, until its file is written. */
+  readonly handIn: string
   /** When this machine last woke from sleep while the lab ran. */
   readonly sleep: string
   /** On Windows and macOS: the virtual machine in which Quorate runs. */
@@ -85,6 +89,8 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     stopped: file('stopped.json'),
     activity: file('activity'),
     speed: file('speed.json'),
+    durations: file('durations.json'),
+    handIn: file('hand-in.json'),
     sleep: file('host-services/sleep.json'),
     vm: file('vm.json'),
     lock: file('lab.lock'),

@@ -3,11 +3,25 @@ import type { Home } from './home.ts'
 import type { LabRecord } from './record.ts'
 import { identityOf, readRecord } from './record.ts'
 
+/** The machine that runs the time source, the virtual BMC, the pager and the backup store of a lab. */
+export interface LabHost {
+  /** `fingerprint` changes when the services end or start, and when the engine fails a power action. */
+  readServices(): Promise<{ readonly fingerprint: string; readonly areRunning: boolean }>
+  /** Starts the services if they have ended. */
+  startServices(): Promise<void>
+  startEngine?(): Promise<void>
+  /** Whether something other than the controllers keeps the processors busy. */
+  isOverloaded(): Promise<boolean>
+  /** Measures outside the controllers, where a learner has no say. */
+  measureSpeed?(): Promise<{ readonly slowness: number; readonly ofProcessor: number } | undefined>
+}
+
 /** A lab with a connection to its controllers. */
 export interface OpenLab {
   readonly home: Home
   readonly record: LabRecord
   readonly controllers: Controllers
+  readonly host?: LabHost
   /** How slow the controllers are now, if that was measured. */
   readonly slowness?: number
   /** Starts the lab host's services. A command that restores a snapshot has it, because the lab may be stopped. */

@@ -1,6 +1,6 @@
 import type { CheckReport } from '../../check/outcome.ts'
 import type { Clock, SettleOptions } from '../../check/retry.ts'
-import { type ExperimentOptions, runChecks } from '../../check/run.ts'
+import { type CheckRun, runChecks } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import { hostSlowness } from '../../engine/host-slowness.ts'
@@ -32,7 +32,7 @@ export interface Checker {
       /** Called before the checks run again, with what is known by then. */
       readonly onWait?: (report: CheckReport) => unknown
       /** Without it, behaviour checks are left out. */
-      readonly experiments?: ExperimentOptions | undefined
+      readonly experiments?: CheckRun['experiments']
       /** Called after each probe run with the output of the controllers. */
       readonly onProbeRun?: ((probeRun: RecordedProbeRun) => void) | undefined
     }
@@ -48,6 +48,13 @@ export const clock: Clock = {
 
 /** How to wait while a learner looks on. `check --watch` is the way to wait longer. */
 export const forLearner = { patience: 30_000 } as const
+
+/** Asks controllers that were late again, with longer time limits. */
+export const limitExtenderFor = (lab: OpenLab, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
+  createLimitExtender(reader, labs, {
+    ofHost: hostSlowness,
+    ofControllers: async () => (await measureSpeed(lab))?.slowness
+  })
 
 /** Opens a checker on a lab. Its reports are in the given language. */
 export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
@@ -68,16 +75,13 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
           onProbeRun?.(probeRun.recorded)
           return probeRun
         },
-        extendLimits: createLimitExtender(reader, labs.length, {
-          ofHost: hostSlowness,
-          ofControllers: async () => (await measureSpeed(lab))?.slowness
-        }),
+        extendLimits: limitExtenderFor(lab, reader, labs.length),
         clock,
         signal,
         onWait,
         recovery: findRecovery(await readJournal(lab.home), labs, slowness, Date.now()),
         ...(settle === false ? {} : { settle: { slowness, ...(settle === true ? {} : settle) } }),
-        ...(experiments === undefined ? {} : { experiments })
+        experiments
       })
     },
     askOpen: (...query) => reader.askOpen(...query),

@@ -51,7 +51,13 @@ export const labRecordingSchema = z.strictObject({
     .optional(),
   experiments: z.record(
     z.string(),
-    z.strictObject({ sent, steps: z.array(z.array(stepResult).readonly()).readonly(), undone: z.boolean() })
+    z.strictObject({
+      sent,
+      steps: z.array(z.array(stepResult).readonly()).readonly(),
+      undone: z.boolean(),
+      /** Milliseconds, by the name of the step. */
+      durations: z.record(z.string(), z.int()).optional()
+    })
   ),
   /** How much of its `within` each check needed until it passed, ms. */
   waited: z.record(z.string(), z.int())

@@ -1,7 +1,8 @@
 import { performance } from 'node:perf_hooks'
+import type { ExperimentEnd } from '../../check/experiment.ts'
 import type { LabResult } from '../../check/outcome.ts'
+import { addRecorded, type PlannedExperiment } from '../../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
-import type { ExperimentOptions } from '../../check/run.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { type Course, type CourseLab, factChecksOf, isOfQuestions } from '../../course/course.ts'
 import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
@@ -60,21 +61,21 @@ export const replayRecording = async (
   const changes = findChanges(await partsOfState(setting, release, lab, states), values, recording.madeBy)
   for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
-  const run: ExperimentOptions['run'] = async (_lab, check) => {
+  const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
     const recorded = experiments[check.id]
     const experiment = check.experiment.map((step) => ({ ...step, run: fill(step.run, values) }))
     const part = experimentPart(check)
     const isCurrent = recorded !== undefined && isUnchanged(part, values, { [part.name]: recorded.sent })
     const end = isCurrent ? judgeRecordedExperiment({ ...check, experiment }, recorded, values) : undefined
     if (end === undefined) changes.set(part.name, part.kind)
-    return end ?? { kind: 'not-looked', says: check.title, script: '', results: [] }
+    return end
   }
   // A solution or a route proves that today's checks can pass, so no earlier version will do.
   const isProofOfChecks = states.some((state) => isOfRightSetup(state) && state !== 'solved-again')
   const judged = isProofOfChecks ? lab : asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   const checked = await checkLab(setting, judged, {
     collect: (wanted) => runProbes(ask, topology, wanted),
-    experiments: { ...experimentsIn(lab, states), run },
+    experiments: (facts) => addRecorded(facts, endOf, experimentsIn(lab, states)),
     signal: new AbortController().signal
   })
   for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')

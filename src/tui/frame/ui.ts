@@ -47,6 +47,8 @@ export interface HandInPreview {
   readonly student: string | undefined
   readonly lines: readonly string[]
   readonly warnings: readonly string[]
+  /** A sentence about an interrupted hand-in that can go on. */
+  readonly resumable?: string | undefined
 }
 
 /** Writes a submission, as `submit` does. Without ids of labs, it has all that count. */
@@ -54,7 +56,12 @@ export interface HandInAccess {
   preview(labs: readonly string[], language: Language, job: Job): Promise<HandInPreview>
   /** @returns the lines that tell the result */
   perform(
-    order: { readonly labs: readonly string[]; readonly student: string; readonly onStep: (text: string) => void },
+    order: {
+      readonly labs: readonly string[]
+      readonly student: string
+      readonly resume: boolean
+      readonly onLine: (text: string) => void
+    },
     language: Language,
     job: Job
   ): Promise<readonly string[]>

@@ -1,8 +1,11 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
+import { stepText } from '../../engine/amounts.ts'
+import type { Report } from '../../job.ts'
 import { Dialog } from '../frame/Dialog.tsx'
 import { type HandInPreview, useUi } from '../frame/ui.ts'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
+import { type HandInProgress, progressRows } from './progress-rows.ts'
 
 export interface HandInScreenProps {
   /** The ids of the labs; none for all that count. */
@@ -22,13 +25,13 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   const words = language.messages.handIn
   const [preview, setPreview] = useState<HandInPreview>()
   const [student, setStudent] = useState('')
-  const [step, setStep] = useState<string>()
+  const [progress, setProgress] = useState<HandInProgress>()
   const [result, setResult] = useState<readonly string[]>()
   const hasBegun = useRef(false)
   const { work, begin, stop } = useWork()
 
   const look = (): void => {
-    setStep(undefined)
+    setProgress(undefined)
     begin(async (job) => {
       const found = await (await ui.handIn()).preview(labs, language, job)
       setPreview(found)
@@ -38,18 +41,22 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, when the screen opens
   useEffect(look, [])
   const close = (): void => onClose(hasBegun.current)
-  const perform = (): void => {
+  const perform = (resume: boolean): void => {
     hasBegun.current = true
     onBegin()
-    setStep(words.working)
+    setProgress({ lines: [], step: '' })
+    const onLine = (line: string): void =>
+      setProgress((before) => before && { ...before, lines: [...before.lines, line] })
+    const report: Report = (event) =>
+      setProgress((before) => before && { ...before, step: stepText(event, language.messages) })
     begin(async (job) => {
       await ui.machines.drop().catch(() => undefined)
-      setResult(await (await ui.handIn()).perform({ labs, student, onStep: setStep }, language, job))
+      setResult(await (await ui.handIn()).perform({ labs, student, resume, onLine }, language, { ...job, report }))
     }, ui.refreshProgress)
   }
   const onKey = (key: string): void => {
     if (key === 'escape' || key === 'ctrl+c' || (result !== undefined && ['return', 'q'].includes(key))) close()
-    else if (key === 'return' && student.trim() !== '') perform()
+    else if (key === 'return' && student.trim() !== '') perform(false)
     else if (key === 'ctrl+u') setStudent('')
     else if (key === 'backspace') setStudent(Array.from(student).slice(0, -1).join(''))
     else if (/^\P{C}$/u.test(key)) setStudent((student + key).slice(0, maxIdLength))
@@ -62,7 +69,8 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
       <WorkScreen
         scope="snapshots"
         title={words.title}
-        heading={step ?? rollback.ui.checking}
+        heading={progress === undefined ? rollback.ui.checking : work.kind === 'failed' ? words.noFile : words.working}
+        rowsOf={progress && ((elapsed, room) => progressRows(progress, elapsed, room, language.messages, ui.paint))}
         work={work}
         failedKeys={tui.work.again}
         onStop={stop}
@@ -81,6 +89,22 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
         onKey={onKey}
       />
     )
+  if (preview?.resumable !== undefined && student !== '') {
+    const onChoice = (key: string): void => {
+      if (key === 'return') perform(true)
+      else if (key === 'n') setPreview({ ...preview, resumable: undefined })
+      else if (key === 'escape' || key === 'ctrl+c') close()
+    }
+    return (
+      <Dialog
+        title={words.title}
+        lines={[preview.resumable]}
+        prompt={words.resumeQuestion}
+        keys={words.resumeKeys}
+        onKey={onChoice}
+      />
+    )
+  }
   const lines = preview && [...preview.warnings, ...preview.lines]
   return (
     lines && (

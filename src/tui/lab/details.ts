@@ -13,6 +13,7 @@ import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
 import { cut } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
+import { formatElapsed } from '../../text/elapsed.ts'
 import { outcomeIcons, stepIcons } from '../frame/theme.ts'
 import type { Entry } from './checklist.ts'
 import type { RunningExperiment } from './experiment.ts'
@@ -68,6 +69,9 @@ const candidateRows = (all: readonly Candidate[], { check, tui }: Messages, page
   })
 }
 
+/** The list of a running experiment begins so many steps before the present one, which thus stays in view. */
+const stepsBehind = 2
+
 /** The steps of an experiment. Those of a running one are ticked when they are over, and afterwards those that have passed. */
 const stepRows = (
   { experiment }: BehaviourCheck,
@@ -77,11 +81,13 @@ const stepRows = (
   { locale, messages }: Language,
   { columns, paint }: MarkdownPage
 ): readonly string[] =>
-  experiment.flatMap(({ says }, stepIndex) => {
+  experiment.flatMap(({ says, internal }, stepIndex) => {
     const at = stepIndex + 1
     const begun = running?.begun ?? 0
+    if (internal || at < begun - stepsBehind) return []
     const how = at < begun || (running === undefined && at <= passed) ? 'done' : at === begun ? 'now' : 'later'
-    const step = fillIn(says[locale], values)
+    const step =
+      running?.sentences[stepIndex] ?? messages.check.experiment.withVictim({ text: fillIn(says[locale], values) })
     if (paint.spoken)
       return wrapText(
         running === undefined && passed === 0 ? step : messages.tui.spoken.list([step, messages.tui.spoken.steps[how]]),
@@ -125,7 +131,19 @@ export const checkRows = (
   if (own !== undefined) {
     const first = shown.id === definition.id ? [] : wrapText(words.before(fillIn(shown.title[locale], values)), columns)
     const running = wrapText(words.underWay, columns).map((row) => paint('accent', row))
-    return [...heading, ...running, ...first, ...steps, ...why]
+    const position = messages.tui.experiment.position({
+      at: own.begun,
+      of: own.now.experiment.length,
+      elapsed: formatElapsed(own.elapsed)
+    })
+    return [
+      ...heading,
+      ...running,
+      ...(paint.spoken || own.begun === 0 ? [] : wrapText(position, columns)),
+      ...first,
+      ...steps,
+      ...why
+    ]
   }
   const quietly = (said: string): readonly string[] => wrapText(said, columns).map((row) => paint('quiet', row))
   const how = isBehaviour(definition) ? quietly(words.experiment) : []

@@ -1,6 +1,7 @@
 import type { CheckResult, LabResult } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 
 /** A running experiment. */
 export interface RunningExperiment {
@@ -10,16 +11,20 @@ export interface RunningExperiment {
   readonly now: BehaviourCheck
   /** How many steps of that one have begun. */
   readonly begun: number
+  /** The sentences of those steps by their index, with the names of the victims. */
+  readonly sentences: Readonly<Record<number, string>>
+  /** In milliseconds. */
+  readonly elapsed: number
   /** It was stopped, and is restoring the cluster. */
   readonly isStopping: boolean
 }
 
-/** The state after one more step of an experiment has begun. */
-export const afterStep = (running: RunningExperiment, of: BehaviourCheck): RunningExperiment => ({
-  ...running,
-  now: of,
-  begun: running.now === of ? running.begun + 1 : 1
-})
+export const afterEvent = (running: RunningExperiment, event: ExperimentEvent): RunningExperiment => {
+  if (event.kind !== 'step' || event.isInternal) return running
+  const { experiment, index, says } = event
+  const before = running.now.id === experiment.check.id ? running.sentences : {}
+  return { ...running, now: experiment.check, begun: index + 1, sentences: { ...before, [index]: says } }
+}
 
 /**
  * The results of a lab's experiments after one more report on its checks. A result stays until the experiment is run

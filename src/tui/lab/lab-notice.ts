@@ -1,5 +1,4 @@
 import { isBehaviour, isOfQuestions } from '../../course/course.ts'
-import { fill } from '../../course/variables.ts'
 import { stepText } from '../../engine/amounts.ts'
 import type { ProgressStep } from '../../job.ts'
 import { experimentsOwed } from '../../lab/study/progress.ts'
@@ -37,12 +36,9 @@ export const labNotice = (data: LabData, step: ProgressStep | undefined, ui: Tex
   return { text: better ? messages.cli.sentences([text, messages.rollback.better(better)]).trim() : text, tone }
 }
 
-const experimentNotice = ({ now, begun, isStopping }: RunningExperiment, { language, study }: Texts): Notice => {
+const experimentNotice = ({ sentences, begun, isStopping }: RunningExperiment, { language }: Texts): Notice => {
   const words = language.messages.tui.experiment
-  const says = now.experiment[begun - 1]?.says[language.locale]
-  const text = isStopping
-    ? words.stopping
-    : words.underWay(says === undefined ? words.looking : fill(says, study.values))
+  const text = isStopping ? words.stopping : words.underWay(sentences[begun - 1] ?? words.looking)
   return { text, tone: 'accent' }
 }
 

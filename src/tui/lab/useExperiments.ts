@@ -3,8 +3,10 @@ import type { CheckResult, LabResult } from '../../check/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { Interrupted } from '../../errors.ts'
+import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import { useUi } from '../frame/ui.ts'
-import { afterStep, experimentsAfter, type RunningExperiment } from './experiment.ts'
+import { useClock } from '../frame/useClock.ts'
+import { afterEvent, experimentsAfter, type RunningExperiment } from './experiment.ts'
 
 /** The experiments of a lab: the running one, and the results of the others. */
 export interface Experiments {
@@ -22,6 +24,9 @@ export const useExperiments = (lab: CourseLab): Experiments => {
   const ui = useUi()
   const [running, setRunning] = useState<RunningExperiment>()
   const [results, setResults] = useState<readonly CheckResult[]>([])
+  const began = useRef(0)
+  // A screen reader would read the time out each second.
+  const now = useClock(running !== undefined && !ui.paint.spoken)
   const stop = useRef<AbortController>(undefined)
   useEffect(() => () => stop.current?.abort(), [])
   const dropOutdated = useCallback(
@@ -31,23 +36,24 @@ export const useExperiments = (lab: CourseLab): Experiments => {
 
   const perform = async (check: BehaviourCheck, { signal }: AbortController): Promise<void> => {
     const machines = await ui.machines.get()
-    const onStep = (of: BehaviourCheck): void => setRunning((before) => before && afterStep(before, of))
+    const onEvent = (event: ExperimentEvent): void => setRunning((before) => before && afterEvent(before, event))
     const passed = results.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id.slice(lab.id.length + 1)] : []))
-    const report = await machines.experiment(lab, check, ui.language.locale, signal, onStep, passed)
+    const report = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
     const result = report.labs.find(({ id }) => id === lab.id)
     if (result !== undefined) setResults((before) => experimentsAfter(lab, before, result))
     await machines.note(report)
     ui.refreshProgress()
   }
   return {
-    running,
+    running: running && { ...running, elapsed: now - began.current },
     results,
     dropOutdated,
     run: (check) => {
       if (stop.current !== undefined) return
       const own = new AbortController()
       stop.current = own
-      setRunning({ check, now: check, begun: 0, isStopping: false })
+      began.current = Date.now()
+      setRunning({ check, now: check, begun: 0, sentences: {}, elapsed: 0, isStopping: false })
       perform(check, own)
         .catch((error: unknown) => {
           if (!(error instanceof Interrupted)) ui.sayProblem(error)

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react'
 import { Frame } from '../frame/Frame.tsx'
 import type { KeyScope } from '../frame/keys.ts'
+import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
@@ -13,6 +14,8 @@ export interface WorkScreenProps {
   readonly title: string
   readonly heading: string
   readonly work: StartedWork
+  /** Draws the running work, in place of the list of its steps. */
+  readonly rowsOf?: ((elapsed: number, room: Size) => readonly string[]) | undefined
   /** The key hints shown after a failure. */
   readonly failedKeys: string
   readonly onStop: () => void
@@ -37,9 +40,10 @@ export const WorkScreen = (props: WorkScreenProps): ReactElement => {
   const words = messages.tui.work
   const runningKeys = work.kind === 'running' && work.isStopping ? words.stoppingKeys : words.keys
   const room = { columns: size.columns, rows: size.rows - 3 }
+  const ownRows = work.kind === 'running' ? props.rowsOf?.(now - work.began, room) : undefined
   return (
     <Frame scope={props.scope} title={props.title} keys={work.kind === 'failed' ? props.failedKeys : runningKeys}>
-      <Rows size={room} rows={workRows(work, props.heading, now, room, messages, paint)} />
+      <Rows size={room} rows={ownRows ?? workRows(work, props.heading, now, room, messages, paint)} />
     </Frame>
   )
 }

@@ -14,11 +14,11 @@ const judge = (seconds: number, slowness: number, ofProcessor: number, lost = 0)
 
 describe('an outage with a budget of 10 s', () => {
   it.each([
-    [10, 1, 1, 'held'],
+    [10, 1, 1, 'passed'],
     [10.1, 1, 1, 'failed'],
-    [10, 8, 1, 'held'],
-    [40, 4, 4, 'held'],
-    [40, 8, 1, 'not-looked'],
+    [10, 8, 1, 'passed'],
+    [40, 4, 4, 'passed'],
+    [40, 8, 1, 'no-verdict'],
     [81, 8, 1, 'failed']
   ])(
     'of %d s, at a slowness of %d by the clock and %d by processor time, ends as %s',

@@ -3,10 +3,14 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { reportLabs } from '../../../src/check/report.ts'
+import type { CourseLab } from '../../../src/course/course.ts'
+import { Localization } from '../../../src/course/localization.ts'
 import type { BehaviourCheck, ExperimentStep } from '../../../src/course/schema/check.ts'
 import type { Controllers } from '../../../src/engine/engine.ts'
 import { environmentError, Interrupted } from '../../../src/errors.ts'
-import { runExperiment } from '../../../src/lab/experiment/experiment.ts'
+import { en } from '../../../src/i18n/en/index.ts'
+import { runExperiments } from '../../../src/lab/experiment/runner.ts'
 import { recover } from '../../../src/lab/snapshots/recover.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { type Pending, readPending, writePending } from '../../../src/lab/store/pending.ts'
@@ -83,18 +87,15 @@ const checkOf = (steps: readonly Written[]): BehaviourCheck => ({
 const perform = (
   steps: readonly Written[],
   { signal = new AbortController().signal, slowness = 1, onStep = (_says: string): void => {}, keys = {} } = {}
-) =>
-  runExperiment(
-    {
-      home,
-      controllers,
-      values: { vip: '10.9.0.10' },
-      slowness,
-      signal,
-      onStep: ({ en }) => onStep(en)
-    },
-    { ...checkOf(steps), ...keys }
-  )
+) => {
+  const labs = [{ id: 'lab', needs: [], checks: [{ ...checkOf(steps), ...keys }] } as unknown as CourseLab]
+  const localization = new Localization({ messages: en, locale: 'en', values: { vip: '10.9.0.10' } })
+  return runExperiments(
+    { home, record, controllers, slowness },
+    { course: { labs }, labs, report: reportLabs([], 0), localization },
+    { job: { ...job, signal }, onEvent: (event) => event.kind === 'step' && onStep(event.says) }
+  ).then(({ results }) => results[0]!.end)
+}
 
 const textOn = (node: NodeName, file: string): Promise<string> => readFile(join(home.folder, node, file), 'utf8')
 const job = { report: () => undefined, signal: new AbortController().signal }
@@ -105,7 +106,7 @@ const pendingOf = async () => {
 }
 
 describe('an experiment', () => {
-  it('holds when every step is so; what was found is known to later steps', async () => {
+  it('passes when every step does; what was found is known to later steps', async () => {
     const said: string[] = []
     const end = await perform(
       [
@@ -115,7 +116,7 @@ describe('an experiment', () => {
       ],
       { onStep: (says) => said.push(says) }
     )
-    expect(end).toEqual({ kind: 'held' })
+    expect(end).toEqual({ kind: 'passed' })
     expect(await textOn('controller2', 'seen')).toBe('10.9.0.10 controller2\n')
     expect(said).toEqual(['Step 1 on 10.9.0.10', 'Step 2 on 10.9.0.10', 'Step 3 on 10.9.0.10'])
   })
@@ -141,10 +142,10 @@ describe('an experiment', () => {
   })
 
   it('could not look where a program is missing or a controller is gone', async () => {
-    expect(await perform([{ run: 'no-such-program-here' }])).toMatchObject({ kind: 'not-looked' })
+    expect(await perform([{ run: 'no-such-program-here' }])).toMatchObject({ kind: 'no-verdict' })
     gone = 'controller3'
     expect(await perform([{ run: 'true' }])).toMatchObject({
-      kind: 'not-looked',
+      kind: 'no-verdict',
       results: [{ node: 'controller3', exitCode: undefined }]
     })
   })
@@ -152,7 +153,7 @@ describe('an experiment', () => {
   it('tries a step again until it is so, or its time is over', async () => {
     expect(
       await perform([{ on: ['controller1'], run: 'echo x >>tries; [ $(wc -l <tries) -ge 3 ]', within: 20_000 }])
-    ).toEqual({ kind: 'held' })
+    ).toEqual({ kind: 'passed' })
     expect(await textOn('controller1', 'tries')).toBe('x\nx\nx\n')
     expect(await perform([{ on: ['controller1'], run: 'echo x >>late; exit 1', within: 5000 }])).toMatchObject({
       kind: 'failed'
@@ -170,7 +171,7 @@ describe('an experiment', () => {
 
   it('ends a script that hangs, and says that it could not look', async () => {
     expect(await perform([{ on: ['controller1'], run: 'sleep 1000' }], { slowness: 0.01 })).toMatchObject({
-      kind: 'not-looked'
+      kind: 'no-verdict'
     })
   })
 })
@@ -186,6 +187,11 @@ describe('what an experiment disturbs', () => {
     expect(await perform(steps)).toMatchObject({ kind: 'failed' })
     expect(await textOn('controller1', 'log')).toBe('one\ntwo\nundo two\nundo one\n')
     expect(await readPending(home)).toBeUndefined()
+  })
+
+  it('is put back before a last step that only waits', async () => {
+    const end = await perform([steps[0]!, { on: ['controller1'], run: 'grep undo log', onlyWaits: true }])
+    expect([end, await textOn('controller1', 'log')]).toEqual([{ kind: 'passed' }, 'one\nundo one\n'])
   })
 
   it('is put back when somebody interrupts', async () => {
@@ -236,7 +242,7 @@ describe('what an experiment disturbs', () => {
       if (says.startsWith('Step 2')) gone = 'controller1'
     }
     const end = await perform([...steps.slice(0, 1), { on: ['controller2'], run: 'true' }], { slowness: 0.1, onStep })
-    expect([end, gone]).toEqual([{ kind: 'held' }, undefined])
+    expect([end, gone]).toEqual([{ kind: 'passed' }, undefined])
   })
 
   it('is tried only once before a shell or a rollback after a kill, and stops no command', async () => {
@@ -256,7 +262,7 @@ describe('what an experiment disturbs', () => {
 
   it('is tried again until it succeeds: a controller may be booting', async () => {
     const end = await perform([{ on: ['controller1'], run: 'true', undo: 'echo x >>tries; [ $(wc -l <tries) -ge 2 ]' }])
-    expect(end).toEqual({ kind: 'held' })
+    expect(end).toEqual({ kind: 'passed' })
     expect(await textOn('controller1', 'tries')).toBe('x\nx\n')
   })
 })

@@ -90,7 +90,7 @@ describe('what is known of a check', () => {
     for (const language of [english, chinese]) {
       for (let columns = 30; columns < 100; columns += 1) {
         const page = markdownPage(columns, drawn, language.messages, undefined)
-        const running = { check: experiment, now: experiment, begun: 1, isStopping: false }
+        const running = { check: experiment, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
         const pages = [
           checkRows(entryOf(check, 'x'), () => '', values, language, page),
           checkRows(entryOf(experiment, 'x'), () => '', values, language, page, running),
@@ -102,7 +102,7 @@ describe('what is known of a check', () => {
   })
 
   it('says of the steps of an experiment how far it is, by signs or in words', () => {
-    const running = { check: experiment, now: experiment, begun: 2, isStopping: false }
+    const running = { check: experiment, now: experiment, begun: 2, sentences: {}, elapsed: 0, isStopping: false }
     const entry = entryOf(experiment, 'It comes back')
     const rowsFor = (paint: typeof drawn, language: Language): readonly string[] =>
       checkRows(entry, () => '', values, language, markdownPage(80, paint, language.messages, undefined), running)
@@ -114,7 +114,7 @@ describe('what is known of a check', () => {
   })
   it('shows the steps of the experiment that runs first, where the asked one needs another', () => {
     const asked = { ...experiment, id: 'again', title: { en: 'It comes back twice', 'zh-CN': '两次恢复' } }
-    const running = { check: asked, now: experiment, begun: 1, isStopping: false }
+    const running = { check: asked, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
     const page = markdownPage(80, drawn, en, undefined)
     const rows = checkRows(entryOf(asked, 'It comes back twice'), () => '', values, english, page, running)
     expect(rows).toEqual(expect.arrayContaining(['› one of 3 is killed', '· it runs again']))

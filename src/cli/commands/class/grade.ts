@@ -33,6 +33,7 @@ import { paintFor } from '../../../terminal/paint.ts'
 import { withGradingCourse } from '../../class-course.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { incompleteText } from '../../examine.ts'
+import { tellGradeProgress } from '../../grade-progress.ts'
 import { gradeText } from '../../grade-text.ts'
 import { writeOut } from '../../out.ts'
 import { type GradingPlan, planGrading, sealSubmission } from '../submit.ts'
@@ -129,7 +130,9 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const examineFor =
       (learner: Learner): Examine<SeatGrade> =>
       async (home, boot) => {
-        // Several learners are graded at once: their steps would be mixed up.
+        // The copy has just been made.
+        const startedAt = new Date().toISOString()
+        // Several learners are graded at once, so they cannot share one line of progress.
         const job = { signal: context.job.signal, report: () => undefined }
         const quiet: CliContext = { ...context, home, job }
         const plan = await planGrading(quiet, labIds)
@@ -137,10 +140,13 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
           ...plan,
           locale: context.locale,
           job,
-          onStep: () => undefined,
+          startedAt,
+          onEvent: tellGradeProgress({ ...quiet, remark: (text) => context.remark(`${learner.student}: ${text}`) }),
           isByInstructor: exam === undefined
         }
-        const examined = needsControllers(plan.labs) ? await boot((lab) => examineNow(lab, options)) : unexamined()
+        const examined = needsControllers(plan.labs)
+          ? await boot((lab, restore) => examineNow(lab, options, restore))
+          : unexamined()
         const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
         const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
         await writeOut(next, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)

@@ -1,0 +1,82 @@
+// An experiment that ends with a round of reboots has two parts, which run and are repeated separately.
+
+import type { ExperimentStep } from '../../course/schema/check.ts'
+import type { ExperimentEnd, Kept } from '../experiment.ts'
+import type { RecordedExperiment } from '../recorded-experiment.ts'
+import type { PlannedExperiment } from './plan.ts'
+
+export interface Part {
+  readonly id: string
+  readonly experiment: PlannedExperiment
+  readonly steps: readonly ExperimentStep[]
+  /** The number of the experiment's steps before this part. */
+  readonly offset: number
+  /** Parts with the same round can share their faults. */
+  readonly round: string | undefined
+}
+
+export interface PartResult {
+  readonly end: ExperimentEnd
+  readonly steps: RecordedExperiment['steps']
+  /** Milliseconds, by the name of the step. */
+  readonly durations: Readonly<Record<string, number>>
+  readonly kept: Kept
+}
+
+export interface PartProgress {
+  /** The number of tries that the cluster has failed. */
+  readonly failures: number
+  /** The number of tries that did not count because of the lab host. */
+  readonly disturbances: number
+  /** Only once it is final. */
+  readonly result?: PartResult
+}
+
+/** All that a run has found out so far. An interrupted hand-in goes on from it. */
+export interface RunProgress {
+  readonly parts: Readonly<Record<string, PartProgress>>
+  /** The drawn victims of each part or round. Every try has the same. */
+  readonly victims: Readonly<Record<string, Kept>>
+}
+
+export const noProgress: RunProgress = { parts: {}, victims: {} }
+
+export const progressOf = ({ parts }: RunProgress, { id }: Pick<Part, 'id'>): PartProgress =>
+  parts[id] ?? { failures: 0, disturbances: 0 }
+
+export const partsOf = (experiment: PlannedExperiment): readonly Part[] => {
+  const all = experiment.check.experiment
+  return [...Map.groupBy(all, ({ round }) => round)].map(([round, steps]) => ({
+    id: round === undefined ? experiment.id : `${experiment.id}/round`,
+    experiment,
+    steps,
+    offset: all.findIndex((step) => step.round === round),
+    round
+  }))
+}
+
+export const nextPart = (experiment: PlannedExperiment, progress: RunProgress): Part | undefined =>
+  partsOf(experiment).find((part) => progressOf(progress, part).result === undefined)
+
+export interface ExperimentResult extends Omit<PartResult, 'kept'> {
+  readonly durationMs: number
+}
+
+/** Joins the results of the parts. @returns undefined while a part has yet to run */
+export const resultOfExperiment = (
+  experiment: PlannedExperiment,
+  progress: RunProgress
+): ExperimentResult | undefined => {
+  let joined: Omit<PartResult, 'kept'> = { end: { kind: 'passed' }, steps: [], durations: {} }
+  for (const part of partsOf(experiment)) {
+    if (joined.end.kind !== 'passed') break
+    const { result } = progressOf(progress, part)
+    if (result === undefined) return undefined
+    joined = {
+      end: result.end.kind === 'passed' ? { ...joined.end, ...result.end } : result.end,
+      steps: [...joined.steps, ...result.steps],
+      durations: { ...joined.durations, ...result.durations }
+    }
+  }
+  return { ...joined, durationMs: Object.values(joined.durations).reduce((sum, duration) => sum + duration, 0) }
+}

@@ -1,0 +1,146 @@
+// Decides which experiments run, and adds their results to a report. Live runs, regrades and replays all use it.
+
+import { type Course, type CourseLab, isBehaviour, neededFor } from '../../course/course.ts'
+import type { Localization } from '../../course/localization.ts'
+import type { BehaviourCheck } from '../../course/schema/check.ts'
+import { type ExperimentEnd, outcomeOf, stepsToRun } from '../experiment.ts'
+import type { CheckReport, Outcome } from '../outcome.ts'
+import { type JudgedBehaviour, reportBehaviour, reportLabs, sumUp } from '../report.ts'
+
+export interface ExperimentSelection {
+  /** Names of behaviour checks, which are run with those that they need; without it, all. */
+  readonly only?: readonly string[]
+  /** Names of behaviour checks that are known to pass, and not run when others need them. */
+  readonly passed?: readonly string[]
+}
+
+interface KnownOutcome {
+  readonly outcome: Outcome
+  readonly blockedBy?: string | undefined
+}
+
+export interface PlannedExperiment {
+  /** `<lab>.<name>` */
+  readonly id: string
+  readonly lab: CourseLab
+  readonly check: BehaviourCheck
+  /** The ids of the labs on which its lab builds. */
+  readonly neededLabs: readonly string[]
+  /** The outcomes of the lab's checks before any experiment, by name. */
+  readonly known: ReadonlyMap<string, KnownOutcome>
+}
+
+/** In the order of the course. */
+export type Plan = readonly PlannedExperiment[]
+
+const select = (lab: CourseLab, { only, passed = [] }: ExperimentSelection): readonly BehaviourCheck[] => {
+  const all = lab.checks.filter(isBehaviour)
+  if (only === undefined) return all
+  const wanted = new Set(only)
+  // A check stands after those that it needs.
+  for (const { id, needs } of all.toReversed())
+    if (wanted.has(id)) for (const need of needs) if (!passed.includes(need)) wanted.add(need)
+  return all.filter(({ id }) => wanted.has(id))
+}
+
+/** Labs whose checks of facts are done. */
+export interface CheckedLabs {
+  readonly course: Pick<Course, 'labs'>
+  readonly labs: readonly CourseLab[]
+  readonly report: CheckReport
+  readonly localization: Localization
+}
+
+export const planExperiments = (
+  { course, labs, report }: Omit<CheckedLabs, 'localization'>,
+  selection: ExperimentSelection = {}
+): Plan =>
+  labs.flatMap((lab) => {
+    const nameOf = (id: string): string => id.slice(lab.id.length + 1)
+    const known = new Map<string, KnownOutcome>(selection.passed?.map((name) => [name, { outcome: 'pass' }]))
+    for (const { id, outcome, blockedBy } of report.labs.find(({ id }) => id === lab.id)?.checks ?? [])
+      known.set(nameOf(id), { outcome, blockedBy: blockedBy && nameOf(blockedBy) })
+    const neededLabs = neededFor(course, lab).map(({ id }) => id)
+    return select(lab, selection).map((check) => ({ id: `${lab.id}.${check.id}`, lab, check, neededLabs, known }))
+  })
+
+/** Where the results of experiments come from. */
+export interface ResultSource {
+  /** @param experiment has only the steps that are to run. @returns undefined while it has not ended */
+  readonly resultOf: (
+    experiment: PlannedExperiment
+  ) => { readonly end: ExperimentEnd; readonly durationMs?: number } | undefined
+  /** Whether it runs although the cluster did not come back after an earlier experiment of its lab. That takes a rollback. */
+  readonly runsAfterDamage?: (experiment: PlannedExperiment) => boolean
+}
+
+export interface PlanStatus {
+  readonly judged: readonly (JudgedBehaviour & Pick<PlannedExperiment, 'id' | 'lab'>)[]
+  /** The experiments that can run now, each with the steps that are to run. */
+  readonly ready: Plan
+}
+
+/** An experiment whose needs did not pass is blocked: it would disturb the cluster only to fail for the same reason. */
+export const statusOfPlan = (plan: Plan, { resultOf, runsAfterDamage }: ResultSource): PlanStatus => {
+  const judged: PlanStatus['judged'][number][] = []
+  const ready: PlannedExperiment[] = []
+  for (const ofLab of Map.groupBy(plan, ({ lab }) => lab).values()) {
+    const known = new Map(ofLab[0]?.known)
+    const open = new Set<string | undefined>()
+    let damagedBy: string | undefined
+    const judge = (planned: PlannedExperiment): JudgedBehaviour | undefined => {
+      const { check } = planned
+      if (check.needs.some((need) => open.has(need))) return undefined
+      const obstacle = check.needs.find((need) => known.get(need)?.outcome !== 'pass')
+      const blockedBy =
+        (runsAfterDamage?.(planned) ? undefined : damagedBy) ??
+        (obstacle && (known.get(obstacle)?.blockedBy ?? obstacle))
+      if (blockedBy !== undefined) return { judgement: { check, outcome: 'blocked', blockedBy }, durationMs: 0 }
+      if (check.experiment.some(({ waitsFor }) => open.has(waitsFor?.check))) return undefined
+      const toRun = { ...planned, check: stepsToRun(check, (name) => known.get(name)?.outcome === 'pass') }
+      const result = resultOf(toRun)
+      if (result === undefined) {
+        ready.push(toRun)
+        return undefined
+      }
+      const { end, durationMs = 0 } = result
+      if (end.kind === 'not-undone') damagedBy ??= check.id
+      return { judgement: { check, outcome: outcomeOf(end), end, steps: toRun.check.experiment }, durationMs }
+    }
+    for (const planned of ofLab) {
+      const result = judge(planned)
+      if (result === undefined) open.add(planned.check.id)
+      else {
+        known.set(planned.check.id, result.judgement)
+        judged.push({ ...result, id: planned.id, lab: planned.lab })
+      }
+    }
+  }
+  return { judged, ready }
+}
+
+/** The report with the results of the experiments, each at its place in its lab. */
+export const addExperiments = ({ labs, report, localization }: CheckedLabs, { judged }: PlanStatus): CheckReport => {
+  const all = [
+    ...report.labs.flatMap(({ checks }) => checks),
+    ...judged.map((experiment) => reportBehaviour(experiment.lab, experiment, localization))
+  ]
+  const byId = new Map(all.map((result) => [result.id, result]))
+  const results = labs.map((lab) => {
+    const checks = lab.checks.flatMap(({ id }) => byId.get(`${lab.id}.${id}`) ?? [])
+    return { id: lab.id, ...sumUp(checks), checks }
+  })
+  return reportLabs(results, report.durationMs)
+}
+
+/** Adds experiments that were recorded. One without a fitting record has no verdict. */
+export const addRecorded = (
+  checked: CheckedLabs,
+  endOf: (experiment: PlannedExperiment) => ExperimentEnd | undefined,
+  options: ExperimentSelection & Pick<ResultSource, 'runsAfterDamage'> = {}
+): CheckReport => {
+  const resultOf: ResultSource['resultOf'] = (experiment) => ({
+    end: endOf(experiment) ?? { kind: 'no-verdict', says: experiment.check.title, script: '', results: [] }
+  })
+  return addExperiments(checked, statusOfPlan(planExperiments(checked, options), { ...options, resultOf }))
+}

@@ -1,0 +1,79 @@
+// The order of the experiments in a grade (docs/decisions/030-hand-in.md).
+
+import { type Part, progressOf, type RunProgress } from './parts.ts'
+
+export interface RunningPart {
+  readonly part: Part
+  /** Its faults are undone, and its last step only waits. */
+  readonly isWaiting: boolean
+}
+
+/** Undefined where the part may disturb everything. */
+const disturbedBy = ({ round, experiment }: Part): readonly string[] | undefined =>
+  round === undefined ? experiment.check.disturbs : undefined
+
+export const isHarmless = (part: Part): boolean => disturbedBy(part)?.length === 0
+
+const disturbs = (part: Part, { experiment: { lab, neededLabs } }: Part): boolean =>
+  disturbedBy(part)?.some((id) => id === lab.id || neededLabs.includes(id)) ?? true
+
+const fitsBeside = (part: Part, running: RunningPart): boolean =>
+  part.experiment.lab === running.part.experiment.lab
+    ? running.isWaiting && disturbedBy(part) !== undefined
+    : !disturbs(part, running.part) && !disturbs(running.part, part)
+
+/** A boot or a rollback can change how a cluster behaves, so both come as late as possible. */
+const stages = ['harmless', 'harmless-again', 'services', 'machines', 'round', 'again', 'round-again'] as const
+type Stage = (typeof stages)[number]
+
+const stageOf = (part: Part, progress: RunProgress): Stage => {
+  const isRepeated = progressOf(progress, part).failures > 0
+  if (part.round !== undefined) return isRepeated ? 'round-again' : 'round'
+  if (isHarmless(part)) return isRepeated ? 'harmless-again' : 'harmless'
+  if (isRepeated) return 'again'
+  return disturbedBy(part) === undefined ? 'machines' : 'services'
+}
+
+/** @returns the part to start now, or the parts of a shared round, or none if the running ones have to go on first */
+export const chooseParts = (
+  ready: readonly Part[],
+  running: readonly RunningPart[],
+  progress: RunProgress
+): readonly Part[] => {
+  const stage = stages.find((name) => ready.some((part) => stageOf(part, progress) === name))
+  if (running.some(({ part }) => stageOf(part, progress) !== stage)) return []
+  const waiting = ready.filter(
+    (part) => stageOf(part, progress) === stage && !running.some((other) => other.part.id === part.id)
+  )
+  if (stage === 'harmless' || stage === 'services') {
+    // A lab is tested before the labs below it get their faults.
+    const fitting = waiting
+      .toSorted((a, b) => b.experiment.neededLabs.length - a.experiment.neededLabs.length)
+      .filter((part) => running.every((other) => fitsBeside(part, other)))
+    return fitting.slice(0, 1)
+  }
+  if (running.length > 0) return []
+  if (stage !== 'round') return waiting.slice(0, 1)
+  const sharing = waiting.filter(({ round }) => round === waiting[0]?.round)
+  // Two experiments of one lab test the same promises, and would get in each other's way.
+  return [...Map.groupBy(sharing, ({ experiment }) => experiment.lab).values()].flatMap((parts) => parts.slice(0, 1))
+}
+
+/** What has happened to the cluster since it was in its saved state. */
+export interface ClusterHistory {
+  /** The parts that have begun, without the harmless ones. */
+  readonly parts: readonly Part[]
+  /** A fault or its consequences may still be there. */
+  readonly isDamaged: boolean
+}
+
+export const asSaved: ClusterHistory = { parts: [], isDamaged: false }
+
+export const isTouchedByOthers = ({ parts }: ClusterHistory, { experiment }: Part): boolean =>
+  parts.some((other) => other.experiment.lab !== experiment.lab)
+
+/** The second tries of one lab share a rollback, as long as each of them leaves the cluster whole. */
+export const needsRollback = (history: ClusterHistory, part: Part, progress: RunProgress): boolean =>
+  history.isDamaged ||
+  (progressOf(progress, part).failures > 0 &&
+    (isTouchedByOthers(history, part) || history.parts.some(({ id }) => id === part.id)))

@@ -1,0 +1,40 @@
+// The rule by which a try counts or is repeated (docs/reference/grading.md).
+
+import { asFailed, type HostTrouble } from '../experiment.ts'
+import type { PartProgress, PartResult } from './parts.ts'
+
+export interface Try {
+  readonly result: PartResult
+  /** The lab host's own failure during the try. */
+  readonly trouble?: HostTrouble | undefined
+  /** Why more time would not help. `harm` is lost data, or two holders of the VIP. */
+  readonly final?: 'harm' | 'failed-unit' | undefined
+}
+
+/** After so many tries that the lab host has disturbed, there is no verdict. */
+export const maxDisturbances = 3
+
+interface Circumstances {
+  /** Only a grade has a saved state for a second try. */
+  readonly isGrade: boolean
+  /** Whether no other lab has disturbed the cluster since the saved state. */
+  readonly isAlone: boolean
+}
+
+/** @returns the progress of a part after one more try. Without a result, the part is repeated */
+export const afterTry = (
+  before: PartProgress,
+  { result, trouble, final }: Try,
+  { isGrade, isAlone }: Circumstances
+): PartProgress => {
+  if (trouble !== undefined) {
+    const disturbances = before.disturbances + 1
+    if (disturbances < maxDisturbances) return { ...before, disturbances }
+    return { ...before, disturbances, result: { ...result, end: { kind: 'host-trouble', trouble }, steps: [] } }
+  }
+  if (!isGrade || result.end.kind === 'passed') return { ...before, result }
+  const failures = before.failures + 1
+  const isDecided = failures > 1 || final === 'harm' || (final === 'failed-unit' && isAlone)
+  // The lab host was in order, so a script without an answer is the cluster's failure.
+  return { ...before, failures, ...(isDecided && { result: { ...result, end: asFailed(result.end) } }) }
+}

@@ -1,0 +1,36 @@
+// How long the steps of experiments took the last time that they passed on this machine.
+
+import * as z from 'zod'
+import { type Part, partsOf } from '../../check/plan/parts.ts'
+import type { Plan } from '../../check/plan/plan.ts'
+import type { ExperimentStep } from '../../course/schema/check.ts'
+import { readJson, writeJson } from '../store/files.ts'
+import type { Home } from '../store/home.ts'
+
+/** Milliseconds, by the id of the experiment and the name of the step. */
+const durationsSchema = z.record(z.string(), z.record(z.string(), z.number().min(0)))
+type Durations = z.infer<typeof durationsSchema>
+
+/** They only serve an estimate, so a damaged file must not stop an experiment. */
+export const readDurations = async (home: Home): Promise<Durations> =>
+  (await readJson(home.durations, durationsSchema).catch(() => undefined)) ?? {}
+
+export const storeDurations = async (home: Home, durations: Durations): Promise<void> =>
+  writeJson(home.durations, { ...(await readDurations(home)), ...durations })
+
+/** A right cluster needs only a small part of a time limit. */
+const guess = ({ within = 0 }: ExperimentStep): number => 2000 + Math.min(within / 10, 5000)
+
+/** Milliseconds for saving, checking and restoring the services of one lab. */
+const perLab = 12_000
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+/** Roughly how many milliseconds a grade takes in which all these experiments pass. */
+export const estimateGrade = (plan: Plan, durations: Durations, slowness: number): number => {
+  const timeOf = ({ steps, experiment }: Part): number =>
+    sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * slowness))
+  const rounds = Map.groupBy(plan.flatMap(partsOf), ({ round, id }) => round ?? id)
+  const labs = new Set(plan.flatMap(({ lab, neededLabs }) => [lab.id, ...neededLabs]))
+  return sum([...rounds.values()].map((parts) => Math.max(...parts.map(timeOf)))) + labs.size * perLab * slowness
+}

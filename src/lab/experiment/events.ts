@@ -1,0 +1,29 @@
+import type { HostTrouble } from '../../check/experiment.ts'
+import type { CheckResult } from '../../check/outcome.ts'
+import type { Plan, PlannedExperiment } from '../../check/plan/plan.ts'
+import type { CourseLab } from '../../course/course.ts'
+
+/** What a run of experiments tells the screen. `at` counts the experiments in the order in which they begin, from 1. */
+export type ExperimentEvent =
+  | { readonly kind: 'begin'; readonly experiment: PlannedExperiment; readonly at: number; readonly of: number }
+  /** Its own steps have passed. */
+  | { readonly kind: 'awaits-round'; readonly id: string }
+  /** These experiments go on with their reboots. */
+  | { readonly kind: 'round'; readonly experiments: Plan }
+  | {
+      readonly kind: 'step'
+      readonly experiment: PlannedExperiment
+      readonly index: number
+      /** The sentence of the step, with the name of the victim. */
+      readonly says: string
+      readonly victim: string | undefined
+      readonly isInternal: boolean
+    }
+  /** A try does not count. Without `trouble`, the cluster has failed it. */
+  | {
+      readonly kind: 'retry'
+      readonly id: string
+      readonly trouble: HostTrouble | undefined
+      readonly result: CheckResult
+    }
+  | { readonly kind: 'verdict'; readonly lab: CourseLab; readonly result: CheckResult }

@@ -1,0 +1,130 @@
+// Notices failures that are not the cluster's. It asks only the lab host and the engine, because a learner is root on the controllers.
+
+import type { HostTrouble } from '../../check/experiment.ts'
+import { QuorateError } from '../../errors.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { waitFor } from '../store/wait.ts'
+
+/** Milliseconds between two polls. */
+const interval = 3000
+
+/** A longer gap between two polls means that this machine has slept, or that this process was stopped; ms. */
+const longestGap = 20_000
+
+/** An overload counts if it lasts for so many polls in a row. */
+const overloadPolls = 3
+
+/** Milliseconds for a repair, to be multiplied by the machine's slowness. */
+const engineLimit = 60_000
+const servicesLimit = 15_000
+
+export const isEngineLost = (error: unknown): boolean =>
+  error instanceof QuorateError && ['engine-not-running', 'engine-lost', 'engine-busy'].includes(error.code)
+
+export class HostWatch {
+  readonly #lab: OpenLab
+  readonly #timer = setInterval(() => this.#poll(), interval).unref()
+  #failed = new AbortController()
+  #trouble: HostTrouble | undefined
+  /** A part of the lab host that was out of order all the time. It explains a failure, but takes nothing from a pass. */
+  #defect: HostTrouble | undefined
+  #services: string | undefined
+  #polledAt = Date.now()
+  #polling: Promise<unknown> | undefined
+  #overloadedPolls = 0
+  #overloadedAt = Number.NEGATIVE_INFINITY
+
+  constructor(lab: OpenLab) {
+    this.#lab = lab
+  }
+
+  /** Aborts when the lab host fails. `repair` makes a new one. */
+  get signal(): AbortSignal {
+    return this.#failed.signal
+  }
+
+  get isOverloaded(): boolean {
+    return this.#overloadedPolls >= overloadPolls
+  }
+
+  /** @param moment by `performance.now()` */
+  wasOverloadedSince(moment: number): boolean {
+    return this.#overloadedAt >= moment
+  }
+
+  /** The failure since the last repair. @param hasPassed whether the work that it may have disturbed has passed */
+  async findTrouble(hasPassed: boolean): Promise<HostTrouble | undefined> {
+    this.#noteTime()
+    if (this.#trouble === undefined) await this.#read()
+    return this.#trouble ?? (hasPassed ? undefined : this.#defect)
+  }
+
+  /** Starts what has ended, and begins to watch anew. @throws the engine's error if it does not come back */
+  async repair(signal: AbortSignal): Promise<void> {
+    if (this.#services !== undefined && (await this.findTrouble(true)) === undefined) return
+    const { host, controllers } = this.#lab
+    const until = (isDone: () => Promise<boolean>, limit: number): Promise<true | undefined> =>
+      waitFor(async () => (await isDone()) || undefined, {
+        limit: limit * slownessOf(this.#lab),
+        interval: 500,
+        signal
+      })
+    const answers = (): Promise<boolean> =>
+      controllers.stateOf('controller1').then(
+        () => true,
+        (error: unknown) => !isEngineLost(error)
+      )
+    if (!(await answers())) {
+      await host?.startEngine?.()
+      if (!(await until(answers, engineLimit))) await controllers.stateOf('controller1')
+    }
+    await host?.startServices()
+    await until(async () => (await host?.readServices())?.areRunning ?? true, servicesLimit)
+    await this.#polling
+    this.#services = (await host?.readServices())?.fingerprint ?? ''
+    this.#failed = new AbortController()
+    this.#trouble = undefined
+    this.#polledAt = Date.now()
+  }
+
+  close(): void {
+    clearInterval(this.#timer)
+  }
+
+  #fail(trouble: HostTrouble): void {
+    this.#trouble ??= trouble
+    this.#failed.abort()
+  }
+
+  #noteTime(): void {
+    if (Date.now() - this.#polledAt > longestGap) this.#fail('sleep')
+    this.#polledAt = Date.now()
+  }
+
+  #poll(): void {
+    this.#noteTime()
+    if (this.#services === undefined || this.#trouble !== undefined) return
+    this.#polling ??= Promise.allSettled([this.#read(), this.#readLoad()]).finally(() => {
+      this.#polling = undefined
+    })
+  }
+
+  async #readLoad(): Promise<void> {
+    this.#overloadedPolls = (await this.#lab.host?.isOverloaded()) ? this.#overloadedPolls + 1 : 0
+    if (this.isOverloaded) this.#overloadedAt = performance.now()
+  }
+
+  async #read(): Promise<void> {
+    const { host, controllers } = this.#lab
+    try {
+      const [state, services] = await Promise.all([controllers.stateOf('controller1'), host?.readServices()])
+      if (services !== undefined && services.fingerprint !== this.#services) this.#fail('services')
+      this.#defect = state === 'unknown' ? 'engine' : services?.areRunning === false ? 'services' : undefined
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error
+      // An engine may refuse a question about a controller that it is just switching off.
+      if (isEngineLost(error)) this.#fail('engine')
+      else this.#defect = 'engine'
+    }
+  }
+}

@@ -1,0 +1,256 @@
+// Runs the experiments of `check`, the UI, grades and proofs. The decisions are in src/check/plan.
+
+import { describeStep, type Kept, outcomeOf } from '../../check/experiment.ts'
+import type { CheckReport } from '../../check/outcome.ts'
+import {
+  type ExperimentResult,
+  nextPart,
+  noProgress,
+  type Part,
+  progressOf,
+  type RunProgress,
+  resultOfExperiment
+} from '../../check/plan/parts.ts'
+import {
+  addExperiments,
+  type CheckedLabs,
+  type ExperimentSelection,
+  type Plan,
+  type PlannedExperiment,
+  type PlanStatus,
+  planExperiments,
+  statusOfPlan
+} from '../../check/plan/plan.ts'
+import {
+  asSaved,
+  chooseParts,
+  isHarmless,
+  isTouchedByOthers,
+  needsRollback,
+  type RunningPart
+} from '../../check/plan/schedule.ts'
+import { afterTry, maxDisturbances } from '../../check/plan/verdict.ts'
+import { reportBehaviour } from '../../check/report.ts'
+import { environmentError } from '../../errors.ts'
+import type { Job } from '../../job.ts'
+import { acquire, type Lock } from '../store/lock.ts'
+import { type OpenLab, reread } from '../store/open-lab.ts'
+import { storeDurations } from './durations.ts'
+import type { ExperimentEvent } from './events.ts'
+import { FailedStarts } from './failed-starts.ts'
+import { HostWatch, isEngineLost } from './host-watch.ts'
+import type { ScriptContext } from './run-script.ts'
+import { TimeLimits } from './time-limits.ts'
+import { type EndedTry, type TryContext, tryParts } from './try.ts'
+import { UndoLog } from './undo.ts'
+import { drawVictims } from './victims.ts'
+
+/** The state of the controllers at the start of a grade. */
+export interface SavedState {
+  readonly restore: (lab: OpenLab) => Promise<unknown>
+  /** The progress of an interrupted run. */
+  readonly progress?: RunProgress | undefined
+  readonly onProgress?: ((progress: RunProgress) => Promise<void> | undefined) | undefined
+}
+
+export interface RunOptions extends ExperimentSelection {
+  readonly job: Job
+  readonly onEvent?: ((event: ExperimentEvent) => void) | undefined
+  /** Takes the lock of the lab in the name of this command. Without it, the caller holds the lock. */
+  readonly lockFor?: string
+  /** With it, experiments run side by side, share their reboots, and get a second try. The caller restores it at the end. */
+  readonly saved?: SavedState
+}
+
+export interface RunResult {
+  readonly report: CheckReport
+  /** The experiments that have run, each with the steps that were to run. */
+  readonly results: readonly (ExperimentResult & PlannedExperiment)[]
+}
+
+class Runner {
+  readonly #checked: CheckedLabs
+  readonly #options: RunOptions
+  readonly #plan: Plan
+  readonly #watch: HostWatch
+  readonly #undoLog: UndoLog
+  readonly #limits = new TimeLimits()
+  readonly #stop = new AbortController()
+  readonly #running = new Map<Part, RunningPart & { readonly ended: Promise<readonly EndedTry[]> }>()
+  /** The ids of the experiments that have begun or have a verdict, in that order. */
+  readonly #numbered = new Set<string>()
+  readonly #announced = new Set<string>()
+  #lab: OpenLab
+  #progress: RunProgress
+  #history = asSaved
+  #failedStarts: FailedStarts | undefined
+  #lock: Lock | undefined
+  /** Resolves when a running part makes room for the next one. */
+  #hasRoom = Promise.withResolvers<readonly EndedTry[]>()
+
+  constructor(lab: OpenLab, checked: CheckedLabs, options: RunOptions) {
+    this.#lab = lab
+    this.#checked = checked
+    this.#options = options
+    this.#plan = planExperiments(checked, options)
+    this.#watch = new HostWatch(lab)
+    this.#undoLog = new UndoLog(lab.home)
+    this.#progress = options.saved?.progress ?? noProgress
+    for (const { id } of this.#plan) if (id in this.#progress.parts) this.#numbered.add(id)
+  }
+
+  get #isGrade(): boolean {
+    return this.#options.saved !== undefined
+  }
+
+  get #scriptContext(): ScriptContext {
+    const signal = AbortSignal.any([this.#options.job.signal, this.#stop.signal])
+    return { controllers: this.#lab.controllers, slowness: this.#limits.slowness, signal }
+  }
+
+  async run(): Promise<RunResult> {
+    const ends = (): readonly Promise<readonly EndedTry[]>[] => [...this.#running.values()].map(({ ended }) => ended)
+    try {
+      for (;;) {
+        this.#hasRoom = Promise.withResolvers()
+        const { status, results } = this.#readStatus()
+        if (status.ready.length === 0) return { report: addExperiments(this.#checked, status), results }
+        const parts = this.#choose(status.ready.flatMap((experiment) => nextPart(experiment, this.#progress) ?? []))
+        if (parts.length > 0) await this.#start(parts)
+        else for (const ended of await Promise.race([...ends(), this.#hasRoom.promise])) await this.#count(ended)
+      }
+    } finally {
+      this.#stop.abort()
+      await Promise.allSettled(ends())
+      this.#watch.close()
+      await this.#lock?.release()
+    }
+  }
+
+  /** Also announces the new verdicts. */
+  #readStatus(): { readonly status: PlanStatus; readonly results: RunResult['results'] } {
+    const results: RunResult['results'][number][] = []
+    const status = statusOfPlan(this.#plan, {
+      runsAfterDamage: () => this.#isGrade,
+      resultOf: (experiment) => {
+        const result = resultOfExperiment(experiment, this.#progress)
+        if (result !== undefined) results.push({ ...experiment, ...result })
+        return result
+      }
+    })
+    for (const judged of status.judged.filter(({ id }) => !this.#announced.has(id))) {
+      const { id, lab } = judged
+      this.#announced.add(id)
+      this.#numbered.add(id)
+      this.#options.onEvent?.({
+        kind: 'verdict',
+        lab,
+        result: reportBehaviour(lab, judged, this.#checked.localization)
+      })
+    }
+    return { status, results }
+  }
+
+  #choose(ready: readonly Part[]): readonly Part[] {
+    const watch = this.#watch
+    const mayOverlap = this.#isGrade && !this.#history.isDamaged && !watch.signal.aborted && !watch.isOverloaded
+    if (this.#running.size > 0 && !mayOverlap) return []
+    return this.#isGrade ? chooseParts(ready, [...this.#running.values()], this.#progress) : ready.slice(0, 1)
+  }
+
+  /** Repairs the lab host, rolls back if that is due, and measures the speed. No experiment runs meanwhile. */
+  async #prepare(parts: readonly Part[]): Promise<void> {
+    const { job, saved, lockFor } = this.#options
+    if (lockFor !== undefined) this.#lock ??= await acquire(this.#lab.home.lock, lockFor)
+    const isRetry = parts.some(({ id }) => id in this.#progress.parts)
+    let mustRestore = parts.some((part) => needsRollback(this.#history, part, this.#progress))
+    for (let count = 1; ; count += 1) {
+      await this.#watch.repair(job.signal)
+      let isLost = false
+      if (saved !== undefined && mustRestore) {
+        await this.#undoLog.clear()
+        await saved.restore(this.#lab).catch((error: unknown) => {
+          isLost = isEngineLost(error)
+          if (!isLost && (job.signal.aborted || !this.#watch.signal.aborted)) throw error
+        })
+        this.#lab = await reread(this.#lab)
+        this.#history = asSaved
+      }
+      await this.#limits.update(this.#lab, job, { isGrade: this.#isGrade, isRetry })
+      const trouble = isLost ? 'engine' : await this.#watch.findTrouble(true)
+      if (trouble === undefined) return
+      if (count === maxDisturbances) throw environmentError('host-trouble', { trouble })
+      mustRestore = true
+    }
+  }
+
+  async #drawVictims({ id, round, experiment: { check } }: Part): Promise<void> {
+    const { victims } = this.#progress
+    if ((check.faults ?? check.use) === undefined || (round ?? id) in victims) return
+    const drawn = await drawVictims(this.#lab.home, this.#checked.localization.values, round ?? check.id)
+    this.#progress = { ...this.#progress, victims: { ...victims, [round ?? id]: drawn } }
+  }
+
+  async #start(parts: readonly Part[]): Promise<void> {
+    const { onEvent } = this.#options
+    const { localization } = this.#checked
+    if (this.#running.size === 0) await this.#prepare(parts)
+    for (const part of parts) await this.#drawVictims(part)
+    await this.#options.saved?.onProgress?.(this.#progress)
+    this.#failedStarts ??= await FailedStarts.ignoringPresent(() => this.#scriptContext)
+    this.#history = { ...this.#history, parts: [...this.#history.parts, ...parts.filter((part) => !isHarmless(part))] }
+    for (const { experiment } of parts.filter(({ offset }) => offset === 0)) {
+      const at = [...this.#numbered.add(experiment.id)].indexOf(experiment.id) + 1
+      onEvent?.({ kind: 'begin', experiment, at, of: this.#plan.length })
+    }
+    if (parts[0]?.round !== undefined) onEvent?.({ kind: 'round', experiments: parts.map((part) => part.experiment) })
+    const context: TryContext = {
+      ...this.#scriptContext,
+      values: localization.values,
+      failedStarts: this.#failedStarts,
+      undoLog: this.#undoLog,
+      watch: this.#watch,
+      isGrade: this.#isGrade,
+      keptFor: ({ id, round, experiment }): Kept => ({
+        ...progressOf(this.#progress, experiment).result?.kept,
+        ...this.#progress.victims[round ?? id]
+      }),
+      onStep: ({ experiment }, index, { victim }) => {
+        const step = experiment.check.experiment[index]
+        if (step === undefined) return
+        const says = describeStep(step.says, victim, localization)
+        onEvent?.({ kind: 'step', experiment, index, says, victim, isInternal: step.internal === true })
+      },
+      onWaiting: () => {
+        for (const part of parts) this.#running.set(part, { part, isWaiting: true, ended })
+        this.#hasRoom.resolve([])
+      }
+    }
+    const ended = tryParts(context, parts)
+    // The loop may be starting another part just then. It gets the error afterwards.
+    ended.catch(() => undefined)
+    for (const part of parts) this.#running.set(part, { part, isWaiting: false, ended })
+  }
+
+  async #count({ part, leavesDamage, ...outcome }: EndedTry): Promise<void> {
+    const { id, lab, check } = part.experiment
+    this.#running.delete(part)
+    const isAlone = !isTouchedByOthers(this.#history, part)
+    const next = afterTry(progressOf(this.#progress, part), outcome, { isGrade: this.#isGrade, isAlone })
+    this.#progress = { ...this.#progress, parts: { ...this.#progress.parts, [part.id]: next } }
+    if (leavesDamage) this.#history = { ...this.#history, isDamaged: true }
+    await this.#options.saved?.onProgress?.(this.#progress)
+    const whole = resultOfExperiment(part.experiment, this.#progress)
+    if (whole?.end.kind === 'passed') await storeDurations(this.#lab.home, { [id]: whole.durations })
+    if (next.result !== undefined && whole === undefined) this.#options.onEvent?.({ kind: 'awaits-round', id })
+    if (next.result !== undefined) return
+    const { end } = outcome.result
+    const judged = { judgement: { check, outcome: outcomeOf(end), end }, durationMs: 0 }
+    const result = reportBehaviour(lab, judged, this.#checked.localization)
+    this.#options.onEvent?.({ kind: 'retry', id, trouble: outcome.trouble, result })
+  }
+}
+
+/** @throws Interrupted; without a saved state only after all faults were undone */
+export const runExperiments = (lab: OpenLab, checked: CheckedLabs, options: RunOptions): Promise<RunResult> =>
+  new Runner(lab, checked, options).run()

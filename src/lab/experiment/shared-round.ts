@@ -1,0 +1,57 @@
+import type { StepResult } from '../../check/experiment.ts'
+import type { Part } from '../../check/plan/parts.ts'
+import type { ExperimentStep } from '../../course/schema/check.ts'
+
+type Results = Promise<readonly StepResult[]>
+
+interface WaitingStep {
+  /** Only of a step that all parts have. */
+  readonly sharedAs: string | undefined
+  readonly run: () => Results
+  readonly resolve: (results: Results) => void
+}
+
+/**
+ * Lets the parts of several labs go through the same faults. A step that all of them have runs once, when all have reached it.
+ * Their other steps run at the same time, but after a boot a lab waits for the labs on which it builds.
+ */
+export class SharedRound {
+  readonly #all: readonly Part[]
+  readonly #members: Set<Part>
+  readonly #waiting = new Map<Part, WaitingStep>()
+
+  constructor(parts: readonly Part[]) {
+    this.#all = parts
+    this.#members = new Set(parts)
+  }
+
+  runStep(part: Part, { sharedAs, phase }: ExperimentStep, run: () => Results): Results {
+    const isCommon =
+      sharedAs !== undefined && this.#all.every(({ steps }) => steps.some((step) => step.sharedAs === sharedAs))
+    if (!isCommon && phase !== 'after') return run()
+    return new Promise((resolve) => {
+      this.#waiting.set(part, { sharedAs: isCommon ? sharedAs : undefined, run, resolve })
+      this.#startDueSteps()
+    })
+  }
+
+  /** The others go on without this part. */
+  leave(part: Part): void {
+    this.#members.delete(part)
+    this.#startDueSteps()
+  }
+
+  #startDueSteps(): void {
+    const behind = [...this.#members].filter((part) => this.#waiting.get(part)?.sharedAs === undefined)
+    const started = new Map<string | Part, Results>()
+    for (const [part, { sharedAs, run, resolve }] of this.#waiting) {
+      const isAwaited = ({ experiment }: Part): boolean =>
+        sharedAs !== undefined || part.experiment.neededLabs.includes(experiment.lab.id)
+      if (behind.some(isAwaited)) continue
+      this.#waiting.delete(part)
+      const results = started.get(sharedAs ?? part) ?? run()
+      started.set(sharedAs ?? part, results)
+      resolve(results)
+    }
+  }
+}

@@ -1,0 +1,30 @@
+// `systemctl start` succeeds for a simple service even if its program ends at once. So a step that starts a unit has passed only
+// when the unit stays up.
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { StepResult } from '../../check/experiment.ts'
+import { rootFolder } from '../../root.ts'
+import type { NodeName } from '../../topology.ts'
+import { runUntilPassed, type ScriptContext } from './run-script.ts'
+
+/** From the root of the project. */
+export const startedUnitsFile = 'src/lab/experiment/started-units.sh'
+
+/** The units that a script starts by name. A start whose result the script tests itself is left out. */
+export const unitsStartedBy = (script: string): readonly string[] =>
+  [...script.matchAll(/(?:^|; |&& )(?:timeout \d+ )?systemctl (?:re)?start((?: \w[\w@.-]*)+)(?=$| &&)/gm)].flatMap(
+    ([, names = '']) => names.trim().split(' ')
+  )
+
+/** @returns a failure for each controller on which a unit that the script has started has failed for good */
+export const confirmStarts = async (
+  context: ScriptContext,
+  nodes: readonly NodeName[],
+  script: string
+): Promise<readonly StepResult[]> => {
+  const units = unitsStartedBy(script).join(' ')
+  if (units === '') return []
+  const watching = readFileSync(join(rootFolder, startedUnitsFile), 'utf8')
+  return (await runUntilPassed(context, nodes, watching, { units }, 0)).filter(({ exitCode }) => exitCode === 1)
+}

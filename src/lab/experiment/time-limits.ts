@@ -1,0 +1,47 @@
+import type { Job } from '../../job.ts'
+import { measureSpeed, type Speed } from '../inspect/speed.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { waitFor } from '../store/wait.ts'
+
+/** For so many milliseconds a grade waits for a slow spell to end. Longer limits could let a slow cluster pass. */
+const patience = 75_000
+
+/** The cluster's own work changes a measurement by up to this factor. */
+const noise = 2
+
+/** The best of three measurements: each takes only a moment, in which a service may be busy. */
+const measure = async (lab: OpenLab): Promise<Speed> => {
+  let best: Speed | undefined
+  for (let count = 0; count < 3 && best?.slowness !== 1; count += 1) {
+    const speed = await (lab.host?.measureSpeed?.() ?? measureSpeed(lab))
+    if (speed === undefined) break
+    if (best === undefined || speed.slowness < best.slowness) best = speed
+  }
+  return best ?? { slowness: slownessOf(lab), ofProcessor: slownessOf(lab) }
+}
+
+/** Keeps the factor for the time limits of experiments up to date. */
+export class TimeLimits {
+  #slowness: number | undefined
+
+  get slowness(): number {
+    return this.#slowness ?? 1
+  }
+
+  /** Called while no experiment runs. */
+  async update(lab: OpenLab, job: Job, { isGrade, isRetry }: { isGrade: boolean; isRetry: boolean }): Promise<void> {
+    let speed = await measure(lab)
+    const usual = this.#slowness ?? speed.ofProcessor
+    const isAsUsual = (): boolean => speed.slowness <= noise * usual
+    if (isGrade && !isAsUsual()) {
+      job.report({ step: 'wait-for-host' })
+      const hasRecovered = async (): Promise<true | undefined> => {
+        speed = await measure(lab)
+        return isAsUsual() || undefined
+      }
+      await waitFor(hasRecovered, { limit: patience, interval: 2000, signal: job.signal })
+    }
+    const ignoresRise = isGrade && !isRetry && isAsUsual()
+    this.#slowness = ignoresRise ? Math.min(speed.slowness, Math.max(usual, speed.ofProcessor)) : speed.slowness
+  }
+}

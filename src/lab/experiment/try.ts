@@ -1,0 +1,80 @@
+import type { Kept } from '../../check/experiment.ts'
+import type { Part } from '../../check/plan/parts.ts'
+import type { Try } from '../../check/plan/verdict.ts'
+import { Interrupted } from '../../errors.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { type HostWatch, isEngineLost } from './host-watch.ts'
+import { SharedRound } from './shared-round.ts'
+import { type StepContext, StepRunner } from './steps.ts'
+
+export interface TryContext extends Omit<StepContext, 'round'> {
+  readonly watch: HostWatch
+  /** A grade can roll back, so it need not wait until a damaged cluster comes back. */
+  readonly isGrade: boolean
+  readonly keptFor: (part: Part) => Kept
+}
+
+export interface EndedTry extends Try {
+  readonly part: Part
+  /** A fault or its consequences may still be there. */
+  readonly leavesDamage: boolean
+}
+
+/** Milliseconds that a grade gives the cluster to come back after a failed step. After that, a rollback is quicker. */
+const undoLimitAfterFailure = 45_000
+
+const hasPassed = ({ result }: Try): boolean => result.end.kind === 'passed'
+
+/**
+ * Runs one part, or the parts of a shared round, and undoes the faults.
+ * @throws Interrupted; outside a grade only after the faults were undone
+ */
+export const tryParts = async (context: TryContext, parts: readonly Part[]): Promise<readonly EndedTry[]> => {
+  const { watch, isGrade } = context
+  const began = performance.now()
+  const signal = AbortSignal.any([context.signal, watch.signal])
+  const round = new SharedRound(parts)
+  const runners = parts.map((part) => new StepRunner({ ...context, signal, round }, part, context.keptFor(part)))
+  const tries = new Map<StepRunner, Try>()
+
+  /** Runs the steps or their undoing, and asks the lab host whether the outcome counts. */
+  const watched = async (runner: StepRunner, work: Promise<void>): Promise<Try> => {
+    const error = await work.catch((thrown: unknown) => thrown)
+    if (error !== undefined && !(error instanceof Interrupted) && !isEngineLost(error)) throw error
+    const { outcome } = runner
+    const mayBeLoad = isGrade && !hasPassed(outcome) && outcome.final !== 'harm' && watch.wasOverloadedSince(began)
+    const trouble =
+      (await watch.findTrouble(hasPassed(outcome))) ??
+      (isEngineLost(error) ? 'engine' : mayBeLoad ? 'overload' : outcome.trouble)
+    return { ...outcome, trouble }
+  }
+
+  const damaging = new Set<StepRunner>()
+  const undoInGrade = async (runner: StepRunner, before: Try): Promise<void> => {
+    const isLeftToRollback =
+      before.trouble !== undefined ||
+      before.final === 'failed-unit' ||
+      (!hasPassed(before) && runner.part.round !== undefined)
+    const limit = hasPassed(before) ? undefined : undoLimitAfterFailure
+    const after = isLeftToRollback ? before : await watched(runner, runner.undo(signal, limit))
+    if (isLeftToRollback || after.trouble !== undefined || after.result.end.kind === 'not-undone') damaging.add(runner)
+    // A failed step stays the reason, whatever happens afterwards.
+    if (hasPassed(before)) tries.set(runner, after)
+  }
+  const undoForLearner = async (runner: StepRunner, before: Try | undefined): Promise<void> => {
+    // A signal of its own, because an interruption must not stop the undoing.
+    const uninterrupted = new AbortController().signal
+    await watch.repair(uninterrupted)
+    const after = await watched(runner, runner.undo(uninterrupted))
+    tries.set(runner, { ...after, trouble: before?.trouble ?? after.trouble })
+  }
+
+  try {
+    await allOf(runners.map(async (runner) => tries.set(runner, await watched(runner, runner.run()))))
+    if (isGrade && !context.signal.aborted) await allOf([...tries].map((entry) => undoInGrade(...entry)))
+  } finally {
+    if (!isGrade) await allOf(runners.map((runner) => undoForLearner(runner, tries.get(runner))))
+  }
+  if (context.signal.aborted) throw new Interrupted()
+  return [...tries].map(([runner, outcome]) => ({ ...outcome, part: runner.part, leavesDamage: damaging.has(runner) }))
+}

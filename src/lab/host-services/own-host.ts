@@ -1,0 +1,34 @@
+import type { Engine } from '../../engine/engine.ts'
+import { newLoadGauge } from '../../engine/host-load.ts'
+import type { Job } from '../../job.ts'
+import type { Home } from '../store/home.ts'
+import { findHolder } from '../store/lock.ts'
+import type { LabHost } from '../store/open-lab.ts'
+import { identityOf, type LabRecord } from '../store/record.ts'
+import { readFencing } from './fencing.ts'
+import { ensureHostServices, readHostServices } from './host-services.ts'
+import { servicePaths } from './paths.ts'
+
+/** This machine as the host of a lab. @param program the file that starts Quorate */
+export const ownHost = (home: Home, record: LabRecord, engine: Engine, program: string, job: Job): LabHost => {
+  const paths = servicePaths(home)
+  const isOverloaded = newLoadGauge(record.engine !== 'vagrant')
+  return {
+    readServices: async () => {
+      const [holder, states, actions] = await Promise.all([
+        findHolder(paths.lock),
+        readHostServices(home),
+        readFencing(paths.fencing)
+      ])
+      const lastFailure = actions.findLast(({ outcome }) => outcome === 'failed')?.at
+      return {
+        fingerprint: JSON.stringify([holder?.pid, states, lastFailure]),
+        areRunning: Object.values(states).every((state) => state === 'running')
+      }
+    },
+    startServices: () => ensureHostServices(home, record.id, program),
+    // That needs root. For other users, systemd starts the engine again.
+    startEngine: () => engine.fix(identityOf(record).release, job).catch(() => undefined),
+    isOverloaded: async () => isOverloaded()
+  }
+}

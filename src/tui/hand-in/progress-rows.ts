@@ -1,0 +1,33 @@
+import type { Messages } from '../../i18n/messages.ts'
+import type { Paint } from '../../terminal/paint.ts'
+import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
+import { formatElapsed } from '../../text/elapsed.ts'
+import type { Size } from '../frame/layout.ts'
+
+export interface HandInProgress {
+  /** The experiments and verdicts so far. */
+  readonly lines: readonly string[]
+  /** What happens at the moment. */
+  readonly step: string
+}
+
+/** A running hand-in: its time, the latest lines that there is room for, and the present step. */
+export const progressRows = (
+  { lines, step }: HandInProgress,
+  elapsed: number,
+  { columns, rows }: Size,
+  messages: Messages,
+  paint: Paint
+): readonly string[] => {
+  // A screen reader would read the time out each second.
+  const time = paint.spoken ? '' : `  ${formatElapsed(elapsed)}`
+  const present = wrapText(step, columns).slice(0, 2)
+  const log = lines.slice(-rows).flatMap((line) => wrapIndented(line, columns))
+  return [
+    paint('strong', messages.handIn.working) + time,
+    '',
+    ...log.slice(-Math.max(1, rows - 5)),
+    '',
+    ...present.map((row) => paint('accent', row))
+  ]
+}

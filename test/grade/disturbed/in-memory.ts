@@ -1,0 +1,166 @@
+// Runs the real `submit` in a simulated world. The checks of facts always pass.
+
+import { vi } from 'vitest'
+import { reportLabs, sumUp } from '../../../src/check/report.ts'
+import { run as submit } from '../../../src/cli/commands/submit.ts'
+import type { CliContext } from '../../../src/cli/context.ts'
+import { type CourseLab, factChecksOf } from '../../../src/course/course.ts'
+import { Interrupted } from '../../../src/errors.ts'
+import type { SubmissionParts } from '../../../src/grade/submit.ts'
+import { en } from '../../../src/i18n/en/index.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { openStudy } from '../../../src/lab/study/study.ts'
+import { paintFor } from '../../../src/terminal/paint.ts'
+import { type Disturbance, type Flaw, World } from './world.ts'
+
+let world = new World()
+let written: SubmissionParts | undefined
+let lastPid = 1
+
+vi.mock('../../../src/lab/store/files.ts', async (real) => ({
+  ...(await real<object>()),
+  readJson: async (path: string) => world.files.get(path),
+  writeJson: async (path: string, value: unknown) => world.files.set(path, JSON.parse(JSON.stringify(value))),
+  removeFile: async (path: string) => world.files.delete(path)
+}))
+vi.mock('../../../src/lab/store/journal.ts', () => {
+  const lines = () => (world.files.get('journal') ?? []) as object[]
+  return {
+    readJournal: async () => lines(),
+    appendJournal: async (_home: unknown, ...events: object[]) =>
+      world.files.set('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
+  }
+})
+vi.mock('../../../src/lab/store/lock.ts', () => ({
+  findHolder: async (path: string) =>
+    path.endsWith('process.lock') || world.locks.has(path) ? { pid: world.helper } : undefined,
+  acquire: async (path: string) => {
+    world.locks.add(path)
+    return { release: async () => world.locks.delete(path) }
+  }
+}))
+vi.mock('../../../src/lab/host-services/host-services.ts', () => ({
+  readHostServices: async () => ({ bmc: world.helper ? 'running' : 'stopped' }),
+  ensureHostServices: async () => {
+    world.helper ??= ++lastPid
+  }
+}))
+vi.mock('../../../src/runtime/pause.ts', () => ({
+  pause: async (milliseconds: number, signal: AbortSignal) => {
+    await new Promise((resolve) => setTimeout(resolve, milliseconds))
+    if (signal.aborted) throw new Interrupted()
+  }
+}))
+// It only ends a script on a machine that hangs.
+vi.mock('node:timers/promises', () => ({ setTimeout: () => new Promise(() => undefined) }))
+vi.mock(import('../../../src/course/loader.ts'), async (real) => {
+  const loader = await real()
+  const course = await loader.loadCourse('labs')
+  return { ...loader, loadCourse: async () => course, courseDigest: async () => 'digest' }
+})
+vi.mock('../../../src/lab/study/checker.ts', () => {
+  const resultOf = (lab: CourseLab) => {
+    const checks = factChecksOf(lab).map(({ id, task, points }) => {
+      return {
+        id: `${lab.id}.${id}`,
+        task,
+        title: id,
+        outcome: 'pass' as const,
+        points,
+        possible: points,
+        durationMs: 0
+      }
+    })
+    return { id: lab.id, ...sumUp(checks), checks }
+  }
+  return { openChecker: () => ({ check: async (labs: CourseLab[]) => reportLabs(labs.map(resultOf), 0), close() {} }) }
+})
+vi.mock('../../../src/grade/submit.ts', () => ({
+  collectSubmission: async (parts: SubmissionParts) => {
+    written = parts
+    return { journal: '' }
+  }
+}))
+vi.mock('../../../src/engine/host-load.ts', () => ({ newLoadGauge: () => () => world.slowness > 1 }))
+vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, maxSlowness: 100 }))
+vi.mock('../../../src/i18n/locale.ts', () => ({ loadMessages: async () => en }))
+vi.mock('../../../src/lab/host-services/fencing.ts', () => ({ readFencing: async () => [] }))
+vi.mock('../../../src/lab/study/scan.ts', () => ({ scanWork: async () => ({ study: await openStudy(home, 'labs') }) }))
+vi.mock('../../../src/lab/study/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
+vi.mock('../../../src/lab/inspect/configuration.ts', () => ({ fetchConfiguration: async () => [] }))
+vi.mock('../../../src/lab/store/backups.ts', () => ({ snapshotBackups() {} }))
+vi.mock('../../../src/lab/store/activity.ts', () => ({ noteActivity() {} }))
+vi.mock('../../../src/cli/out.ts', () => ({ requireWritable() {} }))
+vi.mock('../../../src/cli/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
+vi.mock('../../../src/grade/key.ts', () => ({ loadSigningKey() {} }))
+vi.mock('../../../src/grade/seal.ts', () => ({ seal() {} }))
+
+export const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
+
+interface Scenario {
+  readonly flaws?: readonly Flaw[]
+  /** Called at each step, with its number from 1. */
+  readonly disturb?: (step: number, says: string) => Disturbance | undefined
+  /** After a kill, the learner begins again. */
+  readonly beginsAgain?: boolean
+}
+
+/** Hands labs in, and goes on after each kill. */
+export const handIn = async (labs: readonly string[], { flaws = [], disturb, beginsAgain }: Scenario = {}) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'] })
+  world = new World()
+  written = undefined
+  world.flaws = flaws
+  const record = newRecord('lxd', '10.77')
+  world.files.set(home.record, record).set(home.learner, { version: 1, seed: 'seed' })
+  const controllers = world.controllers(identityOf(record), await openStudy(home, 'labs'))
+  let isKilled = false
+  world.onStep = (says) => {
+    const disturbance = disturb?.(world.steps.length, says)
+    if (disturbance === 'dead helper') world.helper = undefined
+    if (disturbance === 'lost engine') world.engineBackAt = performance.now() + 30_000
+    if (disturbance === 'slow minute' && world.slowness === 1) world.slowUntil = performance.now() + 60_000
+    if (disturbance === 'kill') isKilled = true
+    if (disturbance !== 'sleep') return
+    vi.setSystemTime(Date.now() + 600_000)
+    world.isBroken = true
+  }
+  const lines: string[] = []
+  const print = (line: string) => lines.push(line)
+  const context = {
+    messages: en,
+    locale: 'en',
+    home,
+    courseFolder: 'labs',
+    paint: paintFor(false, true),
+    print,
+    remark: print,
+    job: { report() {}, signal: new AbortController().signal },
+    lab: { home, connect: async () => ({ controllers: async () => controllers, fix: async () => undefined }) }
+  } as unknown as CliContext
+  const startedAt = new Date().toISOString()
+  try {
+    for (let resume = false; written === undefined; resume = !beginsAgain) {
+      let hasEnded = false
+      const running = submit(context, [...labs], { student: 's1', out: 'file', resume }).finally(() => {
+        hasEnded = true
+      })
+      running.catch(() => undefined)
+      while (!hasEnded && !isKilled) await vi.advanceTimersToNextTimerAsync()
+      if (!isKilled) await running
+      // A killed process never wakes from its waits.
+      await new Promise(setImmediate)
+      vi.clearAllTimers()
+      world.locks.clear()
+      world.engineBackAt = 0
+      isKilled = false
+    }
+  } finally {
+    vi.useRealTimers()
+  }
+  const { examined, ...submission } = written as SubmissionParts
+  const checks = examined.report.labs.flatMap((lab) => lab.checks)
+  const notPassed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [] : `${id} ${outcome}`))
+  return { ...submission, examined, notPassed, world, startedAt, output: lines.join('\n') }
+}
