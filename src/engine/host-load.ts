@@ -12,7 +12,7 @@ export interface LoadSample {
   readonly containers: ReadonlyMap<string, number>
 }
 
-/** The machine is overloaded if hardly any time is left, and programs outside the containers take a third of it. */
+/** The machine is overloaded if hardly any time is left, and programs outside the lab's containers take a third of it. */
 export const isOverloadedBetween = (before: LoadSample, after: LoadSample): boolean => {
   const total = after.total - before.total
   const idle = after.idle - before.idle
@@ -27,14 +27,14 @@ export const isOverloadedBetween = (before: LoadSample, after: LoadSample): bool
 
 const cgroups = '/sys/fs/cgroup'
 
-const readSample = (): LoadSample => {
+const readSample = (labId: string): LoadSample => {
   const isVersion1 = existsSync(join(cgroups, 'cpuacct'))
   const folder = isVersion1 ? join(cgroups, 'cpuacct') : cgroups
   const usedBy = (name: string): number =>
     isVersion1
       ? Number(readFileSync(join(folder, name, 'cpuacct.usage'), 'utf8')) / 1e6
       : Number(/^usage_usec (\d+)/m.exec(readFileSync(join(folder, name, 'cpu.stat'), 'utf8'))?.[1]) / 1e3
-  const names = readdirSync(folder).filter((name) => name.startsWith('lxc.payload.'))
+  const names = readdirSync(folder).filter((name) => name.startsWith('lxc.payload.') && name.includes(labId))
   // In hundredths of a second: user, nice, system, idle, iowait, irq, softirq, steal.
   const times = readFileSync('/proc/stat', 'utf8')
     .split(/\s+/, 9)
@@ -49,9 +49,9 @@ const readSample = (): LoadSample => {
   }
 }
 
-const trySample = (): LoadSample | undefined => {
+const trySample = (labId: string): LoadSample | undefined => {
   try {
-    return readSample()
+    return readSample(labId)
   } catch {
     // This is not Linux, or a container has just stopped.
     return undefined
@@ -62,11 +62,11 @@ const trySample = (): LoadSample | undefined => {
  * Makes a function that tells whether this machine was overloaded since its last call. Without containers, the load average
  * decides: virtual machines add to it no more than their few processors.
  */
-export const newLoadGauge = (hasContainers: boolean): (() => boolean) => {
+export const newLoadGauge = (labId: string): (() => boolean) => {
   let last: LoadSample | undefined
   return () => {
     const before = last
-    last = hasContainers ? trySample() : undefined
+    last = trySample(labId)
     if (last === undefined || last.containers.size === 0) return isHostOverloaded()
     return before !== undefined && isOverloadedBetween(before, last)
   }

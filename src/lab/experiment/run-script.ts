@@ -17,8 +17,8 @@ export interface ScriptContext {
 const scriptLimit = 60_000
 
 /**
- * Pause between attempts, ms. Each attempt takes processor time from the controllers, so the pause grows to a tenth of
- * the time that has passed.
+ * Pause between attempts, ms. Each attempt takes processor time from the controllers, so the pause after a slow one grows to a
+ * tenth of the time that has passed.
  */
 const shortestPause = 500
 const maxPause = 2000
@@ -94,13 +94,15 @@ export const runUntilPassed = async (
   let seen: readonly StepResult[] | undefined
   for (;;) {
     if (signal.aborted) throw new Interrupted()
+    const attemptBegan = performance.now()
     const left = within === 0 ? limit : Math.min(limit, Math.max(1000, until - performance.now()))
     const results = await Promise.all(nodes.map((node) => runOn(controllers, node, sent, kept, left, signal)))
     if (signal.aborted) throw new Interrupted()
     const verdict = judgeStepResults(results)
     if (verdict === 'failed') seen = results
     // The last attempt may be cut off by the time limit. Then an earlier certain failure counts.
-    const attemptPause = Math.min(maxPause, Math.max(shortestPause, (performance.now() - began) / 10))
+    const now = performance.now()
+    const attemptPause = Math.max(shortestPause, Math.min(maxPause, (now - began) / 10, 3 * (now - attemptBegan)))
     if (
       verdict === 'passed' ||
       performance.now() + attemptPause >= until ||

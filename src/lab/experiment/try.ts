@@ -42,10 +42,11 @@ export const tryParts = async (context: TryContext, parts: readonly Part[]): Pro
     const error = await work.catch((thrown: unknown) => thrown)
     if (error !== undefined && !(error instanceof Interrupted) && !isEngineLost(error)) throw error
     const { outcome } = runner
-    const mayBeLoad = isGrade && !hasPassed(outcome) && outcome.final !== 'harm' && watch.wasOverloadedSince(began)
+    const mayBeLoad =
+      isGrade && !hasPassed(outcome) && (outcome.trouble !== undefined || watch.wasOverloadedSince(began))
     const trouble =
       (await watch.findTrouble(hasPassed(outcome))) ??
-      (isEngineLost(error) ? 'engine' : mayBeLoad ? 'overload' : outcome.trouble)
+      (isEngineLost(error) ? 'engine' : mayBeLoad ? 'overload' : undefined)
     return { ...outcome, trouble }
   }
 

@@ -12,7 +12,7 @@ import { servicePaths } from './paths.ts'
 /** This machine as the host of a lab. @param program the file that starts Quorate */
 export const ownHost = (home: Home, record: LabRecord, engine: Engine, program: string, job: Job): LabHost => {
   const paths = servicePaths(home)
-  const isOverloaded = newLoadGauge(record.engine !== 'vagrant')
+  const isOverloaded = newLoadGauge(record.id)
   return {
     readServices: async () => {
       const [holder, states, actions] = await Promise.all([

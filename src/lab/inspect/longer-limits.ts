@@ -15,6 +15,9 @@ const maxExtensions = 3
 /** The probes of several labs run at once and slow each other down, by up to this factor. */
 const maxCrowding = 4
 
+/** The factor with which the probes of so many labs are usually in time at the first attempt. */
+export const crowdingOf = (labs: number): number => Math.min(maxCrowding, Math.max(1, labs / 3))
+
 /** The shortest time limit of a command in a probe, ms. In a faster probe run, no command was cut off. */
 const shortestLimit = 1000
 

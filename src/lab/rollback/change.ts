@@ -43,7 +43,10 @@ export const previewChange = async (context: LabContext, request: ChangeRequest,
     if (request.kind === 'solve' && lab && (await lacksDefects(open, lab, job.signal)))
       throw callError('other-cluster', { lab: request.lab })
     const isOnOtherCluster = request.kind === 'start' && lab && isStandalone(study.course, lab)
-    return scanWork(open, courseFolder, { also: isOnOtherCluster ? undefined : lab?.id })
+    return scanWork(open, courseFolder, {
+      also: isOnOtherCluster ? undefined : lab?.id,
+      isPatient: request.kind === 'solve' || (request.kind === 'start' && request.how !== 'reset')
+    })
   })
   return planChange(scan, request, (await readLiveDrill(home)) !== undefined)
 }

@@ -1,4 +1,4 @@
-import { hostSlowness } from '../../engine/host-slowness.ts'
+import { hostSlowness, isHostOverloaded } from '../../engine/host-slowness.ts'
 import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import { shownLines, troubledUnits, unitStatusScript } from '../../engine/unit-trouble.ts'
 import { environmentError } from '../../errors.ts'
@@ -240,7 +240,7 @@ export const waitForServices = (
         seen.add(names.join())
         stallsAt = Date.now() + stallLimit * slownessOf(lab)
       }
-      const hasStalled = Date.now() > stallsAt && hostSlowness() < 2 * slownessOf(lab)
+      const hasStalled = Date.now() > stallsAt && !isHostOverloaded()
       return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || hasStalled || undefined
     }
     job.report({ step: 'wait-for-services', done: 0 })

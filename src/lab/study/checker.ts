@@ -9,7 +9,7 @@ import type { Locale } from '../../i18n/messages.ts'
 import type { Report } from '../../job.ts'
 import { pause } from '../../runtime/pause.ts'
 import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
-import { createLimitExtender } from '../inspect/longer-limits.ts'
+import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
 import { measureSpeed } from '../inspect/speed.ts'
 import { readJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
@@ -62,7 +62,8 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
   return {
     check: async (labs, { settle, signal, report, onWait, experiments, onProbeRun }) => {
       const slowness = slownessOf(lab)
-      reader.slowness = slowness
+      // A grade would rather wait for a hung controller than ask all of them twice.
+      reader.slowness = slowness * (settle === true ? crowdingOf(labs.length) : 1)
       let hasProbed = false
       return runChecks({
         course: study.course,

@@ -10,7 +10,7 @@ import { hostSlowness } from '../../engine/host-slowness.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
 import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
-import { createLimitExtender } from '../inspect/longer-limits.ts'
+import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
@@ -23,6 +23,7 @@ import { isOfStandalone } from './work.ts'
 
 /** Milliseconds for a scan, to be multiplied by the machine's slowness. A hung cluster must not hold up its own rollback. */
 const scanLimit = 8000
+const patientScanLimit = 45_000
 
 export interface Scan {
   /** With the results of the scan. */
@@ -118,10 +119,16 @@ interface ScanOptions {
   readonly known?: readonly string[]
   /** The id of the lab that a command is about. It is checked even if it seems out of reach. */
   readonly also?: string | undefined
+  /** For a command that may cost points. It waits longer, because it is refused after a time-out. */
+  readonly isPatient?: boolean
 }
 
 /** Checks all labs that may have work on the controllers, and journals what has changed. */
-export const scanWork = (open: OpenLab, courseFolder: string, { known = [], also }: ScanOptions = {}): Promise<Scan> =>
+export const scanWork = (
+  open: OpenLab,
+  courseFolder: string,
+  { known = [], also, isPatient }: ScanOptions = {}
+): Promise<Scan> =>
   withReaders(open, async ({ facts }) => {
     let study = await openStudy(open.home, courseFolder)
     // The results would give the fault away.
@@ -141,8 +148,9 @@ export const scanWork = (open: OpenLab, courseFolder: string, { known = [], also
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
       if (labs.length === 0) break
       const ids = labs.map(({ id }) => id)
+      facts.slowness = slownessOf(open) * crowdingOf(labs.length)
       const late = Promise.withResolvers<'late'>()
-      const timer = setTimeout(() => late.resolve('late'), scanLimit * slownessOf(open))
+      const timer = setTimeout(() => late.resolve('late'), (isPatient ? patientScanLimit : scanLimit) * facts.slowness)
       const judged = await Promise.race([judgeWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
         clearTimeout(timer)
       )
