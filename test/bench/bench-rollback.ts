@@ -6,13 +6,13 @@ import { programFile } from '../../src/dev/program.ts'
 import { labEnvironment } from './bench-commands.ts'
 import { type BenchRow, timed } from './measure.ts'
 
-const other = process.env['BENCH_OTHER']
+export const other = process.env['BENCH_OTHER']
 
-const run = (program: string, ...argv: readonly string[]) =>
+export const run = (program: string, ...argv: readonly string[]) =>
   execaNode(program, [...argv, '--yes'], { env: labEnvironment })
 
 /** An interrupted run leaves its lab, which takes up to a quarter of an hour to solve again. */
-const solveOnce = async (last: string, solved: readonly string[]): Promise<void> => {
+export const solveOnce = async (last: string, solved: readonly string[]): Promise<void> => {
   if ((await run(programFile, 'snapshot', 'list')).stdout.includes(`bench-${last}`)) return
   // The time that chrony needs after a start varies too much for a short rollback.
   await run(programFile, 'goto', last, ...(last === 'memcached' ? ['--needed'] : []))

@@ -6,6 +6,7 @@ import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved, startEngine } from './bench-commands.ts'
 import { examRows } from './bench-exam.ts'
+import { handInRows } from './bench-hand-in.ts'
 import { liveRows } from './bench-live.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
 import { rollbackRows } from './bench-rollback.ts'
@@ -22,6 +23,7 @@ const rows = [
   ...probeRunRows(openSolved),
   ...liveRows(openSolved),
   ...rollbackRows,
+  ...handInRows,
   ...classRows,
   ...examRows,
   ...webRows

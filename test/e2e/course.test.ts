@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
@@ -7,7 +8,9 @@ import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/loader.ts'
 import { commandsSchema } from '../../src/course/schema/course.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
+import type { Grade } from '../../src/grade/score.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { folderWith } from '../dev/folder.ts'
 import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
 
 const course = await loadCourse('labs')
@@ -29,8 +32,6 @@ const commands = Object.entries(commandsSchema.parse(parse(readFileSync('labs/co
       ? []
       : ofPackage
 )
-
-const solvedState = 'course-solved'
 
 /** Where all should pass, it checks again as long as the report says that a check may still pass, as a learner would. */
 const check = async (args: readonly string[], expected: number): Promise<readonly CheckResult[]> => {
@@ -60,7 +61,7 @@ describe('the labs in the order of the course', () => {
     expect(before.filter(({ outcome }) => outcome === 'pass' || outcome === 'error')).toEqual([])
     const solved = await quorate(['solve', id])
     expect(solved, solved.stderr).toMatchObject({ code: 0 })
-    expect(notPassed(await check([id, '--behaviour'], 0))).toEqual([])
+    expect(notPassed(await check([id], 0))).toEqual([])
   })
 
   it('leave one another alone: at the end, all checks of the course pass', async () => {
@@ -85,9 +86,17 @@ describe('the labs in the order of the course', () => {
     expect(notPassed(await check(all, 0))).toEqual([])
   })
 
-  it('are back after a rollback', async () => {
-    expect(await quorate(['snapshot', 'save', solvedState])).toMatchObject({ code: 0 })
-    expect(await quorate(['snapshot', 'restore', solvedState, '--yes'])).toMatchObject({ code: 0 })
+  it('pass all experiments in one hand-in, and are back after its rollback', { timeout: 30 * 60_000 }, async () => {
+    const file = join(folderWith({}), 'ada.quorate')
+    const { code, stderr } = await quorate(['submit', ...all, '--student', 'ada', '--out', file, '--yes'])
+    expect(code, stderr).toBe(0)
+    expect(stderr).toMatch(/reboots once, for: \w+, \w+/)
+    const [{ grade }] = JSON.parse((await quorate(['regrade', file, '--json'])).stdout).submissions
+    const items = (grade as Grade).labs.filter(({ id }) => all.includes(id)).flatMap((lab) => lab.items)
+    expect(
+      items.filter(({ outcome }) => outcome === 'pass').map(({ id }) => id),
+      stderr
+    ).toEqual(labs.flatMap((lab) => lab.checks.map(({ id }) => `${lab.id}.${id}`)))
     expect(notPassed(await check(all, 0))).toEqual([])
   })
 })

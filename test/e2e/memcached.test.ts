@@ -112,11 +112,19 @@ describe('a learner of the lab memcached', () => {
     expect(labs.find(({ id }) => id === 'memcached')?.state).toBe('passed')
   })
 
-  it('tries it: a server is stopped, the keys are counted, and the server runs again', async () => {
-    const report = (await json(['check', 'memcached', '--behaviour'])) as unknown as CheckReport
-    expect(report).toMatchObject({ outcome: 'pass' })
-    expect(report.labs[0]?.checks.find(({ id }) => id === 'memcached.loses-a-third')).toMatchObject({ outcome: 'pass' })
-    await on('all', 'systemctl is-active memcached && [ ! -e /run/quorate-keys.py ]')
+  it('sees an experiment fail at the step whose service cannot start', async () => {
+    // With its old time, the file does not look newer than the running service.
+    await on(
+      'controller2',
+      'cd /etc; cp -p memcached.conf /root; echo --bogus >> memcached.conf; touch -r /root/memcached.conf memcached.conf'
+    )
+    const report = (await json(['check', 'memcached', '--behaviour'], 1)) as unknown as CheckReport
+    await on('controller2', 'mv /root/memcached.conf /etc; systemctl reset-failed; systemctl restart memcached')
+    expect(report.labs[0]?.checks.find(({ id }) => id === 'memcached.loses-a-third')).toMatchObject({
+      outcome: 'fail',
+      expected: 'memcached on controller2 starts again',
+      observed: expect.stringContaining('memcached has failed')
+    })
   })
 
   it('runs one experiment alone, and may enter the controllers meanwhile', async () => {
@@ -137,7 +145,8 @@ describe('a learner of the lab memcached', () => {
     )
     const { code, stdout, stderr } = await trying.done
     expect([code, stdout.match(/^ {2}passed /gm)?.length]).toEqual([0, 1])
-    expect(stderr).toMatch(/Experiment 1 of 1: loses-a-third\n {2}step 1 of .*\n {2}passed /s)
+    expect(stderr).toMatch(/Experiment 1 of 1: loses-a-third\n {2}\d+:\d\d step 1 of .*\n {2}passed /s)
+    await on('all', 'systemctl is-active memcached && [ ! -e /run/quorate-keys.py ]')
   })
 
   it.each(['SIGKILL', 'SIGINT'] as const)(

@@ -114,9 +114,10 @@ describe.each(windows)('the lab memcached by typing, in $locale at $columns x $r
     await shows(terminal, tui.check.steps)
     terminal.press('e')
     await shows(terminal, tui.check.underWay)
-    // It reboots each controller.
+    // It reboots each controller, so it runs to its end in only one of the windows.
+    if (locale !== 'en') terminal.press('e')
     await terminal.until((text) => !text.includes(tui.check.underWay), 3 * timeout)
-    await shows(terminal, /^✔/m)
+    if (locale === 'en') await shows(terminal, /^✔/m)
     terminal.press('q', 'q', 'q')
     expect(await terminal.ended).toBe(0)
 

@@ -66,13 +66,18 @@ export const fullPoints = lab.points
 export const examId = (number: number): string => `exam-${number}`
 
 /** Writes the course with so many exams on its one lab, which are all open. @param more replaces keys of the exams */
-export const writeSmallCourse = (folder: string, exams: number, more: object = {}): void => {
+export const writeSmallCourse = (
+  folder: string,
+  exams: number,
+  more: object = {},
+  steps: readonly object[] = experiment
+): void => {
   const times = { opens: inMinutes(-5), closes: inMinutes(24 * 60), minutes: 60, ...more }
   const planned = Array.from({ length: exams }, (_, index) => ({ id: examId(index + 1), labs: ['small'], ...times }))
   const course = { id: 'small', title: 'Small', languages: ['en'], labs: ['small'], grading: { exams: planned } }
   const files = {
     'course.yaml': JSON.stringify(course),
-    '01-small/lab.yaml': JSON.stringify(lab),
+    '01-small/lab.yaml': JSON.stringify(lab, (key, value) => (key === 'experiment' ? steps : value)),
     '01-small/lesson.en.md': '# Small\n\n## Work {#work}\n\nWork.\n',
     '01-small/solution/01-work.sh': `#!/bin/bash\n${work}\n`
   }

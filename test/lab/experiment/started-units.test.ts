@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { unitsStartedBy } from '../../../src/lab/experiment/started-units.ts'
+
+it.each([
+  ['systemctl start corosync pacemaker', ['corosync', 'pacemaker']],
+  ['systemctl reset-failed chrony; systemctl restart chrony\n', ['chrony']],
+  ['timeout 50 systemctl start rabbitmq-server && true', ['rabbitmq-server']],
+  ['! systemctl start broken', []],
+  ['systemctl start backup || echo expected', []],
+  ['systemctl start --no-block mariadb', []]
+])('after `%s`, the units %j have to stay up', (script, units) => {
+  expect(unitsStartedBy(script)).toEqual(units)
+})
