@@ -55,21 +55,23 @@ const checkOnce = async (lab: OpenLab, { study, labs, locale, job }: FactOptions
   }
 }
 
-/** Milliseconds that the cluster gets before the next try: to answer again, and to get over a failure of the lab host. */
-const pauses = { noAnswer: 5000, trouble: 30_000 } as const
+/** Milliseconds that the cluster gets before the next try. It needs longer to get over a failure of the lab host. */
+const pauses = { usual: 3000, trouble: 30_000 } as const
 
 /** More points count, and of equal ones the more complete result. */
 const isBetter = ({ report }: CheckedFacts, { report: other }: CheckedFacts): boolean =>
   (report.points - other.points || uncheckedIn(other).length - uncheckedIn(report).length) > 0
 
 /**
- * Runs the checks, and again if one got no answer, or did not pass while the lab host had trouble.
+ * Runs the checks, and again if one got no answer, or did not pass while the lab host had trouble. A failure has to show twice:
+ * a healthy service drops a request now and then, and all checks that need this one would lose their points, too.
  * @throws environment error `host-trouble` if the lab host has failed in every try
  */
 export const checkFacts = async (lab: OpenLab, options: FactOptions): Promise<CheckedFacts> => {
   const { signal } = options.job
   const watch = new HostWatch(lab)
   let best: CheckedFacts | undefined
+  const failedBefore = new Set<string>()
   try {
     await watch.repair(signal)
     for (let count = 1; ; count += 1) {
@@ -82,12 +84,15 @@ export const checkFacts = async (lab: OpenLab, options: FactOptions): Promise<Ch
       const trouble = facts === undefined ? 'engine' : await watch.findTrouble(facts.report.outcome !== 'fail')
       if (facts && !trouble && (best === undefined || isBetter(facts, best))) best = facts
       const isDisturbed = trouble !== undefined || (facts?.report.outcome === 'fail' && watch.wasOverloadedSince(began))
+      const failed = facts?.report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail')) ?? []
+      const isConfirmed = !isDisturbed && failed.every(({ id }) => failedBefore.has(id))
+      for (const { id } of isDisturbed ? [] : failed) failedBefore.add(id)
       const isLast = count === maxDisturbances
-      if (best && (isLast || (!isDisturbed && uncheckedIn(best.report).length === 0))) return best
+      if (best && (isLast || (isConfirmed && uncheckedIn(best.report).length === 0))) return best
       if (trouble && isLast) throw environmentError('host-trouble', { trouble })
       options.job.report({ step: isDisturbed ? 'wait-for-host' : 'check-again' })
       await watch.repair(signal)
-      await pause(isDisturbed ? pauses.trouble : pauses.noAnswer, signal)
+      await pause(isDisturbed ? pauses.trouble : pauses.usual, signal)
     }
   } finally {
     watch.close()

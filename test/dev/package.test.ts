@@ -41,6 +41,7 @@ describe('the package', () => {
       'src/engine/lxd/grow-pool.sh',
       'src/engine/packages/fetch-on-controller.sh',
       'src/lab/experiment/relay.py',
+      'src/lab/experiment/started-units.sh',
       'src/lab/inspect/slow-machine.bash',
       'src/lab/machines/network-trial.pl',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),

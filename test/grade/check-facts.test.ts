@@ -33,7 +33,7 @@ const outcomeOf = async (...tries: ReturnType<typeof tryWith>[]) => {
 
 describe('the checks of a grade', () => {
   it('are asked again until they answer', async () => {
-    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 1 })
+    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'not-yet'), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 1 })
   })
 
   it('lose no points that an earlier try has seen', async () => {
@@ -43,9 +43,11 @@ describe('the checks of a grade', () => {
     })
   })
 
-  it('are repeated after a failure only if the lab host has failed meanwhile', async () => {
-    expect(await outcomeOf(tryWith(0, 'fail'), tryWith(2, 'pass'))).toEqual({ best: 0, unused: 1 })
-    expect(await outcomeOf(tryWith(0, 'fail', true), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 0 })
+  it('fail only if the failure shows twice, while the lab host is in order', async () => {
+    const passed = tryWith(2, 'pass')
+    expect(await outcomeOf(tryWith(0, 'fail'), passed)).toEqual({ best: 1, unused: 0 })
+    expect(await outcomeOf(tryWith(0, 'fail'), tryWith(0, 'fail'), passed)).toEqual({ best: 0, unused: 1 })
+    expect(await outcomeOf(tryWith(0, 'fail', true), tryWith(0, 'fail'), passed)).toEqual({ best: 2, unused: 0 })
   })
 
   it('give no grade if it fails in every try', async () => {
