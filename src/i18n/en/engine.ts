@@ -34,7 +34,7 @@ export const engine = {
     'copy-packages': 'Copying the packages to the controllers',
     'run-checks': 'Running the checks',
     'run-experiments': 'Running the experiments',
-    'wait-for-host': 'Waiting for this machine, which is busy or has had a failure',
+    'wait-for-host': 'Waiting for this machine to recover',
     'check-again': 'Checking again what has just changed',
     recover: 'Finishing an interrupted operation',
     regrade: 'Grading submissions'

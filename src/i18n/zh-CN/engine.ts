@@ -34,7 +34,7 @@ export const engine = {
     'copy-packages': '正在把软件包复制到控制节点',
     'run-checks': '正在运行检查',
     'run-experiments': '正在运行演练',
-    'wait-for-host': '本机繁忙或刚出过故障，正在等待它恢复',
+    'wait-for-host': '正在等待本机恢复正常',
     'check-again': '正在再次查看刚刚改动过的部分',
     recover: '正在处理上次中断的操作',
     regrade: '正在给提交评分'

@@ -45,6 +45,8 @@ export class StepRunner {
   #end: ExperimentEnd
   /** The undo script after which the cluster did not come back. */
   #notUndone: UndoFailure | undefined
+  /** A step could not start a unit, so it is no use waiting for the cluster. */
+  #hasFailedStart = false
   #final: Try['final']
   #trouble: Try['trouble']
 
@@ -87,7 +89,7 @@ export class StepRunner {
     const { failedStarts, undoLog } = this.#context
     const began = performance.now()
     const scripts = this.part.steps.flatMap((step) => [step.run, step.undo]).join('\n')
-    const isHopeless = (): Promise<boolean> => failedStarts.isAnyFinal(scripts, began)
+    const isHopeless = async (): Promise<boolean> => this.#hasFailedStart || failedStarts.isAnyFinal(scripts, began)
     const [left] = await undo({ ...this.#context, signal }, undoLog.stepsOf(this.part), { within, isHopeless })
     await undoLog.remove(this.part)
     this.#addDuration(this.part.round === undefined ? 'undo' : 'round/undo', began)
@@ -163,7 +165,8 @@ export class StepRunner {
       return runUntilPassed(context, nodes, script, { ...this.#kept, ...variables }, limit, isHopeless)
     })
     const failedUnits = step.phase === 'during' ? [] : await confirmStarts(context, nodes, script)
-    if (failedUnits.length > 0) this.#final = 'failed-unit'
+    this.#hasFailedStart = failedUnits.length > 0
+    if (this.#hasFailedStart) this.#final = 'failed-unit'
     return results.map((result) => failedUnits.find(({ node }) => node === result.node) ?? result)
   }
 }
