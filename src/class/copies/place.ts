@@ -237,9 +237,15 @@ export class GradingPlace {
         slowness: maxSlowness / 2,
         host: hostOfCopy((script) => translateErrors(() => this.#run(script)))
       }
-      const onBooted = async (): Promise<void> => void (await this.#run(`rm ${deskHome.pending}`))
+      const onBooted = async (): Promise<void> => void (await this.#run(`rm -f ${deskHome.pending}`))
+      // The virtual BMC has to work, too, if a service holds up the boot for ever.
       const start = (): Promise<void> =>
-        bootAsItRan(lab, running, { signal: this.#work.job.signal, report: () => undefined }, { stopsOthers, onBooted })
+        bootAsItRan(
+          lab,
+          running,
+          { signal: this.#work.job.signal, report: () => undefined },
+          { stopsOthers, onBooted }
+        ).then(onBooted)
       await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
       await start()
       const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))

@@ -28,9 +28,11 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 
 /** Roughly how many milliseconds a grade takes in which all these experiments pass. */
 export const estimateGrade = (plan: Plan, durations: Durations, slowness: number): number => {
+  // Much of the time goes to the cluster's own timers, which a slow machine does not lengthen.
+  const factor = Math.sqrt(slowness)
   const timeOf = ({ steps, experiment }: Part): number =>
-    sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * slowness))
+    sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * factor))
   const rounds = Map.groupBy(plan.flatMap(partsOf), ({ round, id }) => round ?? id)
   const labs = new Set(plan.flatMap(({ lab, neededLabs }) => [lab.id, ...neededLabs]))
-  return sum([...rounds.values()].map((parts) => Math.max(...parts.map(timeOf)))) + labs.size * perLab * slowness
+  return sum([...rounds.values()].map((parts) => Math.max(...parts.map(timeOf)))) + labs.size * perLab * factor
 }

@@ -236,7 +236,7 @@ export const waitForServices = (
       const names = missing.flatMap(({ services }) => services.map(stripControl))
       const done = 1 - names.length / Math.max(1, wanted.length)
       job.report({ step: 'wait-for-services', done, awaited: [...new Set(names)].filter((name) => !isOfSystem(name)) })
-      if (isBooted && !seen.has(names.join())) {
+      if (!seen.has(names.join())) {
         seen.add(names.join())
         stallsAt = Date.now() + stallLimit * slownessOf(lab)
       }
