@@ -1,5 +1,5 @@
 #!/bin/bash
-# Fails if a daemon of $units has failed, or ends again and again. Its own last message says why.
+# Fails if a daemon of $units has failed, or ends again and again. Its own last messages say why.
 for unit in ${units:?}; do
   show() { systemctl show "$unit" -P "$1"; }
   type=$(show Type)
@@ -8,8 +8,8 @@ for unit in ${units:?}; do
   while ((SECONDS < 20)); do
     state=$(show ActiveState) restarts=$(show NRestarts)
     if [ "$state" = failed ] || ((restarts - first >= 3)); then
-      said=$(journalctl -b -q -n 1 -o cat "_SYSTEMD_UNIT=$(show Id)")
-      echo "$unit has failed ($(show Result))${said:+: $said}"
+      said=$(journalctl -b -q -n 2 -o cat "_SYSTEMD_UNIT=$(show Id)" | paste -sd ' ')
+      echo "$unit has failed${said:+: $said}"
       exit 1
     fi
     # For the other types, `systemctl start` has waited until the daemon was ready.
