@@ -92,7 +92,10 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has the screen of snapshots',
     imports: ['tui/shell', 'tui/work', 'tui/frame', 'lab', 'course', 'engine', 'terminal']
   },
-  'tui/hand-in': { job: 'has the screen of a hand-in', imports: ['tui/work', 'tui/frame', 'engine/amounts.ts', 'terminal'] },
+  'tui/hand-in': {
+    job: 'has the screen of a hand-in',
+    imports: ['tui/work', 'tui/frame', 'engine/amounts.ts', 'terminal']
+  },
   'tui/setup': { job: 'has the screen of the setup', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
   'tui/quiz': { job: 'has the questions', imports: ['tui/frame', 'lab', 'course', 'markdown', 'terminal'] },
   'tui/cluster': { job: 'has the live view', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },

@@ -84,7 +84,8 @@ export const checkFacts = async (lab: OpenLab, options: FactOptions): Promise<Ch
       const trouble = facts === undefined ? 'engine' : await watch.findTrouble(facts.report.outcome !== 'fail')
       if (facts && !trouble && (best === undefined || isBetter(facts, best))) best = facts
       const isDisturbed = trouble !== undefined || (facts?.report.outcome === 'fail' && watch.wasOverloadedSince(began))
-      const failed = facts?.report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail')) ?? []
+      const failed =
+        facts?.report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail')) ?? []
       const isConfirmed = !isDisturbed && failed.every(({ id }) => failedBefore.has(id))
       for (const { id } of isDisturbed ? [] : failed) failedBefore.add(id)
       const isLast = count === maxDisturbances

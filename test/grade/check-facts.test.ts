@@ -33,7 +33,10 @@ const outcomeOf = async (...tries: ReturnType<typeof tryWith>[]) => {
 
 describe('the checks of a grade', () => {
   it('are asked again until they answer', async () => {
-    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'not-yet'), tryWith(2, 'pass'))).toEqual({ best: 1, unused: 1 })
+    expect(await outcomeOf(tryWith(1, 'error'), tryWith(1, 'not-yet'), tryWith(2, 'pass'))).toEqual({
+      best: 1,
+      unused: 1
+    })
   })
 
   it('lose no points that an earlier try has seen', async () => {
