@@ -59,7 +59,7 @@ export const chooseParts = (
   return [...Map.groupBy(sharing, ({ experiment }) => experiment.lab).values()].flatMap((parts) => parts.slice(0, 1))
 }
 
-/** What has happened to the cluster since it was in its saved state. */
+/** The changes to the cluster since its saved state. */
 export interface ClusterHistory {
   /** The parts that have begun, without the harmless ones. */
   readonly parts: readonly Part[]
