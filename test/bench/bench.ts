@@ -3,6 +3,7 @@
 // removed at the end.
 
 import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
+import { allChecksRows } from './bench-all-checks.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved, startEngine } from './bench-commands.ts'
 import { examRows } from './bench-exam.ts'
@@ -23,6 +24,7 @@ const rows = [
   ...probeRunRows(openSolved),
   ...liveRows(openSolved),
   ...rollbackRows,
+  ...allChecksRows,
   ...handInRows,
   ...classRows,
   ...examRows,
