@@ -238,13 +238,14 @@ export class GradingPlace {
         host: hostOfCopy((script) => translateErrors(() => this.#run(script)))
       }
       const onBooted = async (): Promise<void> => void (await this.#run(`rm -f ${deskHome.pending}`))
+      const stalls = new Set<string>()
       // The virtual BMC has to work, too, if a service holds up the boot for ever.
       const start = (): Promise<void> =>
         bootAsItRan(
           lab,
           running,
           { signal: this.#work.job.signal, report: () => undefined },
-          { stopsOthers, onBooted }
+          { stopsOthers, onBooted, stalls }
         ).then(onBooted)
       await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
       await start()

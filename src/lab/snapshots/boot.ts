@@ -6,22 +6,29 @@ import type { SavedMachines } from '../store/record.ts'
 import { waitForServices, withReaders } from './readiness.ts'
 import { stopEnabled } from './units.ts'
 
+interface BootOptions {
+  /** Also stops the enabled services that did not run on the originals. */
+  readonly stopsOthers: boolean
+  readonly onBooted: () => Promise<void>
+  /** The same set for each boot of these copies. See `waitForServices`. */
+  readonly stalls?: Set<string>
+}
+
 /**
  * Starts copies of controllers, with the services that ran on their originals. What does not come back is left to the checks.
  * @param running has nothing for an original that did not answer
- * @param stopsOthers also stops the enabled services that did not run there
  */
 export const bootAsItRan = async (
   lab: OpenLab,
   running: { readonly [Node in NodeName]?: SavedMachines[Node] | undefined },
   job: Job,
-  { stopsOthers, onBooted }: { readonly stopsOthers: boolean; readonly onBooted: () => Promise<void> }
+  { stopsOthers, onBooted, stalls }: BootOptions
 ): Promise<void> => {
   const machines = await forEachNode(
     async (node) => running[node] ?? { machineId: '', hostName: '', services: [], health: {} }
   )
   await lab.controllers.start(nodeNames)
-  await waitForServices(lab, machines, job, onBooted)
+  await waitForServices(lab, machines, job, onBooted, stalls)
   if (!stopsOthers) return
   const now = await withReaders(lab, ({ vitals }) => vitals.readAll())
   await forEachNode(async (node) => {

@@ -214,13 +214,16 @@ const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vita
  * Waits until the controllers have booted, and their services run as they did before a snapshot or before the lab was stopped.
  * Services that the boot leaves out are started.
  * @param onBooted for controllers that have just been started: called once, when all have booted
+ * @param stalls where earlier boots of the same saved state have stalled after a service had failed. This call adds to it.
+ *   A grade may restore such a state ten times, and only its first wait takes the whole limit
  * @returns the services that are not back
  */
 export const waitForServices = (
   lab: OpenLab,
   machines: SavedMachines,
   job: Job,
-  onBooted?: () => Promise<void>
+  onBooted?: () => Promise<void>,
+  stalls = new Set<string>()
 ): Promise<readonly MissingServices[]> =>
   withReaders(lab, async (readers) => {
     const wanted = nodeNames.flatMap((node) => machines[node].services)
@@ -272,7 +275,10 @@ export const waitForServices = (
         seen.add(names.join())
         stallsAt = Date.now() + stallLimit * slownessOf(lab)
       }
+      const state = JSON.stringify([missing, ended])
+      if (stalls.has(state)) stallsAt = Math.min(stallsAt, Date.now() + lastChance * slownessOf(lab))
       const hasStalled = Date.now() > stallsAt && !isHostOverloaded()
+      if (hasStalled && ended.length > 0) stalls.add(state)
       return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || hasStalled || undefined
     }
     job.report({ step: 'wait-for-services', done: 0 })

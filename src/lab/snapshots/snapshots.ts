@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { callError, environmentError, Interrupted, QuorateError } from '../../errors.ts'
 import type { Job } from '../../job.ts'
 import { allOf } from '../../runtime/all-of.ts'
+import { remember } from '../../runtime/remember.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
@@ -211,6 +212,8 @@ export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord,
   return finishRestore(lab, snapshot, job)
 }
 
+const stallsOf = remember<string, Set<string>>(() => new Set(), String)
+
 /** The second half of a restore: the machines have their disks back. */
 const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
   const { home } = lab
@@ -238,7 +241,7 @@ const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): 
   await writePending(home, pending)
   // After the boot, the virtual BMC accepts requests again: the cluster may have to fence a controller.
   const onBooted = (): Promise<void> => writePending(home, { ...pending, isUp: true })
-  const missingServices = await waitForServices(lab, snapshot.machines, job, onBooted)
+  const missingServices = await waitForServices(lab, snapshot.machines, job, onBooted, stallsOf(snapshot.key))
   await clearPending(home)
   return { lab, missingServices }
 }

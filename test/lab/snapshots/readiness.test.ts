@@ -33,11 +33,14 @@ const machines = await forEachNode(async (node) => ({
 }))
 
 /** @param vitals the state, addresses, services and jobs of controller2. The others are up. */
-const labWith = (vitals: () => readonly string[], slowness = 1) => {
+const labWith = (vitals: () => readonly string[], slowness = 1, units = '') => {
   const record = { ...newRecord('lxd', '10.77'), snapshots: [{ name: 'untouched', key: 'k', createdAt: '', machines }] }
   const plain = new Machines().bound(identityOf(record))
   const channel = {
-    ask: async () => ({ kind: 'output' as const, text: ['controller2', 'id', ...vitals()].join('\n') }),
+    ask: async (script: string) => ({
+      kind: 'output' as const,
+      text: script.startsWith('systemctl show -p Id') ? units : ['controller2', 'id', ...vitals()].join('\n')
+    }),
     close() {}
   }
   const lab: OpenLab = {
@@ -73,6 +76,20 @@ describe('the wait for the services of a boot that hangs', () => {
     expect(second()).toBe(end)
     expect(missing).toEqual([{ node: 'controller2', services: expect.arrayContaining(['mariadb']) }])
     expect(shown[10]).toBe('Waiting for controller2: still starting mariadb.service')
+  })
+
+  it.each([
+    ['is short the second time, if the same service has failed', 'failed', 25],
+    ['is as long the second time, if no service has failed', 'activating', 121]
+  ])('%s', async (_, state, seconds) => {
+    const units = `Id=chrony.service\nActiveState=${state}`
+    const { lab, job } = labWith(() => ['starting', '', '', 'mariadb.service'], 1, units)
+    const stalls = new Set<string>()
+    const wait = () => waitForServices(lab, machines, job, async () => undefined, stalls)
+    const missing = await wait()
+    expect(second()).toBe(121)
+    expect(await wait()).toEqual(missing)
+    expect(second()).toBe(121 + seconds)
   })
 })
 
