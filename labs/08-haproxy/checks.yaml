@@ -416,6 +416,8 @@
     zh-CN: HAProxy 在几次检查失败之后放弃一台服务器，把所有人送往第一台备用。这要多久，由你选择的 `inter` 和 `fall` 决定：应当是几秒，而不是一分钟。
   tier: behaviour
   disturbs: [galera]
+  # The writer is usually the node that founded the cluster, which is the most likely one not to start again.
+  runsAfter: [galera.killed-node, galera.minority-stops]
   needs: [avoids-unsynced]
   points: 2
   experiment:

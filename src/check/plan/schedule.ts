@@ -22,6 +22,17 @@ const fitsBeside = (part: Part, running: RunningPart): boolean =>
     ? running.isWaiting && disturbedBy(part) !== undefined
     : !disturbs(part, running.part) && !disturbs(running.part, part)
 
+const buildsOn = ({ experiment }: Part, lower: Part): boolean => experiment.neededLabs.includes(lower.experiment.lab.id)
+
+const runsAfter = (part: Part, lower: Part): boolean =>
+  buildsOn(part, lower) && (part.experiment.check.runsAfter?.includes(lower.id) ?? false)
+
+/** A lab is tested before the labs below it get their faults, except for the experiments that it names in `runsAfter`. */
+const isDue = (part: Part, waiting: readonly Part[]): boolean =>
+  !waiting.some((lower) => runsAfter(part, lower)) &&
+  (waiting.some((upper) => runsAfter(upper, part)) ||
+    !waiting.some((upper) => buildsOn(upper, part) && disturbs(part, upper)))
+
 /** A boot or a rollback can change how a cluster behaves, so both come as late as possible. */
 const stages = ['harmless', 'harmless-again', 'services', 'machines', 'round', 'again', 'round-again'] as const
 type Stage = (typeof stages)[number]
@@ -45,10 +56,9 @@ const chooseByStage = (
     (part) => stageOf(part, progress) === stage && !running.some((other) => other.part.id === part.id)
   )
   if (stage === 'harmless' || stage === 'services') {
-    // A lab is tested before the labs below it get their faults.
     const fitting = waiting
       .toSorted((a, b) => b.experiment.neededLabs.length - a.experiment.neededLabs.length)
-      .filter((part) => running.every((other) => fitsBeside(part, other)))
+      .filter((part) => isDue(part, waiting) && running.every((other) => fitsBeside(part, other)))
     return fitting.slice(0, 1)
   }
   if (running.length > 0) return []

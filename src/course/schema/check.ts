@@ -140,6 +140,10 @@ const behaviourCheck = z.strictObject({
     .array(id)
     .optional()
     .describe('The labs whose services its own steps disturb. With it, a grade tests unaffected labs at the same time'),
+  runsAfter: z
+    .array(z.string())
+    .optional()
+    .describe('Experiments of labs that its lab builds on, as LAB.CHECK. A grade runs them before this one'),
   use: z.array(id).optional().describe('Sequences of experiments/sequences.yaml. They run after the steps'),
   faults: z
     .array(

@@ -68,6 +68,17 @@ describe('labs that are handed in together', () => {
     expect((await handIn(labs, { flaws })).notPassed).toEqual(['memcached.loses-a-third fail'])
   })
 
+  it('test Galera before HAProxy stops its writer, which may not start again', async () => {
+    const flaws = [
+      { at: 'Another database accepts a write', breaksCluster: true },
+      { at: 'There is a table on all three', isLatent: true }
+    ]
+    expect((await handIn(['galera'], { flaws })).notPassed).toEqual([])
+    const { notPassed } = await handIn(labs, { flaws })
+    expect(notPassed).toContain('haproxy.database-fails-over fail')
+    expect(notPassed).not.toContain('galera.killed-node fail')
+  })
+
   it('repeat the reboots only for the lab that has failed, with the same victims', async () => {
     const { world, output } = await handIn(labs, { flaws: [{ ...flaws['memcached.loses-a-third'], isOnce: true }] })
     expect(world.shutdowns.slice(3)).toEqual(world.shutdowns.slice(0, 3))
