@@ -13,7 +13,7 @@ import { hasBooted, isUp, type Vitals, VitalsReader } from '../inspect/vitals.ts
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import { newStarter } from './units.ts'
+import { clearQueuedStarts, newStarter } from './units.ts'
 import { findWait, newWaitReport } from './waits.ts'
 
 /**
@@ -227,7 +227,8 @@ export const waitForServices = (
 ): Promise<readonly MissingServices[]> =>
   withReaders(lab, async (readers) => {
     const wanted = nodeNames.flatMap((node) => machines[node].services)
-    const start = newStarter(lab, wanted.includes('pacemaker'), job)
+    const pacemakerNode = nodeNames.find((node) => machines[node].services.includes('pacemaker'))
+    const start = newStarter(lab, pacemakerNode !== undefined, job)
     const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
     const report = newWaitReport(job)
     const began = Date.now()
@@ -246,6 +247,8 @@ export const waitForServices = (
         isBooted = true
         givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * slownessOf(lab))
         await onBooted?.()
+        // Machines that are up at the first look have got their memory back, with the learner's own failures.
+        if (lookedAt > 0 && pacemakerNode !== undefined) await clearQueuedStarts(lab, pacemakerNode)
       }
       missing = findMissing(machines, vitals)
       if (Date.now() > lookedAt + unitInterval) {

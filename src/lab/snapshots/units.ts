@@ -68,6 +68,18 @@ export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job) => {
   }
 }
 
+const queuedStart = /<failure op_key="([\w.-]+)_start_0" node="([\w.-]+)"[^>]* exitreason="inactive"/g
+
+/**
+ * During a boot, systemd queues the start of a unit behind others, and Pacemaker 3.0.0 takes that for a failed start. It then bans
+ * the resource from that node, which the saved state did not. A unit that is really broken fails again.
+ */
+export const clearQueuedStarts = async (lab: OpenLab, node: NodeName): Promise<void> => {
+  const failures = (await ask(lab, node, "crm_mon --output-as=xml | grep '<failure ' || :")) ?? ''
+  for (const [, resource, where] of failures.matchAll(queuedStart))
+    await ask(lab, node, `crm_resource --cleanup --resource=${resource} --node=${where} --operation=start || :`)
+}
+
 /** Stops those of some services that only run because they are enabled. */
 export const stopEnabled = async (lab: OpenLab, node: NodeName, services: readonly string[]): Promise<void> => {
   const names = services.filter(isUnitName)

@@ -33,14 +33,16 @@ const machines = await forEachNode(async (node) => ({
 }))
 
 /** @param vitals the state, addresses, services and jobs of controller2. The others are up. */
-const labWith = (vitals: () => readonly string[], slowness = 1, units = '') => {
+const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') => {
   const record = { ...newRecord('lxd', '10.77'), snapshots: [{ name: 'untouched', key: 'k', createdAt: '', machines }] }
   const plain = new Machines().bound(identityOf(record))
+  const scripts: string[] = []
   const channel = {
-    ask: async (script: string) => ({
-      kind: 'output' as const,
-      text: script.startsWith('systemctl show -p Id') ? units : ['controller2', 'id', ...vitals()].join('\n')
-    }),
+    ask: async (script: string) => {
+      scripts.push(script)
+      const isForVitals = !/^(systemctl show -p Id|crm_)/.test(script)
+      return { kind: 'output' as const, text: isForVitals ? ['controller2', 'id', ...vitals()].join('\n') : printed }
+    },
     close() {}
   }
   const lab: OpenLab = {
@@ -56,7 +58,7 @@ const labWith = (vitals: () => readonly string[], slowness = 1, units = '') => {
     },
     signal: new AbortController().signal
   }
-  return { lab, job, shown }
+  return { lab, job, shown, scripts }
 }
 
 describe('the wait for the services of a boot that hangs', () => {
@@ -90,6 +92,28 @@ describe('the wait for the services of a boot that hangs', () => {
     expect(second()).toBe(121)
     expect(await wait()).toEqual(missing)
     expect(second()).toBe(121 + seconds)
+  })
+})
+
+describe('a start that Pacemaker took for failed while systemd had queued it', () => {
+  const failure = (operation: string, reason: string) =>
+    `<failure op_key="${operation}" node="controller1" exitstatus="Error occurred" exitreason="${reason}" exitcode="1"/>`
+  const failures = [
+    failure('cinder-volume_start_0', 'inactive'),
+    failure('haproxy_start_0', 'failed'),
+    failure('volume_monitor_10000', 'inactive'),
+    failure('a;reboot;_start_0', 'inactive')
+  ].join('\n')
+
+  it.each([
+    ['is cleared after a boot, and no other failure is', 5, ['--resource=cinder-volume --node=controller1']],
+    ['stays on machines that have not booted', 0, []]
+  ])('%s', async (_, bootSeconds, cleared) => {
+    const vitals = () => [second() < bootSeconds ? 'starting' : 'running', '10.77.0.12 10.77.1.12', 'pacemaker']
+    const { lab, job, scripts } = labWith(vitals, 1, failures)
+    const saved = { ...machines, controller2: { ...machines.controller2, services: ['pacemaker'] } }
+    await waitForServices(lab, saved, job, async () => undefined)
+    expect(scripts.flatMap((script) => /--resource=\S+ --node=\S+/.exec(script) ?? [])).toEqual(cleared)
   })
 })
 
