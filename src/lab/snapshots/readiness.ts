@@ -215,7 +215,7 @@ const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vita
  * Services that the boot leaves out are started.
  * @param onBooted for controllers that have just been started: called once, when all have booted
  * @param stalls where earlier boots of the same saved state have stalled after a service had failed. This call adds to it.
- *   A grade may restore such a state ten times, and only its first wait takes the whole limit
+ *   A grade may restore such a state ten times, so a stall that is known gets a shorter wait
  * @returns the services that are not back
  */
 export const waitForServices = (
