@@ -3,8 +3,9 @@ import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { notRunning } from '../inspect/health.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
-import { waitForServices, withReaders } from './readiness.ts'
+import { withReaders } from './readiness.ts'
 import { stopEnabled } from './units.ts'
+import { waitForServices } from './wait-for-services.ts'
 
 interface BootOptions {
   /** Also stops the enabled services that did not run on the originals. */

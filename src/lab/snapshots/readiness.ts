@@ -4,39 +4,27 @@ import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import { shownLines, troubledUnits, unitStatusScript } from '../../engine/unit-trouble.ts'
 import { environmentError, type QuorateError } from '../../errors.ts'
 import type { Job, Wait } from '../../job.ts'
-import { stripControl } from '../../text/control.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
 import { findDamage } from '../inspect/damage.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
-import { newHealthWatch, notRunning, readHealth } from '../inspect/health.ts'
-import { hasBooted, isUp, type Vitals, VitalsReader } from '../inspect/vitals.ts'
+import { readHealth } from '../inspect/health.ts'
+import { type Vitals, VitalsReader } from '../inspect/vitals.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import { clearQueuedStarts, newStarter } from './units.ts'
 import { findWait, newWaitReport } from './waits.ts'
 
 /**
  * Milliseconds for the controllers to boot, to be multiplied by the machine's slowness. A boot includes the start of the
  * slowest service: RabbitMQ waits for its peers.
  */
-const bootLimit = 180_000
+export const bootLimit = 180_000
 
-/**
- * Milliseconds for services to be healthy after a restore, to be multiplied by the machine's slowness. They share the
- * processors, and wait for each other: Keystone for RabbitMQ, and for a database at the VIP.
- */
-const servicesLimit = (machines: SavedMachines): number =>
-  Math.max(120_000, ...nodeNames.map((node) => 45_000 * Object.keys(machines[node].health).length))
+/** Milliseconds that a booted controller gets for its addresses. A snapshot may hold a network that the learner has broken. */
+export const addressLimit = 20_000
 
 /** Milliseconds that a snapshot waits for a booting controller, to be multiplied by the machine's slowness. */
 const startLimit = 90_000
-
-/** Services of a controller that should run. */
-export interface MissingServices {
-  readonly node: NodeName
-  readonly services: readonly string[]
-}
 
 /** Opens channels to the controllers for as long as `ask` takes. */
 export const withReaders = async <T>(
@@ -184,108 +172,3 @@ const untilUp = async (
   if (waits.length > 0) throw await explainWaits(lab, waits, seen)
   return seen
 }
-
-/** Milliseconds between two looks at the units of missing services. */
-const unitInterval = 3000
-
-/** Milliseconds that the others still get where a service has ended for good, to be multiplied by the machine's slowness. */
-const lastChance = 20_000
-
-/** If no service comes back for so many milliseconds, the rest will not come either. To be multiplied by the machine's slowness. */
-const stallLimit = 120_000
-
-/** Milliseconds that a booted controller gets for its addresses. A snapshot may hold a network that the learner has broken. */
-const addressLimit = 20_000
-
-/** Services that are waited for, but are not the learner's. */
-const isOfSystem = (service: string): boolean => /^(?:dbus$|systemd-|(?:console-|serial-)?getty)/.test(service)
-
-const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vitals>): readonly MissingServices[] =>
-  nodeNames.flatMap((node) => {
-    const services = notRunning(
-      node,
-      (one) => machines[one].services,
-      (one) => vitals.get(one)?.services ?? []
-    )
-    return services.length > 0 ? [{ node, services }] : []
-  })
-
-/**
- * Waits until the controllers have booted, and their services run as they did before a snapshot or before the lab was stopped.
- * Services that the boot leaves out are started.
- * @param onBooted for controllers that have just been started: called once, when all have booted
- * @param stalls where earlier boots of the same saved state have stalled after a service had failed. This call adds to it.
- *   A grade may restore such a state ten times, so a stall that is known gets a shorter wait
- * @returns the services that are not back
- */
-export const waitForServices = (
-  lab: OpenLab,
-  machines: SavedMachines,
-  job: Job,
-  onBooted?: () => Promise<void>,
-  stalls = new Set<string>()
-): Promise<readonly MissingServices[]> =>
-  withReaders(lab, async (readers) => {
-    const wanted = nodeNames.flatMap((node) => machines[node].services)
-    const pacemakerNode = nodeNames.find((node) => machines[node].services.includes('pacemaker'))
-    const start = newStarter(lab, pacemakerNode !== undefined, job)
-    const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
-    const report = newWaitReport(job)
-    const began = Date.now()
-    let missing: readonly MissingServices[] = []
-    const seen = new Set<string>()
-    let stallsAt = Number.POSITIVE_INFINITY
-    let ended: readonly string[] = []
-    let [isBooted, lookedAt, givesUpAt] = [false, 0, Number.POSITIVE_INFINITY]
-    const poll = async (): Promise<true | undefined> => {
-      const vitals = await readers.vitals.readAll({ whenBooted: !isBooted && lookedAt > 0 })
-      const needsAddresses = Date.now() < began + addressLimit * slownessOf(lab)
-      const up = [...vitals].filter(([node, seen]) =>
-        needsAddresses ? isUp(lab.controllers, node, seen) : hasBooted(seen)
-      )
-      if (!isBooted && (onBooted === undefined || up.length === nodeNames.length)) {
-        isBooted = true
-        givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * slownessOf(lab))
-        await onBooted?.()
-        // Machines that are up at the first look have got their memory back, with the learner's own failures.
-        if (lookedAt > 0 && pacemakerNode !== undefined) await clearQueuedStarts(lab, pacemakerNode)
-      }
-      missing = findMissing(machines, vitals)
-      if (Date.now() > lookedAt + unitInterval) {
-        const named = async ({ node, services }: MissingServices) =>
-          (await start(node, services)).map((service) => `${node} ${service}`)
-        ended = (await Promise.all(missing.map(named))).flat()
-        lookedAt = Date.now()
-      }
-      const isEnded = ({ node, services }: MissingServices) => services.every((one) => ended.includes(`${node} ${one}`))
-      if (missing.every(isEnded)) {
-        if (missing.length > 0) givesUpAt = Math.min(givesUpAt, Date.now() + lastChance * slownessOf(lab))
-        const unhealthy = (await findUnhealthy(missing.length > 0)).flatMap(({ node, services }) => {
-          const running = services.filter((service) => !ended.includes(`${node} ${service}`))
-          return running.length > 0 ? [{ node, services: running }] : []
-        })
-        missing = [...missing, ...unhealthy]
-      }
-      const names = missing.flatMap(({ services }) => services.map(stripControl))
-      const done = 1 - names.length / Math.max(1, wanted.length)
-      const waits = nodeNames.flatMap((node): Wait | [] => {
-        const own = missing.flatMap((one) => (one.node === node ? one.services.map(stripControl) : []))
-        return findWait(lab, node, vitals.get(node)) ?? (own.length > 0 ? { node, on: 'services', names: own } : [])
-      })
-      const awaited = [...new Set(names)].filter((name) => !isOfSystem(name))
-      report({ step: 'wait-for-services', done, awaited, waits })
-      if (!seen.has(names.join())) {
-        seen.add(names.join())
-        stallsAt = Date.now() + stallLimit * slownessOf(lab)
-      }
-      const state = JSON.stringify([missing, ended])
-      if (stalls.has(state)) stallsAt = Math.min(stallsAt, Date.now() + lastChance * slownessOf(lab))
-      const hasStalled = Date.now() > stallsAt && !isHostOverloaded()
-      if (hasStalled && ended.length > 0) stalls.add(state)
-      return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || hasStalled || undefined
-    }
-    job.report({ step: 'wait-for-services', done: 0 })
-    const limit = (bootLimit + servicesLimit(machines)) * slownessOf(lab)
-    await waitFor(poll, { limit, interval: 300, signal: job.signal })
-    return missing
-  })

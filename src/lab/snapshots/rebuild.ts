@@ -12,9 +12,10 @@ import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import type { SnapshotRecord } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import { waitForServices, waitUntilUp } from './readiness.ts'
+import { waitUntilUp } from './readiness.ts'
 import { findSnapshot, freshName, untouched } from './snapshot-names.ts'
 import { restoreControllers, saveSnapshot } from './snapshots.ts'
+import { waitForServices } from './wait-for-services.ts'
 
 /** Has the time of the rebuild, in seconds since the epoch. */
 const marker = '/var/lib/quorate/rebuilt'

@@ -11,16 +11,9 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import { identityOf, type LabRecord, type SavedMachines, type SnapshotRecord, writeRecord } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import {
-  describeMachines,
-  type KnownMachine,
-  type MissingServices,
-  readWhenStarted,
-  waitForServices,
-  waitUntilAnswering,
-  withReaders
-} from './readiness.ts'
+import { describeMachines, type KnownMachine, readWhenStarted, waitUntilAnswering, withReaders } from './readiness.ts'
 import { isUndoPoint } from './snapshot-names.ts'
+import { type MissingServices, waitForServices } from './wait-for-services.ts'
 import { isFailedBoot, startControllers } from './waits.ts'
 
 /** The space that has to stay free beside a new snapshot, in bytes. In a full pool, not even deleting works. */
