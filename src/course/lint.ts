@@ -1,3 +1,4 @@
+import { nearest } from '../text/nearest.ts'
 import { isBehaviour, isOfQuestions } from './course.ts'
 import { readDrills } from './drills/read.ts'
 import { lintFiles } from './lint-files.ts'
@@ -14,6 +15,7 @@ export const lintContent = async (parsed: ParsedCourse): Promise<readonly Proble
   lintCourseFile(parsed, report)
   lintDiagnoses(parsed, report)
   for (const lab of parsed.labs) lintLab(parsed, lab, report)
+  lintExperimentOrder(parsed, report)
   lintTexts(parsed, report)
   await lintFiles(parsed, report)
   if (parsed.file !== undefined) {
@@ -52,6 +54,26 @@ const lintDiagnoses = ({ diagnoses }: ParsedCourse, report: ReportProblem): void
   for (const [at, { code, source, index }] of all.entries()) {
     if (codes.indexOf(code) < at)
       report(locateValues(source).of([index, 'code']), { code: 'duplicate', of: 'diagnosis', id: code })
+  }
+}
+
+/** A course may leave out a lab that these keys name, so only a name that resembles a known one is reported. */
+const lintExperimentOrder = ({ labs }: ParsedCourse, report: ReportProblem): void => {
+  const known = {
+    disturbs: labs.map(({ lab }) => lab.id),
+    runsAfter: labs.flatMap(({ lab }) => lab.checks.filter(isBehaviour).map(({ id }) => `${lab.id}.${id}`))
+  }
+  for (const { lab, source } of labs) {
+    for (const [index, check] of lab.checks.entries()) {
+      if (!isBehaviour(check)) continue
+      for (const key of ['disturbs', 'runsAfter'] as const) {
+        for (const [at, id] of (check[key] ?? []).entries()) {
+          const meant = nearest(id, known[key]) ?? id
+          if (meant !== id)
+            report(locateValues(source).of(['checks', index, key, at]), { code: 'misspelt', id, nearest: meant })
+        }
+      }
+    }
   }
 }
 

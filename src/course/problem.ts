@@ -100,6 +100,7 @@ export type ProblemDetail =
   | { readonly code: 'missing-file'; readonly name: string }
   | { readonly code: 'duplicate'; readonly of: Referent; readonly id: string }
   | { readonly code: 'unknown'; readonly of: Referent; readonly id: string; readonly nearest?: string }
+  | { readonly code: 'misspelt'; readonly id: string; readonly nearest: string }
   | { readonly code: 'circular'; readonly ids: readonly string[] }
   | { readonly code: 'later-lab'; readonly lab: string }
   | { readonly code: 'needs-unlisted'; readonly id: string; readonly needs: readonly string[] }
@@ -145,7 +146,7 @@ export type Problem = ProblemDetail & { readonly place: SourceLocation }
 
 /** A draft works without these parts. */
 export const isWarning = ({ code }: Problem): boolean =>
-  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script', 'lab-unread'].includes(code)
+  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script', 'lab-unread', 'misspelt'].includes(code)
 
 /** Removes control characters, which names and values from a foreign file may contain. */
 const sanitized = (problem: Problem): Problem => {

@@ -126,6 +126,7 @@ const problems = {
   duplicate: (p) => `There is more than one ${referents[p.of]} «${p.id}».`,
   unknown: (p) =>
     `There is no ${referents[p.of]} «${p.id}».${meant(p.nearest)}${p.of === 'command' ? ' If controllers have it, add it to commands.yaml in the folder of the course, below its package.' : ''}`,
+  misspelt: (p) => `«${p.id}» is not in this course, so it has no effect on a grade.${meant(p.nearest)}`,
   circular: (p) => `These need each other in a circle: ${p.ids.join(' -> ')}.`,
   'later-lab': (p) => `The lab «${p.lab}» is needed here but comes later in the course.`,
   'needs-unlisted': (p) =>

@@ -125,6 +125,7 @@ const problems = {
   duplicate: (p) => `${referents[p.of]}“${p.id}”出现了不止一次。`,
   unknown: (p) =>
     `没有${referents[p.of]}“${p.id}”。${meant(p.nearest)}${p.of === 'command' ? '如果控制节点上有这条命令，请把它加到课程目录的 commands.yaml 里，写在所属软件包下面。' : ''}`,
+  misspelt: (p) => `本课程中没有“${p.id}”，所以它对评分不起作用。${meant(p.nearest)}`,
   circular: (p) => `它们循环依赖：${p.ids.join(' -> ')}。`,
   'later-lab': (p) => `这里依赖实验“${p.lab}”，它在课程中却排在后面。`,
   'needs-unlisted': (p) => `“${p.id}”依赖的实验没有排在它前面。请把它们加到“labs”里：${p.needs.join('、')}。`,
