@@ -25,6 +25,10 @@ import type { SshConnections } from './ssh.ts'
 import type { Vagrant } from './vagrant.ts'
 import { hasEmulatedMachines } from './vagrantfile.ts'
 
+/** ssh also waits for the children of a command, so they end too. An installation may finish: half of one blocks the next. */
+const terminate = (pid: number): string =>
+  `kill -TERM ${pid} $(ps -o pid=,comm= --ppid ${pid} | awk '$2 !~ /^(apt|dpkg)/ { print $1 }')`
+
 /** Everything that works on the machines of one lab. */
 export interface LabTools {
   /** The lab's folder, with the `Vagrantfile`, keys, and Vagrant's own files. */
@@ -272,7 +276,7 @@ export class VagrantControllers implements Controllers {
     const script = 'echo $$; exec "$@"'
     const words = assignments.length === 0 ? command : ['env', ...assignments, ...command]
     const program = await connections.run(node, script, words)
-    const abort = (): void => void this.#runBriefly(node, `echo ready; kill -TERM ${Number(program.greeting)}`)
+    const abort = (): void => void this.#runBriefly(node, `echo ready; ${terminate(Number(program.greeting))}`)
     return execOver(program, abort, options)
   }
 

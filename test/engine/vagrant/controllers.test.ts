@@ -150,9 +150,12 @@ describe('exec', () => {
     expect((await controllers().exec('controller1', ['no-such-program'])).exitCode).toBe(127)
   })
 
-  it('ends the command when it is interrupted', async () => {
+  it.each([
+    ['the command', 'echo begun; exec sleep 600'],
+    ['the program that a script waits for', 'timeout 600 sh -c "echo begun; exec sleep 600"; true']
+  ])('ends %s when it is interrupted', async (_name, script) => {
     const interruption = new AbortController()
-    const result = await controllers().exec('controller1', ['sh', '-c', 'echo begun; exec sleep 600'], {
+    const result = await controllers().exec('controller1', ['sh', '-c', script], {
       signal: interruption.signal,
       onOutput: () => interruption.abort()
     })
