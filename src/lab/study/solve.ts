@@ -139,6 +139,7 @@ export const solveForLearner = async (
   // The learner may have done a task, or an earlier lab, without them.
   if (own !== undefined && lab.tools !== undefined) {
     await providePackages(open, lab, job)
+    job.report({ step: 'install-packages' })
     const install = `apt-get update -qq && apt-get install -y -qq ${lab.tools.join(' ')}`
     await runText(open, 'apt-get install', install, nodeNames, values, job.signal)
   }

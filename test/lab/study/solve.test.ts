@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { factChecksOf } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
@@ -65,7 +65,9 @@ describe('a solution after some work by hand', () => {
     const open = { home, record, controllers: { ...new Machines().bound(identity), exec } }
     const values = drawValues(course.file.variables, 'seed', identity.topology)
     const own = { tasks: [first], isIntact: async () => true }
-    expect(await solveForLearner(open, lab, values, silentJob, { own, onTask: () => undefined })).not.toContain(first)
+    const job = { ...silentJob, report: vi.fn() }
+    expect(await solveForLearner(open, lab, values, job, { own, onTask: () => undefined })).not.toContain(first)
+    expect(job.report).toHaveBeenCalledWith({ step: 'install-packages' })
     expect(sent.filter((command) => command.includes('install -y -qq python3-oslo.cache'))).toHaveLength(3)
   })
 
