@@ -5,18 +5,34 @@ import { rootFolder } from '../../root.ts'
 /** From the root of the project. */
 export const slowMachineFile = 'src/lab/inspect/slow-machine.bash'
 
-/** A here-document with a script or with the options of a database client. */
-const installedFile = /<<'(\w+)'\n(?:#!|\[client\])[\s\S]*?\n\1$/gm
+/** Time limits that the functions of `slow-machine.bash` cannot reach: the part of a script, and the numbers in it. */
+const writtenLimits: readonly { readonly part: RegExp; readonly seconds: RegExp }[] = [
+  // A health check that a solution installs, or the options of its database client.
+  { part: /<<'(\w+)'\n(?:#!|\[client\])[\s\S]*?\n\1$/gm, seconds: /(?<=\btimeout(?: ?= ?| ))\d+\b/g },
+  // A client in Python would report a late message as lost.
+  { part: /<<'?PY\b[\s\S]*?\nPY$/gm, seconds: /(?<=_timeout=|\balarm\()\d+(?=[,)])/g },
+  // The operations of resources in Pacemaker.
+  { part: /<<'?CRM\b[\s\S]*?\nCRM$/gm, seconds: /(?<=[ _]timeout=)\d+/g },
+  // A moment that all controllers have to be ready for.
+  { part: /\$\(date \+%s\) \+ \d+/g, seconds: /\d+/g }
+]
 
-/** A health check that a solution installs runs without the functions of `slow-machine.bash`, and would fail on a healthy node. */
-const scaleInstalledLimits = (script: string, factor: number): string =>
-  script.replace(installedFile, (file) =>
-    file.replace(/(?<=\btimeout(?: ?= ?| ))\d+\b/g, (seconds) => String(Number(seconds) * factor))
+/** Writes out Pacemaker's default for the start of a fence device, so that it can grow, too. */
+const withStartLimit = (script: string): string =>
+  script.replace(/^primitive \S+ stonith:(?:.*\\\n)*.*/gm, (device) =>
+    device.includes('op start') ? device : `${device} op start timeout=20s interval=0s`
+  )
+
+const scaleWrittenLimits = (script: string, factor: number): string =>
+  writtenLimits.reduce(
+    (text, { part, seconds }) =>
+      text.replace(part, (found) => found.replace(seconds, (limit) => String(Number(limit) * factor))),
+    withStartLimit(script)
   )
 
 /** A script of bash whose time limits follow the slowness. On a machine of the usual speed it stays as it is. */
 export const withLongerLimits = (script: string, slowness: number): string => {
   const factor = Math.round(slowness)
   if (factor < 2) return script
-  return `export QUORATE_SLOWNESS=${factor}\n${readFileSync(join(rootFolder, slowMachineFile), 'utf8')}${scaleInstalledLimits(script, factor)}`
+  return `export QUORATE_SLOWNESS=${factor}\n${readFileSync(join(rootFolder, slowMachineFile), 'utf8')}${scaleWrittenLimits(script, factor)}`
 }

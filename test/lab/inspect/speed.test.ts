@@ -32,7 +32,7 @@ describe('a script on a slow machine', () => {
   /** Runs it with programs that print their arguments. */
   const run = (script: string): string => {
     const folder = folderWith({})
-    for (const name of ['timeout', 'curl', 'nc', 'ssh', 'rabbitmqctl'])
+    for (const name of ['timeout', 'curl', 'mariadb', 'nc', 'ssh', 'rabbitmqctl'])
       writeFileSync(join(folder, name), `#!/bin/sh\necho ${name} "$@"\n`, { mode: 0o755 })
     const env = { PATH: `${folder}:${process.env['PATH']}` }
     return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], { env, encoding: 'utf8' }).trim()
@@ -41,6 +41,11 @@ describe('a script on a slow machine', () => {
   it.each([
     ['timeout 10 nc -z host 11211', 'timeout 30 nc -z host 11211'],
     ['nc -N -w 2 host 8913', 'nc -N -w 6 host 8913'],
+    ['mariadb --connect-timeout=5 -P 3306', 'mariadb --connect-timeout=15 -P 3306'],
+    ['timeout 5 ssh -o ConnectTimeout=3 host', 'timeout 15 ssh -o ConnectTimeout=9 host'],
+    ['date() { echo 1000; }; echo $(($(date +%s) + 8))', '1024'],
+    ["cat <<'PY'\nalarm(15); take(100, inactivity_timeout=5)\nPY", 'alarm(45); take(100, inactivity_timeout=15)'],
+    ['cat <<PY 2>&1\ntake(inactivity_timeout=3)\nPY', 'take(inactivity_timeout=9)'],
     ['timeout 2m true', 'timeout 6m true'],
     ["bash -c 'curl -sf --max-time 3 -m 5 8080'", 'curl -sf --max-time 9 -m 15 8080'],
     ['ssh -o ConnectTimeout=5 controller1', 'ssh -o ConnectTimeout=15 controller1'],
@@ -56,6 +61,13 @@ describe('a script on a slow machine', () => {
     expect(install('#!/bin/sh\ntimeout 2 mariadb')).toBe('#!/bin/sh\ntimeout 6 mariadb')
     expect(install('[client]\nconnect-timeout = 1')).toBe('[client]\nconnect-timeout = 3')
     expect(install('[cache]\nsocket timeout = 1')).toBe('[cache]\nsocket timeout = 1')
+  })
+
+  it("gives Pacemaker's operations more time, also the start of a fence device, and keeps the other timers", () => {
+    const device = 'primitive bmc stonith:fence_redfish meta failure-timeout=2min'
+    expect(run(`cat <<CRM\n${device} \\\nop monitor interval=60s timeout=30s\nCRM`)).toBe(
+      `${device} op monitor interval=60s timeout=90s op start timeout=60s interval=0s`
+    )
   })
 
   it('is sent as it is to a machine of the usual speed', () => {
