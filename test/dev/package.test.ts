@@ -43,6 +43,7 @@ describe('the package', () => {
       'src/lab/experiment/relay.py',
       'src/lab/experiment/started-units.sh',
       'src/lab/inspect/slow-machine.bash',
+      'src/lab/machines/emulated.sh',
       'src/lab/machines/network-trial.pl',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',

@@ -22,6 +22,7 @@ import { readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../store/record.ts'
 import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefix } from './addresses.ts'
 import { finishDestroy } from './destroy.ts'
+import { prepareEmulated } from './emulated.ts'
 import { noteOwner } from './lost.ts'
 import { afterDown, afterRestart, firewallNotices, type LabNotice } from './notices.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
@@ -157,6 +158,7 @@ const startLab = async (
     // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.
     if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
   })
+  await prepareEmulated(controllers, job)
   const measured = await withSpeed(lab)
   if (!isNew) {
     const [damage, ofFirewall, ofServices] = await Promise.all([
