@@ -1,0 +1,14 @@
+import { expect, it, vi } from 'vitest'
+import type { Controllers } from '../../../src/engine/engine.ts'
+import { prepareEmulated } from '../../../src/lab/machines/emulated.ts'
+import { silentJob } from '../../dev/debian.ts'
+
+it.each([
+  ['tries each emulated controller, and goes on if they do not answer', true, 3],
+  ['leaves controllers with KVM alone', false, 0]
+])('the preparation for emulation %s', async (_name, isEmulated, calls) => {
+  const exec = vi.fn().mockRejectedValue(new Error('no answer'))
+  const controllers: Partial<Controllers> = { exec, isEmulated: async () => isEmulated }
+  await prepareEmulated(controllers as Controllers, silentJob)
+  expect(exec).toHaveBeenCalledTimes(calls)
+})
