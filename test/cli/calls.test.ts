@@ -24,6 +24,7 @@ describe('a wrong call', () => {
     [['hint', 'memcached', 'instal'], 2, 'install'],
     [['status', '--bogus'], 2, '--bogus'],
     [['exec'], 2, 'node'],
+    [['submit', '--resume'], 2, 'without --resume'],
     [['labs', 'more'], 2, '«labs» takes fewer'],
     [['snapshot', 'list', 'more'], 2, '«list» takes fewer'],
     [['--engine', 'docker', 'status'], 2, 'docker'],

@@ -161,12 +161,14 @@ export const handIn = async (
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const words = context.messages.handIn
   const calledAt = new Date().toISOString()
+  const resumable = await offerToResume(context, labIds)
+  if (options.resume && resumable === undefined) throw callError('nothing-to-resume', {})
   const known = options.student === undefined ? await readStudent(context.home) : parseStudent(options.student)
   if (known === undefined && !context.interactive) throw callError('option-missing', { name: '--student <id>' })
   if (options.out !== undefined) await requireWritable(options.out)
   if (known !== undefined) await writeStudent(context.home, known)
   const canAsk = context.interactive && !context.yes
-  const offer = options.resume ? undefined : await offerToResume(context, labIds)
+  const offer = options.resume ? undefined : resumable
   const resume =
     options.resume ||
     (offer !== undefined && canAsk && (await confirm(context, `${offer.text}\n${words.resumeQuestion}`)))
