@@ -15,6 +15,8 @@ export const lab = {
         ? 'They have booted again, and none of their services has failed. If a cluster does not form again, go back to the last snapshot'
         : `They have booted again, but these services are not back: ${p.failed}. Repair that as after a real power cut, or go back to the last snapshot`
     }: quorate snapshot restore ${p.snapshot}`,
+  notPrepared: (nodes: string) =>
+    `Quorate could not prepare ${nodes} for running without KVM, so fence devices may not start there. To try again: quorate up`,
   notBack: (services: string) =>
     `These services ran before the lab was stopped, and are not back: ${services}. A service starts by itself only if it is enabled. To see what is wrong: quorate check. To roll back: quorate reset`,
   overloaded: 'This machine is overloaded, so the controllers answer late. End other programs, or wait.',

@@ -11,6 +11,8 @@ export const lab = {
         ? '它们已经重新启动，没有服务失败。如果某个集群没有重新组成，可以回到最近的快照'
         : `它们已经重新启动，但这些服务没有恢复：${p.failed}。请像对待真正的断电那样修复，或者回到最近的快照`
     }：quorate snapshot restore ${p.snapshot}`,
+  notPrepared: (nodes: string) =>
+    `Quorate 未能在 ${nodes} 上完成没有 KVM 时所需的设置，隔离设备可能无法启动。要重试：quorate up`,
   notBack: (services: string) =>
     `这些服务在实验环境停止前正在运行，现在还没有恢复：${services}。只有设为开机启动的服务才会自行启动。查看原因：quorate check。要回滚：quorate reset`,
   overloaded: '本机负载过高，控制节点应答迟缓。请关闭其他程序，或稍等片刻。',

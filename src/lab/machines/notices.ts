@@ -20,6 +20,8 @@ export type LabNotice =
   | { readonly kind: 'restarted'; readonly failed: readonly string[]; readonly snapshot: string }
   /** Services that ran before `down`, and are not back within the time limit. */
   | { readonly kind: 'not-back'; readonly failed: readonly string[] }
+  /** Emulated controllers on which `emulated.sh` has failed. */
+  | { readonly kind: 'not-prepared'; readonly nodes: readonly string[] }
   | { readonly kind: 'damage'; readonly damage: readonly Damage[] }
   | { readonly kind: 'finding'; readonly finding: DoctorFinding }
 

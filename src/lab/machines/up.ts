@@ -158,7 +158,7 @@ const startLab = async (
     // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.
     if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
   })
-  await prepareEmulated(controllers, job)
+  const ofEmulation = await prepareEmulated(controllers, job)
   const measured = await withSpeed(lab)
   if (!isNew) {
     const [damage, ofFirewall, ofServices] = await Promise.all([
@@ -167,12 +167,12 @@ const startLab = async (
       isAfterRestart ? afterRestart(measured).then((notice) => [notice]) : afterDown(measured, job)
     ])
     // A damaged controller can fail the trial of the network, for which the firewall of this machine would get the blame.
-    return [...(damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall), ...ofServices]
+    return [...(damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall), ...ofServices, ...ofEmulation]
   }
   await trustEachOther(controllers)
   await saveSnapshot(measured, untouched, job)
   await ensureHostServices(home, record.id, program)
-  return firewallNotices(measured, job)
+  return [...(await firewallNotices(measured, job)), ...ofEmulation]
 }
 
 /** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */

@@ -12,3 +12,13 @@ it.each([
   await prepareEmulated(controllers as Controllers, silentJob)
   expect(exec).toHaveBeenCalledTimes(calls)
 })
+
+it('names the controllers on which the preparation has failed', async () => {
+  const exec = vi.fn().mockResolvedValue({ exitCode: 0 })
+  const controllers: Partial<Controllers> = { exec, isEmulated: async () => true }
+  expect(await prepareEmulated(controllers as Controllers, silentJob)).toEqual([])
+  exec.mockResolvedValueOnce({ exitCode: 1 }).mockRejectedValueOnce(new Error('no answer'))
+  expect(await prepareEmulated(controllers as Controllers, silentJob)).toEqual([
+    { kind: 'not-prepared', nodes: ['controller1', 'controller2'] }
+  ])
+})
