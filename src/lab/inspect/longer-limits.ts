@@ -24,12 +24,15 @@ const shortestLimit = 1000
 /**
  * For one run of the checks. The limits grow as long as the machine is too slow for them: a controller that is late although
  * they are ample does not answer. What a controller says about its speed never sets a limit, because a learner is root there.
+ * @param reader its factor includes `crowdingOf(labs)`
  */
 export const createLimitExtender = (
   reader: { slowness: number },
   labs: number,
   { ofHost, ofControllers }: Gauges
 ): NonNullable<SettleOptions['extendLimits']> => {
+  // A daemon that hangs uses up every limit, so the crowding that the first attempt allowed for must not count again.
+  const firstGrowth = Math.max(2, Math.min(labs, maxCrowding) / crowdingOf(labs))
   let extensions = 0
   return async ({ isLate, took }) => {
     const used = reader.slowness
@@ -37,7 +40,7 @@ export const createLimitExtender = (
     const present = async (): Promise<number> => Math.max(ofHost(), (await ofControllers()) ?? 1)
     const mayHelp = isLate ? extensions === 0 || used < 2 * (await present()) : 2 * used <= (await present())
     if (!mayHelp) return false
-    reader.slowness = Math.max(used * (extensions === 0 ? Math.min(Math.max(2, labs), maxCrowding) : 2), ofHost())
+    reader.slowness = Math.max(used * (extensions === 0 ? firstGrowth : 2), ofHost())
     extensions += 1
     return true
   }

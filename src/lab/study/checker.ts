@@ -63,7 +63,7 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
     check: async (labs, { settle, signal, report, onWait, experiments, onProbeRun }) => {
       const slowness = slownessOf(lab)
       // With the limits for one lab, a slow machine would miss one of them, and all controllers would be asked twice.
-      reader.slowness = slowness * (settle === false ? 1 : crowdingOf(labs.length))
+      reader.slowness = slowness * crowdingOf(labs.length)
       let hasProbed = false
       return runChecks({
         course: study.course,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { createLimitExtender } from '../../../src/lab/inspect/longer-limits.ts'
+import { createLimitExtender, crowdingOf } from '../../../src/lab/inspect/longer-limits.ts'
 
 /** The factors of the time limits with which controllers are asked again, if every probe run goes like this. */
-const listFactors = async (run: { isLate: boolean; took: number }, host: number, controllers?: number) => {
-  const reader = { slowness: 1 }
-  const extend = createLimitExtender(reader, 1, { ofHost: () => host, ofControllers: async () => controllers })
+const listFactors = async (run: { isLate: boolean; took: number }, host: number, controllers?: number, labs = 1) => {
+  const reader = { slowness: crowdingOf(labs) }
+  const extend = createLimitExtender(reader, labs, { ofHost: () => host, ofControllers: async () => controllers })
   const factors: number[] = []
   while (await extend(run)) factors.push(reader.slowness)
   return factors
@@ -16,6 +16,15 @@ describe('a controller that is late', () => {
   it('is asked once more on an idle machine', async () => {
     expect(await listFactors(late, 1, 1)).toEqual([2])
     expect(await listFactors(late, 1)).toEqual([2])
+  })
+
+  it.each([
+    [3, 3],
+    [6, 4],
+    [9, 6],
+    [12, 8]
+  ])('gets the extra time for %i labs only once: its second try has the factor %i', async (labs, factor) => {
+    expect(await listFactors(late, 1, 1, labs)).toEqual([factor])
   })
 
   it('is asked until the limits are ample for a busy machine', async () => {
