@@ -11,7 +11,8 @@ vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, 
 it.each([
   [['recovery'], 2],
   [['keystone', 'recovery'], 2],
-  [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 4]
+  // Their first try already has 5/3 of the usual limits, so the second has four times the usual ones.
+  [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 2.4]
 ])('after a time-out, the probes of %j get %d times as long', async (ids, factor) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   const [study, record] = [await openStudy(home, 'labs'), newRecord('lxd', '10.77')]
