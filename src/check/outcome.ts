@@ -82,8 +82,8 @@ export type FileProblem = { readonly node: NodeName; readonly path: string } & (
     }
   /** It was written after the last start or reload of the unit. */
   | { readonly kind: 'newer'; readonly unit: string }
-  /** It was written after the unit had failed. */
-  | { readonly kind: 'untried'; readonly unit: string }
+  /** It was written after the unit had failed. With `resource`, Pacemaker starts the unit. */
+  | { readonly kind: 'untried'; readonly unit: string; readonly resource?: string }
   /** Its name does not match the pattern of the files that are read in its folder. */
   | { readonly kind: 'ignored'; readonly pattern: string }
   /** It has the path of another distribution. `pattern` names the files that the unit reads. */
@@ -109,6 +109,9 @@ export interface OtherSettings {
   /** The names of settings that every right setup has, without their values. */
   readonly missing: readonly string[]
 }
+
+/** Lines of a file that only add settings, of which neither the lab nor the failure speaks. */
+export type Addition = Omit<OtherSettings, 'missing'>
 
 /** The place of a line of a difference, or of other settings, in its file. */
 export interface LinePosition {
@@ -163,6 +166,9 @@ export interface CheckResult {
   readonly files?: readonly FileProblem[]
   readonly unusual?: readonly Unusual[]
   readonly settings?: readonly OtherSettings[]
+  readonly additions?: readonly Addition[]
+  /** The command that shows the log of its service. It is there once a cause has been looked for. */
+  readonly logCommand?: string
   readonly positions?: readonly LinePosition[]
   /** Why it may still pass by itself. With `time-left`, nothing shows progress, but its time after a change is not over. */
   readonly underWay?: { readonly kind: ProgressSign | 'change' | 'time-left'; readonly message: string }

@@ -108,6 +108,10 @@ const reportUntested = (
   return promises.size === 0 ? {} : { untested: [...promises].map(([promise, until]) => ({ promise, until })) }
 }
 
+/** The report names the controller itself, and the general exceptions of Python tell a learner nothing. */
+const withoutPreamble = (line: string, node: NodeName): string =>
+  line.replace(new RegExp(`^(?:${node}: )?(?:(?:(?:Value|Runtime|Assertion)Error|Exception):? (?=\\S))?`), '')
+
 /** Describes the step at which an experiment failed, by the last line that its script printed on each controller. */
 const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<CheckResult> => {
   const { messages } = localization
@@ -116,7 +120,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
   if (end.kind === 'host-trouble') return { observed: words.troubles[end.trouble] }
   const says = describeStep(end.says, end.victim, localization)
   const answers = end.results.map(({ node, exitCode, printed }) => {
-    const said = oneLine(lastLineOf(printed) ?? '', 400)
+    const said = oneLine(withoutPreamble(lastLineOf(printed) ?? '', node), 400)
     const value = said === '' ? words.silent : said
     return { node, value: exitCode === undefined ? words.unanswered({ value }) : value }
   })

@@ -30,7 +30,9 @@ export const runAndTell = (
     else if (event.kind === 'verdict') {
       const { result } = event
       if (result.outcome === 'pass' && result.observed) remark(`  ${result.observed}`)
-      const found = result.outcome !== 'pass' && result.observed ? [`    ${result.observed}`] : []
+      const said =
+        result.stepsPassed !== undefined && result.mismatches ? words.notPassed(result.observed ?? '') : result.observed
+      const found = result.outcome !== 'pass' && said ? [`    ${said}`] : []
       const untested = (result.untested ?? []).map((promise) => paint('quiet', `  ${words.untested(promise)}`))
       remark([...formatOutcome(result, page), ...found, ...untested, ''].join('\n'))
     }

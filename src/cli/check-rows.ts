@@ -50,6 +50,12 @@ export const formatOutcome = (
 ): readonly string[] =>
   formatMarked(check.outcome, `${check.title}  ${page.localization.messages.check.report.points(check)}`, page)
 
+/** Only the first row of the title. */
+export const formatShortOutcome = (check: CheckResult, page: Page): string => {
+  const [first = '', ...more] = formatMarked(check.outcome, check.title, { ...page, columns: page.columns - 1 })
+  return more.length === 0 ? first : `${first}…`
+}
+
 /** The title of a check, and what explains its failure. @param rows the most that it may take */
 export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows?: number): readonly string[] => {
   const { localization, paint, verbose } = page

@@ -3,8 +3,17 @@
 import type { CheckReport, CheckResult, LabResult } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
+import { hasEvidence } from '../failure/candidates.ts'
 import { heightOf } from '../failure/rows.ts'
-import { countWaiting, formatCheck, formatMarked, formatOutcome, hasFailed, type Page } from './check-rows.ts'
+import {
+  countWaiting,
+  formatCheck,
+  formatMarked,
+  formatOutcome,
+  formatShortOutcome,
+  hasFailed,
+  type Page
+} from './check-rows.ts'
 import { createPage, formatHeading, formatSummary, type Progress, type TextContext } from './check-text.ts'
 
 /** The closing line with the empty row above it, and the next prompt. */
@@ -18,10 +27,7 @@ const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
 
 /** A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. */
 const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  checks.find(
-    ({ outcome, diagnoses, ownWords, differences, settings, options, files }) =>
-      outcome === 'fail' && (diagnoses ?? ownWords ?? differences ?? settings ?? options ?? files) !== undefined
-  )
+  checks.find((check) => check.outcome === 'fail' && hasEvidence(check))
 
 /** The one check that the report in a terminal shows in full. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
@@ -38,22 +44,27 @@ const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page): readonl
       : formatOutcome({ outcome, title, points: sum('points'), possible: sum('possible') }, page)
   })
 
-/** The other failed checks get the room that is left. The summary counts them in any case. */
+/** A failure needs its title and its best evidence. */
+const leastRows = 7
+
+/** Every other failed check has its title on the screen: on one row each, where whole titles would leave too little room. */
 const formatFailure = (
   shown: CheckResult,
-  { checks }: LabResult,
+  checks: readonly CheckResult[],
   lab: CourseLab,
   page: Page,
   rows: number
 ): readonly string[] => {
   const words = page.localization.messages.check.report
-  const failure = formatCheck(shown, lab, page, rows)
+  const failed = checks.filter((check) => check !== shown && hasFailed(check))
+  const whole = failed.flatMap((check) => formatOutcome(check, page))
+  const others = whole.length <= rows / 3 ? whole : failed.map((check) => formatShortOutcome(check, page))
+  const failure = formatCheck(shown, lab, page, Math.max(leastRows, rows - (others.length > 0 ? others.length + 1 : 0)))
   const count = countWaiting(shown, checks)
   const waiting = count === 0 ? [] : formatMarked('blocked', words.waiting(count), page)
-  const others = checks.flatMap((check) => (check !== shown && hasFailed(check) ? formatOutcome(check, page) : []))
-  const used = heightOf(failure, page.columns) + 1
-  const rest = [[...waiting, ...others], waiting].find(({ length }) => length > 0 && used + length <= rows)
-  return rest === undefined ? failure : [...failure, '', ...rest]
+  const hasRoom = heightOf(failure, page.columns) + 1 + waiting.length + others.length <= rows
+  const rest = [...(hasRoom ? waiting : []), ...others]
+  return rest.length === 0 ? failure : [...failure, '', ...rest]
 }
 
 /** Of several labs it shows the one with the most urgent check, below a line for each other one. */
@@ -65,8 +76,9 @@ export const formatScreen = (
   study?: Progress
 ): string => {
   const page = createPage(context, values)
-  const urgent = findShownCheck(report.labs.flatMap(({ checks }) => checks))
-  const shown = report.labs.find(({ checks }) => urgent && checks.includes(urgent)) ?? report.labs.at(-1)
+  const checks = report.labs.flatMap((result) => result.checks)
+  const urgent = findShownCheck(checks)
+  const shown = report.labs.find((result) => urgent && result.checks.includes(urgent)) ?? report.labs.at(-1)
   const lab = labs.find(({ id }) => id === shown?.id)
   if (shown === undefined || lab === undefined) return ''
   const others = report.labs.flatMap((other) =>
@@ -77,7 +89,7 @@ export const formatScreen = (
   const tasks = formatTasks(shown, lab, page)
   const body =
     urgent && hasFailed(urgent)
-      ? formatFailure(urgent, shown, lab, page, rows)
+      ? formatFailure(urgent, checks, lab, page, rows)
       : [...tasks, ...(urgent ? ['', ...formatCheck(urgent, lab, page, rows - tasks.length - 1)] : [])]
   return [...others, ...(others.length > 0 ? [''] : []), ...head, ...body].join('\n')
 }

@@ -1,5 +1,4 @@
-import { isGeneralId } from '../probe/general/general.ts'
-import type { ProbeId } from '../probe/registry.ts'
+import type { BuiltInId, ProbeId } from '../probe/registry.ts'
 import {
   buildServiceDetailsScript,
   buildServicesScript,
@@ -136,16 +135,15 @@ export const matchesPattern = (patterns: readonly string[], path: string): boole
 export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>
   matchesPattern(listPatterns(probes), path)
 
-/** Whether a place in a description may explain a failure of checks about these probes. A general check may be about any. */
+/** Whether a place in a description may explain a failure of these systems. @param used they and all that they need */
 export const concerns =
-  (probes: readonly ProbeId[], filesOfLab: readonly string[] = []) =>
+  (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = withNeeded(systems)) =>
   (place: string): boolean =>
     isState(place)
-      ? listStates(withNeeded(listSystems(probes))).includes(place)
+      ? listStates(used).includes(place)
       : !place.startsWith('/') ||
-        probes.some(isGeneralId) ||
         matchesPattern(filesOfLab, place) ||
-        isFileOf([...probes, ...listManagers(probes), ...ofMachine], place)
+        isFileOf([...systems, ...listManagers(systems), ...ofMachine], place)
 
 /** Stands in place of a path for the rules of the packet filter. */
 export const filterCommand = 'nft list ruleset'

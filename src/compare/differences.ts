@@ -9,9 +9,6 @@ import { pairLines } from './pairs.ts'
 /** Most lines of a kind that one difference shows. */
 const maxLines = 4
 
-/** Most places that are shown for one check. */
-const maxPlaces = 3
-
 type Kind = Pick<Difference, 'from' | 'node' | 'since'>
 
 /** The name of a section needs no line of its own where it stands before a setting. */
@@ -142,7 +139,6 @@ export const fromOthers = (
       const there = missing.map((line) => (other.lines.includes(line) ? line : own.translate(line, one)))
       return difference({ from: 'others', node }, place, { here, there })
     })
-    .slice(0, maxPlaces)
 }
 
 /** Whether another difference already has the lines that are new on the controller at that place. */
@@ -170,7 +166,6 @@ export const fromEarlier = (
         there: there.filter((line) => !here.includes(line))
       })
     })
-    .slice(0, maxPlaces)
 }
 
 /**

@@ -2,15 +2,15 @@ import type { CheckReport, CheckResult, Difference, OtherSettings } from '../che
 import { type CourseLab, factsOfCheck, isBehaviour } from '../course/course.ts'
 import { type ProbeId, probesOf } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
-import { isOfMachine } from '../probe/setup/state.ts'
 import { type NodeName, nodeNames, type Topology } from '../topology.ts'
-import { concerns, type Description, isPlace, type Subject } from './description.ts'
+import { type Description, isPlace, type Subject } from './description.ts'
 import { fromOthers } from './differences.ts'
-import { findFilterRules, findNamedLines, findOptionLines } from './option-lines.ts'
+import type { Link } from './link.ts'
+import { findFilterRules, findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
 import { isConfirmed, masksService } from './relevance.ts'
 
 /** The probes that a check of these labs is about, by the id in its result; none for experiments. */
-export const probesOfCheck = (labs: readonly CourseLab[], id: string): readonly ProbeId[] => {
+const probesOfCheck = (labs: readonly CourseLab[], id: string): readonly ProbeId[] => {
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
   return check === undefined || isBehaviour(check) ? [] : probesOf(factsOfCheck(check))
 }
@@ -25,25 +25,10 @@ export const subjectOf = (labs: readonly CourseLab[]): Subject => ({
   files: labs.flatMap(({ files = [] }) => files)
 })
 
-/** The controllers on which the reason of a failure is looked for, and the places there. */
-export interface Scope {
-  readonly nodes: readonly NodeName[]
-  readonly isConcerned: (place: string) => boolean
-}
-
-/**
- * An experiment may fail for any setting of its lab, on any controller. Its own faults change ports, units and the network for a
- * moment, so these are left out.
- */
-export const scopeOf = (labs: readonly CourseLab[], { id, outcome, failedOn = [] }: CheckResult): Scope | undefined => {
-  const probes = probesOfCheck(labs, id)
-  const lab = labs.find((one) => id.startsWith(`${one.id}.`))
-  if (probes.length > 0)
-    return failedOn.length === 0 ? undefined : { nodes: failedOn, isConcerned: concerns(probes, lab?.files) }
-  if (lab === undefined || outcome !== 'fail') return undefined
-  const ofLab = concerns(comparedProbes(lab), lab.files)
-  return { nodes: nodeNames, isConcerned: (place) => !isPlace(place) && !isOfMachine(place) && ofLab(place) }
-}
+export const mapChecks = (report: CheckReport, change: (check: CheckResult) => CheckResult): CheckReport => ({
+  ...report,
+  labs: report.labs.map((lab) => ({ ...lab, checks: lab.checks.map(change) }))
+})
 
 export const hasCause = ({ diagnoses = [] }: CheckResult): boolean => diagnoses.some(({ fallback }) => !fallback)
 
@@ -57,10 +42,11 @@ export const isExplained = (check: CheckResult): boolean => hasCause(check) || c
 export const findElsewhere = (
   check: CheckResult,
   nodes: Readonly<Record<NodeName, Description>>,
-  { nodes: failedOn, isConcerned }: Scope,
+  { nodes: failedOn, hasPlace }: Pick<Link, 'nodes' | 'hasPlace'>,
   topology: Topology
 ): readonly Difference[] => {
-  const mayHarmOthers = (place: string): boolean => (isPlace(place) ? place === 'firewall' : isConcerned(place))
+  const mayHarmOthers = (place: string): boolean =>
+    isPlace(place) ? place === 'firewall' && hasPlace(place) : hasPlace(place)
   const others = hasCause(check) ? [] : nodeNames.filter((node) => !failedOn.includes(node))
   return others.flatMap((node) => fromOthers(node, nodes, mayHarmOthers, topology))
 }
@@ -75,6 +61,9 @@ const isWorthShowing = (check: CheckResult, { from, place, here }: Difference): 
 /** Whether the lists of units and packages may add something to a failure. A service that does not run may be masked. */
 export const needsUnits = (check: CheckResult): boolean =>
   !hasCause(check) || (check.failedFacts ?? []).some((fact) => /\.(?:active|enabled)/.test(fact))
+
+/** Most places that are shown of one comparison of a controller. */
+const maxPlaces = 3
 
 /** Adds to failed checks the differences that `find` knows, each once: at a check that points to it, or else at the first. */
 export const withDifferences = (
@@ -98,7 +87,11 @@ export const withDifferences = (
       ...lab,
       checks: lab.checks.map((check) => {
         const found = check.outcome === 'fail' ? find(check).filter((difference) => belongsTo(check, difference)) : []
-        const differences = found.filter((one) => isWorthShowing(check, one) && isNew(one))
+        const worthy = found.filter((one) => isWorthShowing(check, one))
+        const first = [...Map.groupBy(worthy, ({ from, node }) => from + node).values()].flatMap((same) =>
+          same.slice(0, maxPlaces)
+        )
+        const differences = worthy.filter((one) => first.includes(one) && isNew(one))
         return differences.length === 0 ? check : { ...check, differences }
       })
     }))
@@ -111,22 +104,25 @@ export const withDifferences = (
  */
 export const withOptionLines = (
   report: CheckReport,
-  files: Readonly<Record<NodeName, readonly ConfigurationFile[]>>
+  files: Readonly<Record<NodeName, readonly ConfigurationFile[]>>,
+  linkOf: (check: CheckResult) => Link | undefined
 ): CheckReport => ({
   ...report,
   labs: report.labs.map((lab) => ({
     ...lab,
     checks: lab.checks.map((check) => {
       const { failedOn = [], failedFacts = [], differences = [], settings = [], observed = '', ownWords = [] } = check
+      const facts = withFactsOfQuoted(failedFacts, check.diagnoses?.[0]?.message ?? '')
       const options = failedOn.flatMap((node) => {
         const errors = ownWords.flatMap((one) => (one.node === node ? one.lines : []))
         const named = findNamedLines(node, [observed, ...errors].join('\n'), files[node])
-        const all = named.length > 0 ? named : findOptionLines(node, failedFacts, files[node])
+        const all = named.length > 0 ? named : findOptionLines(node, facts, files[node])
         const isTold = [...differences, ...settings].some(
           (one) => one.node === node && all.some(({ file }) => file === one.place)
         )
         const needsRules = !hasCause(check) && !differences.some(({ place }) => place === 'firewall')
-        const rules = needsRules ? findFilterRules(node, files[node]) : []
+        const isLinked = (rule: string): boolean => linkOf(check)?.hasLine('firewall', rule) ?? true
+        const rules = needsRules ? findFilterRules(node, files[node], isLinked) : []
         return [...rules, ...(isTold ? all.filter(({ absent }) => absent) : all)]
       })
       return options.length === 0 ? check : { ...check, options }
@@ -176,7 +172,7 @@ export const withSettings = (
     const settings = found.flatMap((ofNode) => pickSettings(ofNode, check, leavesUnconfirmed)).filter(isNew)
     return settings.length === 0 ? check : { ...check, settings }
   }
-  return { ...report, labs: report.labs.map((lab) => ({ ...lab, checks: lab.checks.map(explain) })) }
+  return mapChecks(report, explain)
 }
 
 /**
@@ -215,6 +211,7 @@ export const withEvidenceOfLaterChecks = (report: CheckReport): CheckReport => (
         'files',
         'unusual',
         'settings',
+        'additions',
         'failedOn',
         'failedFacts'
       ] as const

@@ -83,6 +83,16 @@ export const decidesFact = (line: string, facts: readonly string[]): boolean =>
     .flatMap(({ names }) => names)
     .some((name) => ` ${normalize(line)}`.includes(` ${splitName(name).key}`))
 
+/** These facts, and those of their systems whose options a cause quotes, such as `-l`. */
+export const withFactsOfQuoted = (facts: readonly string[], cause: string): readonly string[] => [
+  ...facts,
+  ...probesOf(facts).flatMap((id) =>
+    (probeOf(id).options ?? [])
+      .filter(({ names }) => names.some((name) => cause.includes(`\`${name}\``)))
+      .flatMap(({ explains }) => explains.map((name) => `${id}.${name}`))
+  )
+]
+
 /**
  * The lines on a controller that set the options behind some facts. For an option that no line sets, the lines with a similar
  * name come first.
@@ -134,10 +144,14 @@ export const findNamedLines = (
 }
 
 /** The rules of a controller's packet filter that drop or reject packets. */
-export const findFilterRules = (node: NodeName, files: readonly ConfigurationFile[]): readonly OptionLines[] => {
+export const findFilterRules = (
+  node: NodeName,
+  files: readonly ConfigurationFile[],
+  isLinked: (rule: string) => boolean
+): readonly OptionLines[] => {
   const rules = files.filter(({ path }) => path === filterCommand).flatMap(readLines)
   return groupByFile(
     node,
-    rules.filter(({ text }) => dropsPackets(text))
+    rules.filter(({ text }) => dropsPackets(text) && isLinked(text))
   )
 }

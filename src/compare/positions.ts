@@ -10,8 +10,11 @@ type Files = Readonly<Record<NodeName, readonly ConfigurationFile[]>>
 /** A heading of YAML has its own colon and ours. */
 const withOneColon = (line: string): string => line.replaceAll(':: ', ': ')
 
-const findPositions = ({ differences = [], settings = [] }: CheckResult, files: Files): readonly LinePosition[] =>
-  [...differences.map((difference) => ({ ...difference, lines: difference.here })), ...settings].flatMap(
+const findPositions = (
+  { differences = [], settings = [], additions = [] }: CheckResult,
+  files: Files
+): readonly LinePosition[] =>
+  [...differences.map((difference) => ({ ...difference, lines: difference.here })), ...settings, ...additions].flatMap(
     ({ node, place: file, lines }) => {
       // Nobody edits Pacemaker's XML by hand.
       const content = file.endsWith('.xml') ? undefined : files[node].find(({ path }) => path === file)

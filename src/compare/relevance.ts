@@ -1,8 +1,10 @@
 // Tells whether lines of a controller's setup have to do with a failure.
 
-import type { CheckResult } from '../check/outcome.ts'
+import type { CheckResult, Unusual } from '../check/outcome.ts'
+import { isGeneralId } from '../probe/general/general.ts'
 import { probesOf } from '../probe/registry.ts'
-import { listManagers, listServices, listSystems } from '../probe/setup/services.ts'
+import { systemsOf } from '../probe/setup/names.ts'
+import { listManagers, listServices } from '../probe/setup/services.ts'
 import { decidesFact } from './option-lines.ts'
 
 /** The words that tell one line from another: names of options, paths and values, but no plain English. */
@@ -32,10 +34,17 @@ export const isConfirmed = (
   lines.some((line) => decidesFact(line, failedFacts)) ||
   sharesName(lines, [observed, ...ownWords.flatMap((one) => one.lines), ...unusual.map(({ text }) => text)].join('\n'))
 
+/** Such a fact only says that a file is newer than its process, which a comment makes it, too. Corosync's compares settings. */
+export const isAboutFileTime = ({ fact }: Unusual): boolean =>
+  /(?<!corosync)\.(?:restartNeeded|fileChanged|notLoaded)$/.test(fact)
+
 type Failure = Pick<CheckResult, 'failedFacts'>
 
-const listUnits = (facts: readonly string[]): readonly string[] =>
-  listServices(listSystems(probesOf(facts))).map(({ unit }) => unit)
+/** The units that some facts are about, without `.service`. */
+export const listUnits = (facts: readonly string[]): readonly string[] =>
+  probesOf(facts).flatMap(
+    (id) => /^unit\(([\w@.-]+?)(?:\.service)?\)$/.exec(id)?.[1] ?? listServices(systemsOf(id)).map(({ unit }) => unit)
+  )
 
 /** Whether a line of the list of units says that a service of a failed fact is masked, so that nothing can start it. */
 export const masksService = (line: string, { failedFacts = [] }: Failure): boolean =>
@@ -57,5 +66,6 @@ export const placesService = (line: string, { failedFacts = [] }: Failure): bool
 /** Whether a line of the journal says that somebody has stopped a unit that the failed system needs. */
 export const stopsDependency = (line: string, { failedFacts = [] }: Failure): boolean => {
   const unit = /^Stopped (\S+)\.service/.exec(line)?.[1]
-  return unit !== undefined && !listUnits(failedFacts).includes(unit)
+  // Nothing tells what a script needs: a lab may have asked to stop the unit.
+  return unit !== undefined && !probesOf(failedFacts).some(isGeneralId) && !listUnits(failedFacts).includes(unit)
 }

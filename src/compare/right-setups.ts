@@ -5,6 +5,7 @@ import type { OtherSettings } from '../check/outcome.ts'
 import { fill, findPlaceholders, type Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
+import type { UnloadedFile } from './lesson-lines.ts'
 import { lineText } from './lines.ts'
 import type { Setting } from './settings.ts'
 import { comparerFor, normalize, splitWords, type Words } from './words.ts'
@@ -24,6 +25,8 @@ export interface RightSetups {
   readonly others?: readonly RightSetup[]
   /** What the lesson tells the learner to write on a controller, with placeholders. These lines are allowed, too. */
   readonly lessonLines?: (node: NodeName) => readonly string[]
+  /** Whether the lesson asks for a change of a file without a restart. */
+  readonly staysUnloaded?: (file: UnloadedFile) => boolean
   /** Whether the lesson leaves it to the learner to find a word. */
   readonly isToFind: (word: string) => boolean
 }

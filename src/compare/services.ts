@@ -3,12 +3,14 @@
 import type { CheckReport, CheckResult, ErrorOutput, FileProblem } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
 import { isContainerNoise } from '../probe/debian/journal.ts'
-import { isGeneralId } from '../probe/general/general.ts'
 import { splitLines } from '../probe/probe.ts'
-import type { ProbeId } from '../probe/registry.ts'
-import { listReadPatterns, listServices, listSystems, withNeeded } from '../probe/setup/services.ts'
+import { findSystems } from '../probe/setup/names.ts'
+import { listReadPatterns, listServices } from '../probe/setup/services.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
+import { mapChecks } from './explain.ts'
+import type { Link } from './link.ts'
+import { readXmlLines } from './pacemaker-lines.ts'
 
 /** Most lines of one unit's errors, and most files at one check. */
 const [maxLines, maxFiles] = [3, 18]
@@ -46,7 +48,7 @@ const pickStop = (unit: string, journal: string): readonly string[] =>
 
 /** People and packages give such names to files that are not meant to be read. */
 const isSetAside = (path: string): boolean =>
-  /(?:~|\/README[^/]*|[._-](?:bak|backup|orig|old|save|swp|tmp|disabled|off|dist|sample|example|(?:dpkg|ucf)-\w+)(?:[._-]?[\d-]+)?)$/i.test(
+  /(?:~|\/(?:README|notes?|todo)(?!.*\.(?:cnf|conf))(?:[._-][^/]*)?|\.md|[._-](?:bak|backup|orig|old|save|swp|tmp|disabled|off|dist|sample|example|(?:dpkg|ucf)-\w+)(?:[._-]?[\d-]+)?)$/i.test(
     path
   )
 
@@ -56,6 +58,16 @@ const pickModes = (listing: string): readonly string[] => {
   return rows.filter((row, at) => at === rows.length - 1 || !/^d.{8}[xt]/.test(row)).map((row) => oneLine(row))
 }
 
+/** The resource with which Pacemaker runs a unit, or the same service through an agent. */
+const findResource = (unit: string, raw: RawSetup): string | undefined => {
+  const [, path = '', , text = ''] = raw.find(([word, name]) => word === 'file' && name?.endsWith('/cib.xml')) ?? []
+  const runsUnit = (type: string): boolean =>
+    type.replace(/\.service$/, '') === unit || listServices(findSystems(type))[0]?.unit === unit
+  const line = readXmlLines(path, text)?.find((one) => one.text.startsWith('type=') && runsUnit(one.text.slice(5)))
+  // The name becomes part of a command that the learner pastes.
+  return /^primitive (\w[\w.-]*):$/.exec(line?.heading ?? '')?.[1]
+}
+
 const readProblems = (node: NodeName, raw: RawSetup): readonly FileProblem[] =>
   raw.flatMap(([kind, name = '', about = '', listing = '']): readonly FileProblem[] => {
     const file = { node, path: oneLine(name, 200) }
@@ -63,6 +75,8 @@ const readProblems = (node: NodeName, raw: RawSetup): readonly FileProblem[] =>
     if (kind === 'misplaced') return [{ ...file, kind, unit: about, pattern: oneLine(listing, 300) }]
     if (kind === 'unreadable' || kind === 'unwritable')
       return [{ ...file, kind, unit: about, modes: pickModes(listing) }]
+    const resource = kind === 'untried' ? findResource(about, raw) : undefined
+    if (resource !== undefined) return [{ ...file, kind: 'untried', unit: about, resource }]
     return kind === 'newer' || kind === 'untried' ? [{ ...file, kind, unit: about }] : []
   })
 
@@ -94,35 +108,34 @@ export const readServices = (
   )
 })
 
-/** The findings that may explain a check about these probes. */
-const findConcerning = (check: CheckResult, probes: readonly ProbeId[], all: ServiceFindings): ServiceFindings => {
-  const own = listSystems(probes)
-  const units = listServices(withNeeded(own)).map(({ unit }) => unit)
+type ServiceLink = Pick<Link, 'systems' | 'hasUnit' | 'disabled'>
+
+const findLinked = (check: CheckResult, link: ServiceLink, all: ServiceFindings): ServiceFindings => {
+  const { systems, hasUnit, disabled } = link
+  const isMeant = ({ unit, lines }: UnitErrors): boolean => disabled.includes(unit) && /^Stopped /.test(lines.join())
   // A probe that has read the log of its system knows better which lines matter.
   const isTold = ({ node, unit }: UnitErrors): boolean =>
     (check.ownWords ?? []).some((one) => one.node === node && one.command.includes(`-u ${unit} `))
   return {
-    errors: all.errors.filter((one) => (probes.some(isGeneralId) || units.includes(one.unit)) && !isTold(one)),
+    errors: all.errors.filter((one) => hasUnit(one.unit) && !isTold(one) && !isMeant(one)),
     files: all.files.filter((one) =>
-      one.kind === 'ignored' ? listReadPatterns(own).includes(one.pattern) : units.includes(one.unit)
+      one.kind === 'ignored' ? listReadPatterns(systems).includes(one.pattern) : hasUnit(one.unit)
     )
   }
 }
 
-/**
- * Adds each finding to the first failed check that it may explain.
- * @param probesOf the probes that a check is about
- */
+/** Adds each finding to the first failed check that it may explain. */
 export const withServiceFindings = (
   report: CheckReport,
-  findings: ServiceFindings,
-  probesOf: (check: string) => readonly ProbeId[]
+  findingsFor: (check: CheckResult) => ServiceFindings,
+  linkOf: (check: CheckResult) => ServiceLink | undefined
 ): CheckReport => {
   const shown = new Set<UnitErrors | FileProblem>()
   const isNew = (one: UnitErrors | FileProblem): boolean => !shown.has(one) && shown.add(one).has(one)
   const explain = (check: CheckResult): CheckResult => {
-    if (check.outcome !== 'fail') return check
-    const found = findConcerning(check, probesOf(check.id), findings)
+    const link = linkOf(check)
+    if (link === undefined) return check
+    const found = findLinked(check, link, findingsFor(check))
     const errors = found.errors.filter(isNew).map(({ node, command, lines }) => ({ node, command, lines }))
     const files = found.files.filter(isNew).slice(0, maxFiles)
     return {
@@ -131,5 +144,5 @@ export const withServiceFindings = (
       ...(files.length > 0 && { files })
     }
   }
-  return { ...report, labs: report.labs.map((lab) => ({ ...lab, checks: lab.checks.map(explain) })) }
+  return mapChecks(report, explain)
 }

@@ -14,6 +14,7 @@ import { dropsPackets, isPlace } from '../compare/description.ts'
 import { pairLines } from '../compare/pairs.ts'
 import {
   enablesService,
+  isAboutFileTime,
   isConfirmed,
   masksService,
   placesService,
@@ -27,6 +28,7 @@ import {
   nameSecrets,
   type Quotation,
   type QuotedFile,
+  quoteAdditions,
   quoteDifferences,
   quoteErrors,
   quoteFiles,
@@ -42,6 +44,8 @@ export interface Candidate extends Quotation {
   readonly isConfirmed: boolean
   /** It may be there although nothing is wrong with the setup. */
   readonly isGuess: boolean
+  /** A harmless edit would cause it, too. So a failure never begins with it. */
+  readonly isHint: boolean
   /** It adds nothing to a better candidate. */
   readonly isSideIssue: boolean
 }
@@ -57,6 +61,7 @@ export type Findings = Pick<
   | 'files'
   | 'unusual'
   | 'settings'
+  | 'additions'
   | 'positions'
 >
 
@@ -73,7 +78,6 @@ const levels = [
   'confirmed-lines',
   'error-at-place',
   'confirmed-missing',
-  'newer-file',
   'place',
   'setting',
   'symptom',
@@ -82,16 +86,17 @@ const levels = [
   'lines-in-effect',
   'unusual',
   'guess',
+  'hint',
   'side-issue'
 ] as const
 type Level = (typeof levels)[number]
 
 /** A candidate of the first kind adds nothing where there is one of the second. */
 const givesWay: Partial<Record<Level, readonly Level[]>> = {
-  'newer-file': ['cause-at-place', 'cause'],
   'missing-setting': ['cause-at-place', 'cause'],
   unusual: ['cause-at-place', 'cause'],
   guess: ['cause-at-place', 'cause'],
+  hint: levels.slice(0, levels.indexOf('confirmed-missing')),
   'side-issue': levels.slice(0, levels.indexOf('lines-in-effect'))
 }
 
@@ -146,45 +151,65 @@ const levelOfError = ({ lines }: ErrorOutput, findings: Findings): Level => {
 }
 
 /** A cause may have been made from the same fact. */
-const levelOfUnusual = ({ text }: Unusual, causes: readonly Diagnosis[]): Level =>
-  namesPlace(text) && causes.every(({ fallback }) => fallback) ? 'error-at-place' : 'unusual'
+const levelOfUnusual = (unusual: Unusual, causes: readonly Diagnosis[]): Level => {
+  if (isAboutFileTime(unusual)) return 'side-issue'
+  return namesPlace(unusual.text) && causes.every(({ fallback }) => fallback) ? 'error-at-place' : 'unusual'
+}
 
-/** A newer file may have been loaded without systemd. A cause that names a file has said what is wrong with it. */
-const levelOfFile = (file: QuotedFile, causes: readonly Diagnosis[]): Level => {
-  if (causes.some(({ message, fallback }) => !fallback && message.includes(file.path))) return 'side-issue'
+/** A restart does not help while the file has a line that is wrong. */
+const hasWrongLine = ({ node, path }: FileProblem, findings: Findings): boolean => {
+  const { differences = [], settings = [] } = findings
+  const isOfFile = (one: Difference | OtherSettings): boolean => one.node === node && one.place === path
+  return (
+    differences.some((one) => isOfFile(one) && one.from === 'others' && isConfirmed(linesOf(one), findings)) ||
+    settings.some((one) => isOfFile(one) && isConfirmed(one.lines, findings))
+  )
+}
+
+/** A comment makes a file newer, too. A cause that names a file has said what is wrong with it. */
+const levelOfFile = (file: QuotedFile, findings: Findings): Level => {
+  if (findings.diagnoses?.some(({ message, fallback }) => !fallback && message.includes(file.path))) return 'side-issue'
   if (file.kind === 'misplaced') return 'misplaced-file'
+  if (file.kind === 'untried' && hasWrongLine(file, findings)) return 'side-issue'
   if (file.kind !== 'newer') return 'unread-file'
   if (file.lines !== undefined) return 'confirmed-place'
   // The lessons reload Corosync with its own command, which systemd does not see.
-  return file.unit === 'corosync' ? 'side-issue' : 'newer-file'
-}
-
-const isNewerFileOf = ({ kind, node, path }: FileProblem, option: OptionLines): boolean =>
-  kind === 'newer' && node === option.node && path === option.file && option.absent === undefined
-
-/** The lines that decide a failed fact are not in effect if their file is newer than the process. They are shown with that file. */
-const joinNewerFiles = ({
-  files = [],
-  options = []
-}: Findings): readonly [readonly QuotedFile[], readonly OptionLines[]] => [
-  files.map((file) => {
-    const lines = options.find((one) => isNewerFileOf(file, one))?.lines
-    return lines === undefined ? file : { ...file, lines }
-  }),
-  options.filter((one) => !files.some((file) => isNewerFileOf(file, one)))
-]
-
-/** @param places the names and lines of confirmed places */
-const levelOfCause = (cause: Diagnosis, all: readonly Diagnosis[], places: readonly string[]): Level => {
-  const { code, message, fallback } = cause
-  // The same cause on another controller, with that controller's values.
-  if (all.find((one) => one.code === code) !== cause) return 'side-issue'
-  if (fallback) return 'guess'
-  return sharesName(places, message) ? 'cause-at-place' : 'cause'
+  return file.unit === 'corosync' ? 'side-issue' : 'hint'
 }
 
 /** Such a cause says the same as a file that is newer than its process, but without the lines. */
 const isAboutReload = ({ code }: Diagnosis): boolean => /not-(?:restarted|(?:re)?loaded)$/.test(code)
+
+const isNewerFileOf = ({ kind, node, path }: FileProblem, option: OptionLines): boolean =>
+  kind === 'newer' && node === option.node && path === option.file && option.absent === undefined
+
+/** If a cause says that a file was not loaded, the lines that decide the failed fact are shown with that file. */
+const joinNewerFiles = (findings: Findings): readonly [readonly QuotedFile[], readonly OptionLines[]] => {
+  const { files = [], options = [], diagnoses = [] } = findings
+  const unloaded = diagnoses.some(isAboutReload) ? files.filter((file) => !hasWrongLine(file, findings)) : []
+  return [
+    files.map((file) => {
+      const lines = options.find((one) => unloaded.includes(file) && isNewerFileOf(file, one))?.lines
+      return lines === undefined ? file : { ...file, lines }
+    }),
+    options.filter((one) => !unloaded.some((file) => isNewerFileOf(file, one)))
+  ]
+}
+
+/** @param places the names and lines of confirmed places */
+const levelOfCause = (
+  cause: Diagnosis,
+  all: readonly Diagnosis[],
+  places: readonly string[],
+  hasWrongLines: boolean
+): Level => {
+  const { code, message, fallback } = cause
+  // The same cause on another controller, with that controller's values.
+  if (all.find((one) => one.code === code) !== cause) return 'side-issue'
+  if (fallback) return 'guess'
+  // A restart does not mend a wrong line.
+  return sharesName(places, message) && !(isAboutReload(cause) && hasWrongLines) ? 'cause-at-place' : 'cause'
+}
 
 /** Times and process ids differ between two copies of one message. */
 const withoutTimes = (text: string): string => text.replace(/\d\d:\d\d:\d\d[.,\d]*(?: \d+)?|\[\d+\]|\(\d+\) :/g, '')
@@ -211,10 +236,20 @@ const dropRepeats = (
   })
 }
 
+/** Whether a failure has more than hints. */
+export const hasEvidence = (findings: Findings): boolean => {
+  const { diagnoses, ownWords, settings, options, differences = [], files = [] } = findings
+  return (
+    (diagnoses ?? ownWords ?? settings ?? options) !== undefined ||
+    differences.some((one) => levelOfDifference(one, findings) !== 'side-issue') ||
+    files.some(({ kind }) => kind !== 'newer')
+  )
+}
+
 /** A place that the learner can change stands before a description of its effect. Each text is there once. */
 export const rankCandidates = (findings: Findings, language: Language): readonly Candidate[] => {
   const { messages } = language
-  const { diagnoses = [], differences = [], unusual = [], settings = [], positions = [] } = findings
+  const { diagnoses = [], differences = [], unusual = [], settings = [], additions = [], positions = [] } = findings
   const [files, options] = joinNewerFiles(findings)
   const hasUnloadedLines = files.some(({ kind, lines }) => kind === 'newer' && lines !== undefined)
   const errors = dropRepeats(findings.ownWords ?? [], findings)
@@ -238,7 +273,12 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
   const hasOtherLine = ownLines.some(({ place, lines }) => place.startsWith('/') && lines.length > 0)
   const levelOfDiagnosis = (cause: Diagnosis): Level => {
     if (hasUnloadedLines && isAboutReload(cause)) return 'side-issue'
-    const level = levelOfCause(cause, diagnoses, confirmed)
+    const level = levelOfCause(
+      cause,
+      diagnoses,
+      confirmed,
+      files.some((file) => hasWrongLine(file, findings))
+    )
     return level === 'cause' && cause.symptom && hasOtherLine ? 'symptom' : level
   }
   const listAt = (level: Level): readonly (Quotation & Pick<Candidate, 'kind'>)[] => {
@@ -250,7 +290,7 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
       ...as(
         'file',
         quoteFiles(
-          files.filter((one) => levelOfFile(one, diagnoses) === level),
+          files.filter((one) => levelOfFile(one, findings) === level),
           messages
         )
       ),
@@ -263,6 +303,7 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
           messages
         )
       ),
+      ...as('difference', quoteAdditions(level === 'hint' ? additions : [], positions, messages)),
       ...as('options', quoteOptions(level === 'lines-in-effect' ? options : [], messages)),
       ...as(
         'error-output',
@@ -286,6 +327,7 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
       ...candidate,
       isConfirmed: confirmedLevels.includes(level),
       isGuess: levels.indexOf(level) >= levels.indexOf('symptom'),
+      isHint: levels.indexOf(level) >= levels.indexOf('hint'),
       isSideIssue: all.some((other) => givesWay[level]?.includes(other.level))
     }))
     .toSorted((first, second) => Number(first.isSideIssue) - Number(second.isSideIssue))

@@ -32,10 +32,13 @@ export interface Failure {
   readonly details: readonly Part[]
 }
 
-export type FailedCheck = Findings & Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed'>
+export type FailedCheck = Findings &
+  Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed' | 'logCommand'>
 
 /** The rest of a longer diagnosis becomes a note. */
 const causeSentences = 2
+
+const maxHints = 2
 
 const state = (label: Statement['label'], text: string | undefined): readonly Part[] =>
   text ? [{ kind: 'statements', statements: [{ label, text }] }] : []
@@ -49,10 +52,15 @@ const repeats = (text: string, value: string): boolean => {
 }
 
 /** @param named the controllers that the failure has named first, and that need not be named again */
-const stateMismatch = ({ name, found, needed }: Mismatch, named: string | undefined, messages: Messages): Part => {
+const stateMismatch = (
+  { name, found, needed }: Mismatch,
+  named: string | undefined,
+  messages: Messages,
+  isStep = false
+): Part => {
   const words = messages.check
   const values = found.map(({ value, nodes }) =>
-    found.length === 1 && nameNodes(nodes, messages) === named
+    !isStep && found.length === 1 && nameNodes(nodes, messages) === named
       ? value
       : name === undefined && needed !== undefined
         ? words.experiment.printed({ node: nameNodes(nodes, messages), value })
@@ -62,7 +70,11 @@ const stateMismatch = ({ name, found, needed }: Mismatch, named: string | undefi
   return {
     kind: 'statements',
     statements: [
-      { label: 'found', text: name === undefined ? value : words.fact({ fact: name, value }) },
+      {
+        label: 'found',
+        text:
+          name !== undefined ? words.fact({ fact: name, value }) : isStep ? words.experiment.notPassed(value) : value
+      },
       ...(needed === undefined ? [] : [{ label: 'needed', text: needed } as const])
     ]
   }
@@ -79,21 +91,42 @@ const stateStep = ({ observed, expected }: FailedCheck): readonly Part[] => {
 
 const isPlace = ({ kind }: Candidate): boolean => kind === 'difference' || kind === 'options' || kind === 'file'
 
+const nodesIn = ({ title }: Candidate, { check }: Messages): readonly string[] =>
+  nodeNames.filter((node) => title.includes(node) || title.includes(check.allNodes))
+
 /** Below a cause stands the place that it speaks of, or else a difference on its controller. */
 const choosePlace = (
   all: readonly Candidate[],
   cause: Candidate | undefined,
-  mentions: Mentions
+  mentions: Mentions,
+  messages: Messages
 ): Candidate | undefined => {
   const places = all.filter((candidate) => isPlace(candidate) && !candidate.isSideIssue)
   if (cause === undefined || cause.isGuess || places[0] === all[0]) return places[0]
-  const isOnItsNode = ({ kind, title, isGuess }: Candidate): boolean =>
-    kind === 'difference' && !isGuess && nodeNames.some((node) => title.includes(node) && cause.title.includes(node))
+  const isOnItsNode = (place: Candidate): boolean =>
+    place.kind === 'difference' &&
+    !place.isGuess &&
+    nodesIn(place, messages).some((node) => nodesIn(cause, messages).includes(node))
   // The lines in effect are listed for every cause of a fact, so they need a sign that this cause is about them.
   const isMeant = (place: Candidate): boolean =>
     sharesName([textOf(place)], `${cause.title} ${cause.look}`) ||
     (place.kind === 'options' ? withMarks(place, mentions).some(({ mark }) => mark) : place.isConfirmed)
   return places.find(isMeant) ?? places.find(isOnItsNode)
+}
+
+/** Another mistake: the best cause or wrong line of a controller that the chosen evidence says nothing about. */
+const chooseOther = (
+  all: readonly Candidate[],
+  chosen: readonly Candidate[],
+  messages: Messages
+): Candidate | undefined => {
+  const told = chosen.filter(({ kind }) => kind !== 'error-output').flatMap((one) => nodesIn(one, messages))
+  return all.find(
+    (one) =>
+      !chosen.includes(one) &&
+      (one.kind === 'cause' ? !one.isGuess : one.isConfirmed && !one.isGuess && isPlace(one)) &&
+      nodesIn(one, messages).some((node) => !told.includes(node))
+  )
 }
 
 /** Of the lines in effect, those of an option with a mark are enough. */
@@ -112,7 +145,9 @@ const withMarks = ({ kind, lines }: Candidate, mentions: Mentions): Quotation['l
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
   const { mismatches = [], evidence = [], ownWords = [] } = check
-  const all = rankCandidates(check, language)
+  const ranked = rankCandidates(check, language)
+  const all = ranked.filter(({ isHint }) => !isHint)
+  const hints = ranked.filter(({ isHint, isSideIssue }) => isHint && !isSideIssue).slice(0, maxHints)
   const [best] = all
   const cause = all.find(({ kind, isSideIssue }) => kind === 'cause' && !isSideIssue)
   const mentions: Mentions = {
@@ -120,9 +155,11 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     needed: check.expected ?? '',
     errors: ownWords.flatMap(({ lines }) => lines).join('\n')
   }
-  const place = choosePlace(all, cause, mentions)
+  const place = choosePlace(all, cause, mentions, messages)
   const error = all.find(({ kind }) => kind === 'error-output')
-  const chosen = [...new Set([best, cause, place, error])].filter((candidate) => candidate !== undefined)
+  const main = [...new Set([best, cause, place, error])].filter((candidate) => candidate !== undefined)
+  const other = chooseOther(all, main, messages)
+  const chosen = other === undefined ? main : [...main, other]
   const isExplained = cause !== undefined && !cause.isGuess
 
   const [, firstNode, nextNode] = /(controller\d)(\W{1,2}(?:and )?controller)?/.exec(best?.title ?? '') ?? []
@@ -156,20 +193,29 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const facts =
     mismatches.length === 0
       ? stateStep(check)
-      : fresh.map((fact, at) => stateMismatch(fact, at > 0 && isOnAll ? messages.check.allNodes : named, messages))
-  const note = state('note', sentences.slice(causeSentences).join('').trim())
+      : fresh.map((fact, at) =>
+          stateMismatch(
+            fact,
+            at > 0 && isOnAll ? messages.check.allNodes : named,
+            messages,
+            check.stepsPassed !== undefined
+          )
+        )
+  const noCause = best === undefined && check.logCommand !== undefined
+  const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
   const commands = [cause, error, ...all.filter(({ kind }) => kind === 'cause'), place].map(
     (candidate) => candidate?.look
   )
-  const command = [...commands, ...evidence.map((output) => asTyped(output.command))].find(Boolean)
+  const command = [...commands, ...evidence.map((output) => asTyped(output.command)), check.logCommand].find(Boolean)
   const look = state('look', command)
 
   const [first, second, ...moreFacts] = facts
-  const parts = [...quoted, first, second, ...note, ...look].filter((part) => part !== undefined)
+  const parts = [...quoted, first, second, ...note, ...look, ...hints.map(toPart)].filter((part) => part !== undefined)
+  const ofOther = quoted.slice(main.length)
   const preferred = isExplained
-    ? [...quoted.slice(0, 2), ...look, ...quoted, first, ...note]
-    : [quoted[0], first, ...look]
-  const stateLook = (other: string | undefined): readonly Part[] => (other === command ? [] : state('look', other))
+    ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
+    : [quoted[0], ...ofOther, first, ...(noCause ? note : []), ...look]
+  const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
   return {
     parts,
     byImportance: [...new Set([...preferred, ...parts])].filter((part) => part !== undefined),
@@ -177,7 +223,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
       ...moreFacts,
       ...mismatches.filter(isSaid).map((fact) => stateMismatch(fact, undefined, messages)),
       ...state('why', why),
-      ...all.flatMap((other) => (chosen.includes(other) ? [] : [toPart(other), ...stateLook(other.look)])),
+      ...ranked.flatMap((one) => ([...chosen, ...hints].includes(one) ? [] : [toPart(one), ...stateLook(one.look)])),
       ...quoteEvidence(evidence, messages).flatMap(({ title, lines, look: probe }): readonly Part[] => [
         { kind: 'output', title, lines },
         ...stateLook(probe)

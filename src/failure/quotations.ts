@@ -1,6 +1,7 @@
 // Puts each kind of evidence into words. Equal evidence of several controllers is told once.
 
 import type {
+  Addition,
   Difference,
   ErrorOutput,
   Evidence,
@@ -192,6 +193,17 @@ export const quoteSettings = (
       ...lines.map((line) => locateLine(line, { nodes, place }, positions, messages)),
       ...missing.map((name): QuotedLine => ({ ...quoteLine(name, messages), absence: 'missing' }))
     ]
+  }))
+
+export const quoteAdditions = (
+  all: readonly Addition[],
+  positions: readonly LinePosition[],
+  messages: Messages
+): readonly Quotation[] =>
+  joinBy('node', all).map(([{ place, lines }, nodes]) => ({
+    ...titleFor(nodes, messages, (on) => messages.check.differences.additions({ on, place })),
+    look: commandToShow(place),
+    lines: lines.map((line) => locateLine(line, { nodes, place }, positions, messages))
   }))
 
 /** Reads a line of `OptionLines`, such as `12: [cache] enabled = true`. */

@@ -1,19 +1,42 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../src/check/outcome.ts'
+import { linkOf } from '../../src/compare/link.ts'
 import { pickErrors, readServices, withServiceFindings } from '../../src/compare/services.ts'
-import type { ProbeId } from '../../src/probe/registry.ts'
+import { loadCourse } from '../../src/course/loader.ts'
+import { describeProbe, type ProbeId } from '../../src/probe/registry.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import { rank } from '../failure/plain.ts'
 
+const [template] = (await loadCourse('test/fixtures/courses/small')).labs
+const text = { en: '', 'zh-CN': '' }
+
 const explain = (raw: RawSetup, probesByCheck: Record<string, ProbeId[]>, more: Partial<CheckResult> = {}) => {
   const score = { outcome: 'fail', points: 0, possible: 1, durationMs: 1 } as const
-  const checks = Object.keys(probesByCheck).map((id) => ({ ...score, id, task: 'task', title: id, ...more }))
-  const findings = readServices({ controller1: [], controller2: raw, controller3: [] }, (text) =>
-    text.replace('hunter2', '***')
+  const checks = Object.keys(probesByCheck).map((id) => ({
+    ...score,
+    id: `lab.${id}`,
+    task: 'task',
+    title: id,
+    ...more
+  }))
+  const findings = readServices({ controller1: [], controller2: raw, controller3: [] }, (line) =>
+    line.replace('hunter2', '***')
   )
   const report = { ...score, labs: [{ ...score, id: 'lab', checks }] }
-  return withServiceFindings(report, findings, (id) => probesByCheck[id] ?? []).labs.flatMap((lab) => lab.checks)
+  const common = { task: 'task', tier: 'service', on: 'each', needs: [], points: 1, title: text, why: text } as const
+  const definitions = Object.entries(probesByCheck).map(([id, probes]) => ({
+    ...common,
+    needs: [],
+    id,
+    expect: Object.fromEntries(probes.map((probe) => [describeProbe(probe)[0]?.key ?? '', true]))
+  }))
+  const labs = [{ ...template!, id: 'lab', checks: definitions }]
+  return withServiceFindings(
+    report,
+    () => findings,
+    (check) => linkOf(labs, check)
+  ).labs.flatMap((lab) => lab.checks)
 }
 
 const shown = (check: CheckResult | undefined) =>
@@ -98,6 +121,20 @@ describe('a failed check', () => {
     expect(shown(check)).toEqual([expect.stringContaining('Start the unit again'), expect.stringContaining('no key')])
   })
 
+  it.each([
+    ['haproxy', 'haproxy', 'class="systemd" type="haproxy"'],
+    ['galera', 'mariadb', 'class="ocf" provider="heartbeat" type="galera"']
+  ] as const)('leaves the start of %s to Pacemaker where that runs it', (probe, unit, agent) => {
+    const cib = `<cib><configuration><resources><clone id="all"><primitive id="own" ${agent}/></clone></resources></configuration></cib>`
+    const raw = [
+      ['untried', `/etc/default/${unit}`, unit],
+      ['file', '/var/lib/pacemaker/cib/cib.xml', '600 root:root', cib]
+    ]
+    expect(explain(raw, { one: [probe] }).flatMap(shown)).toEqual([
+      `/etc/default/${unit} on controller2 has changed since ${unit} failed. To let Pacemaker start it again: crm resource cleanup own`
+    ])
+  })
+
   it('shows the errors of a service that it depends on, once, and not those of another', () => {
     const [ntp, first, second] = explain([failed('rabbitmq-server')], {
       a: ['chrony'],
@@ -108,8 +145,8 @@ describe('a failed check', () => {
     expect([shown(ntp), shown(second)]).toEqual([[], []])
   })
 
-  it('of the general kind shows the errors of any unit', () => {
-    const [check] = explain([failed('db-backup')], { a: ['command(true)'] })
+  it('of the general kind shows the errors of an unknown unit, and not those of a system that it does not name', () => {
+    const [check] = explain([failed('db-backup'), failed('memcached')], { a: ['command(mariadb -e status)'] })
     expect(check?.ownWords).toMatchObject([{ node: 'controller2', lines: ['error: no key'] }])
   })
 
@@ -119,7 +156,7 @@ describe('a failed check', () => {
       failed('a;reboot'),
       ['newer', '/etc/\u001b[2Ja', 'haproxy']
     ]
-    const [check] = explain(raw, { a: ['command(true)'] })
+    const [check] = explain(raw, { a: ['command(haproxy -c)'] })
     expect(JSON.stringify(check)).not.toMatch(/hunter2|u001b|reboot/)
     expect(shown(check)).toHaveLength(2)
   })
@@ -139,13 +176,17 @@ describe('a failed check', () => {
     expect(explain(raw, { a: ['haproxy'] }, { diagnoses: [{ code: 'a', message }] }).map(shown)).toEqual([[message]])
   })
 
-  it.each(['README.sysctl', '10-a.conf~', '10-a.conf.bak', '10-a.conf.dpkg-old', '10-a.conf.bak-20270101'])(
-    'says nothing about %s, which is not meant to be read',
-    (name) => {
-      const [check] = explain([['ignored', `/etc/sysctl.d/${name}`, '/etc/sysctl.d/*.conf']], { a: ['haproxy'] })
-      expect(check).not.toHaveProperty('files')
-    }
-  )
+  it.each([
+    'README.sysctl',
+    '10-a.conf~',
+    '10-a.conf.bak',
+    '10-a.conf.dpkg-old',
+    '10-a.conf.bak-20270101',
+    'notes.txt'
+  ])('says nothing about %s, which is not meant to be read', (name) => {
+    const [check] = explain([['ignored', `/etc/sysctl.d/${name}`, '/etc/sysctl.d/*.conf']], { a: ['haproxy'] })
+    expect(check).not.toHaveProperty('files')
+  })
 
   it('shows the mode of an unreadable file, and of the folders above it that are closed', () => {
     const listing = [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { concerns, type Description, readDescription, systemsScript } from '../../src/compare/description.ts'
 import { fromEarlier, fromOthers } from '../../src/compare/differences.ts'
-import type { ProbeId } from '../../src/probe/registry.ts'
+import type { BuiltInId } from '../../src/probe/registry.ts'
 import { topologyOf } from '../../src/topology.ts'
 
 const read = (...raw: string[][]) => readDescription(raw, (text) => text)
-const since = (before: Description, now: Description, probes: ProbeId[] = ['keystone']) =>
+const since = (before: Description, now: Description, probes: BuiltInId[] = ['keystone']) =>
   fromEarlier('controller1', now, { at: '2027-01-01', description: before }, concerns(probes))
 
 const usage = 'GRANT USAGE ON *.* TO `keystone`@`%` [hash 2E5E]'

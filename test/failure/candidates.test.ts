@@ -116,10 +116,21 @@ describe('the order of candidates', () => {
   it('has a newer file with its deciding lines first, and shows these once', () => {
     const files = [{ node, kind: 'newer', path: '/etc/a.cnf', unit: 'mariadb' }] as const
     const options = [{ node, file: '/etc/a.cnf', lines: ['2: bind-address = 10.0.0.9'] }] as const
-    expect(rank({ files, options, diagnoses: [cause('It listens everywhere.')] })).toMatchObject({
-      best: [{ kind: 'file', lines: options[0].lines }, { kind: 'cause' }],
-      others: []
+    const diagnoses = [cause('galera.bind-not-restarted'), cause('It listens everywhere.')]
+    expect(rank({ files, options, diagnoses })).toMatchObject({
+      best: [{ kind: 'file', lines: options[0].lines }, { title: 'It listens everywhere.' }],
+      others: [{ title: 'galera.bind-not-restarted' }]
     })
+    // Without such a cause, a comment may have made the file newer.
+    expect(bestOf({ files, options, diagnoses: diagnoses.slice(1) })[0]).toBe('It listens everywhere.')
+  })
+
+  it.each(['newer', 'untried'] as const)('has a wrong line before the note that its file is %s', (kind) => {
+    const files = [{ node, kind, path: address.place, unit: 'mariadb' }] as const
+    const options = [{ node, file: address.place, lines: ['2: bind-address = 10.0.0.9'] }] as const
+    const diagnoses = [{ code: 'galera.not-restarted', message: `${address.place} was changed.` }]
+    for (const more of [{}, { diagnoses }])
+      expect(bestOf({ failedFacts, files, options, differences: [address], ...more })[0]).toBe(address.here[0])
   })
 
   it('has a difference before a newer corosync.conf, which Corosync may have reloaded by itself', () => {

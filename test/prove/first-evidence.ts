@@ -28,7 +28,7 @@ export const firstEvidence = (lab: CourseLab, replayed: readonly Replayed[], rig
       const checks = mistakes.length === 0 ? [] : comparedWith(right).checks
       return mistakes.map(({ name, fails }) => {
         const shown = findShownCheck(checks.filter(({ id }) => fails.includes(nameOf(id))))
-        const [best] = shown === undefined ? [] : rank(shown).best
+        const [best] = shown === undefined ? [] : rank(shown).best.filter(({ isHint }) => !isHint)
         const lines = best
           ? [`${best.kind}: ${best.title}`, ...best.lines.slice(0, mostLines)]
           : [`observed: ${shown?.observed}`]

@@ -24,8 +24,10 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
     const text = `${formatScreen(terminal, report, [lab], values)}\n\n${formatClosing(terminal, report, { labs: [lab] })}`
     expect.soft(heightOf(text.split('\n'), 80), text).toBeLessThan(24)
     expect.soft(text).not.toMatch(/\{\{\w+Password|\(and controller2, controller3\)/)
+    for (const { outcome, title } of result.checks)
+      if (outcome === 'fail') expect.soft(withoutSpace(text), text).toContain(withoutSpace(title).slice(0, 25))
     if (result.outcome === 'not-yet') continue
-    const [best] = rankCandidates(findShownCheck(result.checks)!, terminal)
+    const [best] = rankCandidates(findShownCheck(result.checks)!, terminal).filter(({ isHint }) => !isHint)
     const beginning = text
       .slice(text.indexOf('\n\n') + 2)
       .split('\n')

@@ -5,10 +5,11 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { addRecorded } from '../../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { runChecks } from '../../check/run.ts'
-import { concerns, type Description } from '../../compare/description.ts'
+import type { Description } from '../../compare/description.ts'
 import { fromOthers } from '../../compare/differences.ts'
-import { probesOfCheck, withDifferences, withOptionLines } from '../../compare/explain.ts'
+import { withDifferences, withOptionLines } from '../../compare/explain.ts'
 import { normalizeLines } from '../../compare/lines.ts'
+import { linkOf } from '../../compare/link.ts'
 import { withPositions } from '../../compare/positions.ts'
 import {
   type Course,
@@ -119,11 +120,16 @@ export const regrade = async (
   const machines = machinesIn(facts)
   const judged = await judgeAgain(experiments, facts, submitted, values, grading, findings)
   const files = descriptionsOf(submission)
-  const compared = withDifferences(judged, ({ id, failedOn = [] }) =>
-    failedOn.flatMap((node) => fromOthers(node, files, concerns(probesOfCheck(submitted, id)), topology))
-  )
+  const compared = withDifferences(judged, (check) => {
+    const link = linkOf(submitted, check)
+    return link === undefined
+      ? []
+      : (check.failedOn ?? []).flatMap((node) => fromOthers(node, files, link.hasPlace, topology))
+  })
   const report = withPositions(
-    withOptionLines(withWitnesses(compared, submission.witnesses), submission.files),
+    withOptionLines(withWitnesses(compared, submission.witnesses), submission.files, (check) =>
+      linkOf(submitted, check)
+    ),
     submission.files
   )
   const startedAt = findStart(submission, chained.lines)

@@ -1,4 +1,4 @@
-type FileOfUnit = Readonly<Record<'on' | 'path' | 'unit' | 'pattern', string>>
+type FileOfUnit = Readonly<Record<'on' | 'path' | 'unit' | 'pattern', string>> & { readonly resource?: string }
 
 export const check = {
   yes: 'yes',
@@ -68,6 +68,8 @@ export const check = {
     silent: 'nothing was printed',
     unanswered: (p: { value: string }) => `no answer in time: ${p.value}`,
     printed: (p: { node: string; value: string }) => `on ${p.node}: ${p.value}`,
+    /** Begins what a step has printed on the controllers. */
+    notPassed: (printed: string) => `The step did not pass ${printed}`,
     nobody: 'no controller was found for this step',
     undone: 'the cluster comes back after the fault is taken away',
     notBack: 'it did not come back',
@@ -120,6 +122,7 @@ export const check = {
       `Changed in ${p.place}${p.on} since this check first ran (${p.since}):`,
     unusual: (on: string) => `Unlike in a working setup${on && `,${on}`}:`,
     settings: (p: { on: string; place: string }) => `In ${p.place}${p.on}, this differs from a working setup:`,
+    additions: (p: { on: string; place: string }) => `This was added to ${p.place}${p.on}. It may be harmless:`,
     places: {
       cib: "Pacemaker's configuration",
       firewall: 'the rules of its firewall',
@@ -143,7 +146,8 @@ export const check = {
     mode: (p: { mode: string; owner: string }) => `(mode ${p.mode}, owner ${p.owner})`,
     unreadable: (p: FileOfUnit) => `${p.path}${p.on} cannot be read by ${p.unit}:`,
     unwritable: (p: FileOfUnit) => `${p.unit}${p.on} cannot write to ${p.path}:`,
-    untried: (p: FileOfUnit) => `${p.path}${p.on} has changed since ${p.unit} failed. Start the unit again.`,
+    untried: (p: FileOfUnit) =>
+      `${p.path}${p.on} has changed since ${p.unit} failed. ${p.resource ? `To let Pacemaker start it again: crm resource cleanup ${p.resource}` : 'Start the unit again.'}`,
     newer: (p: FileOfUnit) => `${p.path}${p.on} has changed since systemd last started or reloaded ${p.unit}.`,
     ignored: (p: FileOfUnit) => `${p.path}${p.on} is not read, because its name does not match ${p.pattern}.`,
     misplaced: (p: FileOfUnit) =>
@@ -172,6 +176,7 @@ export const check = {
     /** For a check that passes while its service logs errors. */
     keepsLogging: 'It passes, but the service keeps logging errors.',
     waiting: (count: number) => (count === 1 ? '1 check waits for this one.' : `${count} checks wait for this one.`),
+    noCause: 'Quorate has found no cause.',
     notYet: 'You have not reached this yet.',
     summary: (p: { points: number; possible: number; counts: readonly string[] }) =>
       `${p.points} of ${p.possible} points: ${p.counts.join(', ')}`,

@@ -1,4 +1,4 @@
-type FileOfUnit = Readonly<Record<'on' | 'path' | 'unit' | 'pattern', string>>
+type FileOfUnit = Readonly<Record<'on' | 'path' | 'unit' | 'pattern', string>> & { readonly resource?: string }
 
 export const check = {
   yes: '是',
@@ -49,6 +49,7 @@ export const check = {
     silent: '没有任何输出',
     unanswered: (p: { value: string }) => `没有及时应答：${p.value}`,
     printed: (p: { node: string; value: string }) => `在${/^\w/.test(p.node) ? ` ${p.node} ` : p.node}上：${p.value}`,
+    notPassed: (printed: string) => `这一步没有通过。${printed}`,
     nobody: '没有找到执行这一步的控制节点',
     undone: '故障撤除后，集群恢复正常',
     notBack: '集群没有恢复',
@@ -104,6 +105,7 @@ export const check = {
       `自这项检查首次运行（${p.since}）以来有改动：${p.place}${p.on}`,
     unusual: (on: string) => `与正常的配置不同${on}：`,
     settings: (p: { on: string; place: string }) => `与正常的配置不同：${p.place}${p.on}`,
+    additions: (p: { on: string; place: string }) => `${p.place} 中多了以下内容${p.on}，它可能与故障无关：`,
     places: {
       cib: 'Pacemaker 的配置',
       firewall: '防火墙规则',
@@ -127,7 +129,8 @@ export const check = {
     mode: (p: { mode: string; owner: string }) => `（权限 ${p.mode}，属主 ${p.owner}）`,
     unreadable: (p: FileOfUnit) => `${p.unit} 无权读取 ${p.path}${p.on}：`,
     unwritable: (p: FileOfUnit) => `${p.unit} 无权写入 ${p.path}${p.on}：`,
-    untried: (p: FileOfUnit) => `${p.unit} 失败之后，${p.path} 又被修改过${p.on}。请重新启动该单元。`,
+    untried: (p: FileOfUnit) =>
+      `${p.unit} 失败之后，${p.path} 又被修改过${p.on}。${p.resource ? `要让 Pacemaker 重新启动它，请运行：crm resource cleanup ${p.resource}` : '请重新启动该单元。'}`,
     newer: (p: FileOfUnit) => `systemd 上次启动或重新加载 ${p.unit} 之后，${p.path} 又被修改过${p.on}。`,
     ignored: (p: FileOfUnit) => `${p.path} 不会被读取${p.on}，因为文件名不符合 ${p.pattern}。`,
     misplaced: (p: FileOfUnit) =>
@@ -154,6 +157,7 @@ export const check = {
     read: (on: string) => `检查读到的内容${on}：`,
     keepsLogging: '检查通过，但服务一直在记录错误。',
     waiting: (count: number) => `有 ${count} 项检查在等待这一项。`,
+    noCause: 'Quorate 没有找到原因。',
     notYet: '你还没有做到这一步。',
     summary: (p: { points: number; possible: number; counts: readonly string[] }) =>
       `得分 ${p.points}，满分 ${p.possible}：${p.counts.join('，')}`,

@@ -7,7 +7,7 @@ import {
   type Subject,
   systemsScript
 } from '../../compare/description.ts'
-import { needsUnits, scopeOf, subjectOf } from '../../compare/explain.ts'
+import { needsUnits, subjectOf } from '../../compare/explain.ts'
 import { explainerOf } from '../../compare/explainer.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
@@ -17,7 +17,7 @@ import { forEachNode } from '../../topology.ts'
 import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Checker } from './checker.ts'
-import { readRightSetups } from './right-setups.ts'
+import { readRightSetups, readWithoutSetups } from './right-setups.ts'
 import type { Study } from './study.ts'
 
 /** Time limit for the description of a controller, ms, times the machine's slowness. */
@@ -92,17 +92,23 @@ export const openDifferenceFinder = (
 
   const right = new Map<string, RightSetups>()
 
-  const readRight = async (failed: readonly string[]): Promise<void> => {
+  const withSetups = new Set<string>()
+
+  /** @param compared the failed checks that need the right setups */
+  const readRight = async (failed: readonly string[], compared: readonly string[]): Promise<void> => {
     for (const one of course.labs) {
-      if (right.has(one.id) || !failed.some((id) => id.startsWith(`${one.id}.`))) continue
-      right.set(one.id, await readRightSetups(course, one, record.release))
+      const isOwn = (id: string): boolean => id.startsWith(`${one.id}.`)
+      if (compared.some(isOwn) && !withSetups.has(one.id)) {
+        right.set(one.id, await readRightSetups(course, one, record.release))
+        withSetups.add(one.id)
+      } else if (failed.some(isOwn) && !right.has(one.id)) right.set(one.id, await readWithoutSetups(one))
     }
   }
 
   return {
     explain: async (report, shown = report) => {
       const checks = report.labs.flatMap((lab) => lab.checks)
-      const failed = checks.filter((check) => scopeOf(course.labs, check) !== undefined)
+      const failed = checks.filter(({ outcome }) => outcome === 'fail')
       const passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id] : []))
       earlier ??= await readEarlier(home, record.id)
       const last = earlier.at(-1)
@@ -123,12 +129,13 @@ export const openDifferenceFinder = (
       if (!isNews && (failed.length === 0 || isKnown)) return seen?.explain(shown) ?? shown
       const subject = subjectOf(course.labs.filter(({ id }) => report.labs.some((one) => one.id === id)))
       const times = earlier
-      const neverPassed = failed.flatMap(({ id }) => (times.some((time) => time.passed.includes(id)) ? [] : id))
+      const ids = failed.map(({ id }) => id)
+      const neverPassed = ids.filter((id) => !times.some((time) => time.passed.includes(id)))
       const isQuick = !isNews && !failed.some(needsUnits)
       const [raw] = await Promise.all([
         forEachNode((node) => describeNode(lab, node, subject, failed.length > 0, { isQuick, checker })),
         // The right setups also tell which of a lab's own files are meant to differ.
-        readRight(subject.files.length > 0 ? failed.map(({ id }) => id) : neverPassed)
+        readRight(ids, subject.files.length > 0 ? ids : neverPassed)
       ])
       const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
       const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, earlier: times, right }

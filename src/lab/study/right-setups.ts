@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
 import { fromOthers } from '../../compare/differences.ts'
-import { listLessonLines } from '../../compare/lesson-lines.ts'
+import { leavesUnloaded, listLessonLines, type UnloadedFile } from '../../compare/lesson-lines.ts'
 import type { RightSetup, RightSetups } from '../../compare/right-setups.ts'
 import { listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
@@ -73,20 +73,32 @@ const readSetups = async (
   return Promise.all(setups)
 }
 
+const readWholeLesson = async (lab: CourseLab): Promise<string> =>
+  (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
+
+const ofLesson = (lesson: string): RightSetups => ({
+  setups: [],
+  isToFind: () => false,
+  staysUnloaded: remember((file: UnloadedFile) => leavesUnloaded(lesson, file), JSON.stringify)
+})
+
+/** Only what the lesson says. It takes much less time than the recordings. */
+export const readWithoutSetups = async (lab: CourseLab): Promise<RightSetups> => ofLesson(await readWholeLesson(lab))
+
 /** None in an exam, or where the learner has to find defects. A standalone lab leaves the design open, unless it names `files`. */
 export const readRightSetups = async (course: Course, lab: CourseLab, release: Release): Promise<RightSetups> => {
   const isCompared = (one: CourseLab): boolean =>
     !isInExam(course, one.id) && (!isStandalone(course, one) || (one.files !== undefined && one.defects === undefined))
   const setups = isCompared(lab) ? await readSetups(course, lab, release) : []
-  if (setups.length === 0) return { setups, isToFind: () => false }
+  const lesson = await readWholeLesson(lab)
+  if (setups.length === 0) return ofLesson(lesson)
   // A recording has only the labs that its lab needs. A learner has done others, too.
   const recorded = [lab, ...neededFor(course, lab)]
   const mayBeDone = (one: CourseLab): boolean =>
     course.labs.indexOf(one) < course.labs.indexOf(lab) ? !recorded.includes(one) : neededFor(course, one).includes(lab)
   const otherLabs = course.labs.filter((one) => isCompared(one) && mayBeDone(one))
   const others = (await Promise.all(otherLabs.map((one) => readSetups(course, one, release, 1)))).flat()
-  const lesson = (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
   const [all, shown] = [wordsIn(lesson), wordsIn(hideAnswers(lesson))]
   const lessonLines = remember((node: NodeName) => listLessonLines(lesson, node), String)
-  return { setups, others, lessonLines, isToFind: (word) => all.has(word) && !shown.has(word) }
+  return { ...ofLesson(lesson), setups, others, lessonLines, isToFind: (word) => all.has(word) && !shown.has(word) }
 }

@@ -119,10 +119,12 @@ export const listSystems = (probes: readonly ProbeId[]): readonly BuiltInId[] =>
   // Sorted, because the order goes into the digests of recordings, and the test runner lists a module's exports in another.
   probeIds.filter((id) => probes.some(isGeneralId) || probes.includes(id)).sort()
 
-/** These systems and all that they need. */
-export const withNeeded = (ids: readonly BuiltInId[]): readonly BuiltInId[] => [
-  ...new Set(ids.flatMap((id) => [id, ...withNeeded(systems[id]?.needs ?? [])]))
-]
+/** These systems and all that they need. @param unused those that nothing needs in the lab at hand */
+export const withNeeded = (ids: readonly BuiltInId[], unused: readonly BuiltInId[] = []): readonly BuiltInId[] => {
+  const needsOf = (id: BuiltInId): readonly BuiltInId[] =>
+    (systems[id]?.needs ?? []).filter((one) => !unused.includes(one))
+  return [...new Set(ids.flatMap((id) => [id, ...withNeeded(needsOf(id), unused)]))]
+}
 
 export const listManagers = (probes: readonly ProbeId[]): readonly BuiltInId[] =>
   listSystems(probes).flatMap((id) => systems[id]?.manager ?? [])

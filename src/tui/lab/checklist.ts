@@ -249,42 +249,53 @@ const checkRowsOf = (
   return observed === undefined ? rows : [...rows, `    ${paint('bad', fit(oneLine(observed, 200), columns - 4))}`]
 }
 
+/** Which tasks of the list have a heading, which of their checks are listed, and in how many rows each. */
+interface Folding {
+  readonly hasHeading?: (group: Group) => boolean
+  readonly isListed: (entry: Entry, group: Group) => boolean
+  readonly mostRows?: number
+}
+
 /**
- * The checks by task as rows, with the row of the chosen one. Finished tasks are folded; where there is not enough room for
- * the rest, only the task in hand and those with something red are open.
+ * The checks by task as rows, with the row of the chosen one. Finished tasks are folded. Where there is not enough room for
+ * the rest, only the task in hand and those with something red are open, and at last only the red checks are left.
  */
 export const listRows = (groups: readonly Group[], chosen: number, place: ListPlace): ListRows => {
   const chosenEntry = entriesOf(groups)[chosen]
-  const blocks = groups.map((group) => {
-    const isAtCursor =
-      (place.isFocused || place.isReading === true) && chosenEntry !== undefined && group.entries.includes(chosenEntry)
-    const isUrgent = group.isInHand || isAtCursor || group.entries.some(({ outcome }) => outcome === 'fail')
-    const entries = group.entries.map((entry) => ({
-      isChosen: entry === chosenEntry,
-      rows: checkRowsOf(entry, entry === chosenEntry, group.isInHand, place)
-    }))
-    return {
-      heading: headingRow(group, place),
-      entries,
-      isUrgent,
-      isOpen: isUrgent || outcomeOfChecks(group) !== 'pass'
+  const isRed = ({ outcome }: Entry): boolean => outcome === 'fail'
+  const isAtCursor = (entry: Entry): boolean => (place.isFocused || place.isReading === true) && entry === chosenEntry
+  const isNeeded = (entry: Entry): boolean => isRed(entry) || isAtCursor(entry)
+  const isUrgent = (group: Group): boolean => group.isInHand || group.entries.some(isNeeded)
+  const fold = ({ hasHeading = () => true, isListed, mostRows }: Folding): ListRows => {
+    const rows: string[] = []
+    let chosenRow = 0
+    for (const group of groups) {
+      if (group.entries.some((entry) => entry === chosenEntry)) chosenRow = rows.length
+      if (hasHeading(group)) rows.push(headingRow(group, place))
+      for (const entry of group.entries.filter((one) => isListed(one, group))) {
+        if (entry === chosenEntry) chosenRow = rows.length
+        rows.push(...checkRowsOf(entry, entry === chosenEntry, group.isInHand, place).slice(0, mostRows))
+      }
     }
-  })
-  const heightWith = (isOpen: (block: (typeof blocks)[number]) => boolean): number =>
-    blocks.reduce((sum, block) => sum + 1 + (isOpen(block) ? block.entries.flatMap(({ rows }) => rows).length : 0), 0)
-  const hasRoom = heightWith(({ isOpen }) => isOpen) <= place.rows
-  const rows: string[] = []
-  let chosenRow = 0
-  for (const { heading, entries, isUrgent, isOpen } of blocks) {
-    if (entries.some(({ isChosen }) => isChosen)) chosenRow = rows.length
-    rows.push(heading)
-    if (!(hasRoom ? isOpen : isUrgent)) continue
-    for (const entry of entries) {
-      if (entry.isChosen) chosenRow = rows.length
-      rows.push(...entry.rows)
-    }
+    return { rows, chosenRow }
   }
-  return { rows, chosenRow }
+  const forRed: readonly Folding[] = [
+    { isListed: (entry, group) => isNeeded(entry) || group.isInHand },
+    { isListed: isNeeded },
+    { isListed: isNeeded, hasHeading: isUrgent },
+    { isListed: isNeeded, hasHeading: ({ isInHand }) => isInHand, mostRows: 1 }
+  ]
+  const foldings: readonly Folding[] = [
+    { isListed: (_, group) => isUrgent(group) || outcomeOfChecks(group) !== 'pass' },
+    { isListed: (_, group) => isUrgent(group) },
+    ...(entriesOf(groups).some(isRed) ? forRed : [])
+  ]
+  let list: ListRows = { rows: [], chosenRow: 0 }
+  for (const folding of foldings) {
+    list = fold(folding)
+    if (list.rows.length <= place.rows) break
+  }
+  return list
 }
 
 /** The same for screen readers. */

@@ -196,13 +196,13 @@ describe('the differences that may explain a failed check', () => {
   })
 
   it('belong to one lab, and keep no secrets on disk', async () => {
-    for (const node of nodeNames) files[node] = 'password = hunter2'
+    for (const node of nodeNames) files[node] = 'password = hunter2\nb = 0'
     await (await finder())(reportOf('pass'))
     expect(await readFile(home.earlier, 'utf8')).not.toContain('hunter2')
     record = newRecord('lxd', '10.77')
     files.controller1 = 'password = hunter2\nb = 1'
     expect(await (await finder())(reportOf('fail', nodeNames))).toEqual([
-      { from: 'others', node: 'controller1', place: path, here: ['b = 1'], there: [] }
+      { from: 'others', node: 'controller1', place: path, here: ['b = 1'], there: ['b = 0'] }
     ])
   })
 })

@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { LabResult } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/loader.ts'
+import { drawValues } from '../../../src/course/variables.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
+import { topologyOf } from '../../../src/topology.ts'
 import { entriesOf, groupChecks, isReachedNow, listRows } from '../../../src/tui/lab/checklist.ts'
 import { checkRows } from '../../../src/tui/lab/details.ts'
 
@@ -140,4 +142,18 @@ describe('the list of checks', () => {
     expect(rowsWith(result.checks, {})).toHaveLength(1)
     expect(rowsWith(result.checks, {}, { ...place, isFocused: true }).length).toBeGreaterThan(1)
   })
+})
+
+it('shows the title of every failed check in a window of 80x24, wherever the cursor is', async () => {
+  const { labs, file } = await loadCourse('labs')
+  const values = drawValues(file.variables, 'seed', topologyOf('10.77'))
+  const galera = labs.find(({ id }) => id === 'galera')!
+  const failed = galera.tasks.flatMap(({ id }) => galera.checks.find(({ task }) => task === id) ?? [])
+  const results = failed.map(({ id }) => ({ ...result.checks[0]!, id: `galera.${id}`, outcome: 'fail' as const }))
+  const groups = groupChecks(galera, results, 'en', values, { task: galera.tasks.at(-1)?.id })
+  for (const chosen of entriesOf(groups).keys()) {
+    const { rows } = listRows(groups, chosen, { ...place, columns: 80, isFocused: true })
+    expect(rows.length).toBeLessThanOrEqual(place.rows)
+    for (const { title } of failed) expect(rows.join('\n')).toContain(title.en.slice(0, 20))
+  }
 })

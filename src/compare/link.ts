@@ -1,0 +1,116 @@
+// Tells what belongs to a failure: the services that the check or its failed step uses, those that they need, and the host.
+
+import type { CheckResult } from '../check/outcome.ts'
+import { type CourseLab, factChecksOf, isBehaviour } from '../course/course.ts'
+import type { CheckDefinition, ExperimentStep, FactCheck } from '../course/schema/check.ts'
+import { isGeneralId } from '../probe/general/general.ts'
+import { type BuiltInId, probesOf } from '../probe/registry.ts'
+import { findSystems, systemsOf, withoutComments } from '../probe/setup/names.ts'
+import { listServices, withNeeded } from '../probe/setup/services.ts'
+import { isOfMachine } from '../probe/setup/state.ts'
+import { remember } from '../runtime/remember.ts'
+import { type NodeName, nodeNames } from '../topology.ts'
+import { concerns, type Description, isPlace } from './description.ts'
+import { listUnits } from './relevance.ts'
+
+export interface Link {
+  /** The controllers on which the cause is looked for. */
+  readonly nodes: readonly NodeName[]
+  /** The systems whose files may be the cause. */
+  readonly systems: readonly BuiltInId[]
+  readonly hasPlace: (place: string) => boolean
+  readonly hasUnit: (unit: string) => boolean
+  /** The units that the lab asks to disable. It is no fault that they are stopped, or do not start at boot. */
+  readonly disabled: readonly string[]
+  /** Lists such as the packages and the packet filter have lines of many services. */
+  readonly hasLine: (place: string, line: string) => boolean
+  /** The command that shows the log of the services. */
+  readonly logCommand: string
+}
+
+/** Without the facts that only tell whether the learner has begun. */
+const factsOf = ({ expect, orExpect }: FactCheck): readonly string[] => Object.keys({ ...expect, ...orExpect })
+
+const systemsOfFacts = (facts: readonly string[]): readonly BuiltInId[] => probesOf(facts).flatMap(systemsOf)
+
+/** A script that names no system, such as a call of the learner's own program, uses those of the checks before it. */
+const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly BuiltInId[]): readonly BuiltInId[] => {
+  const own = [...(isBehaviour(check) ? [] : systemsOfFacts(factsOf(check))), ...named]
+  const hasScript = isBehaviour(check) || factsOf(check).some((fact) => /^(?:command|url|connect)\(/.test(fact))
+  if (!hasScript || own.some((id) => id !== 'host')) return own
+  const before = lab.checks.filter(({ id }) => check.needs.includes(id)).flatMap((one) => systemsOfCheck(lab, one, []))
+  return before.length > 0 ? before : systemsOfFacts(factChecksOf(lab).flatMap(factsOf))
+}
+
+/** The VIP depends on HAProxy only in a lab that has services behind it. */
+const listUnused = (lab: CourseLab): readonly BuiltInId[] => {
+  const ofLab = systemsOfFacts(factChecksOf(lab).flatMap(factsOf))
+  return withNeeded(ofLab.filter((id) => id !== 'vip')).includes('haproxy') ? [] : ['haproxy']
+}
+
+const listDisabled = (lab: CourseLab): readonly string[] =>
+  listUnits(
+    factChecksOf(lab).flatMap(({ expect }) =>
+      Object.keys(expect).filter((fact) => fact.endsWith('.enabled') && expect[fact] === false)
+    )
+  )
+
+/** Lists in which a line of an unknown program says nothing, unless the check or an error names it. */
+const inventories = ['units', 'packages', 'sockets']
+
+/** Undefined for a check that has not failed. */
+export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
+  const { id, outcome, failedOn = [], observed = '', ownWords = [], stepsPassed, untested = [] } = result
+  const lab = labs.find((one) => id.startsWith(`${one.id}.`))
+  const check = lab?.checks.find((one) => `${lab.id}.${one.id}` === id)
+  if (lab === undefined || check === undefined || outcome !== 'fail') return undefined
+  const hasRun = ({ waitsFor }: ExperimentStep): boolean => !untested.some(({ until }) => until === waitsFor?.check)
+  const isExperiment = isBehaviour(check)
+  const scripts = isExperiment
+    ? [check.experiment.filter(hasRun)[stepsPassed ?? -1]?.run ?? '']
+    : probesOf(factsOf(check)).filter(isGeneralId)
+  const script = withoutComments(scripts.join('\n'))
+  const isGeneral = scripts.length > 0
+  const own = [...new Set(systemsOfCheck(lab, check, isExperiment ? findSystems(`${script}\n${observed}`) : []))]
+  const used = withNeeded([...own, 'host'], listUnused(lab))
+  // A probe knows the files that decide its facts. A script may fail for any file of the systems behind it.
+  const systems = isGeneral ? used : own
+  const isConcerned = remember(concerns(systems, lab.files, used), String)
+  const isForeign = (text: string): boolean => {
+    const named = findSystems(text)
+    return named.length > 0 && !named.some((one) => used.includes(one))
+  }
+  const said = [script, ...(lab.files ?? []), observed, ...ownWords.flatMap(({ lines }) => lines)].join('\n')
+  const words = new Set(said.match(/\w+/g))
+  // The first word of a unit or a package, or the port of a socket. The three controllers have mostly the same lines.
+  const isListed = remember(
+    (line: string) =>
+      words.has(/^[a-z]\w+|(?<=:)\d+(?= |$)/.exec(line)?.[0] ?? '') ||
+      findSystems(line).some((one) => used.includes(one)),
+    String
+  )
+  const disabled = listDisabled(lab)
+  const units = [...listUnits(isExperiment ? [] : factsOf(check)), ...listServices(used).map(({ unit }) => unit)]
+  return {
+    nodes: isExperiment ? nodeNames : failedOn,
+    systems,
+    disabled,
+    // The faults of an experiment change ports, units and the network for a moment.
+    hasPlace: (place) => isConcerned(place) && !(isExperiment && (isPlace(place) || isOfMachine(place))),
+    // A script may use a service that Quorate does not know.
+    hasUnit: (unit) => units.includes(unit) || (isGeneral && !isForeign(unit)),
+    hasLine: (place, line) => {
+      if (!isPlace(place) && !isOfMachine(place)) return true
+      if (disabled.some((unit) => line === `${unit}.service enabled`)) return false
+      if (!inventories.includes(place)) return !isForeign(line)
+      return isListed(line)
+    },
+    logCommand: `journalctl ${units[0] === undefined ? '-p warning' : `-u ${units[0]}`} -n 40 --no-pager`
+  }
+}
+
+/** A description without the lines that have no link to a failure. */
+export const narrow = (description: Description, { hasLine }: Link): Description =>
+  Object.fromEntries(
+    Object.entries(description).map(([place, lines]) => [place, lines.filter((line) => hasLine(place, line))])
+  )
