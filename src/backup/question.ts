@@ -36,7 +36,7 @@ export const describeImport = (course: Course, plan: ImportPlan, { backup: words
   })
   return [
     words.kinds[kind],
-    ...(labs.length > 0 ? [words.points, ...labs] : []),
+    ...(labs.length > 0 ? [words.points, ...labs, words.needControllers] : []),
     ...(seedIn(before) === seedIn(after) ? [] : [words.values]),
     ...(hasKey(after) ? [] : [words.newKey]),
     ...(unrecorded.length > 0 ? [words.unrecorded(unrecorded)] : [])

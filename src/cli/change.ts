@@ -21,7 +21,7 @@ export const askAndChange = async (
 ): Promise<(ChangeResult & { readonly plan: ChangePlan }) | undefined> => {
   const { messages, job, paint, interactive } = context
   const plan = await previewChange(context.lab, request, job)
-  const { lines, question, forfeits } = describeChange(plan, messages)
+  const { lines, question, forfeits } = describeChange(plan, context)
   sayWrapped(context, ...lines)
   // Scripts call `solve` without `--yes`.
   const mayAsk = request.kind !== 'solve' || interactive

@@ -19,6 +19,7 @@ import { createKeeper } from './frame/place-keeper.ts'
 import { newTrigger } from './frame/trigger.ts'
 import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
+import { interruptedCode } from './shell/useHandOver.ts'
 
 export interface UiOptions {
   readonly home: Home
@@ -34,6 +35,8 @@ export interface UiOptions {
   readonly drills: DrillAccess
   /** Ends the UI when it aborts, as it does on SIGINT, SIGTERM and SIGHUP. */
   readonly signal: AbortSignal
+  /** Called when the UI has ended, and the learner does not want to wait for work that is still stopping. */
+  readonly forceEnd?: (exitCode: number) => void
   /** Pause between two runs of the checks when nothing happens, in milliseconds. */
   readonly pause?: number
   /** Whether the UI reads the mouse. The terminal then no longer selects text with it. */
@@ -85,6 +88,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
         keyboard.regain()
       }
     })
+  let isWorkLeft = false
   const services: UiServices = {
     home,
     courseFolder,
@@ -106,6 +110,9 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     handIn: options.handIn,
     setup: options.setup,
     drills: options.drills,
+    leaveWork: () => {
+      isWorkLeft = true
+    },
     stop: (suspend) => handOver(suspend, terminal.stop),
     copy: canCopy() ? (text) => terminal.copy(text, stdout) : undefined,
     showPlain: (suspend, text) =>
@@ -174,6 +181,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
     leaveMouse()
     keyboard.close()
     await places.close()
+    if (isWorkLeft) options.forceEnd?.(interruptedCode)
     await machines.drop().catch(() => undefined)
   }
 }

@@ -36,6 +36,11 @@ describe('the list of labs', () => {
     expect(row).not.toContain('Mar')
   })
 
+  it('tells a lab with some points from one that is not begun', async () => {
+    const progress = new Map(study.progress).set('ntp', { ...study.progress.get('ntp')!, state: 'open', pointsNow: 3 })
+    expect(await draw({ ...study, progress }, 120)).toMatch(/▸ .* begun .* 3\/\d+ points/)
+  })
+
   it('does not tick a passed lab whose checks fail at present', async () => {
     const progress = new Map(study.progress).set('memcached', { ...study.progress.get('memcached')!, state: 'passed' })
     expect(await draw({ ...study, progress }, 120)).toMatch(/! Memcached.* passed before /)

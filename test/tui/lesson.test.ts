@@ -29,6 +29,12 @@ ${longLine}
 \tend
 \`\`\`
 
+\`\`\`sh controller1
+install [?secret?] --to [?there?] now
+server controller2 check [?backup?]
+server controller3 check [?backup?]
+\`\`\`
+
 ## Serve the others {#serve}
 
 ${filler}Only a majority serves.
@@ -78,6 +84,26 @@ describe('a block of the lesson', () => {
     await window.shows('Ctrl-], then T types it on controller3')
     window.press(key.leaveShell, 'T', key.enter, '/opt', key.enter)
     await window.waitFor(() => received('controller3') === 'install q1 --to /opt now')
+  })
+
+  it('offers the answer that the same line has got, in another block or in this one', async () => {
+    const { window, received } = await open()
+    window.press('T', 'a', key.enter, 'b', key.enter)
+    await window.waitFor(() => received('controller2') === 'install a --to b now')
+    window.press(key.leaveShell, 'c', 'c', 'c', 'c', 't', key.enter, key.enter, 'x', key.enter)
+    await window.shows('gap 4 of 4', '› server controller3 check x')
+    window.press(key.enter)
+    await window.waitFor(() => /install a --to b now\s.*check x\s.*check x/.test(received('controller1') ?? ''))
+  })
+
+  it('is not left without a warning while one of its controllers is missing', async () => {
+    const { window, received } = await open()
+    window.press('T', 'a', key.enter, 'b', key.enter)
+    await window.waitFor(() => received('controller2') === 'install a --to b now')
+    window.press(key.leaveShell, 't')
+    await window.shows('already typed on controller2', /again, T types it on\scontroller3/)
+    window.press('c')
+    await window.shows('was not typed on controller3')
   })
 
   it('goes to no other controller than the named one, and a second time only after y', async () => {

@@ -100,7 +100,7 @@ describe('for a screen reader, every screen', () => {
     window.press(key.enter, 'y')
     await window.shows(/b\) No \(marked\)\n\nRight\.\nOnly one side may\./)
     window.press('q', 'q')
-    await window.shows('Ideas first, open, 10 min, 1/4 points (chosen)')
+    await window.shows('Ideas first, begun, 10 min, 1/4 points (chosen)')
     const lab = await openWindow({ looks: { spoken: true } })
     await lab.shows('Three nodes')
     lab.press('2')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { environmentError, Interrupted } from '../../src/errors.ts'
+import { callError, environmentError, Interrupted } from '../../src/errors.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { Job } from '../../src/job.ts'
 import type { Home } from '../../src/lab/store/home.ts'
@@ -315,6 +315,34 @@ describe('the keys of a lab', () => {
     await window.shows(/a better state\nopen points\n\nYour name or number/)
     window.press(key.enter, ...'q123', key.enter)
     await window.shows('quorum of q123.')
+  })
+
+  it('see how long a hand-in takes, above any number of open points, and while it runs', async () => {
+    const window = await opened()
+    const lines = Array.from({ length: 60 }, () => '  open points')
+    window.handIn = {
+      preview: async () => ({ student: 'ada', lines, warnings: [], estimate: 'It takes about 9 min.' }),
+      perform: () => new Promise(() => undefined)
+    }
+    window.press('q', 'H')
+    await window.shows('It takes about 9 min.', 'which takes long')
+    window.press(key.enter)
+    await window.shows('Grading your work', 'It takes about 9 min.')
+    window.press('\u0003')
+    await window.shows('Ctrl-C again quits')
+    window.press('\u0003')
+    // The hand-in above never ends, and would keep the process and its lock.
+    await window.waitFor(() => window.isEndForced)
+  })
+
+  it('get no other try of a hand-in of a lab that does not count', async () => {
+    const window = await opened()
+    const refuse = () => Promise.reject(callError('lab-ungraded', { lab: 'quorum' }))
+    window.handIn = { preview: refuse, perform: refuse }
+    window.press('q', 'H')
+    await window.shows('does not count', 'H in the list of labs', 'Enter goes back')
+    window.press(key.enter)
+    await window.shows(/page \d/)
   })
 })
 

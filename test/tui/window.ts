@@ -191,6 +191,7 @@ export class Window {
   /** Why the present state cannot be saved before a restore, if it cannot. */
   whyUnsaved: QuorateError | undefined
   handIn: HandInAccess | undefined
+  isEndForced = false
   readonly #survey = Promise.withResolvers<Survey>()
   /** The survey of the machine. By default it waits for the test's answer. */
   survey: () => Promise<Survey> = () => this.#survey.promise
@@ -285,6 +286,9 @@ export class Window {
               await window.actOnSnapshot(act, job)
               return { saved: undefined, solved: [], broken: [] }
             }
+          },
+          forceEnd: () => {
+            window.isEndForced = true
           },
           handIn: async () => window.handIn ?? Promise.reject(new Error('nothing to hand in')),
           drills: { begin: (...call) => window.drills.begin(...call), end: (...call) => window.drills.end(...call) },

@@ -48,7 +48,13 @@ export const run: CommandHandler<[]> = async (context) => {
     return 0
   }
   const texts = messages.cli.labs
-  const tones = { locked: 'quiet', open: 'accent', passed: 'good', 'passed-before': 'warning' } as const
+  const tones = {
+    locked: 'quiet',
+    open: 'accent',
+    begun: 'accent',
+    passed: 'good',
+    'passed-before': 'warning'
+  } as const
   const here = (lab: CourseLab): string => (lab.id === current.id ? paint('accent', texts.here) : ' ')
   const lines = table(
     rows.map(({ lab, at }) => {

@@ -90,6 +90,8 @@ const showOnce = async (
       end: async (options, job) => (await import('../../drill/run/end.ts')).endDrill(context.lab, options, job)
     },
     signal,
+    // As after a second Ctrl-C in a command: the next one finishes or undoes the rest. Until then, the work would keep the lock.
+    forceEnd: (code) => void setTimeout(() => process.exit(code), 300).unref(),
     mouse
   })
 }

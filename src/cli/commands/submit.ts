@@ -75,15 +75,16 @@ export const previewHandIn = async (context: CliContext, labIds: readonly string
     const isExam = findExam(plan.study.course, labIds[0]) !== undefined
     const { study, timedOut = [] } = isExam ? { ...plan, timedOut: [] } : await scanWork(open, courseFolder)
     const unknown = timedOut.length === 0 ? [] : [messages.handIn.timedOut]
-    return { study, remarks: [...unknown, ...(await describeDuration(open, study, plan.labs, messages))] }
+    return { study, remarks: unknown, estimate: await describeDuration(open, study, plan.labs, messages) }
   }
-  const { study, remarks } = needsControllers(plan.labs)
+  const { study, remarks, estimate } = needsControllers(plan.labs)
     ? await withLab(context.lab, 'exclusively', job, inspect)
-    : { ...plan, remarks: [] }
+    : { ...plan, remarks: [], estimate: undefined }
   const [drills] = (await gradeExamined(context, study, [], unexamined(), plan.drills)).labs
   return {
     student: await readStudent(context.home),
     lines: [...describeOpenPoints(study, plan.labs, messages, drills), ...remarks],
+    estimate,
     warnings: describeBetterStates(study, plan.labs, messages)
   }
 }
@@ -173,7 +174,8 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     options.resume ||
     (offer !== undefined && canAsk && (await confirm(context, `${offer.text}\n${words.resumeQuestion}`)))
   if (!resume && (await findInterruptedHandIn(context.home))) context.remark(words.beginsAgain)
-  const { lines, warnings } = resume ? { lines: [], warnings: [] } : await previewHandIn(context, labIds)
+  const { warnings = [], lines: open = [], estimate } = resume ? {} : await previewHandIn(context, labIds)
+  const lines = estimate === undefined ? open : [...open, estimate]
   for (const line of lines) context.remark(line)
   if (warnings.length > 0 && context.interactive) {
     for (const warning of warnings) context.remark(context.paint('warning', warning))

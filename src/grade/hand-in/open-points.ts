@@ -77,7 +77,7 @@ export const describeDuration = async (
   { course, progress }: Study,
   labs: readonly CourseLab[],
   { handIn }: Messages
-): Promise<readonly string[]> => {
+): Promise<string> => {
   const canPass = (lab: CourseLab, name: string): boolean => {
     const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
     return (
@@ -88,5 +88,5 @@ export const describeDuration = async (
     ({ lab, check }) => findExam(course, lab.id) !== undefined || canPass(lab, check.id)
   )
   const minutes = Math.ceil(estimateGrade(plan, await readDurations(open.home), slownessOf(open)) / 60_000)
-  return plan.length === 0 ? [] : [handIn.duration({ experiments: plan.length, minutes })]
+  return plan.length === 0 ? handIn.withoutExperiments : handIn.duration({ experiments: plan.length, minutes })
 }

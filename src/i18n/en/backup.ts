@@ -16,9 +16,11 @@ export const backup = {
     replaces:
       'It REPLACES the progress on this computer, which was made with other values. That progress is kept in a file, which you can import again.'
   },
-  points: 'Points reached:',
+  points: 'The most points that you have reached:',
+  needControllers:
+    'Answers count at once. Checks count only while the controllers have that work, so `quorate labs` may show fewer points.',
   lab: (p: { id: string; before: number; after: number; isPassed: boolean }) =>
-    `${p.id}: ${p.before} now, ${p.after} afterwards${p.isPassed ? ' (passed)' : ''}`,
+    `${p.id}: ${p.before} on this computer, ${p.after} with the file${p.isPassed ? ' (passed)' : ''}`,
   values: 'The lessons get the passwords and numbers of the file.',
   newKey: 'The file has no key, so your next hand-in is signed with a new one. Your earlier hand-ins still count.',
   unrecorded: (drills: Names) =>

@@ -302,7 +302,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
   },
   labs: {
     here: '*',
-    states: { locked: 'locked', open: 'open', passed: 'passed', 'passed-before': 'passed before' },
+    states: { locked: 'locked', open: 'open', begun: 'begun', passed: 'passed', 'passed-before': 'passed before' },
     points: (points: number, possible: number) => `${points}/${possible} points`,
     minutes: (minutes: number) => `${minutes} min`,
     excused: 'excused',

@@ -17,6 +17,7 @@ export const handIn = {
   timedOut: 'Some checks got no answer in time, so these numbers may be too low. The hand-in checks again.',
   duration: (p: { experiments: number; minutes: number }) =>
     `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. Its start counts as its time.`,
+  withoutExperiments: 'No experiment can run yet. Saving and checking the controllers can still take a few minutes.',
   interrupted: (words: readonly string[]) =>
     `Your hand-in was interrupted, and no file was written. Run: ${['quorate submit', ...words].join(' ')}`,
   interruptedInUi: 'Your hand-in was interrupted, and no file was written. Press H.',
@@ -47,5 +48,6 @@ export const handIn = {
   send: 'Quorate sends nothing. Give this file to your instructor.',
   working: 'Grading your work',
   keys: 'Enter writes the file, Esc goes back.',
+  longKeys: 'Enter begins the grading, which takes long. Esc goes back.',
   doneKeys: 'Enter goes back.'
 } as const

@@ -16,6 +16,9 @@ export const rollback = {
   restores: (name: string) => `The snapshot ${name} replaces everything on the three controllers.`,
   restoresBefore: (p: { name: string; command: string }) =>
     `The state from before «${p.command}» (${p.name}) replaces everything on the three controllers.`,
+  age: (ago: string) => `It was saved ${ago}.`,
+  fallen: (labs: Names) =>
+    `Some checks of ${labs.join(', ')} that have passed before do not pass now, so «now» is less than you had. Services that are still starting cause that, too.`,
   stays: (lab: string) => `No check finds work on ${lab}, so nothing is rolled back. Your other work stays.`,
   loses: 'The controllers lose:',
   losesOn: (node: string) => `${node} loses its part of these labs:`,

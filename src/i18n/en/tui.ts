@@ -36,6 +36,7 @@ export const tui = {
     position: (first: number, last: number, of: number) => `${first}-${last} of ${of}`
   },
   check: {
+    wrongOn: (p: { nodes: string; value: string }) => `Wrong on ${p.nodes}: ${p.value}`,
     notLooked: 'Not checked yet.',
     experiment: 'An experiment: it disturbs the cluster, then restores it. Press e to run it.',
     underWay: 'Running. Press e to stop it and restore the cluster.',
@@ -255,6 +256,7 @@ export const tui = {
     'controller-silent':
       'Press 1, 2 or 3 to look inside in a shell. To roll the lab back, press s, then Enter on a snapshot.',
     'services-not-back': 'Look at one of them in a shell: systemctl status SERVICE',
+    'lab-ungraded': 'To hand in the labs that count, press H in the list of labs.',
     'nothing-to-undo': 'To see the states that you can restore, press Esc, then s.',
     'snapshot-exists': 'Choose another name.',
     'script-failed': 'Look at the controller in its shell, or roll back: press s, then Enter on a snapshot.'
@@ -305,7 +307,9 @@ export const tui = {
     stops: 'Enter runs it. stop_on_error ends the block at its first failing command.',
     /** Above the block, with the numbers of the controllers. */
     typedOn: (numbers: readonly number[]) => `(typed on ${numbers.join(', ')})`,
-    again: (node: string) => `This block was already typed on ${node}. y types it again, c chooses the next one.`,
+    again: (node: string, missing?: string) =>
+      `This block was already typed on ${node}. y types it again, ${missing ? `T types it on ${missing}` : 'c chooses the next one'}.`,
+    skipped: (nodes: string) => `The block before was not typed on ${nodes}. C goes back to it, and T types it there.`,
     copied: 'Sent to the clipboard. If your terminal ignores that, press Y.',
     copiedWithGap: 'Sent to the clipboard, with gaps (____). If your terminal ignores that, press Y.',
     select: 'Select the text with the mouse, and copy it. Enter returns to Quorate.',

@@ -292,7 +292,7 @@ export const cli = {
   },
   labs: {
     here: '*',
-    states: { locked: '未解锁', open: '可进行', passed: '已通过', 'passed-before': '曾经通过' },
+    states: { locked: '未解锁', open: '可进行', begun: '进行中', passed: '已通过', 'passed-before': '曾经通过' },
     points: (points: number, possible: number) => `${points}/${possible} 分`,
     minutes: (minutes: number) => `${minutes} 分钟`,
     excused: '免做',

@@ -16,6 +16,7 @@ export const handIn = {
   timedOut: '有些检查没有及时得到应答，所以这些分数可能偏低。提交时会重新检查。',
   duration: (p: { experiments: number; minutes: number }) =>
     `共 ${p.experiments} 项演练，大约需要 ${p.minutes} 分钟；有演练失败时会更久。提交时间以开始时刻为准。`,
+  withoutExperiments: '目前还没有可以运行的演练。保存并检查控制节点仍可能需要几分钟。',
   interrupted: (words: readonly string[]) =>
     `你的提交被中断了，没有生成文件。请运行：${['quorate submit', ...words].join(' ')}`,
   interruptedInUi: '你的提交被中断了，没有生成文件。请按 H。',
@@ -46,5 +47,6 @@ export const handIn = {
   send: 'Quorate 不会发送任何内容。请把这个文件交给你的教师。',
   working: '正在评分',
   keys: 'Enter 生成文件，Esc 返回。',
+  longKeys: 'Enter 开始评分，这需要较长时间。Esc 返回。',
   doneKeys: 'Enter 返回。'
 } as const

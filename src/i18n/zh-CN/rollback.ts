@@ -15,6 +15,9 @@ export const rollback = {
   restores: (name: string) => `三个控制节点上的全部内容将被快照 ${name} 替换。`,
   restoresBefore: (p: { name: string; command: string }) =>
     `三个控制节点上的全部内容将回到“${p.command}”之前的状态（${p.name}）。`,
+  age: (ago: string) => `保存时间：${ago}。`,
+  fallen: (labs: Names) =>
+    `${labs.join('、')} 中有些曾经通过的检查现在没有通过，所以“现在”的分数比你之前的低。服务仍在启动时也会这样。`,
   stays: (lab: string) => `检查没有发现 ${lab} 的任何成果，所以不会回滚。其他实验的成果保持不变。`,
   loses: '控制节点将失去：',
   losesOn: (node: string) => `${node} 将失去以下实验在它上面的成果：`,

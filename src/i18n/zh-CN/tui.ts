@@ -34,6 +34,7 @@ export const tui = {
     position: (first: number, last: number, of: number) => `第 ${first}-${last} 行，共 ${of} 行`
   },
   check: {
+    wrongOn: (p: { nodes: string; value: string }) => `不符合要求（${p.nodes}）：${p.value}`,
     notLooked: '还没有检查。',
     experiment: '这是一次演练：先制造故障，再恢复原状。按 e 开始。',
     underWay: '正在进行。按 e 停止，并恢复原状。',
@@ -240,6 +241,7 @@ export const tui = {
     'controllers-not-up': '如果要让控制节点回到以前：按 s，在要恢复的快照上按 Enter。',
     'controller-silent': '按 1、2、3 打开 shell 查看。如果要回到以前：按 s，在一个快照上按 Enter。',
     'services-not-back': '请在 shell 里查看其中一个：systemctl status SERVICE',
+    'lab-ungraded': '要提交计分的实验，请在实验列表中按 H。',
     'nothing-to-undo': '要查看可以恢复的状态，请按 Esc，再按 s。',
     'snapshot-exists': '请换一个名称。',
     'script-failed': '请在那个控制节点的 shell 里查看，或者回到以前：按 s，在一个快照上按 Enter。'
@@ -288,7 +290,9 @@ export const tui = {
     emptyGap: '空缺还没有填写。需要提示时，请按 Esc，再按 h。',
     stops: '按 Enter 执行。stop_on_error 让这段代码在第一条失败的命令处停止。',
     typedOn: (numbers: readonly number[]) => `（已填入 ${numbers.join('、')}）`,
-    again: (node: string) => `这段代码已经在 ${node} 上填入过。按 y 再填一次，按 c 选择下一段。`,
+    again: (node: string, missing?: string) =>
+      `这段代码已经在 ${node} 上填入过。按 y 再填一次，${missing ? `按 T 填入 ${missing}` : '按 c 选择下一段'}。`,
+    skipped: (nodes: string) => `上一段代码还没有填入 ${nodes}。按 C 回到那一段，再按 T 填入。`,
     copied: '已发送到剪贴板。如果你的终端不支持，请按 Y。',
     copiedWithGap: '已发送到剪贴板，其中有空缺（____）。如果你的终端不支持，请按 Y。',
     select: '请用鼠标选中文字并复制。按 Enter 返回 Quorate。',

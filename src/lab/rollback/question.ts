@@ -1,7 +1,8 @@
 // Puts a plan into words, the same for the terminal UI and the command line.
 
-import { type Course, neededFor } from '../../course/course.ts'
-import type { Messages } from '../../i18n/messages.ts'
+import { type Course, factChecksOf, neededFor } from '../../course/course.ts'
+import type { Language, Messages } from '../../i18n/messages.ts'
+import { formatAge } from '../../text/elapsed.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import { maxUndoPoints } from '../snapshots/undo-points.ts'
 import { type Contents, noContents } from '../store/contents.ts'
@@ -36,7 +37,7 @@ export const describeContents = (
 
 const describeLosses = (
   { study, holds, base, request }: ChangePlan,
-  { rollback: words }: Messages
+  { messages: { rollback: words }, locale }: Language
 ): readonly string[] => {
   const {
     course,
@@ -52,7 +53,8 @@ const describeLosses = (
     base.before === undefined
       ? words.restores(base.name)
       : words.restoresBefore({ name: base.name, command: base.before })
-  if (base.holds === undefined) return [restores, ...listUnder(words.mayLose, ids), ...unchecked]
+  const age = Number.isNaN(Date.parse(base.createdAt)) ? [] : [words.age(formatAge(base.createdAt, Date.now(), locale))]
+  if (base.holds === undefined) return [restores, ...age, ...listUnder(words.mayLose, ids), ...unchecked]
   const losses = labs.map((lab) =>
     words.loss({
       lab: lab.id,
@@ -63,9 +65,16 @@ const describeLosses = (
   )
   // The journal knows only the last check before such a snapshot.
   const inDoubt = base.isChecked ? [] : listWork(course, present).flatMap(({ lab }) => (ids.includes(lab) ? [] : lab))
+  // The header may have shown more points a moment ago.
+  const fallen = labs.filter((lab) => {
+    const { passedAt = {}, passing = [] } = study.progress.get(lab.id) ?? {}
+    return factChecksOf(lab).some(({ id }) => id in passedAt && !passing.includes(id))
+  })
   return [
     restores,
+    ...age,
     ...listUnder(words.loses, losses),
+    ...(fallen.length > 0 ? [words.fallen(fallen.map(({ id }) => id))] : []),
     ...listUnder(words.savedUnchecked, inDoubt),
     ...(holds && losses.length + inDoubt.length === 0 ? [words.losesNothing] : []),
     ...unchecked
@@ -105,7 +114,8 @@ const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string
   return request.kind === 'solve' ? cli.solve.question : rollback.questions.restore
 }
 
-export const describeChange = (plan: ChangePlan, messages: Messages): ChangeQuestion => {
+export const describeChange = (plan: ChangePlan, language: Language): ChangeQuestion => {
+  const { messages } = language
   const { request, solving, isInDrill, study } = plan
   const words = messages.rollback
   const forfeits = describeForfeits(plan, messages)
@@ -119,7 +129,7 @@ export const describeChange = (plan: ChangePlan, messages: Messages): ChangeQues
   const undoing = isInDrill ? [words.inDrill] : [words.undoable, ...describeExpiry(plan, messages)]
   return {
     lines: [
-      ...describeLosses(plan, messages),
+      ...describeLosses(plan, language),
       ...(solved.length > 0 ? [words.solves(solved)] : []),
       ...(rebuilt.length > 0 ? [messages.backup.rebuilds(rebuilt)] : []),
       ...listUnder(messages.cli.solve.forfeit, forfeits),

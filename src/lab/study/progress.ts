@@ -36,10 +36,11 @@ export interface LabProgress {
   readonly passedAt: Readonly<Record<string, string>>
 }
 
-export type ShownState = LabProgress['state'] | 'passed-before'
+export type ShownState = LabProgress['state'] | 'begun' | 'passed-before'
 
 /** The state beside a lab's points. A passed lab stays passed, but the controllers may have lost its work since. */
 export const showState = (lab: CourseLab, progress: LabProgress | undefined): ShownState => {
+  if (progress?.state === 'open' && progress.pointsNow > 0) return 'begun'
   if (progress?.state !== 'passed') return progress?.state ?? 'locked'
   return factChecksOf(lab).every(({ id }) => progress.passing.includes(id)) ? 'passed' : 'passed-before'
 }

@@ -35,6 +35,7 @@ export const stepIcons = {
 export const labIcons: Readonly<Record<ShownState, Icon>> = {
   'passed-before': { sign: '!', tone: 'warning' },
   passed: { sign: '✔', tone: 'good' },
+  begun: inHandIcon,
   open: { sign: '○', tone: 'accent' },
   locked: { sign: '·', tone: 'quiet' }
 }

@@ -47,6 +47,8 @@ export interface HandInPreview {
   readonly student: string | undefined
   readonly lines: readonly string[]
   readonly warnings: readonly string[]
+  /** A sentence about how long it takes. Labs of questions have none. */
+  readonly estimate?: string | undefined
   /** A sentence about an interrupted hand-in that can go on. */
   readonly resumable?: string | undefined
 }
@@ -98,6 +100,8 @@ export interface UiServices {
   readonly showPlain: (suspend: Suspend, text: string) => Promise<void>
   /** Gives the terminal to `SetupAccess.asRoot`, and returns when that has ended. */
   readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
+  /** Lets the process end with the UI, although some work has not stopped yet. */
+  readonly leaveWork: () => void
   /** Stops the program until the shell that it was started from continues it. */
   readonly stop: (suspend: Suspend) => Promise<void>
   /** Saves or deletes a snapshot, as the commands do. */

@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { stepText } from '../../engine/amounts.ts'
+import { QuorateError } from '../../errors.ts'
 import type { Report } from '../../job.ts'
 import { Dialog } from '../frame/Dialog.tsx'
 import { type HandInPreview, useUi } from '../frame/ui.ts'
@@ -44,7 +45,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   const perform = (resume: boolean): void => {
     hasBegun.current = true
     onBegin()
-    setProgress({ lines: [], step: '' })
+    setProgress({ lines: [], step: '', estimate: resume ? undefined : preview?.estimate })
     const onLine = (line: string): void =>
       setProgress((before) => before && { ...before, lines: [...before.lines, line] })
     const report: Report = (event) =>
@@ -65,6 +66,12 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   if (!isVisible) return undefined
   if (work !== undefined) {
     const { rollback, tui } = language.messages
+    // A refusal, as for a lab that does not count, would be the same at each try.
+    const isRefused =
+      progress === undefined &&
+      work.kind === 'failed' &&
+      work.error instanceof QuorateError &&
+      work.error.kind === 'call'
     return (
       <WorkScreen
         scope="snapshots"
@@ -72,9 +79,9 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
         heading={progress === undefined ? rollback.ui.checking : work.kind === 'failed' ? words.noFile : words.working}
         rowsOf={progress && ((elapsed, room) => progressRows(progress, elapsed, room, language.messages, ui.paint))}
         work={work}
-        failedKeys={tui.work.again}
+        failedKeys={isRefused ? words.doneKeys : tui.work.again}
         onStop={stop}
-        onRetry={look}
+        onRetry={isRefused ? close : look}
         onGiveUp={close}
       />
     )
@@ -105,7 +112,8 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
       />
     )
   }
-  const lines = preview && [...preview.warnings, ...preview.lines]
+  // The open points of many labs fill more than the screen.
+  const lines = preview && [...preview.warnings, ...(preview.estimate ? [preview.estimate] : []), ...preview.lines]
   return (
     lines && (
       <Dialog
@@ -113,7 +121,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
         lines={lines}
         prompt={`${words.askStudent} ${student}`}
         hasCursor
-        keys={words.keys}
+        keys={preview.estimate ? words.longKeys : words.keys}
         onKey={onKey}
       />
     )

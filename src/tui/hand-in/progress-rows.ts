@@ -9,11 +9,12 @@ export interface HandInProgress {
   readonly lines: readonly string[]
   /** What happens at the moment. */
   readonly step: string
+  readonly estimate?: string | undefined
 }
 
 /** A running hand-in: its time, the latest lines that there is room for, and the present step. */
 export const progressRows = (
-  { lines, step }: HandInProgress,
+  { lines, step, estimate }: HandInProgress,
   elapsed: number,
   { columns, rows }: Size,
   messages: Messages,
@@ -22,11 +23,13 @@ export const progressRows = (
   // A screen reader would read the time out each second.
   const time = paint.spoken ? '' : `  ${formatElapsed(elapsed)}`
   const present = wrapText(step, columns).slice(0, 2)
+  const duration = estimate === undefined ? [] : wrapText(estimate, columns).map((row) => paint('quiet', row))
   const log = lines.slice(-rows).flatMap((line) => wrapIndented(line, columns))
   return [
     paint('strong', messages.handIn.working) + time,
+    ...duration,
     '',
-    ...log.slice(-Math.max(1, rows - 5)),
+    ...log.slice(-Math.max(1, rows - 5 - duration.length)),
     '',
     ...present.map((row) => paint('accent', row))
   ]

@@ -28,6 +28,14 @@ export const blockCommands = (
   const { state } = model
   const words = ui.language.messages.tui.code
 
+  /** The controllers that a block still has to be typed on, once it was typed on another one. */
+  const listMissing = (index: number | undefined): readonly NodeName[] => {
+    const block = model.code[index ?? -1]
+    const typedOn =
+      index === undefined || block === undefined ? undefined : state.typedOn[blockKey(state.section, index, block)]
+    return block?.machines.filter((node) => typedOn?.includes(node) === false) ?? []
+  }
+
   /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
   const choose = (by: number): Chosen | undefined => {
     const scroll = state.page === 'lesson' ? model.scroll : state.lessonScroll
@@ -37,6 +45,8 @@ export const blockCommands = (
     // The row above a block names its controllers. Typing may open the first shell, which takes rows of the lesson.
     const first = Math.max(0, block.first - 1)
     dispatch({ type: 'choose-code', code, first, last: block.last, rows: model.heightBesideShell })
+    const skipped = code > (state.code ?? code) ? listMissing(state.code) : []
+    if (skipped.length > 0) ui.say(words.skipped(ui.language.messages.check.list(skipped)))
     const key = blockKey(state.section, code, block)
     return { block, typedOn: state.typedOn[key] ?? [], typeOn: (node) => typing.begin({ ...block, key }, node) }
   }
@@ -52,8 +62,9 @@ export const blockCommands = (
   const typeCommands: CommandHandlers = {
     type: withCommands(({ block: { machines }, typedOn, typeOn }) => {
       const node = machines.includes(model.node) ? model.node : machines[0]
+      const missing = machines.find((name) => !typedOn.includes(name))
       // The block stays chosen after it has run, and some blocks do harm the second time.
-      if (node !== undefined && typedOn.includes(node)) confirmation.ask(words.again(node), () => typeOn(node))
+      if (node !== undefined && typedOn.includes(node)) confirmation.ask(words.again(node, missing), () => typeOn(node))
       else typeOn(node)
     }),
     typeInTurn: withCommands(({ block: { machines }, typedOn, typeOn }) => {

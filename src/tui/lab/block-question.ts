@@ -30,6 +30,12 @@ export type Question = { readonly block: KeyedBlock } & (
 
 export const countGaps = (text: string): number => splitAtGaps(text).length - 1
 
+/** For each gap of a block, a key that it shares with the same gap of lines that differ only in numbers, such as a controller's. */
+export const listGapKeys = (text: string): readonly string[] =>
+  text
+    .split('\n')
+    .flatMap((line) => Array.from({ length: countGaps(line) }, (_, at) => `${at} ${line.replace(/\d+/g, '').trim()}`))
+
 export const isAnswer = (text = ''): boolean => text.trim() !== '' && !hasGap(text)
 
 export const withAnswers = (text: string, answers: readonly string[]): string =>

@@ -4,6 +4,7 @@ import { type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
+import { nameNodes } from '../../failure/quotations.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
@@ -229,12 +230,20 @@ const headingRow = (group: Group, { columns, paint, messages }: ListPlace): stri
   return `${paint(tone, sign)} ${group.isInHand ? paint('accent', title) : title} ${paint('quiet', count)}`
 }
 
+/** A statement such as "starts at boot" does not show by itself that it is the fault. */
+const describeFound = ({ mismatches, observed = '', stepsPassed }: CheckResult, messages: Messages): string => {
+  const [mismatch] = mismatches ?? []
+  const found = mismatch?.name === undefined ? mismatch?.found[0] : undefined
+  if (found === undefined || stepsPassed !== undefined) return observed
+  return messages.tui.check.wrongOn({ nodes: nameNodes(found.nodes, messages), value: found.value })
+}
+
 /** A check of the list. A red one in the task in hand says at once what was found. */
 const checkRowsOf = (
   { title, outcome, result, isDoubtful }: Entry,
   isChosen: boolean,
   isInHand: boolean,
-  { columns, isFocused, paint }: ListPlace
+  { columns, isFocused, paint, messages }: ListPlace
 ): readonly string[] => {
   const icon = iconOf(outcome, isDoubtful)
   const cursor = isChosen ? (isFocused ? paint('accent', cursorSign) : paint('quiet', chosenSign)) : ' '
@@ -243,10 +252,10 @@ const checkRowsOf = (
       (index === 0 ? `${cursor} ${paint(icon.tone, icon.sign)} ` : '    ') +
       (isChosen && isFocused ? paint('strong', text) : text)
   )
-  const [mismatch] = result?.mismatches ?? []
-  const found = mismatch && mismatch.name === undefined ? mismatch.found[0]?.value : result?.observed
-  const observed = isInHand && outcome === 'fail' ? found : undefined
-  return observed === undefined ? rows : [...rows, `    ${paint('bad', fit(oneLine(observed, 200), columns - 4))}`]
+  const found = isInHand && outcome === 'fail' && result !== undefined ? describeFound(result, messages) : ''
+  const [first, ...more] = found === '' ? [] : wrapText(oneLine(found, 200), columns - 4)
+  const said = first === undefined ? [] : [first, ...(more.length > 0 ? [fit(more.join(' '), columns - 4)] : [])]
+  return [...rows, ...said.map((row) => `    ${paint('bad', row)}`)]
 }
 
 /** Which tasks of the list have a heading, which of their checks are listed, and in how many rows each. */

@@ -18,7 +18,9 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
   const document = renderDocument(markdown, page)
   const code = document.code.filter(({ kind }) => kind === 'sh' || kind === 'host' || kind === 'file')
   const rows = [...document.rows]
-  for (const block of code) if (block.kind !== 'file') drawFrame(rows, block, placeOf(block, words), 'quiet', page)
+  // Two blocks may have only one row between them. It belongs to the name of the second.
+  for (const block of code.toReversed())
+    if (block.kind !== 'file') drawFrame(rows, block, placeOf(block, words), 'quiet', page)
   return { rows, code }
 }
 
@@ -70,8 +72,12 @@ export const withChosenCode = (
   if (state.code === undefined || block === undefined) return rows
   const typedOn = state.typedOn[blockKey(state.section, state.code, block)] ?? []
   const shown = rows.map((row, index) => (index < block.first || index > block.last ? row : page.paint('strong', row)))
-  // The quiet lines give way to bright ones.
-  for (const line of [block.first - 1, block.last + 1]) if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
+  // The quiet lines give way to bright ones, except the one that names the controllers of the next block.
+  const isOfNext = code.some(
+    (next) => next.first === block.last + 2 && next.kind !== 'file' && placeOf(next, words) !== ''
+  )
+  for (const line of [block.first - 1, ...(isOfNext ? [] : [block.last + 1])])
+    if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
   const typed = typedOn.length === 0 ? [] : [words.typedOn(typedOn.map((node) => nodeNames.indexOf(node) + 1).sort())]
   const name = fit([placeOf(block, words), ...typed].join(' '), Math.min(page.columns, maxLineLength) - 8)
   drawFrame(shown, block, `${name} ${codeSign}`.trim(), 'accent', page)

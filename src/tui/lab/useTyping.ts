@@ -5,7 +5,7 @@ import { type NodeName, nodeNames } from '../../topology.ts'
 import { editLine, pastedLine } from '../frame/edit-line.ts'
 import { useUi } from '../frame/ui.ts'
 import { type ShellDeck, typeWhenWaiting } from '../shell/deck.ts'
-import { countGaps, isAnswer, type KeyedBlock, type Question, withAnswers } from './block-question.ts'
+import { countGaps, isAnswer, type KeyedBlock, listGapKeys, type Question, withAnswers } from './block-question.ts'
 import type { LabAction } from './lab-state.ts'
 
 /** Types blocks of the lesson into shells. What a block leaves open is asked first, while the lesson is still in view. */
@@ -26,6 +26,10 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
   const [question, setQuestion] = useState<Question>()
   /** The last answers to the gaps of each block, for the next controller or another try. */
   const earlier = useRef(new Map<string, readonly string[]>())
+  /** The last accepted answer for each of `listGapKeys`. */
+  const ofSameLines = useRef(new Map<string, string>())
+  const withOffer = (block: KeyedBlock, answers: readonly string[], at: number): readonly string[] =>
+    Object.assign([...answers], { [at]: answers[at] ?? ofSameLines.current.get(listGapKeys(block.text)[at] ?? '') })
   const focusShell = (node: NodeName): void => keyTarget.current.shared.shell?.(nodeNames.indexOf(node))
 
   /** Says why a shell cannot take a block, if it cannot. */
@@ -52,7 +56,7 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
     else if (!isFree(node)) return
     else if (!hasGap(block.text)) type(block, node)
     else {
-      const answers = earlier.current.get(block.key) ?? []
+      const answers = withOffer(block, earlier.current.get(block.key) ?? [], 0)
       setQuestion({ kind: 'gap', block, node, answers, at: 0, isOffered: true, isRefused: false })
     }
   }
@@ -65,8 +69,11 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
   }
   const accept = (gap: Extract<Question, { kind: 'gap' }>): void => {
     const { block, node, answers, at } = gap
-    if (!isAnswer(answers[at])) setQuestion({ ...gap, isRefused: true })
-    else if (at + 1 < countGaps(block.text)) setQuestion({ ...gap, at: at + 1, isOffered: true })
+    const answer = answers[at] ?? ''
+    if (isAnswer(answer)) ofSameLines.current.set(listGapKeys(block.text)[at] ?? '', answer)
+    if (!isAnswer(answer)) setQuestion({ ...gap, isRefused: true })
+    else if (at + 1 < countGaps(block.text))
+      setQuestion({ ...gap, answers: withOffer(block, answers, at + 1), at: at + 1, isOffered: true })
     else {
       setQuestion(undefined)
       if (isFree(node)) type({ ...block, text: withAnswers(block.text, answers) }, node)

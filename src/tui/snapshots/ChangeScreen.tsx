@@ -99,7 +99,7 @@ export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScre
     )
   }
   if (plan === undefined) return undefined
-  const { lines, question } = describeChange(plan, messages)
+  const { lines, question } = describeChange(plan, ui.language)
   const running = shells?.running ?? []
   const programs =
     running.length === 0 ? [] : [messages.tui.snapshots.running(new Intl.ListFormat(locale).format(running))]

@@ -6,6 +6,7 @@ import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
+import { formatAge } from '../../text/elapsed.ts'
 import { type ListRows, spokenList } from '../frame/spoken-list.ts'
 import { cursorSign, milestoneIcons } from '../frame/theme.ts'
 import type { Ui } from '../frame/ui.ts'
@@ -29,19 +30,6 @@ export const timelineSetting = ({ paint, language, size, study }: Ui, now: numbe
   values: study.values,
   paint
 })
-
-const units = [
-  ['day', 86_400],
-  ['hour', 3_600],
-  ['minute', 60]
-] as const satisfies readonly (readonly [Intl.RelativeTimeFormatUnit, number])[]
-
-/** The time since then in words, in its largest whole unit. */
-export const formatAge = (at: string, now: number, locale: string): string => {
-  const seconds = Math.max(0, Math.floor((now - Date.parse(at)) / 1000))
-  const [unit, length] = units.find(([, size]) => seconds >= size) ?? (['second', 1] as const)
-  return new Intl.RelativeTimeFormat(locale).format(-Math.floor(seconds / length), unit)
-}
 
 const titleOf = (lab: string, { course, language, values }: TimelineSetting): string => {
   const title = course.labs.find(({ id }) => id === lab)?.title[language.locale]

@@ -26,14 +26,16 @@ export interface WorkScreenProps {
 /** Shows work in progress until it has succeeded, or somebody gives up after a failure. */
 export const WorkScreen = (props: WorkScreenProps): ReactElement => {
   const { work } = props
-  const { paint, language, size, keyTarget } = useUi()
+  const { paint, language, size, keyTarget, leaveWork } = useUi()
   const { messages } = language
   const now = useClock(work.kind === 'running')
   useEveryKey((key) => {
     if (work.kind === 'running') {
       if (key !== 'ctrl+c') return
-      if (work.isStopping) keyTarget.current.shared.quit?.(0)
-      else props.onStop()
+      if (work.isStopping) {
+        leaveWork()
+        keyTarget.current.shared.quit?.(0)
+      } else props.onStop()
     } else if (key === 'return') props.onRetry()
     else if (key === 'escape' || key === 'q' || key === 'ctrl+c') props.onGiveUp()
   })

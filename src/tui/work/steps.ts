@@ -39,13 +39,16 @@ const secondsOf = ({ began, ended }: SeenStep, now: number): string => {
   return seconds > 0 ? ` ${seconds} s` : ''
 }
 
+/** A step may go on after all that it counts is done. A full bar would then look as if Quorate hung. */
+const isMeasured = (done: number | undefined): done is number => done !== undefined && Math.round(done * 100) < 100
+
 /** A step for screen readers: words in place of sign and bar. */
 const spokenStep = (
   { step, done }: SeenStep,
   state: keyof Messages['tui']['spoken']['steps'],
   { engine, tui }: Messages
 ): string => {
-  const percent = state === 'now' && done !== undefined ? [`${Math.round(done * 100)}%`] : []
+  const percent = state === 'now' && isMeasured(done) ? [`${Math.round(done * 100)}%`] : []
   return tui.spoken.list([engine.steps[step], tui.spoken.steps[state], ...percent])
 }
 
@@ -69,7 +72,7 @@ export const stepRows = (
     }
     const icon = !isLast ? outcomeIcons.pass : outcome === 'running' ? running : outcomeIcons.fail
     const seconds = secondsOf(seen, now)
-    const bar = isLast && seen.done !== undefined ? ` ${drawBar(seen.done, paint)}` : ''
+    const bar = isLast && isMeasured(seen.done) ? ` ${drawBar(seen.done, paint)}` : ''
     const words = fit(messages.engine.steps[seen.step], columns - 2 - widthOf(seconds))
     const text = isLast ? words : paint('quiet', words)
     const row = `${paint(icon.tone, icon.sign)} ${text}${bar}${paint('quiet', seconds)}`

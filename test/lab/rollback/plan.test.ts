@@ -36,7 +36,13 @@ const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEv
   const all = ['untouched', ...history]
   const snapshots = all
     .filter((name) => typeof name === 'string')
-    .map((name) => ({ name, key: name, createdAt: '', machines, lab: /^(.*)\/(?:start|done)/.exec(name)?.[1] }))
+    .map((name) => ({
+      name,
+      key: name,
+      createdAt: new Date(Date.now() - 24 * 60_000).toISOString(),
+      machines,
+      lab: /^(.*)\/(?:start|done)/.exec(name)?.[1]
+    }))
   await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots })
   await appendJournal(
     home,
@@ -44,7 +50,7 @@ const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEv
   )
   const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
   const plan = planChange({ study, holds: study.timeline.present }, request)
-  const { lines, forfeits } = describeChange(plan, en)
+  const { lines, forfeits } = describeChange(plan, { messages: en, locale: 'en' })
   return { way: [plan.base?.name, ...plan.solving.map(({ lab }) => lab.id)], text: lines.join('\n'), forfeits }
 }
 const to = (lab: string, how: StartKind = 'earlier') => ({ kind: 'start', lab, how }) as const
@@ -119,4 +125,20 @@ it('a reference solution says which points it takes, without those that are lost
     )
   expect((await solving('install')).forfeits).toBe(false)
   expect((await solving('address')).text).toContain('memcached: 5 points, of which you have reached 1 yourself')
+})
+
+describe('the question before a restore', () => {
+  const restore = { kind: 'restore', name: 'untouched' } as const
+
+  it('says how old the snapshot is', async () => {
+    expect((await planAfter(restore, done('ntp'))).text).toContain('It was saved 24 minutes ago.')
+  })
+
+  it('says why a lab has fewer points now than the learner has seen', async () => {
+    const failing = { ...checked('ntp', []), checks: { source: 'fail' } } as JournalEvent
+    expect((await planAfter(restore, done('ntp'))).text).not.toContain('passed before')
+    expect((await planAfter(restore, done('ntp'), failing)).text).toContain(
+      'Some checks of ntp that have passed before'
+    )
+  })
 })

@@ -157,3 +157,11 @@ it('shows the title of every failed check in a window of 80x24, wherever the cur
     for (const { title } of failed) expect(rows.join('\n')).toContain(title.en.slice(0, 20))
   }
 })
+
+it('says below a red check that what was found is wrong, and on which controller', () => {
+  const mismatches = [{ found: [{ value: 'unit mariadb, starts at boot', nodes: ['controller3'] }] }] as const
+  const groups = groupChecks(lab, [{ ...result.checks[0]!, outcome: 'fail', mismatches }], 'en', {}, { task: 'look' })
+  expect(listRows(groups, 0, place).rows.join('').replace(/ +/g, ' ')).toContain(
+    'Wrong on controller3: unit mariadb, starts at boot'
+  )
+})

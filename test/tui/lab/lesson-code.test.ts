@@ -1,8 +1,10 @@
+import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { MarkdownPage } from '../../../src/markdown/render.ts'
+import { paintFor } from '../../../src/terminal/paint.ts'
 import { nodeNames } from '../../../src/topology.ts'
-import { withChosenCode } from '../../../src/tui/lab/lesson-code.ts'
+import { renderWithCode, withChosenCode } from '../../../src/tui/lab/lesson-code.ts'
 
 it('says above the chosen block on which controllers it was typed', () => {
   const page = { columns: 60, paint: (_: string, text: string) => text } as MarkdownPage
@@ -17,4 +19,16 @@ it('says above the chosen block on which controllers it was typed', () => {
     en.tui.code
   )
   expect(above).toContain('each controller (typed on 1, 3) ←')
+})
+
+it('keeps the controller above the block that follows the chosen one', () => {
+  // With colours, two blocks share the line between them.
+  const page = { columns: 60, paint: paintFor(true, true) }
+  const lesson = renderWithCode(
+    'Join:\n\n```sh controller2\njoin\n```\n\n```sh controller3\njoin\n```\n',
+    page,
+    en.tui.code
+  )
+  const rows = withChosenCode(lesson, { section: 0, code: 0, typedOn: {} }, page, en.tui.code)
+  expect(stripVTControlCharacters(rows.join('\n'))).toMatch(/controller2 ←.*\njoin\n── controller3 ─+\njoin/)
 })

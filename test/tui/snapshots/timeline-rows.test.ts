@@ -10,8 +10,8 @@ import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts
 import { noContents, noWork } from '../../../src/lab/store/contents.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
+import { formatAge } from '../../../src/text/elapsed.ts'
 import {
-  formatAge,
   milestoneRows,
   spokenTimeline,
   type TimelineSetting,

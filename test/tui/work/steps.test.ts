@@ -15,6 +15,13 @@ const seenAfter = (...events: readonly (readonly [at: number, event: ProgressEve
   events.reduce((steps: readonly SeenStep[], [at, event]) => afterReport(steps, event, at), [])
 
 describe('steps', () => {
+  it('have no full bar while they go on', () => {
+    const rowsAt = (done: number) =>
+      stepRows(seenAfter([0, { step: 'wait-for-services', done }]), 'running', 40_000, 100, en, paint)
+    expect(rowsAt(0.5).join()).toContain('50%')
+    for (const done of [0.997, 1]) expect(rowsAt(done).join()).not.toContain('100%')
+  })
+
   it('begin with their first report, and end with the first one on another', () => {
     const steps = seenAfter(
       [0, { step: 'restore-snapshot', done: 0 }],

@@ -36,7 +36,7 @@ export const inDesk: CommandHandler<[string | undefined]> = async (context, name
     plainMoment(snapshot.createdAt),
     describeContents(course, snapshot.holds, messages)
   ])
-  context.printJson({ name, snapshots, lines: describeChange(plan, messages).lines })
+  context.printJson({ name, snapshots, lines: describeChange(plan, context).lines })
   return 0
 }
 
