@@ -168,16 +168,15 @@ const hasWrongLine = ({ node, path }: FileProblem, findings: Findings): boolean 
 
 /** A comment makes a file newer, too. A cause that names a file has said what is wrong with it. */
 const levelOfFile = (file: QuotedFile, findings: Findings): Level => {
+  if (file.lines !== undefined) return 'confirmed-lines'
   if (findings.diagnoses?.some(({ message, fallback }) => !fallback && message.includes(file.path))) return 'side-issue'
   if (file.kind === 'misplaced') return 'misplaced-file'
   if (file.kind === 'untried' && hasWrongLine(file, findings)) return 'side-issue'
   if (file.kind !== 'newer') return 'unread-file'
-  if (file.lines !== undefined) return 'confirmed-place'
   // The lessons reload Corosync with its own command, which systemd does not see.
   return file.unit === 'corosync' ? 'side-issue' : 'hint'
 }
 
-/** Such a cause says the same as a file that is newer than its process, but without the lines. */
 const isAboutReload = ({ code }: Diagnosis): boolean => /not-(?:restarted|(?:re)?loaded)$/.test(code)
 
 const isNewerFileOf = ({ kind, node, path }: FileProblem, option: OptionLines): boolean =>
@@ -251,7 +250,6 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
   const { messages } = language
   const { diagnoses = [], differences = [], unusual = [], settings = [], additions = [], positions = [] } = findings
   const [files, options] = joinNewerFiles(findings)
-  const hasUnloadedLines = files.some(({ kind, lines }) => kind === 'newer' && lines !== undefined)
   const errors = dropRepeats(findings.ownWords ?? [], findings)
   const differencesAt = (level: Level): readonly Difference[] =>
     differences
@@ -265,14 +263,13 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
     ...settings.flatMap((one) =>
       levelOfSettings(one, findings) === 'confirmed-place' ? [one.place, ...one.lines] : []
     ),
-    ...files.flatMap(({ kind, path, lines = [] }) => (kind === 'newer' ? lines : path))
+    ...files.flatMap(({ kind, path }) => (kind === 'newer' ? [] : path))
   ]
   const rewrite = (text: string): string =>
     nameSecrets(messages.check.withAllNodes({ text, nodes: messages.check.concerned(nodeNames) }))
   const ownLines = [...differences.map(({ place, here }) => ({ place, lines: here })), ...settings]
   const hasOtherLine = ownLines.some(({ place, lines }) => place.startsWith('/') && lines.length > 0)
   const levelOfDiagnosis = (cause: Diagnosis): Level => {
-    if (hasUnloadedLines && isAboutReload(cause)) return 'side-issue'
     const level = levelOfCause(
       cause,
       diagnoses,

@@ -113,16 +113,16 @@ describe('the order of candidates', () => {
     expect(bestOf({ ownWords, differences: [differs('sockets', '*:8080 nginx')] })).toEqual(ownWords[0]?.lines)
   })
 
-  it('has a newer file with its deciding lines first, and shows these once', () => {
+  it('has the deciding lines of a newer file once, behind the cause that it was not loaded', () => {
     const files = [{ node, kind: 'newer', path: '/etc/a.cnf', unit: 'mariadb' }] as const
     const options = [{ node, file: '/etc/a.cnf', lines: ['2: bind-address = 10.0.0.9'] }] as const
-    const diagnoses = [cause('galera.bind-not-restarted'), cause('It listens everywhere.')]
+    const diagnoses = [cause('galera.bind-not-restarted'), cause('Set bind-address.')]
     expect(rank({ files, options, diagnoses })).toMatchObject({
-      best: [{ kind: 'file', lines: options[0].lines }, { title: 'It listens everywhere.' }],
-      others: [{ title: 'galera.bind-not-restarted' }]
+      best: [...diagnoses.map(({ message }) => ({ title: message })), { kind: 'file', lines: options[0].lines }],
+      others: []
     })
     // Without such a cause, a comment may have made the file newer.
-    expect(bestOf({ files, options, diagnoses: diagnoses.slice(1) })[0]).toBe('It listens everywhere.')
+    expect(rank({ files, options, diagnoses: diagnoses.slice(1) }).others).toMatchObject([{ kind: 'file' }])
   })
 
   it.each(['newer', 'untried'] as const)('has a wrong line before the note that its file is %s', (kind) => {
