@@ -9,6 +9,8 @@ interface Unit {
   readonly service: string
   /** Neither systemd nor Pacemaker is going to start it. */
   readonly isLeft: boolean
+  /** An agent of Pacemaker starts its program directly, so the unit stays inactive. */
+  readonly isReplaced: boolean
   /** Such as `enabled`, `disabled` or `static`. */
   readonly fileState: string
 }
@@ -29,8 +31,9 @@ export const parseUnits = (printed: string, hasPacemaker: boolean): readonly Uni
     const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? ''
     const service = value('Id').replace(/\.service$/, '')
     const isOver = ['inactive', 'failed'].includes(value('ActiveState')) || value('SubState') === 'exited'
-    const isLeft = isOver && value('Job') === '' && !resources.some(([, type]) => type === service)
-    return isUnitName(service) ? { service, isLeft, fileState: value('UnitFileState') } : []
+    const isReplaced = service === 'mariadb' && resources.some(([, type]) => type === 'galera')
+    const isLeft = isOver && value('Job') === '' && !isReplaced && !resources.some(([, type]) => type === service)
+    return isUnitName(service) ? { service, isLeft, isReplaced, fileState: value('UnitFileState') } : []
   })
 }
 
@@ -47,13 +50,16 @@ const reasons: Readonly<Record<string, StartedAgain['why']>> = { disabled: 'not-
 /**
  * Makes a function that looks at missing services, and starts each once if nothing else will.
  * That function returns those that it has started before, and that have ended again: it is no use waiting for them.
+ * @param replaced gets the services whose units will not run, because Pacemaker runs their programs
  */
-export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job) => {
+export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
   const tried = new Set<string>()
   return async (node: NodeName, missing: readonly string[]): Promise<readonly string[]> => {
     const names = missing.filter(isUnitName)
     const printed = names.length === 0 ? undefined : await ask(lab, node, question(names))
-    const left = parseUnits(printed ?? '', hasPacemaker).filter(({ isLeft }) => isLeft)
+    const units = parseUnits(printed ?? '', hasPacemaker)
+    for (const { service, isReplaced } of units) if (isReplaced) replaced.add(service)
+    const left = units.filter(({ isLeft }) => isLeft)
     const fresh = left.filter(({ service }) => !tried.has(`${node} ${service}`))
     // In one call, so that systemd keeps their order. Members of a cluster wait for each other, so it must not block.
     const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`

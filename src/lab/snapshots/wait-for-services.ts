@@ -36,13 +36,18 @@ const stallLimit = 120_000
 /** Services that are waited for, but are not the learner's. */
 const isOfSystem = (service: string): boolean => /^(?:dbus$|systemd-|(?:console-|serial-)?getty)/.test(service)
 
-const findMissing = (machines: SavedMachines, vitals: ReadonlyMap<NodeName, Vitals>): readonly MissingServices[] =>
+/** @param replaced services of which only the health is waited for */
+const findMissing = (
+  machines: SavedMachines,
+  vitals: ReadonlyMap<NodeName, Vitals>,
+  replaced: ReadonlySet<string>
+): readonly MissingServices[] =>
   nodeNames.flatMap((node) => {
     const services = notRunning(
       node,
       (one) => machines[one].services,
       (one) => vitals.get(one)?.services ?? []
-    )
+    ).filter((service) => !replaced.has(service))
     return services.length > 0 ? [{ node, services }] : []
   })
 
@@ -74,7 +79,8 @@ export const waitForServices = (
   withReaders(lab, async (readers) => {
     const wanted = nodeNames.flatMap((node) => machines[node].services)
     const pacemakerNode = nodeNames.find((node) => machines[node].services.includes('pacemaker'))
-    const start = newStarter(lab, pacemakerNode !== undefined, job)
+    const replaced = new Set<string>()
+    const start = newStarter(lab, pacemakerNode !== undefined, job, replaced)
     const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
     const report = newWaitReport(job)
     const began = Date.now()
@@ -96,7 +102,7 @@ export const waitForServices = (
         // Machines that are up at the first look have got their memory back, with the learner's own failures.
         if (lookedAt > 0 && pacemakerNode !== undefined) await clearQueuedStarts(lab, pacemakerNode)
       }
-      missing = findMissing(machines, vitals)
+      missing = findMissing(machines, vitals, replaced)
       if (Date.now() > lookedAt + unitInterval) {
         const named = async ({ node, services }: MissingServices) =>
           (await start(node, services)).map((service) => `${node} ${service}`)

@@ -118,6 +118,20 @@ describe('a start that Pacemaker took for failed while systemd had queued it', (
   })
 })
 
+describe('a database whose unit ran when Pacemaker took it over', () => {
+  const saved = { ...machines, controller2: { ...machines.controller2, services: ['pacemaker', 'mariadb'] } }
+
+  it.each([
+    ['is left to the agent, and its unit is not waited for', 'galera', []],
+    ['is started where Pacemaker has no such agent', 'IPaddr2', [{ node: 'controller2', services: ['mariadb'] }]]
+  ])('%s', async (_, agent, missing) => {
+    const printed = `Id=mariadb.service\nActiveState=inactive\nJob=\n<primitive id="db" class="ocf" type="${agent}"`
+    const { lab, job, scripts } = labWith(() => ['running', '10.77.0.12 10.77.1.12', 'pacemaker'], 1, printed)
+    expect(await waitForServices(lab, saved, job)).toEqual(missing)
+    expect(scripts.filter((script) => script.startsWith('systemctl start'))).toHaveLength(missing.length)
+  })
+})
+
 describe('the wait for controllers', () => {
   it.each([
     ['no address 10.77.0.12', 21, ['running', '10.77.1.12', '']],
