@@ -355,6 +355,7 @@
     pacemaker.agents: { includes: 'vip ocf:heartbeat:IPaddr2' }
     pacemaker.parameters: { includes: 'vip ip={{vip}}' }
     pacemaker.started: { includes: vip }
+    pacemaker.failedStarts: { not: { includes: vip } }
     pacemaker.addressesBeside: []
     pacemaker.addressesAstray: []
   within: 60s
@@ -461,6 +462,7 @@
   expect:
     pacemaker.agents: { includes: 'volume systemd:lab-volume' }
     pacemaker.started: { includes: volume }
+    pacemaker.failedStarts: { not: { includes: lab-volume } }
     pacemaker.disabled: { not: { includes: volume } }
   within: 60s
   points: 1

@@ -98,7 +98,13 @@
     zh-CN: 虚拟 IP 能在几秒内移动，是因为其他一切都已就绪。没有运行 HAProxy 的控制节点，虚拟 IP 就不能去。
   tier: service
   needs: [configuration-valid, starts-anywhere]
-  expect: { haproxy.active: true, haproxy.listensAtVip: true, haproxy.boundTwice: [] }
+  expect:
+    haproxy.active: true
+    haproxy.listensAtVip: true
+    haproxy.boundTwice: []
+    pacemaker.failedStarts: { not: { includes: haproxy } }
+  # With Keepalived, Pacemaker need not be installed.
+  orExpect: { haproxy.active: true, haproxy.listensAtVip: true, haproxy.boundTwice: [], haproxy.clusterControlled: false }
   within: 15s
   points: 1
 

@@ -18,6 +18,10 @@
   notBegun:
     ? command([ ! -e /var/lib/quorate/defects-grow ] || [ $HOSTNAME = controller1 ] || [ ! -e /var/lib/mysql/grastate.dat ]).exitCode
     : 0
+  # With this typo, the first join causes an outage that nothing can take back.
+  failsAtOnce:
+    content(/etc/default/clustercheck).text: { not: { matches: '(?:^|\s)AVAILABLE_WHEN_DONOR=\W?[01]\b' } }
+    file(/var/lib/quorate/defects-grow).exists: true
   within: 120s
   points: 3
 
@@ -80,6 +84,7 @@
   expect:
     pacemaker.online: *all
     pacemaker.enabled: true
+    pacemaker.failedStarts: { not: { includes: vip } }
     file(/var/lib/quorate/defects-grow).exists: true
   notBegun:
     ? command([ ! -e /var/lib/quorate/defects-grow ] || ! grep -qs controller2 /etc/corosync/corosync.conf).exitCode
@@ -97,7 +102,7 @@
     zh-CN: 故障切换之后，客户端连接的是另一个控制节点上的 HAProxy。
   tier: cluster
   needs: [nodes, database]
-  expect: { haproxy.upServers: *all, haproxy.writers: 1 }
+  expect: { haproxy.upServers: *all, haproxy.writers: 1, pacemaker.failedStarts: { not: { includes: haproxy } } }
   within: 30s
   points: 2
 
@@ -139,6 +144,7 @@
       /var/lib/orders/log
   expect: { run.number: { lte: 15 }, file(/var/lib/orders/closed).exists: true }
   notBegun: { file(/var/lib/orders/closed).exists: false }
+  failsAtOnce: { run.number: { gte: 16 } }
   points: 3
 
 - id: nothing-lost

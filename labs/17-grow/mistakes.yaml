@@ -8,6 +8,16 @@
   fails: [queue]
   diagnosis: grow.queue-not-grown
   undo: for name in controller2 controller3; do rabbitmq-queues -q grow rabbit@$name all; done
+- { name: failed-start, on: [controller2, controller3], fails: [balancers], diagnosis: pacemaker.failed-start, alone: true }
+- { name: no-monitor, on: [controller1], fails: [broker-managed], diagnosis: grow.no-monitor }
+- name: failed-join
+  on: [controller2]
+  fails: [brokers]
+  diagnosis: rabbitmq.app-stopped
+  undo: rabbitmqctl -q start_app
+- { name: broker-failed-start, on: [controller3], fails: [brokers], diagnosis: grow.broker-failed-start }
+- { name: database-by-systemctl, on: [controller3], fails: [database], diagnosis: grow.database-failed-start }
+- { name: fenced-in-vain, on: [controller1], fails: [nodes], diagnosis: pacemaker.fenced }
 - { name: vip-pinned, on: [controller1], fails: [moves] }
 - name: long-outage
   on: [controller1]
@@ -26,3 +36,4 @@
   shows: size 1
   undo: false
 - { name: one-promoted, on: [controller1], fails: [database], diagnosis: grow.one-promoted, undo: false }
+- { name: donor-typo, on: [controller1], fails: [database], diagnosis: grow.donor-setting, undo: false }

@@ -5,6 +5,7 @@
 
 - code: haproxy.configuration-invalid
   when: { haproxy.configuration: invalid }
+  explains: [haproxy.upServers]
   message:
     en: >-
       HAProxy's configuration file on {{node}} is invalid: {{haproxy.complaint}}. If HAProxy is running, it still uses
@@ -297,6 +298,7 @@
 
 - code: haproxy.stopped
   when: { haproxy.active: false, haproxy.activeState: inactive }
+  rank: -2
   message:
     en: >-
       HAProxy on {{node}} is stopped. It was either never started, or stopped through systemd or Pacemaker.

@@ -5,6 +5,7 @@
 
 - code: pacemaker.stopped
   when: { pacemaker.active: false, pacemaker.activeState: inactive, corosync.active: true }
+  rank: -2
   message:
     en: >-
       Pacemaker on {{node}} is stopped while corosync runs, so this controller votes but runs no resources. Pacemaker
@@ -79,6 +80,21 @@
   look: crm_mon -1
 
 # Fencing
+
+# It comes after the causes that say why a controller has not come back.
+- code: pacemaker.fenced
+  on: anywhere
+  when: { fencing.target: { matches: . }, pacemaker.offline: { not: [] } }
+  explains: [pacemaker.active, pacemaker.online]
+  rank: -1
+  message:
+    en: >-
+      {{fencing.target}} was fenced at {{fencing.time}}, at the request of {{fencing.client}} on {{fencing.origin}}. As
+      the reason, Pacemaker has logged: {{fencing.reason}}. If {{fencing.target}} has kept running, its fence device has
+      reported success without switching it off, and Pacemaker there has ended itself.
+    zh-CN: >-
+      {{fencing.target}} 在 {{fencing.time}} 被隔离，发出请求的是 {{fencing.origin}} 上的 {{fencing.client}}。Pacemaker 记录的原因是：{{fencing.reason}}。如果 {{fencing.target}} 一直在运行，说明隔离设备没有关掉它却报告了成功，那里的 Pacemaker 因此自行退出了。
+  look: stonith_admin --history {{fencing.target}}; journalctl -u pacemaker | grep -i fenc | tail
 
 - code: pacemaker.no-fence-device
   when: { pacemaker.fencing: true, pacemaker.fenceDevices: [] }
@@ -240,6 +256,19 @@
       虚拟 IP 的资源代理找不到可用的网卡：“{{pacemaker.lastFailure}}”。可能是地址不在本机的网络里、掩码不对，或者写了一个这里没有的 `nic`。失败记录过期或被清除之后，集群才会再试；原因不除，还会失败。
   look: crm configure show vip; ip -4 -brief address
 
+# It comes after the causes that say why a start fails.
+- code: pacemaker.failed-start
+  when: { pacemaker.failedStarts: { not: [] } }
+  rank: -1
+  message:
+    en: >-
+      Pacemaker failed to start {{pacemaker.failedStarts}} on {{node}}, and keeps it away from there while it remembers
+      this failure. Remove the cause, and then run `{{pacemaker.cleanupCommand}}`. Pacemaker does not notice a service that you
+      start by hand, so that does not allow a failover.
+    zh-CN: >-
+      Pacemaker 在 {{node}} 上启动 {{pacemaker.failedStarts}} 失败了，只要这条失败记录还在，就不会再在那里启动它。请先排除原因，再运行 `{{pacemaker.cleanupCommand}}`。手工启动的服务 Pacemaker 察觉不到，所以那样做仍然无法故障切换。
+  look: crm_mon -1rf
+
 - code: pacemaker.disabled
   when: { pacemaker.disabled: { not: [] } }
   explains: [pacemaker.started]
@@ -367,13 +396,14 @@
 
 - code: pacemaker.fence-unknown-name
   when: { pacemaker.fenceStrangers: { not: [] } }
-  explains: [pacemaker.fenceable]
+  explains: [pacemaker.fenceable, pacemaker.fenceReady]
   message:
     en: >-
-      The host list of a fence device names {{pacemaker.fenceStrangers}}, but the cluster has no node with such a name.
-      Pacemaker compares `pcmk_host_list` with the node names that `crm_mon` shows, not with DNS.
+      A fence device is configured for {{pacemaker.fenceStrangers}}, but the cluster has no node with such a name. The
+      name has to be exactly the one that `crm_mon` shows: Pacemaker does not ask DNS, and a quotation mark inside the
+      value is part of the name.
     zh-CN: >-
-      隔离设备的主机列表里写的是 {{pacemaker.fenceStrangers}}，但集群里没有叫这个名字的节点。Pacemaker 用 `crm_mon` 显示的节点名与 `pcmk_host_list` 比较，不查 DNS。
+      隔离设备对应的节点写的是 {{pacemaker.fenceStrangers}}，但集群里没有叫这个名字的节点。名字必须与 `crm_mon` 显示的完全一致：Pacemaker 不查 DNS，参数值里的引号也算名字的一部分。
   look: crm configure show type:primitive | grep pcmk_host
 
 - code: pacemaker.resource-defaults

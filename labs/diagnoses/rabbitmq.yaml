@@ -123,12 +123,14 @@
 
 - code: rabbitmq.app-stopped
   when: { rabbitmq.active: true, rabbitmq.state: stopped }
+  explains: [rabbitmq.runningMembers]
   message:
     en: >-
       On {{node}}, the Erlang virtual machine runs, but the broker application in it was stopped with
-      `rabbitmqctl stop_app`. systemd still reports the unit as active, and `ping` succeeds.
+      `rabbitmqctl stop_app`. After a `join_cluster` that has failed, it stays stopped until you start it. systemd still
+      reports the unit as active, and `ping` succeeds.
     zh-CN: >-
-      {{node}} 上的 Erlang 虚拟机在运行，里面的 broker 却没有：有人用 `rabbitmqctl stop_app` 停掉了它。在 systemd 看来一切正常，`ping` 也会成功。
+      {{node}} 上的 Erlang 虚拟机在运行，里面的 broker 却没有：有人用 `rabbitmqctl stop_app` 停掉了它。`join_cluster` 失败之后，它会一直停着，直到你启动它。在 systemd 看来一切正常，`ping` 也会成功。
   look: rabbitmq-diagnostics check_running
 
 - code: rabbitmq.cut-off

@@ -72,7 +72,7 @@ export const evaluate = (checks: readonly FactCheck[], facts: ClusterFacts, valu
     const judgement: Judgement =
       blockedBy === undefined
         ? judgeEitherWay(check, facts, values)
-        : { check, outcome: 'blocked', nodes: [], blockedBy }
+        : (judgeAtOnce(check, facts, values) ?? { check, outcome: 'blocked', nodes: [], blockedBy })
     done.set(check.id, judgement)
     return judgement
   }
@@ -87,6 +87,13 @@ export const evaluate = (checks: readonly FactCheck[], facts: ClusterFacts, valu
     return judgement.outcome === 'pass' ? undefined : (judgement.blockedBy ?? id)
   }
   return checks.map((check) => judge(check, []))
+}
+
+/** The failure of a blocked check that the learner has to see now. */
+const judgeAtOnce = (check: FactCheck, facts: ClusterFacts, values: Values): Judgement | undefined => {
+  if (check.failsAtOnce === undefined) return undefined
+  const judgement = judgeEitherWay(check, facts, values)
+  return judgement.outcome === 'fail' && isUrgent(check, judgement.nodes, facts, values) ? judgement : undefined
 }
 
 /** A failure is always told in terms of `expect`, because that is what the lesson asks for. */
@@ -115,20 +122,23 @@ const judgeOnNodes = (check: FactCheck, expected: Expectation, facts: ClusterFac
     check.on,
     nodes.map((one) => one.outcome)
   )
-  const isOpen = outcome === 'fail' && isExcused(check, nodes, facts, values)
+  const isOpen = outcome === 'fail' && isExcused(check, nodes, facts, values) && !isUrgent(check, nodes, facts, values)
   return { check, outcome: isOpen ? 'not-yet' : outcome, nodes }
 }
+
+const holdsOn = (node: NodeName, expectation: Expectation | undefined, facts: ClusterFacts, values: Values): boolean =>
+  expectation !== undefined &&
+  Object.entries(fillExpectation(expectation, values)).every(
+    ([fact, matcher]) => judgeFact(fact, matcher, node, [node], facts).outcome === 'pass'
+  )
+
+const isUrgent = (check: FactCheck, nodes: readonly NodeJudgement[], facts: ClusterFacts, values: Values): boolean =>
+  nodes.some(({ node, outcome }) => outcome === 'fail' && holdsOn(node, check.failsAtOnce, facts, values))
 
 /** Whether a check that does not pass is no failure yet: the learner has not begun, or the system is still changing. */
 const isExcused = (check: FactCheck, nodes: readonly NodeJudgement[], facts: ClusterFacts, values: Values): boolean => {
   const holds = (expectation: Expectation | undefined, on: readonly NodeJudgement[]): boolean =>
-    expectation !== undefined &&
-    on.length > 0 &&
-    on.every(({ node }) =>
-      Object.entries(fillExpectation(expectation, values)).every(
-        ([fact, matcher]) => judgeFact(fact, matcher, node, [node], facts).outcome === 'pass'
-      )
-    )
+    on.length > 0 && on.every(({ node }) => holdsOn(node, expectation, facts, values))
   const failed = nodes.filter(({ outcome }) => outcome === 'fail')
   return (
     holds(check.notBegun, nodes) || (holds(check.underWay, failed) && sinceChange(check, facts) < (check.within ?? 0))

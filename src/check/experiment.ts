@@ -2,6 +2,7 @@ import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
+import type { Fenced } from '../probe/systems/pacemaker/fencing-log.ts'
 import { isNodeName, type NodeName, nodeNames } from '../topology.ts'
 import type { CheckResult } from './outcome.ts'
 
@@ -47,6 +48,8 @@ export type ExperimentEnd =
       readonly stepsPassed?: number
       /** Only of the controllers where that happened. */
       readonly results: readonly StepResult[]
+      /** Those since the experiment began. A grade does not look for them. */
+      readonly fencings?: readonly Fenced[]
     }
 
 export type BehaviourJudgement =

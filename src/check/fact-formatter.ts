@@ -47,7 +47,11 @@ export const factFormatter = ({ check }: Messages, locale: Locale, values?: Valu
     if ('oneOf' in wanted) return words.oneOf({ values: wanted.oneOf.map((literal) => scalar(fact, literal)) })
     if ('matches' in wanted) return words.matches({ pattern: wanted.matches })
     if ('includes' in wanted) return words.includes({ value: scalar(fact, wanted.includes) })
-    if ('not' in wanted) return words.not({ of: matcher(fact, wanted.not) })
+    if ('not' in wanted) {
+      const { not } = wanted
+      const isLack = typeof not === 'object' && !isList(not) && 'includes' in not
+      return isLack ? words.lacks({ value: scalar(fact, not.includes) }) : words.not({ of: matcher(fact, not) })
+    }
     return 'same' in wanted ? words.same : words.distinct
   }
   const name = (fact: string): string => {

@@ -129,10 +129,12 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
     value,
     nodes: same.map(({ node }) => node)
   }))
+  const fenced = (end.fencings ?? []).map((one) => ({ value: oneLine(words.fenced(one), 400), nodes: [one.origin] }))
+  const mismatches = [{ found, needed }, ...(fenced.length > 0 ? [{ name: words.fencing, found: fenced }] : [])]
   return {
     ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
     expected: needed,
-    ...(found.length > 0 && { mismatches: [{ found, needed }] }),
+    ...(found.length > 0 && { mismatches }),
     observed:
       answers.length === 0
         ? end.kind === 'not-undone'

@@ -176,6 +176,8 @@ export const unsetWhenRight: readonly string[] = [
   'pacemaker.blocked',
   'pacemaker.orphaned',
   'pacemaker.failures',
+  'pacemaker.failedStarts',
+  'pacemaker.cleanupCommand',
   'pacemaker.lastFailure',
   'pacemaker.unreaching',
   'pacemaker.fenceFailed',

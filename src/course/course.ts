@@ -54,7 +54,7 @@ export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>
   )
 
 /** The keys of a check that contain expectations. */
-export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay'] as const
+export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay', 'failsAtOnce'] as const
 
 /** The facts that a check needs. */
 export const factsOfCheck = (check: FactCheck): readonly string[] =>

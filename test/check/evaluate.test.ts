@@ -39,6 +39,18 @@ describe('a check on each controller', () => {
     expect(outcomes(solved, begins)).toEqual(['pass'])
   })
 
+  it.each([
+    ['has not been begun', { notBegun: { 'memcached.active': true } }, 'not-yet'],
+    ['waits for another one', { needs: ['stopped'] }, 'blocked']
+  ])('fails at once for urgent facts, although it %s', (_, keys, otherwise) => {
+    const stopped = check('stopped', { 'memcached.active': false })
+    const urgent = { ...memory, ...keys, failsAtOnce: { 'memcached.memory': { gte: 160 } } }
+    const withMemory = (megabytes: number) => given(solved, 'controller2', { 'memcached.memory': megabytes })
+    expect(outcomes(withMemory(512), urgent, stopped)[0]).toBe('fail')
+    // The urgent facts hold only on the controllers that pass.
+    expect(outcomes(withMemory(64), urgent, stopped)[0]).toBe(otherwise)
+  })
+
   it('also passes with another right result, but names only the first one in a failure', () => {
     const either = { ...memory, on: ['controller2' as const], orExpect: { 'memcached.active': false } }
     const small = given(solved, 'controller2', { 'memcached.memory': 64 })

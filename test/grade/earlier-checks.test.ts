@@ -14,8 +14,8 @@ const grading = { ...own, course: { ...own.course, file: { ...own.course.file, u
 const base = await honest('s-1')
 
 /** A submission with what the controllers printed for the checks of an earlier release. */
-const submissionOf = async (name: string): Promise<Submission> => {
-  const recording = await readRecording('test/fixtures/released/proof-1', name, labRecordingSchema)
+const submissionOf = async (name: string, folder = 'test/fixtures/released/proof-1'): Promise<Submission> => {
+  const recording = await readRecording(folder, name, labRecordingSchema)
   if (recording === undefined) throw new Error(`${name} cannot be read`)
   const { lab, seed, prefix, sections, experiments, at } = recording
   const reply = (node: NodeName) => {
@@ -72,6 +72,14 @@ describe('a submission that was made with earlier checks', () => {
       revised.includes(given.check) ? { ...given, revision: 1 } : given
     )
     expect(await pointsOf({ ...whole, experiments })).toBe(46)
+  })
+
+  it.each([
+    ['0.7.0', 22],
+    ['0.8.0', 15]
+  ])('of version %s has %i points with a failed start in Pacemaker', async (quorate, points) => {
+    const submission = await submissionOf('mistake.failed-start', 'labs/recordings/debian-13/grow')
+    expect(await pointsOf({ ...submission, quorate })).toBe(points)
   })
 
   it('keeps its failure, with what the controller printed', async () => {

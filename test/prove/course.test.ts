@@ -14,6 +14,7 @@ import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.
 import { countStatuses, type RecordingStatus } from '../../src/prove/recording/status.ts'
 import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
+import { findSystemctlAdvice, findUnitsOfPacemaker, listAdvice } from './advice.ts'
 import { plainPage } from './copy.ts'
 import { firstEvidence } from './first-evidence.ts'
 import { expectOneScreen } from './one-screen.ts'
@@ -89,6 +90,21 @@ describe('the recordings of the course', () => {
     'fit 80x24 for each mistake of %s, with the best evidence in the first three rows of the failure',
     async (_, target) => expectOneScreen(course, target.lab, (await replayOf(target)).all, 'en')
   )
+
+  it('advise no systemctl for a unit that Pacemaker runs', { timeout: 300_000 }, async () => {
+    const owned = new Set<string>()
+    for (const target of targets.filter(({ release }) => release === 13)) {
+      const units = await findUnitsOfPacemaker(course, target.lab)
+      if (units.length === 0) continue
+      const advice = await listAdvice(course, target.lab, (await replayOf(target)).all)
+      expect.soft(findSystemctlAdvice(advice, units), target.lab.id).toEqual([])
+      for (const unit of units) owned.add(unit)
+    }
+    expect([...owned].sort()).toEqual(['cinder-volume', 'haproxy', 'lab-volume', 'mariadb', 'rabbitmq-server'])
+    // A diagnosis may be shown in any lab.
+    const diagnoses = course.diagnoses.flatMap(({ message, look = '' }) => [...Object.values(message), look])
+    expect(findSystemctlAdvice(diagnoses, [...owned])).toEqual([])
+  })
 
   it('say in words what the scripts of checks have found, and show no script cut off', async () => {
     const texts = [...(await statesOf('capstone')), ...(await statesOf('recovery'))].map(({ result, values }) =>

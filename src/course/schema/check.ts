@@ -52,6 +52,9 @@ const factCheck = z.strictObject({
     .describe(
       'While this holds where the check fails, the system gets there by itself: not-yet, until `within` is over'
     ),
+  failsAtOnce: expectation
+    .optional()
+    .describe('While this holds where the check fails, it is failed, even if it would be blocked or not-yet'),
   within: duration
     .optional()
     .describe(

@@ -3,9 +3,10 @@
 
 import { findVersion } from '../../course/check-versions.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { BehaviourCheck, FactCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
+import { isAtLeast } from './versions.ts'
 
 /** The texts of earlier steps are not kept, so a failure is reported with the title of the check. */
 const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][number] | undefined): BehaviourCheck => {
@@ -26,7 +27,16 @@ const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][nu
   return { ...check, experiment }
 }
 
-export const asSubmitted = (lab: CourseLab, { looks, experiments }: Submission): CourseLab => ({
+/** Facts that come from output which earlier versions have recorded too, each with the first version that judged it. */
+const judgedSince: Readonly<Record<string, string>> = { 'pacemaker.failedStarts': '0.7.1' }
+
+const withoutLaterFacts = (check: FactCheck, version: string): FactCheck => {
+  const all = Object.entries(check.expect)
+  const known = all.filter(([fact]) => judgedSince[fact] === undefined || isAtLeast(version, judgedSince[fact]))
+  return known.length === all.length ? check : { ...check, expect: Object.fromEntries(known) }
+}
+
+export const asSubmitted = (lab: CourseLab, { looks, experiments, quorate }: Submission): CourseLab => ({
   ...lab,
   checks: lab.checks.map((check) =>
     isBehaviour(check)
@@ -34,6 +44,6 @@ export const asSubmitted = (lab: CourseLab, { looks, experiments }: Submission):
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)
         )
-      : findVersion(check, (probe) => wasAsked(probe, looks))
+      : findVersion(withoutLaterFacts(check, quorate), (probe) => wasAsked(probe, looks))
   )
 })

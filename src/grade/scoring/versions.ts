@@ -14,7 +14,7 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
   return experiments.flatMap(({ check, revision = 0 }) => (revision > (known.get(check) ?? revision) ? check : []))
 }
 
-const isAtLeast = (version: string, lowest: string): boolean =>
+export const isAtLeast = (version: string, lowest: string): boolean =>
   /^\d+\.\d+\.\d+/.test(version) && version.localeCompare(lowest, 'en', { numeric: true }) >= 0
 
 /**

@@ -29,6 +29,7 @@ export const check = {
     oneOf: (p: { values: readonly string[] }) => `one of ${p.values.join(', ')}`,
     matches: (p: { pattern: string }) => `text that matches /${p.pattern}/`,
     includes: (p: { value: string }) => `with ${p.value} in it`,
+    lacks: (p: { value: string }) => `without ${p.value}`,
     not: (p: { of: string }) => `not ${p.of}`,
     same: 'the same on all controllers',
     distinct: 'different on each controller'
@@ -73,6 +74,10 @@ export const check = {
     nobody: 'no controller was found for this step',
     undone: 'the cluster comes back after the fault is taken away',
     notBack: 'it did not come back',
+    fencing: 'during the experiment',
+    /** The controller of the client follows in brackets. */
+    fenced: (p: { target: string; time: string; client: string; reason: string | undefined }) =>
+      `${p.target} was fenced at ${p.time}${p.reason === undefined ? '' : ` because «${p.reason}»`}, at the request of ${p.client}`,
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `The client had an outage of ${(p.outageMs / 1000).toFixed(1)} s, and lost ${p.lost} of ${p.acknowledged} writes`,
     begins: (p: { at: number; of: number; check: string }) => `Experiment ${p.at} of ${p.of}: ${p.check}`,

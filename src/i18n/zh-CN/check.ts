@@ -18,6 +18,7 @@ export const check = {
     oneOf: (p: { values: readonly string[] }) => `${p.values.join('、')} 之一`,
     matches: (p: { pattern: string }) => `符合 /${p.pattern}/ 的文字`,
     includes: (p: { value: string }) => `包含 ${p.value}`,
+    lacks: (p: { value: string }) => `不含 ${p.value}`,
     not: (p: { of: string }) => `不是“${p.of}”`,
     same: '各控制节点相同',
     distinct: '各控制节点互不相同'
@@ -53,6 +54,9 @@ export const check = {
     nobody: '没有找到执行这一步的控制节点',
     undone: '故障撤除后，集群恢复正常',
     notBack: '集群没有恢复',
+    fencing: '演练期间',
+    fenced: (p: { target: string; time: string; client: string; reason: string | undefined }) =>
+      `${p.target} 在 ${p.time} 被隔离${p.reason === undefined ? '' : `，原因是“${p.reason}”`}，请求来自 ${p.client}`,
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `客户端的服务中断了 ${(p.outageMs / 1000).toFixed(1)} 秒，${p.acknowledged} 次写入中丢失了 ${p.lost} 次`,
     begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项演练（共 ${p.of} 项）：${p.check}`,

@@ -3,7 +3,10 @@ import type { Part } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { Interrupted } from '../../errors.ts'
 import { allOf } from '../../runtime/all-of.ts'
+import { nodeNames } from '../../topology.ts'
+import { findFencings } from '../inspect/fencings.ts'
 import { type HostWatch, isEngineLost } from './host-watch.ts'
+import { runUntilPassed } from './run-script.ts'
 import { SharedRound } from './shared-round.ts'
 import { type StepContext, StepRunner } from './steps.ts'
 
@@ -24,6 +27,9 @@ export interface EndedTry extends Try {
 
 /** Milliseconds that a grade gives the cluster to come back after a failed step. After that, a rollback is quicker. */
 const undoLimitAfterFailure = 45_000
+
+/** Milliseconds to wait for the log of a controller that hangs, to be multiplied by the machine's slowness. */
+const logLimit = 3000
 
 const hasPassed = ({ result }: Try): boolean => result.end.kind === 'passed'
 
@@ -70,7 +76,12 @@ export const tryParts = async (context: TryContext, parts: readonly Part[]): Pro
     const uninterrupted = new AbortController().signal
     await watch.repair(uninterrupted)
     const after = await watched(runner, runner.undo(uninterrupted))
-    tries.set(runner, { ...after, trouble: before?.trouble ?? after.trouble })
+    const { end } = after.result
+    const runOnce = (command: string) =>
+      runUntilPassed({ ...context, signal: uninterrupted }, nodeNames, command, {}, logLimit, async () => true)
+    const fencings = 'results' in end ? await findFencings(performance.now() - began, runOnce) : []
+    const result = fencings.length === 0 ? after.result : { ...after.result, end: { ...end, fencings } }
+    tries.set(runner, { ...after, result, trouble: before?.trouble ?? after.trouble })
   }
 
   try {

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { reportLabs } from '../../../src/check/report.ts'
+import { reportBehaviour, reportLabs } from '../../../src/check/report.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { Localization } from '../../../src/course/localization.ts'
 import type { BehaviourCheck, ExperimentStep } from '../../../src/course/schema/check.ts'
@@ -34,7 +34,7 @@ const exec: Controllers['exec'] = (node, [program = '', ...args], options = {}) 
     if (node === gone) return reject(environmentError('engine-refused', { detail: 'not running' }))
     const child = spawn(program, args, {
       cwd: join(home.folder, node),
-      env: { ...process.env, ...options.environment, NODE: node }
+      env: { ...process.env, ...options.environment, NODE: node, PATH: `.:${process.env['PATH']}` }
     })
     child.stdout.on('data', (chunk: Buffer) => options.onOutput?.('stdout', chunk))
     child.stderr.on('data', (chunk: Buffer) => options.onOutput?.('stderr', chunk))
@@ -119,6 +119,23 @@ describe('an experiment', () => {
     expect(end).toEqual({ kind: 'passed' })
     expect(await textOn('controller2', 'seen')).toBe('10.9.0.10 controller2\n')
     expect(said).toEqual(['Step 1 on 10.9.0.10', 'Step 2 on 10.9.0.10', 'Step 3 on 10.9.0.10'])
+  })
+
+  it('says after a failure who has asked for a fencing meanwhile, and why', async () => {
+    for (const node of ['controller1', 'controller2']) {
+      const log = join(process.cwd(), `test/fixtures/pacemaker/failed-stop.${node}.fencing.txt`)
+      await writeFile(join(home.folder, node, 'journalctl'), `#!/bin/sh\ncat '${log}'\n`, { mode: 0o755 })
+    }
+    const steps = [{ run: 'echo "vip: stopped"; false' }]
+    const judgement = { check: checkOf(steps), outcome: 'fail', end: await perform(steps) } as const
+    const localization = new Localization({ messages: en, locale: 'en', values: { vip: '10.9.0.10' } })
+    const { mismatches } = reportBehaviour({ id: 'lab' } as CourseLab, { judgement, durationMs: 0 }, localization)
+    expect(mismatches?.[1]?.found).toEqual([
+      {
+        value: 'controller3 was fenced at 10:34:23 because «vip failed there», at the request of pacemaker-controld',
+        nodes: ['controller1']
+      }
+    ])
   })
 
   it('gets drawn controllers if its check uses a shared sequence, also without a fault', async () => {

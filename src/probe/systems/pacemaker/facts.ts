@@ -62,6 +62,10 @@ export const pacemakerFacts = {
     runningHere: z.array(z.string()).optional(),
     /** `vip start on controller1: not configured ([findif] failed)` */
     failures: z.array(z.string()).optional(),
+    /** What Pacemaker no longer starts on this controller after a failed start: the unit of a resource, or else its name. */
+    failedStarts: z.array(z.string()),
+    /** `crm resource cleanup haproxy`: the command that clears these failed starts. */
+    cleanupCommand: z.string(),
     /** The last failed operation of a resource that is not a fence device. */
     lastFailure: z.string().optional(),
     /** Controllers that reach the pinged hosts: their attribute, which `ocf:pacemaker:ping` sets, is above 0. */

@@ -19,7 +19,8 @@ export const en = {
     unpromoted: 'unpromoted',
     wanted: 'not started',
     disabled: 'disabled',
-    failed: 'failed'
+    failed: 'failed',
+    startFailed: 'start failed'
   },
   coordinates: (p: { name: string }) => `${p.name} coordinates the cluster`,
   noCoordinator: 'the cluster has no coordinator',

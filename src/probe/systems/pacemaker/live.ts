@@ -5,7 +5,7 @@ import { bad, type ClusterChange, defineLive, good, type PhraseOf, quiet, warnin
 import type { SectionOutput } from '../../probe.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
-import { type ClusterStatus, type RunningResource, readCrmMon } from './status.ts'
+import { type ClusterStatus, type FailedStart, type RunningResource, readCrmMon } from './status.ts'
 
 type MemberState = 'online' | 'standby' | 'maintenance' | 'pending' | 'offline' | 'unclean'
 
@@ -25,6 +25,8 @@ interface Resource {
   readonly unpromotedOn: readonly string[]
   /** The members with a failed copy. Pacemaker names none for a copy that it has stopped already. */
   readonly failedOn: readonly string[]
+  /** The members on which Pacemaker no longer starts it after a failed start. */
+  readonly startFailedOn: readonly string[]
   /** `wanted`: it should run somewhere and does not, or not yet. */
   readonly state: 'started' | 'wanted' | 'disabled' | 'failed'
 }
@@ -32,7 +34,7 @@ interface Resource {
 const membersOf = (copies: readonly RunningResource[]): readonly string[] =>
   [...new Set(copies.flatMap(({ nodes }) => nodes.map(safeName)))].sort()
 
-const resourceOf = (name: string, copies: readonly RunningResource[]): Resource => {
+const resourceOf = (name: string, copies: readonly RunningResource[], starts: readonly FailedStart[]): Resource => {
   const nodes = membersOf(copies.filter(({ started }) => started))
   const broken = copies.filter(({ failed, blocked }) => failed || blocked)
   const state = (): Resource['state'] => {
@@ -41,27 +43,28 @@ const resourceOf = (name: string, copies: readonly RunningResource[]): Resource 
     return copies.every(({ disabled }) => disabled) ? 'disabled' : 'wanted'
   }
   const unpromotedOn = membersOf(copies.filter(({ unpromoted }) => unpromoted))
-  return { name: safeName(name), nodes, unpromotedOn, failedOn: membersOf(broken), state: state() }
+  const startFailedOn = starts.flatMap(({ resource, node }) => (resource === name ? safeName(node) : []))
+  return { name: safeName(name), nodes, unpromotedOn, failedOn: membersOf(broken), startFailedOn, state: state() }
 }
 
 /** Copies of one resource are together; of a group each is on its own, as in its configuration. */
-const resourcesOf = (all: readonly RunningResource[]): readonly Resource[] => {
-  const byName = Map.groupBy(all, ({ name }) => name.replace(/:\d+$/, ''))
-  return [...byName].slice(0, maxNames).map(([name, copies]) => resourceOf(name, copies))
+const resourcesOf = ({ resources, failedStarts }: ClusterStatus): readonly Resource[] => {
+  const byName = Map.groupBy(resources, ({ name }) => name.replace(/:\d+$/, ''))
+  return [...byName].slice(0, maxNames).map(([name, copies]) => resourceOf(name, copies, failedStarts))
 }
 
 /** `apart`: this controller has no connection with the cluster. */
 const read = ({ output }: SectionOutput) => {
   const status = readCrmMon(output)
   if (status?.kind !== 'connected') return status && ({ kind: 'apart' } as const)
-  const { coordinator, quorate, maintenanceMode, nodes, resources } = status.cluster
+  const { coordinator, quorate, maintenanceMode, nodes } = status.cluster
   return {
     kind: 'member',
     coordinator: coordinator === undefined ? undefined : safeName(coordinator),
     quorate: quorate === true,
     maintenance: maintenanceMode,
     members: nodes.slice(0, maxNames).map((node) => ({ name: safeName(node.name), state: memberState(node) })),
-    resources: resourcesOf(resources)
+    resources: resourcesOf(status.cluster)
   } as const
 }
 type Cluster = Extract<ReturnType<typeof read>, { kind: 'member' }>
@@ -76,7 +79,9 @@ const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeNa
   return state === 'offline' || state === 'unclean' ? bad(text) : warning(text)
 }
 
-const resourceCell = ({ nodes, unpromotedOn, failedOn, state }: Resource, node: NodeName, isSilent: boolean) => {
+const resourceCell = (resource: Resource, node: NodeName, isSilent: boolean) => {
+  const { nodes, unpromotedOn, failedOn, startFailedOn, state } = resource
+  if (startFailedOn.includes(node)) return bad({ key: 'resource', state: 'startFailed' })
   const runs = nodes.includes(node)
   if (runs && isSilent) return warning({ key: 'resource', state: 'started' })
   const hasFailed = failedOn.length > 0 ? failedOn.includes(node) : state === 'failed' && !runs

@@ -15,7 +15,14 @@ export const zhCN: Translated<typeof en> = {
   name: 'Pacemaker',
   member: members,
   coordinator: (p) => `DC ${members[p.state]}`,
-  resource: { started: '运行', unpromoted: '未提升', wanted: '未启动', disabled: '已停用', failed: '失败' },
+  resource: {
+    started: '运行',
+    unpromoted: '未提升',
+    wanted: '未启动',
+    disabled: '已停用',
+    failed: '失败',
+    startFailed: '启动失败'
+  },
   coordinates: (p) => `${p.name} 成为集群协调者`,
   noCoordinator: '集群没有协调者',
   memberBecame: (p) => `${p.name}：Pacemaker 成员：${members[p.state]}`,

@@ -47,6 +47,8 @@ export const en = {
     running: 'resources by node',
     runningHere: 'resources on this node',
     failures: 'failed operations',
+    failedStarts: 'failed starts in Pacemaker',
+    cleanupCommand: 'command that clears the failed starts',
     agentErrors: 'errors of the agents of stopped resources',
     fatalError: 'fatal error since the last start',
     lastFailure: 'last failed operation',

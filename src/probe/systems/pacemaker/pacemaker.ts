@@ -12,7 +12,7 @@ import { readAgentErrors, readFatalError } from './journal.ts'
 import { pacemakerLive } from './live.ts'
 import { en } from './pacemaker.en.ts'
 import { zhCN } from './pacemaker.zh-CN.ts'
-import { addressesOf, lastFailure, reachOf, resourcesOf } from './resources.ts'
+import { addressesOf, failedStartsOf, lastFailure, reachOf, resourcesOf } from './resources.ts'
 import { configurationFile, defaultsFile, pacemakerSections } from './sections.ts'
 import { readCrmMon } from './status.ts'
 
@@ -91,6 +91,7 @@ export const pacemaker = defineProbe({
         ),
         ...(cluster && whole ? resourcesOf(cluster.resources, cib, node) : undefined),
         failures: cluster?.failures.map(({ text }) => text),
+        ...failedStartsOf(cluster, node),
         fatalError: readFatalError(sections.journal),
         agentErrors: readAgentErrors(sections.journal, [
           ...new Set(cluster?.resources.flatMap(({ name, started }) => (started ? [] : [name])))

@@ -47,6 +47,8 @@ export const zhCN = {
     running: '资源所在的节点',
     runningHere: '集群在本节点上运行的资源',
     failures: '失败的操作',
+    failedStarts: 'Pacemaker 中失败的启动',
+    cleanupCommand: '清除启动失败记录的命令',
     agentErrors: '已停止资源的代理所报的错误',
     fatalError: '上次启动以来的致命错误',
     lastFailure: '最近一次失败的操作',

@@ -42,6 +42,20 @@ export const lastFailure = (
     .reduce<Failure | undefined>((newest, one) => (newest && newest.at >= one.at ? newest : one), undefined)?.text
 }
 
+/** Learners choose the names of their resources, so a check can only know the name of a unit. */
+export const failedStartsOf = (cluster: ClusterStatus | undefined, here: NodeName) => {
+  const names = cluster?.failedStarts.flatMap(({ resource, node }) => (node === here ? resource : [])) ?? []
+  const unitOf = (resource: string): string | undefined =>
+    /^(?:systemd|service):(.+?)(?:\.service)?$/.exec(
+      cluster?.resources.find(({ name }) => name === resource)?.agent ?? ''
+    )?.[1]
+  return {
+    failedStarts: names.map((name) => unitOf(name) ?? name),
+    // People copy this command.
+    cleanupCommand: names.map((name) => `crm resource cleanup ${name.replace(/[^\w.-]/g, '?')}`).join('; ')
+  }
+}
+
 const unique = (names: readonly string[]): string[] => [...new Set(names)].sort()
 
 export const resourcesOf = (

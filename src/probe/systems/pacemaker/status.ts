@@ -36,6 +36,12 @@ export interface Failure {
   readonly at: number
 }
 
+/** A start that has failed, so that Pacemaker no longer runs the resource on this node. */
+export interface FailedStart {
+  readonly resource: string
+  readonly node: string
+}
+
 /** The state of the cluster, as one node sees it. */
 export interface ClusterStatus {
   /** The Designated Controller (DC); undefined if none is elected. */
@@ -58,6 +64,7 @@ export interface ClusterStatus {
   readonly symmetric: boolean | undefined
   readonly resources: readonly RunningResource[]
   readonly failures: readonly Failure[]
+  readonly failedStarts: readonly FailedStart[]
   /** The last action for each machine, newest first. */
   readonly fencing: readonly Fencing[]
   /** Seconds since the last event. */
@@ -111,6 +118,7 @@ export const readCrmMon = (text: string): CrmMonOutput => {
       symmetric: flag(options, 'symmetric-cluster'),
       resources: resourcesIn(childOf(root, 'resources'), undefined),
       failures: childrenOf(childOf(root, 'failures'), 'failure').map(describeFailure),
+      failedStarts: findFailedStarts(root),
       fencing: lastFencing(childOf(root, 'fence_history')),
       changedSecondsAgo: secondsSinceLastEvent(root, summary)
     }
@@ -159,6 +167,20 @@ const describeFailure = ({ attributes }: Element): Failure => {
     text: `${resource} ${task} on ${attributes['node'] ?? ''}: ${status}${said}`.slice(0, 300),
     at: Number.isNaN(at) ? 0 : at
   }
+}
+
+/** With `start-failure-is-fatal=false`, Pacemaker tries again until the fail count has reached the threshold. */
+const findFailedStarts = (root: Element): readonly FailedStart[] => {
+  const failures = childrenOf(childOf(root, 'failures'), 'failure').map(({ attributes }) => attributes)
+  return childrenOf(childOf(root, 'node_history'), 'node').flatMap((history) =>
+    childrenOf(history, 'resource_history').flatMap(({ attributes }) => {
+      const [resource, node] = [attributes['id'] ?? '', history.attributes['name'] ?? '']
+      const threshold = Number(attributes['migration-threshold'])
+      const isBanned = threshold > 0 && Number(attributes['fail-count']) >= threshold
+      const hasFailed = failures.some((one) => one['op_key'] === `${resource}_start_0` && one['node'] === node)
+      return isBanned && hasFailed ? [{ resource, node }] : []
+    })
+  )
 }
 
 const lastFencing = (history: Element | undefined): readonly Fencing[] => {

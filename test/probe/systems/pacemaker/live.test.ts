@@ -33,3 +33,19 @@ describe.each([
     ])
   })
 })
+
+describe('a start that has failed', () => {
+  const status = readFileSync('test/fixtures/pacemaker/failed-start.controller1.crm_mon.0.txt', 'utf8')
+  const tonesOf = (output: string) => {
+    const row = cluster.rows(viewOf(output)).find(({ title }) => title === 'haproxy')!
+    return nodeNames.map((node) => row.cell(node, false)?.tone)
+  }
+
+  it('is marked on the controllers that Pacemaker avoids because of it', () => {
+    expect(tonesOf(status)).toEqual(['good', 'bad', 'bad'])
+  })
+
+  it('is not marked while Pacemaker still tries again', () => {
+    expect(tonesOf(status.replaceAll('fail-count="1000000"', 'fail-count="1"'))).toEqual(['good', undefined, undefined])
+  })
+})

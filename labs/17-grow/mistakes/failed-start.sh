@@ -1,0 +1,13 @@
+#!/bin/bash
+# HAProxy failed to start with a broken file. The file was corrected and the unit started by hand, unknown to Pacemaker.
+set -euo pipefail
+
+file=/etc/haproxy/haproxy.cfg
+right=$(cat $file)
+grep 'server controller[23]' <<< "$right" >> $file
+systemctl stop haproxy
+timeout 120 bash -c 'until crm_failcount --query --resource haproxy | grep -q INFINITY; do sleep 1; done'
+timeout 120 crm_resource --wait
+echo "$right" > $file
+systemctl reset-failed haproxy || true
+systemctl start haproxy
