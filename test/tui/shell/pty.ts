@@ -1,10 +1,10 @@
 import pty from '@lydell/node-pty'
 import { onTestFinished, vi } from 'vitest'
 import type { AttachableShell, TerminalSize } from '../../../src/process/terminal.ts'
+import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
 import type { Capabilities } from '../../../src/tui/frame/capabilities.ts'
 import type { Size } from '../../../src/tui/frame/layout.ts'
 import { EmbeddedShell } from '../../../src/tui/shell/EmbeddedShell.ts'
-import { shellEnvironment } from '../../../src/tui/shell/integration.ts'
 
 const environment = {
   PATH: process.env['PATH'],

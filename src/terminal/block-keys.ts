@@ -1,8 +1,7 @@
 // Turns a block of a lesson into keys for bash.
 
-import { widthOf } from '../../terminal/cells.ts'
-import type { Size } from '../frame/layout.ts'
-import { stopOnError } from './integration.ts'
+import { widthOf } from './cells.ts'
+import { stopOnError } from './shell-integration.ts'
 
 /** Removed from pastes: control characters would act as keys, except line ends and tabs. */
 const controlKeys = /[^\P{Cc}\t\n\r]/gu
@@ -20,7 +19,7 @@ const countRows = (text: string, columns: number): number =>
   text.split('\n').reduce((sum, line) => sum + Math.floor(widthOf(line) / columns) + 1, 0)
 
 interface Shell {
-  readonly size: Size
+  readonly size: { readonly columns: number; readonly rows: number }
   readonly isBracketed: boolean
   /** Whether the block has to stop at its first failing command. */
   readonly stops: boolean
