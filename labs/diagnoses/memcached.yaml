@@ -67,7 +67,7 @@
   look: systemctl cat memcached
 
 - code: memcached.loopback-only
-  when: { memcached.bound: loopback, memcached.optionsIgnored: false }
+  when: { memcached.bound: loopback, memcached.optionsIgnored: false, memcached.restartNeeded: false }
   message:
     en: >-
       memcached on {{node}} listens only on the loopback address ({{memcached.listeners}}), which is Debian's default.

@@ -31,8 +31,8 @@ export const leavesUnloaded = (markdown: string, { node, path, unit }: UnloadedF
   return code.includes(path) && ![...code.split('\n'), ...ofProse].some(loads)
 }
 
-/** The lines of the commands for a controller, and their quoted parts and long options, each of which may be one setting. */
+/** The lines of the commands for a controller, and their quoted parts, lines for `printf` and long options. Each may be one setting. */
 export const listLessonLines = (markdown: string, node: NodeName): readonly string[] =>
   listCode(markdown, node).flatMap((code) =>
-    [...code.split('\n'), ...code.split(/["'\n]|\s(?=--)/)].map((line) => line.trim()).filter(Boolean)
+    [...code.split('\n'), ...code.split(/["'\n]|\\n|\s(?=--)/)].map((line) => line.trim()).filter(Boolean)
   )

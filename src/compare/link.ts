@@ -8,6 +8,7 @@ import { type BuiltInId, probesOf } from '../probe/registry.ts'
 import { findSystems, systemsOf, withoutComments } from '../probe/setup/names.ts'
 import { listServices, withNeeded } from '../probe/setup/services.ts'
 import { isOfMachine } from '../probe/setup/state.ts'
+import { measurementFiles } from '../probe/systems/host/site.ts'
 import { remember } from '../runtime/remember.ts'
 import { type NodeName, nodeNames } from '../topology.ts'
 import { concerns, type Description, isPlace } from './description.ts'
@@ -96,7 +97,10 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     systems,
     disabled,
     // The faults of an experiment change ports, units and the network for a moment.
-    hasPlace: (place) => isConcerned(place) && !(isExperiment && (isPlace(place) || isOfMachine(place))),
+    hasPlace: (place) =>
+      isConcerned(place) &&
+      !measurementFiles.includes(place) &&
+      !(isExperiment && (isPlace(place) || isOfMachine(place))),
     // A script may use a service that Quorate does not know.
     hasUnit: (unit) => units.includes(unit) || (isGeneral && !isForeign(unit)),
     hasLine: (place, line) => {

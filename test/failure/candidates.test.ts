@@ -125,6 +125,16 @@ describe('the order of candidates', () => {
     expect(rank({ files, options, diagnoses: diagnoses.slice(1) }).others).toMatchObject([{ kind: 'file' }])
   })
 
+  it('does not lose both a newer file and the cause that names it', () => {
+    const files = [{ node, kind: 'newer', path: '/etc/a.conf', unit: 'memcached' }] as const
+    const options = [{ node, file: '/etc/a.conf', lines: ['51: -m 160'] }] as const
+    const diagnoses = [{ code: 'memcached.not-restarted', message: '/etc/a.conf was changed.' }]
+    expect(rank({ files, options, diagnoses }).best).toMatchObject([
+      { kind: 'cause' },
+      { kind: 'file', lines: options[0].lines }
+    ])
+  })
+
   it.each(['newer', 'untried'] as const)('has a wrong line before the note that its file is %s', (kind) => {
     const files = [{ node, kind, path: address.place, unit: 'mariadb' }] as const
     const options = [{ node, file: address.place, lines: ['2: bind-address = 10.0.0.9'] }] as const

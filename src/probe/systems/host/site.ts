@@ -21,6 +21,9 @@ const bannerFile = '/etc/motd'
 const baselineFile = '/root/baseline.txt'
 const afterFile = '/root/after.txt'
 
+/** Their times differ on each controller and in each run, so a difference in them says nothing. */
+export const measurementFiles: readonly string[] = [baselineFile, afterFile]
+
 /** Far more than anybody writes into these files by hand. */
 const maxBytes = 16_384
 
