@@ -44,6 +44,8 @@
   tier: service
   needs: [running]
   expect: { galera.bound: management }
+  # The lesson writes the files in this task, and restarts the servers in the next.
+  notBegun: { galera.configuredOn: true, galera.providerLoaded: false }
   within: 10s
   points: 2
 
@@ -60,6 +62,7 @@
   tier: service
   needs: [running]
   expect: { galera.wsrepOn: true, galera.providerLoaded: true }
+  notBegun: { galera.configuredOn: true, galera.providerLoaded: false }
   points: 1
 
 - id: members
@@ -92,6 +95,7 @@
   tier: service
   needs: [running]
   expect: { galera.binlogFormat: ROW, galera.defaultEngine: InnoDB, galera.autoIncrementLockMode: 2 }
+  notBegun: { galera.configuredOn: true, galera.providerLoaded: false }
   points: 1
 
 - id: durable

@@ -338,6 +338,7 @@ export const commands: readonly CommandDefinition[] = [
     help: 'verify',
     options: [
       { flags: '--short', help: 'short' },
+      { flags: '--lesson', help: 'lesson', conflicts: ['short'] },
       { flags: '--keep', help: 'keepSolved' },
       ...recordingOptions(['keep']),
       { flags: '--release <release>', help: 'recordedRelease', choices: releaseNames }

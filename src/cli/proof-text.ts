@@ -44,6 +44,7 @@ export const proofText = (
     ...lines('start-again', texts.againRed, proof.again?.red),
     ...lines('solved-again', texts.againGreen, proof.again?.green),
     ...proof.routes.flatMap(({ name, green }) => lines(routeState(name), texts.route(name), green)),
+    ...lines('lesson', page.messages.lessonRun.green, proof.lesson),
     ...proof.mistakes.map(mistake)
   ].join('\n')
 }

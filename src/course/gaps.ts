@@ -5,7 +5,7 @@ import type { LessonSection } from './course.ts'
 import { findCodeBlocks, lessonLines } from './lesson.ts'
 import type { TaskDefinition } from './schema/lab.ts'
 
-const gap = /\[\?(.+?)\?\]/g
+export const gap = /\[\?(.+?)\?\]/g
 
 const fence = '```'
 
@@ -13,10 +13,11 @@ export const fillGaps = (code: string): string => code.replace(gap, '$1')
 
 const isHint = (info: string): boolean => parseCodeInfo(info)?.isHint === true
 
-/** Markdown with empty gaps, and without the blocks that belong to a hint. */
+/** Markdown with empty gaps, and without the instructions and the blocks that belong to a hint. */
 export const hideAnswers = (markdown: string): string => {
   let isHidden = false
-  const lines = lessonLines(markdown).flatMap(({ text, inCode, opens }) => {
+  const lines = lessonLines(markdown).flatMap(({ text, inCode, opens, instruction }) => {
+    if (instruction !== undefined) return []
     if (opens !== undefined) isHidden = isHint(opens)
     // The empty line behind a hidden block goes with it.
     if (isHidden) {

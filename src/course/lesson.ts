@@ -12,18 +12,18 @@ export const lessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): stri
 export const readInLanguage = async (fileOf: (locale: Locale) => string, locale: Locale): Promise<string> =>
   readFile([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale), 'utf8')
 
-/**
- * The lesson as its author wrote it, with the answers to its gaps. `asShown` makes what a learner sees.
- * @throws call error `lesson-absent`
- */
-export const readLesson = async (lab: CourseLab, locale: Locale): Promise<Lesson> => {
-  const file = lessonFile(lab, locale)
+/** @throws call error `lesson-absent` */
+export const readLessonText = async (lab: CourseLab, locale: Locale): Promise<string> => {
   try {
-    return parseLesson(await readInLanguage((one) => lessonFile(lab, one), locale))
+    return await readInLanguage((one) => lessonFile(lab, one), locale)
   } catch (error) {
-    throw callError('lesson-absent', { file }, error)
+    throw callError('lesson-absent', { file: lessonFile(lab, locale) }, error)
   }
 }
+
+/** The lesson as its author wrote it, with the answers to its gaps. `asShown` makes what a learner sees. */
+export const readLesson = async (lab: CourseLab, locale: Locale): Promise<Lesson> =>
+  parseLesson(await readLessonText(lab, locale))
 
 export interface LessonLine {
   readonly text: string
@@ -32,13 +32,23 @@ export interface LessonLine {
   readonly opens?: string
   /** Set for the fence that ends a code block. */
   readonly closes?: true
+  /** Set in an instruction for `verify --lesson`, which learners do not see. */
+  readonly instruction?: 'begins' | 'continues'
 }
+
+const instructionStart = /^<!-- verify\b/
 
 const fence = /^ {0,3}(?<marks>`{3,}|~{3,})(?<info>.*)$/
 
 export const lessonLines = (markdown: string): readonly LessonLine[] => {
   let open: string | undefined
+  let isInInstruction = false
   return markdown.split(/\r\n|\n|\r/).map((text) => {
+    if (isInInstruction || (open === undefined && instructionStart.test(text))) {
+      const instruction = isInInstruction ? 'continues' : 'begins'
+      isInInstruction = !text.trimEnd().endsWith('-->')
+      return { text, inCode: false, instruction }
+    }
     const { marks, info } = fence.exec(text)?.groups ?? {}
     if (open === undefined) {
       // With another backtick in the info text this is inline code, not a fence.
@@ -72,15 +82,16 @@ export const findCodeBlocks = (markdown: string): readonly FencedCode[] => {
 }
 
 const title = /^#[ \t]+(?<heading>.*?)[ \t]*$/
-const sectionHeading = /^##[ \t]+(?<heading>.*?)(?:[ \t]*\{#(?<task>[^{}]*)\})?[ \t]*$/
+export const sectionHeading = /^##[ \t]+(?<heading>.*?)(?:[ \t]*\{#(?<task>[^{}]*)\})?[ \t]*$/
 
 /**
  * Splits a lesson at headings of the second level. A heading that ends in `{#<task id>}` begins the section of that
- * task; this ending is removed.
+ * task; this ending is removed, and so are the instructions.
  */
 export const parseLesson = (markdown: string): Lesson => {
   const sections: { task?: string; heading: string; lines: string[] }[] = [{ heading: '', lines: [] }]
-  for (const { text, inCode } of lessonLines(markdown)) {
+  for (const { text, inCode, instruction } of lessonLines(markdown)) {
+    if (instruction !== undefined) continue
     const start = inCode ? undefined : sectionHeading.exec(text)?.groups
     if (start !== undefined) {
       const heading = start['heading'] ?? ''

@@ -4,7 +4,9 @@ import { codeKinds, parseCodeInfo } from '../text/code-kind.ts'
 import { nearest } from '../text/nearest.ts'
 import { filesMadeBy, invocationsIn, shellBuiltins } from './commands.ts'
 import { fillGaps } from './gaps.ts'
-import { findCodeBlocks } from './lesson.ts'
+import { instructionForms } from './instructions.ts'
+import { findCodeBlocks, lessonLines } from './lesson.ts'
+import { parseSteps } from './lesson-steps.ts'
 import type { SourceLocation } from './problem.ts'
 import { describeUnknown, type ReportProblem } from './report-problem.ts'
 import { commandsSchema } from './schema/course.ts'
@@ -53,6 +55,24 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
       if (!here.includes(name)) report({ ...place, line: line + 1 + within }, describeUnknown('command', name, here))
     }
   }
+}
+
+/** @param other the name of the lesson that `verify --lesson` follows */
+export const lintInstructions = (
+  { file, text }: { readonly file: string; readonly text: string },
+  other: string,
+  report: ReportProblem
+): void => {
+  if (basename(file) !== other) {
+    for (const [index, { instruction }] of lessonLines(text).entries()) {
+      if (instruction === 'begins')
+        report({ file, line: index + 1, column: 1 }, { code: 'instruction-in-translation', other })
+    }
+    return
+  }
+  const { malformed, withoutBlock } = parseSteps(text)
+  for (const line of malformed) report({ file, line, column: 1 }, { code: 'instruction', forms: instructionForms })
+  for (const line of withoutBlock) report({ file, line, column: 1 }, { code: 'instruction-without-block' })
 }
 
 /** Checks that both languages have the same code. Diagrams may differ, because they contain words. */

@@ -6,7 +6,7 @@ import { defaultPrefix, topologyOf } from '../topology.ts'
 import { builtInFolder, isInherited } from './built-in.ts'
 import { isOfQuestions, type Lesson, languagesOf } from './course.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from './lesson.ts'
-import { knownCommands, lintCode, lintSameCode } from './lint-code.ts'
+import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 import type { ParsedCourse, ParsedLab } from './parse.ts'
 import { describeUnknown, type ReportProblem } from './report-problem.ts'
@@ -194,6 +194,7 @@ const lintLessons = async (
     }
     lintLines(text, variables, file, report)
     lintCode(text, commands, file, report)
+    lintInstructions({ file, text }, basename(lessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
     lessons.push({ locale, file, text, sections })
   }
   const [first, second] = lessons

@@ -127,6 +127,9 @@ export type ProblemDetail =
       readonly other: string
       readonly line: number
     }
+  | { readonly code: 'instruction'; readonly forms: readonly string[] }
+  | { readonly code: 'instruction-without-block' }
+  | { readonly code: 'instruction-in-translation'; readonly other: string }
   | { readonly code: 'formula'; readonly formula: string; readonly position: number }
   | { readonly code: 'formula-value'; readonly formula: string }
   | { readonly code: 'not-a-number'; readonly name: string }

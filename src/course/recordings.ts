@@ -37,7 +37,7 @@ export const recordingsIn = async (folder: string): Promise<readonly string[]> =
 export const isOfRightSetup = (name: string): boolean => /^(?:solved|route\.)/.test(name)
 
 /** The recordings that only authors need, as patterns from the folder of a course. Checks read those of right setups. */
-export const onlyForAuthors: readonly string[] = ['drills', '*/*/start*', '*/*/mistake.*'].map(
+export const onlyForAuthors: readonly string[] = ['drills', '*/*/start*', '*/*/mistake.*', '*/*/lesson.*'].map(
   (pattern) => `${recordingsFolder}/${pattern}`
 )
 

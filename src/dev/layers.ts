@@ -24,7 +24,20 @@ export const layers: Readonly<Record<string, Layer>> = {
   'bin.ts': { job: 'starts the program', imports: ['launch', 'cli', 'lab/store'] },
   dev: {
     job: 'has the tools of developers',
-    imports: ['launch', 'prove', 'lab/study/right-setups.ts', 'compare', 'failure', 'course', 'probe', 'process']
+    imports: [
+      'launch',
+      'cli/check-screen.ts',
+      'prove',
+      'lab',
+      'check/outcome.ts',
+      'compare',
+      'failure',
+      'course',
+      'probe',
+      'engine/open.ts',
+      'process',
+      'terminal'
+    ]
   },
   cli: {
     job: 'has the commands',
@@ -139,7 +152,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   prove: {
     job: 'proves that a lab can be solved and catches mistakes',
-    imports: ['drill', 'client/measure', 'lab', 'check', 'compare', 'course', 'probe', 'engine']
+    imports: ['drill', 'client/measure', 'lab', 'check', 'compare', 'course', 'probe', 'engine', 'process', 'terminal']
   },
   'drill/run': {
     job: 'begins, watches and ends drills on the controllers',
@@ -225,6 +238,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'course/problem.ts',
       'grade/finding.ts',
       'probe/live/damage.ts',
+      'prove/lesson/fault.ts',
       'prove/part.ts',
       'prove/recording/fault.ts',
       'prove/recording/status.ts'

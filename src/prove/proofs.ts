@@ -40,6 +40,8 @@ export interface LabProof {
   readonly again?: { readonly red?: Proof | undefined; readonly green?: Proof | undefined }
   /** All pass after each route. */
   readonly routes: readonly { readonly name: string; readonly green: Proof }[]
+  /** All pass after the blocks of the lesson. */
+  readonly lesson?: Proof | undefined
   readonly mistakes: readonly MistakeProof[]
   readonly durationMs: number
   readonly ok: boolean
@@ -131,13 +133,15 @@ export const judgeLab = (
   })
   const judged = checked.flatMap(({ states, result }) => judgeMistakes(mistakesIn(lab, states), result))
   const mistakes = mistakesIn(lab, wanted).flatMap(({ name }) => judged.filter((proof) => proof.name === name))
-  const proofs = [red, green, again.red, again.green, ...routes.map((route) => route.green), ...mistakes]
+  const lesson = judge('lesson', judgeGreen)
+  const proofs = [red, green, lesson, again.red, again.green, ...routes.map((route) => route.green), ...mistakes]
   return {
     id: lab.id,
     red,
     green,
     ...((again.red ?? again.green) && { again }),
     routes,
+    ...(lesson && { lesson }),
     mistakes,
     durationMs: Math.round(durationMs),
     ok: wanted.every(find) && proofs.every((proof) => proof?.ok !== false)

@@ -6,9 +6,16 @@ import { nearest } from '../text/nearest.ts'
 
 /**
  * A state of the controllers in which a proof runs the checks of a lab. `start` has only the labs solved that this one needs;
- * the two `-again` states are reached by a rollback.
+ * the two `-again` states are reached by a rollback, and `lesson` by typing the blocks of the lesson.
  */
-export type State = 'start' | 'solved' | 'start-again' | 'solved-again' | `route.${string}` | `mistake.${string}`
+export type State =
+  | 'start'
+  | 'solved'
+  | 'start-again'
+  | 'solved-again'
+  | 'lesson'
+  | `route.${string}`
+  | `mistake.${string}`
 
 export const routeState = (name: string): State => `route.${name}`
 export const mistakeState = (name: string): State => `mistake.${name}`
@@ -39,9 +46,15 @@ export const statesToProve = (lab: CourseLab, release: Release, extent: Extent):
   ...lab.mistakes.filter((mistake) => isProvedOn(mistake, release, extent)).map(({ name }) => mistakeState(name))
 ]
 
+/** The states that a lab may have recordings of. The proof of its lesson is optional. */
+export const statesOfRecordings = (lab: CourseLab, release: Release): readonly State[] => [
+  ...statesToProve(lab, release, 'full'),
+  'lesson'
+]
+
 /** The states of a lab that have a name. @throws call error `state-unknown` */
 export const statesNamed = (lab: CourseLab, name: string): readonly State[] => {
-  const all = [...statesToProve({ ...lab, mistakes: [] }, defaultRelease, 'full')]
+  const all: State[] = [...statesToProve({ ...lab, mistakes: [] }, defaultRelease, 'full'), 'lesson']
   all.push(...lab.mistakes.map((mistake) => mistakeState(mistake.name)))
   const found = all.filter((state) => nameOfState(state) === name)
   if (found.length > 0) return found

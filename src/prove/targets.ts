@@ -4,7 +4,15 @@ import { labFolder, recordingsIn } from '../course/recordings.ts'
 import { callError } from '../errors.ts'
 import { requireCourseLab } from '../lab/study/study.ts'
 import { type Release, releases } from '../release.ts'
-import { type Extent, mainRelease, nameOfState, type State, statesNamed, statesToProve } from './states.ts'
+import {
+  type Extent,
+  mainRelease,
+  nameOfState,
+  type State,
+  statesNamed,
+  statesOfRecordings,
+  statesToProve
+} from './states.ts'
 
 /** A whole lab, or with `named` some of its states. */
 export interface Selection {
@@ -35,7 +43,7 @@ export const select = (course: Course, names: readonly string[]): readonly Selec
 
 /** @throws call error `state-not-on-release` */
 export const targetOn = ({ lab, named }: Selection, release: Release, extent: Extent): Target => {
-  const all = statesToProve(lab, release, extent)
+  const all = [...statesToProve(lab, release, extent), ...named.filter((state) => state === 'lesson')]
   const foreign = named.find((state) => !all.includes(state))
   if (foreign !== undefined) {
     throw callError('state-not-on-release', { name: `${lab.id}/${nameOfState(foreign)}`, release })
@@ -53,21 +61,28 @@ export const recordedTargets = async (
   { release: asked, short }: { readonly release?: Release | undefined; readonly short?: boolean | undefined } = {}
 ): Promise<readonly Target[]> => {
   const main = mainRelease(course)
-  const on = (selection: Selection, release: Release): Target =>
-    targetOn(selection, release, short || release !== main ? 'short' : 'full')
+  const on = async (selection: Selection, release: Release): Promise<Target> => {
+    const target = targetOn(selection, release, short || release !== main ? 'short' : 'full')
+    // A lesson belongs to the proof of its lab as soon as it has been recorded once.
+    const hasLesson =
+      !short &&
+      selection.named.length === 0 &&
+      (await recordingsIn(labFolder(course, release, selection.lab.id))).includes('lesson')
+    return hasLesson ? { ...target, states: [...target.states, 'lesson'] } : target
+  }
   const labs = selections.filter(({ lab }) => !isOfQuestions(lab))
-  if (asked !== undefined) return labs.map((selection) => on(selection, asked))
+  if (asked !== undefined) return Promise.all(labs.map((selection) => on(selection, asked)))
   const targets: Target[] = []
   for (const release of [main, ...releases.filter((other) => other !== main)]) {
     for (const selection of labs) {
       const { lab, named } = selection
       // A named state is taken from the main release, unless it can be made only on the other one.
-      const isOnMain = named.every((state) => statesToProve(lab, main, 'full').includes(state))
+      const isOnMain = named.every((state) => statesOfRecordings(lab, main).includes(state))
       const isWanted =
         named.length > 0
           ? isOnMain === (release === main)
           : release === main || (await recordingsIn(labFolder(course, release, lab.id))).length > 0
-      if (isWanted) targets.push(on(selection, release))
+      if (isWanted) targets.push(await on(selection, release))
     }
   }
   return targets

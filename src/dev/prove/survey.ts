@@ -40,7 +40,9 @@ const labItems = async (course: Course, labs: readonly CourseLab[]): Promise<rea
     const found = await replayLab(course, lab, { ...target, locale: 'en' })
     const due = statesToRecord(found, []).flat()
     const add = (states: readonly State[], status: Untimed['status'], times?: RecordingTimes): void => {
-      const runsSolution = states.some((state) => state === 'solved' || state.startsWith('route.'))
+      const runsSolution = states.some(
+        (state) => state === 'solved' || state === 'lesson' || state.startsWith('route.')
+      )
       const startsSolved = !runsSolution && !states.some((state) => state.startsWith('start'))
       items.push({
         kind: 'lab',

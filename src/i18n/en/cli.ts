@@ -134,6 +134,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     prefix: "first two numbers of the lab's addresses; 10.77 by default, or the next free ones",
     keepRecorded: 'with --record: keep its controllers, so that the next recording begins sooner',
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
+    lesson: 'type the blocks of the lesson on new controllers, and check each task',
     record: 'record on new controllers what has no valid recording in the course, or what is named',
     replay: 'judge the recordings of the course; needs no controllers',
     recordedRelease: 'with --record or --replay: the Debian release of the recordings',

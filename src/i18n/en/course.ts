@@ -159,6 +159,11 @@ const problems = {
   'few-hints': (p) => `The task «${p.task}» has fewer than three hints.`,
   'unnamed-script': (p) =>
     `The check «${p.check}» has a script, but no key finds. Say there in words what the script finds: learners read it when the check fails.`,
+  instruction: (p) =>
+    `This instruction is not understood. Write <!-- verify FORM -->, with one of: ${p.forms.join('; ')}`,
+  'instruction-without-block': () =>
+    'This instruction is for the next block of commands, but no such block follows on this page.',
+  'instruction-in-translation': (p) => `Instructions are read only from ${p.other}. Move this one there.`,
   'no-client': () => 'No client runs here. Start one with at least one service, and stop it in a later step.',
   'no-route': (p) =>
     `The lab ${p.lab} has no route: nothing proves that its checks accept another legitimate way than the solution's.`,

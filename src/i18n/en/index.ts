@@ -13,6 +13,7 @@ import { handIn } from './hand-in.ts'
 import { help } from './help.ts'
 import { homework, homeworkErrors } from './homework.ts'
 import { lab, labErrors } from './lab.ts'
+import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
@@ -39,6 +40,7 @@ export const en = {
   lab,
   live,
   recordings,
+  lessonRun,
   rollback,
   tui,
   vm,

@@ -131,6 +131,7 @@ export const cli = {
     prefix: '实验地址的前两段数字（默认 10.77，被占用时顺延）',
     keepRecorded: '与 --record 一起使用：保留录制用的控制节点，让下一次录制更快开始',
     keepSolved: '保留已解答实验的快照，下次验证从那里开始',
+    lesson: '在新的控制节点上逐个输入讲义中的命令块，并检查每个任务',
     record: '在新的控制节点上录制还没有有效录制文件的状态，或指定的状态',
     replay: '回放课程中的录制文件进行验证；不需要控制节点',
     recordedRelease: '与 --record 或 --replay 一起使用：录制所用的 Debian 版本',
@@ -366,7 +367,7 @@ export const cli = {
     expected: (how: string) => `应为：${how}`,
     notShown: (text: string) => `系统自述和差异中都没有出现：${text}`,
     part: (lab: string, part: ProofPart) =>
-      `${lab}：${{ red: '红', green: '绿', again: '再来一遍', mend: '改正', route: '做法', mistake: '错误', experiment: '演练', solve: '参考解答' }[part.kind]}${'name' in part ? ` ${part.name}` : ''}`
+      `${lab}：${{ red: '红', green: '绿', again: '再来一遍', mend: '改正', route: '做法', mistake: '错误', experiment: '演练', solve: '参考解答', page: '页面' }[part.kind]}${'name' in part ? ` ${part.name}` : ''}`
   },
   start: {
     ready: 'Quorate 已就绪。',

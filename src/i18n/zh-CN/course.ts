@@ -156,6 +156,9 @@ const problems = {
   'few-hints': (p) => `任务“${p.task}”的提示不足三条。`,
   'unnamed-script': (p) =>
     `检查“${p.check}”有脚本，但没有 finds 键。请在其中用文字说明脚本查的是什么：检查未通过时，学习者会看到这句话。`,
+  instruction: (p) => `无法理解这条验证指令。应写成 <!-- verify FORM -->，其中 FORM 为以下之一：${p.forms.join('；')}`,
+  'instruction-without-block': () => '这条验证指令作用于下一个命令块，但本页后面没有命令块。',
+  'instruction-in-translation': (p) => `验证指令只从 ${p.other} 读取，请把它移到那个文件中。`,
   'no-client': () => '这里没有正在运行的客户端。请先启动客户端并至少指定一个服务，再在后面的步骤中停止它。',
   'no-route': (p) => `实验 ${p.lab} 没有第二种做法（routes）：无法证明检查接受参考解答以外的正当做法。`,
   'unproved-check': (p) => `没有任何错误示例会让检查“${p.check}”失败，无法证明它会变红。`,

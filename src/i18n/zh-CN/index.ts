@@ -14,6 +14,7 @@ import { handIn } from './hand-in.ts'
 import { help } from './help.ts'
 import { homework, homeworkErrors } from './homework.ts'
 import { lab, labErrors } from './lab.ts'
+import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
@@ -40,6 +41,7 @@ export const zhCN = {
   lab,
   live,
   recordings,
+  lessonRun,
   rollback,
   tui,
   vm,

@@ -5,6 +5,7 @@ import { type CourseLab, neededFor } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
+import { type Page, readPages } from '../../course/lesson-steps.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
@@ -57,6 +58,20 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[
   ]
 }
 
+/** Without the prose and the numbers of lines. A comment in a block counts, because it is typed. */
+const stampOfPages = (pages: readonly Page[]): string =>
+  digest(
+    pages.flatMap(({ task, steps, later }) => [
+      ...steps.flatMap(({ line, ...step }) => (step.kind === 'skip' ? [] : step)),
+      ...(task === undefined ? [] : [{ task, later }])
+    ])
+  )
+
+const lessonPart = async (lab: CourseLab): Promise<Part> => {
+  const stamp = stampOfPages(await readPages(lab))
+  return { name: 'lesson', kind: 'own', stamp: () => stamp }
+}
+
 const baseParts = async (solved: readonly CourseLab[], release: Release): Promise<readonly Part[]> => {
   const image = await digestOfImage(release)
   return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(solutionPart)))]
@@ -70,7 +85,7 @@ export const partsOfState = async (
   states: readonly string[]
 ): Promise<readonly Part[]> => {
   const route = routeIn(lab, states)
-  const isSolved = route === undefined && !states.includes('start') && !states.includes('start-again')
+  const isSolved = route === undefined && !['start', 'start-again', 'lesson'].some((state) => states.includes(state))
   const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
     async ({ name, on }): Promise<Part> => {
       const script = await readFile(mistakeScript(lab, name), 'utf8')
@@ -81,6 +96,7 @@ export const partsOfState = async (
   return [
     ...(await baseParts([...neededFor(course, lab), ...(isSolved ? [lab] : [])], release)),
     ...(route === undefined ? [] : await routeParts(lab, route)),
+    ...(states.includes('lesson') ? [await lessonPart(lab)] : []),
     ...(await Promise.all(mistakes))
   ]
 }

@@ -6,7 +6,7 @@ import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
 import type { Observed, ProofContext } from '../observe.ts'
 import { listShownLines, nameOf } from '../proofs.ts'
-import { type State, statesToProve } from '../states.ts'
+import { type State, statesOfRecordings } from '../states.ts'
 import { makeStates } from '../verify.ts'
 import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
 import type { LabRecording } from './format.ts'
@@ -47,8 +47,8 @@ const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): Lab
   return Object.fromEntries(times.filter(([, time]) => time > 0))
 }
 
-const recordingOf = (
-  { open, study }: ProofContext,
+export const recordingOf = (
+  { open, study }: Pick<ProofContext, 'open' | 'study'>,
   lab: CourseLab,
   { states, result, outputs, experiments, described, slowness }: Observed,
   { madeBy, tookMs }: Pick<LabRecording, 'madeBy' | 'tookMs'>
@@ -135,7 +135,7 @@ export const recordStates = async (
 
 /** Removes the recordings of mistakes and routes that the lab does not have. */
 export const removeLeftovers = async (course: Course, lab: CourseLab, release: Release): Promise<void> => {
-  const known: readonly string[] = statesToProve(lab, release, 'full')
+  const known: readonly string[] = statesOfRecordings(lab, release)
   for (const [name, recording] of await readLabRecordings(course, lab, release)) {
     const isUsed = (recording?.states ?? [name]).some((state) => known.includes(state))
     if (!isUsed) await removeRecording(labFolder(course, release, lab.id), name)

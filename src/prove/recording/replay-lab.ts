@@ -13,7 +13,7 @@ import type { Release } from '../../release.ts'
 import { topologyOf } from '../../topology.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
 import { type Checked, judgeLab, type LabProof } from '../proofs.ts'
-import { experimentsIn, type State, statesToProve } from '../states.ts'
+import { experimentsIn, type State, statesOfRecordings } from '../states.ts'
 import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
 import type { RecordingFault } from './fault.ts'
 import { staleFault } from './fault.ts'
@@ -57,7 +57,7 @@ export const replayRecording = async (
   const { release, description, experiments, waited, at, seed, tookMs } = recording
   const setting = settingOf(course, recording, locale)
   const { topology, values } = setting
-  const states = statesToProve(lab, release, 'full').filter((state) => recording.states.includes(state))
+  const states = statesOfRecordings(lab, release).filter((state) => recording.states.includes(state))
   const changes = findChanges(await partsOfState(setting, release, lab, states), values, recording.madeBy)
   for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))

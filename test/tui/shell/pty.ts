@@ -17,7 +17,7 @@ const environment = {
 }
 
 /** A shell on this machine, as a controller's is: what it says and takes goes through a terminal. */
-const localShell = (
+export const localShell = (
   { columns, rows, term }: TerminalSize,
   command: readonly [string, ...string[]] = ['bash', '--norc', '--noprofile'],
   more: Readonly<Record<string, string>> = shellEnvironment('Stopped at:')

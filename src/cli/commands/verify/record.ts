@@ -1,13 +1,15 @@
 import type { Course } from '../../../course/course.ts'
-import { withLab } from '../../../lab/machines/session.ts'
-import { Checkpoints } from '../../../prove/checkpoints.ts'
+import { withCheckpoints } from '../../../prove/lesson/do-lesson.ts'
+import type { LessonFault } from '../../../prove/lesson/fault.ts'
 import { withOwnLab } from '../../../prove/recording/own-lab.ts'
 import { recordStates, removeLeftovers, statesToRecord } from '../../../prove/recording/record-lab.ts'
+import { recordLesson } from '../../../prove/recording/record-lesson.ts'
 import { replayLab } from '../../../prove/recording/replay-lab.ts'
-import { nameOfState } from '../../../prove/states.ts'
+import { nameOfState, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext } from '../../context.ts'
+import { faultText, lessonRunOf } from './lesson.ts'
 import { replay } from './replay.ts'
 
 /** `quorate verify --record`: records the states that need it, and then proves all by their recordings. */
@@ -28,22 +30,24 @@ export const record = async (
   if (count > 0 && !(await confirm(context, messages.recordings.question(count)))) return 1
   let isRefused = false
   for (const [release, ofRelease] of Map.groupBy(due, (target) => target.release)) {
-    await withOwnLab(context.lab, { release, keeps }, job, (own, ownStudy) =>
-      withLab(own, 'exclusively', job, async (open) => {
-        const study = { ...ownStudy, course }
-        const points = new Checkpoints({ open, study, locale, job, records: true }, ({ id }, part) =>
-          context.remark(messages.cli.verify.part(id, part))
-        )
-        for (const { lab, states } of ofRelease) {
-          await recordStates(points, lab, states, (refused) => {
-            isRefused = true
-            context.remark(messages.recordings.refused(`${lab.id}/${refused.map(nameOfState).join(', ')}`))
-          })
+    await withOwnLab(context.lab, { release, keeps }, job, async (own, ownStudy) => {
+      const run = lessonRunOf(context, own, { ...ownStudy, course }, true)
+      for (const { lab, states } of ofRelease) {
+        const onRefused = (refused: readonly State[]): void => {
+          isRefused = true
+          context.remark(messages.recordings.refused(`${lab.id}/${refused.map(nameOfState).join(', ')}`))
         }
-        // After a mistake such as a card that is off, the next recording would wait in vain for the controllers.
-        if (keeps) await points.reach([])
-      })
-    )
+        await withCheckpoints(run, (points) => recordStates(points, lab, states, onRefused))
+        if (!states.includes('lesson')) continue
+        const onFault = (fault: LessonFault): void => {
+          isRefused = true
+          context.remark(faultText(context, lab, fault))
+        }
+        await recordLesson(run, lab, release, { onFault, onRefused })
+      }
+      // After a mistake such as a card that is off, the next recording would wait in vain for the controllers.
+      if (keeps) await withCheckpoints(run, (points) => points.reach([]))
+    })
   }
   for (const { lab, release } of targets) await removeLeftovers(course, lab, release)
   const exitCode = await replay(context, course, targets)

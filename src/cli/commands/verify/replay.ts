@@ -38,7 +38,9 @@ const replayText = async (
   { lab, release, named }: Target,
   found: LabReplay
 ): Promise<string> => {
-  const right = named.length === 0 ? undefined : await readRightSetups(course, lab, release)
+  // After a lesson that has passed, a learner has nothing to read.
+  const isQuiet = named.every((state) => state === 'lesson' && found.proof.ok)
+  const right = isQuiet ? undefined : await readRightSetups(course, lab, release)
   const texts = context.messages.recordings
   const byFault = Map.groupBy(found.unrecorded, texts.fault)
   return [
@@ -65,7 +67,9 @@ const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, f
   const wrong = found.proof.mistakes.find(({ ok }) => !ok)
   const command = (how: string, what: string): string => `quorate verify --${how} --release ${release} ${what}`
   return [
-    ...(found.unrecorded.length === 0 ? [] : [messages.recordings.recordWith(command('record', lab.id))]),
+    ...(found.unrecorded.length === 0
+      ? []
+      : [messages.recordings.recordWith(command('record', named.includes('lesson') ? `${lab.id} --lesson` : lab.id))]),
     ...(wrong === undefined || named.length > 0
       ? []
       : [messages.recordings.readWith(command('replay', `${lab.id}/${wrong.name}`))])

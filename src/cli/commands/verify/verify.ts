@@ -11,11 +11,13 @@ import { type Release, releaseOf } from '../../../release.ts'
 import { confirm } from '../../confirm.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { proofText } from '../../proof-text.ts'
+import { selectLessons, verifyLessons } from './lesson.ts'
 import { record } from './record.ts'
 import { replay } from './replay.ts'
 
 interface Options {
   readonly short?: boolean
+  readonly lesson?: boolean
   readonly keep?: boolean
   readonly record?: boolean
   readonly replay?: boolean
@@ -64,7 +66,10 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   const isLive = !(options.record || options.replay)
   if (isLive && options.release !== undefined) throw callError('release-without-recording', {})
   for (const { lab } of all) if (isOfQuestions(lab)) context.remark(context.messages.cli.verify.questionsOnly(lab.id))
-  const selections = all.filter(({ lab }) => !isOfQuestions(lab))
+  const withChecks = all.filter(({ lab }) => !isOfQuestions(lab))
+  const selections = options.lesson ? await selectLessons(context, withChecks) : withChecks
+  if (isLive && selections.some(({ named }) => named.includes('lesson')))
+    return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
   if (isLive) return verifyLive(context, study, selections, options)
   const release = options.release === undefined ? undefined : releaseOf(options.release)
   const targets = await recordedTargets(study.course, selections, { release, short: options.short })

@@ -1,0 +1,84 @@
+import { existsSync } from 'node:fs'
+import { relative } from 'node:path'
+import type { Course, CourseLab } from '../../../course/course.ts'
+import { lessonFile } from '../../../course/lesson.ts'
+import { readPages, type Step } from '../../../course/lesson-steps.ts'
+import { locales } from '../../../i18n/locales.ts'
+import type { LabContext } from '../../../lab/machines/session.ts'
+import type { Study } from '../../../lab/study/study.ts'
+import { doLesson, type LessonRun } from '../../../prove/lesson/do-lesson.ts'
+import type { LessonFault } from '../../../prove/lesson/fault.ts'
+import { judgeLab } from '../../../prove/proofs.ts'
+import { withOwnLab } from '../../../prove/recording/own-lab.ts'
+import { mainRelease } from '../../../prove/states.ts'
+import type { Selection } from '../../../prove/targets.ts'
+import { confirm } from '../../confirm.ts'
+import type { CliContext } from '../../context.ts'
+import { proofColumn, proofText } from '../../proof-text.ts'
+
+const readSteps = async (lab: CourseLab): Promise<readonly Step[]> =>
+  (await readPages(lab)).flatMap(({ steps }) => steps)
+
+/** The labs whose lessons have blocks for controllers. It names the others. */
+export const selectLessons = async (context: CliContext, all: readonly Selection[]): Promise<readonly Selection[]> => {
+  const selected: Selection[] = []
+  for (const { lab } of all) {
+    if ((await readSteps(lab)).some(({ kind }) => kind === 'block')) selected.push({ lab, named: ['lesson'] })
+    else context.remark(context.messages.lessonRun.noBlocks(lab.id))
+  }
+  return selected
+}
+
+export const lessonRunOf = (cli: CliContext, context: LabContext, study: Study, records: boolean): LessonRun => ({
+  context,
+  study,
+  records,
+  locale: cli.locale,
+  job: cli.job,
+  onPart: ({ id }, part) => cli.remark(cli.messages.cli.verify.part(id, part))
+})
+
+export const faultText = (context: CliContext, lab: CourseLab, fault: LessonFault): string => {
+  const texts = context.messages.lessonRun
+  const file = relative('.', locales.map((locale) => lessonFile(lab, locale)).find(existsSync) ?? '')
+  const title =
+    'line' in fault
+      ? `${[`${file}:${fault.line}`, fault.node].filter(Boolean).join(' ')}: ${texts.step[fault.kind]}`
+      : texts.page[fault.kind](fault)
+  const lines = fault.output === '' ? [] : fault.output.split('\n')
+  return [`  ${proofColumn(context, false)}${title}`, ...lines.map((line) => `      ${line}`)].join('\n')
+}
+
+/** `quorate verify --lesson`: does lessons on new controllers, and stores nothing. */
+export const verifyLessons = async (
+  context: CliContext,
+  course: Course,
+  selections: readonly Selection[],
+  { keeps }: { readonly keeps: boolean }
+): Promise<number> => {
+  const texts = context.messages.lessonRun
+  if (!(await confirm(context, texts.question))) return 1
+  const labs: { readonly ok: boolean }[] = []
+  await withOwnLab(context.lab, { release: mainRelease(course), keeps }, context.job, async (own, ownStudy) => {
+    const run = lessonRunOf(context, own, { ...ownStudy, course }, false)
+    for (const { lab } of selections) {
+      const began = performance.now()
+      const faults: LessonFault[] = []
+      const pages = await readPages(lab)
+      const observed = await doLesson(run, lab, pages, (fault) => {
+        faults.push(fault)
+        if (!context.json) context.print(faultText(context, lab, fault))
+      })
+      const proof = judgeLab(lab, ['lesson'], observed ? [observed] : [], performance.now() - began)
+      const count = (...kinds: readonly Step['kind'][]): number =>
+        pages.flatMap(({ steps }) => steps).filter(({ kind }) => kinds.includes(kind)).length
+      const document = { ...proof, blocks: count('block', 'host'), skipped: count('skip'), faults }
+      labs.push(document)
+      if (!context.json)
+        context.print(`${proofText(context, proof)}\n  ${texts.counts({ ...document, faults: faults.length })}`)
+    }
+  })
+  const ok = labs.every((lab) => lab.ok)
+  if (context.json) context.printJson({ labs, ok })
+  return ok ? 0 : 1
+}

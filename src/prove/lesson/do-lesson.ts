@@ -1,0 +1,108 @@
+import type { CheckReport } from '../../check/outcome.ts'
+import { type CourseLab, neededFor } from '../../course/course.ts'
+import type { Page } from '../../course/lesson-steps.ts'
+import type { Locale } from '../../i18n/messages.ts'
+import type { Job } from '../../job.ts'
+import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { openChecker } from '../../lab/study/checker.ts'
+import { openDifferenceFinder } from '../../lab/study/differences.ts'
+import { providePackages } from '../../lab/study/packages.ts'
+import { makeDefects } from '../../lab/study/solve.ts'
+import type { Study } from '../../lab/study/study.ts'
+import { Checkpoints, type OnPart } from '../checkpoints.ts'
+import { type Observed, observe } from '../observe.ts'
+import type { LessonFault } from './fault.ts'
+import { Learner } from './learner.ts'
+import { isDue, judgePageEnd } from './page-end.ts'
+
+/** Controllers that belong to a proof, and may be changed at will. */
+export interface LessonRun {
+  readonly context: LabContext
+  readonly study: Study
+  readonly locale: Locale
+  readonly job: Job
+  /** Whether the result is wanted for a recording. */
+  readonly records: boolean
+  readonly onPart: OnPart
+}
+
+/** Takes the lock for work with snapshots or experiments. The blocks run without it, because they may call Quorate. */
+export const withCheckpoints = <T>(
+  { context, onPart, ...run }: LessonRun,
+  use: (points: Checkpoints) => Promise<T>
+): Promise<T> => withLab(context, 'exclusively', run.job, (open) => use(new Checkpoints({ ...run, open }, onPart)))
+
+/** Brings the controllers to where a learner opens the lab. */
+export const reachStart = (run: LessonRun, lab: CourseLab, solved: readonly CourseLab[]): Promise<void> =>
+  withCheckpoints(run, async (points) => {
+    await points.reach(solved)
+    const { open } = points.contextFor(lab)
+    await providePackages(open, lab, run.job)
+    await makeDefects(open, lab, run.study.values, run.job)
+  })
+
+/** The plain checks with their evidence, as a learner gets them. It waits only for the checks of the pages that are done. */
+export const checkAfter = async (
+  { study, locale, job }: LessonRun,
+  open: OpenLab,
+  lab: CourseLab,
+  done: readonly Page[]
+): Promise<CheckReport> => {
+  const checker = openChecker(open, study, locale)
+  try {
+    const report = await checker.check([lab], {
+      settle: { isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check)) },
+      signal: job.signal
+    })
+    return await openDifferenceFinder(open, study, checker).explain(report)
+  } finally {
+    checker.close()
+  }
+}
+
+/**
+ * Does a lesson from its start. It goes on after a fault, so that one run shows an author all of them.
+ * @returns the checks and experiments at the end; undefined after any fault
+ */
+export const doLesson = async (
+  run: LessonRun,
+  lab: CourseLab,
+  pages: readonly Page[],
+  onFault: (fault: LessonFault) => void
+): Promise<(Observed & { readonly open: OpenLab }) | undefined> => {
+  await reachStart(run, lab, neededFor(run.study.course, lab))
+  const learner = new Learner(run.context, run.study.values, run.job)
+  const faults: LessonFault[] = []
+  const note = (found: readonly LessonFault[]): void => {
+    faults.push(...found)
+    for (const fault of found) onFault(fault)
+  }
+  try {
+    for (const [index, page] of pages.entries()) {
+      const last = page.steps.at(-1)
+      if (last === undefined && page.task === undefined) continue
+      run.onPart(lab, { kind: 'page', name: `${index + 1} ${page.heading}`.trim() })
+      for (const step of page.steps) {
+        const problems = [...(await learner.take(step)), ...(step === last ? await learner.finish() : [])]
+        note(problems.map((problem) => ({ ...problem, line: step.line })))
+      }
+      const done = pages.slice(0, index + 1)
+      const { labs } = await checkAfter(run, await learner.connect(), lab, done)
+      note(
+        judgePageEnd(
+          done,
+          labs.flatMap(({ checks }) => checks),
+          run.study.values
+        )
+      )
+    }
+  } finally {
+    await learner.close()
+  }
+  if (faults.length > 0) return undefined
+  return withCheckpoints(run, async (points) => {
+    const context = points.contextFor(lab)
+    return { ...(await observe(context, lab, ['lesson'])), open: context.open }
+  })
+}

@@ -1,0 +1,62 @@
+// Judges the checks at the end of a page of the lesson.
+
+import type { CheckResult } from '../../check/outcome.ts'
+import { withoutSpace } from '../../compare/words.ts'
+import { fillGaps } from '../../course/gaps.ts'
+import type { Page } from '../../course/lesson-steps.ts'
+import { fill, type Values } from '../../course/variables.ts'
+import { nameOf } from '../proofs.ts'
+import type { CheckProblem } from './fault.ts'
+
+/**
+ * The evidence against something that the lesson has asked for. A wrong line that a package has written is none: a later
+ * page corrects it.
+ * @param typed all that was typed so far
+ */
+const listBlamed = ({ files = [], settings = [], differences = [] }: CheckResult, typed: string): readonly string[] => [
+  ...files.map(({ node, path, kind }) => `${node} ${path}: ${kind}`),
+  ...settings.flatMap(({ node, place, lines }) =>
+    lines.flatMap((line) =>
+      withoutSpace(typed).includes(withoutSpace(line.replace(/^\[.*?\] /, ''))) ? `${node} ${place}: ${line}` : []
+    )
+  ),
+  ...differences.flatMap(({ from, node, place, here, there }) =>
+    from === 'others' ? `${node} ${place}: ${[...here, ...there].join('; ')}` : []
+  )
+]
+
+const textOf = (pages: readonly Page[], values: Values): string =>
+  fill(
+    fillGaps(
+      pages
+        .flatMap(({ steps }) =>
+          steps.flatMap((step) =>
+            step.kind === 'block' ? step.text : step.kind === 'run' ? (step.file ?? step.text) : []
+          )
+        )
+        .join('\n')
+    ),
+    values
+  )
+
+/** The checks that have to pass after these pages. */
+export const isDue = (done: readonly Page[], { id, task }: Pick<CheckResult, 'id' | 'task'>): boolean =>
+  done.some((page) => page.task === task) && !done.findLast((page) => page.task)?.later.includes(nameOf(id))
+
+/** @param done the pages so far, with the one that has just ended */
+export const judgePageEnd = (
+  done: readonly Page[],
+  checks: readonly CheckResult[],
+  values: Values
+): readonly CheckProblem[] =>
+  checks.flatMap((check): readonly CheckProblem[] => {
+    const place = { check: check.id, page: done.at(-1)?.heading ?? '' }
+    // A check that is left for later may wait, but it may not be red.
+    const isRed = check.outcome === 'fail' && done.some(({ task }) => task === check.task)
+    if (isRed || (isDue(done, check) && check.outcome !== 'pass')) {
+      const lines = [check.outcome, check.blockedBy, check.diagnoses?.[0]?.message, check.observed]
+      return [{ kind: 'check', ...place, output: lines.filter(Boolean).join('\n') }]
+    }
+    const blamed = check.outcome === 'fail' ? listBlamed(check, textOf(done, values)) : []
+    return blamed.length === 0 ? [] : [{ kind: 'complaint', ...place, output: blamed.join('\n') }]
+  })

@@ -1,0 +1,83 @@
+import { StringDecoder } from 'node:string_decoder'
+import { openLearnerShell } from '../../lab/machines/shell.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { AttachableShell } from '../../process/terminal.ts'
+import { keysOfBlock } from '../../terminal/block-keys.ts'
+import { shellEnvironment } from '../../terminal/shell-integration.ts'
+import { stripControl } from '../../text/control.ts'
+import type { NodeName } from '../../topology.ts'
+
+/** So large that no block is typed line by line, and no line of the output is wrapped. */
+const size = { columns: 400, rows: 400 } as const
+
+/** Of longer output only the end is kept. */
+const keptCharacters = 200_000
+
+export const stoppedMessage = 'The block has stopped at:'
+
+const beginMark = '\u001b]133;C\u0007'
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the mark of a command's end, and readline's sign that it reads
+const prompt = /\u001b\]133;D;(?<exitCode>\d+)\u0007.*\u001b\[\?2004h/s
+
+/** A learner's shell that is set up as in the UI. It tells when a command has ended, and what it printed. */
+export class LessonShell {
+  readonly #shell: AttachableShell
+  /** Since the last command was typed. */
+  #received = ''
+  #hasTyped = false
+  isClosed = false
+
+  constructor(shell: AttachableShell) {
+    this.#shell = shell
+    const decoder = new StringDecoder()
+    shell.onOutput((chunk) => {
+      const all = this.#received + decoder.write(chunk)
+      this.#received = all.length > keptCharacters ? beginMark + all.slice(-keptCharacters / 2) : all
+    })
+    const onEnd = (): void => {
+      this.isClosed = true
+    }
+    shell.exited.then(onEnd, onEnd)
+  }
+
+  static async open(lab: OpenLab, node: NodeName): Promise<LessonShell> {
+    // A learner leaves a pager with q, which no lesson has to say.
+    const environment = { ...shellEnvironment(stoppedMessage), PAGER: 'cat', SYSTEMD_PAGER: 'cat' }
+    return new LessonShell(await openLearnerShell(lab, node, { ...size, term: 'xterm-256color' }, environment))
+  }
+
+  /** Without the echo of what was typed. */
+  get #sinceBegin(): string {
+    if (!this.#hasTyped) return this.#received
+    const at = this.#received.indexOf(beginMark)
+    return at < 0 ? '' : this.#received.slice(at)
+  }
+
+  get output(): string {
+    return stripControl(this.#sinceBegin || this.#received)
+  }
+
+  /** The exit code of the last command; undefined while it runs. Bash begins no command after a syntax error. */
+  get exitCode(): number | undefined {
+    const found = prompt.exec(this.#sinceBegin || this.#received)?.groups?.['exitCode']
+    return found === undefined ? undefined : Number(found)
+  }
+
+  /** Types a block as the key `t` does, and presses Enter. */
+  enter(text: string, keepsGoing: boolean): void {
+    this.#received = ''
+    this.#hasTyped = true
+    this.send(`${keysOfBlock(text, { size, isBracketed: true, stops: !keepsGoing })}\r`)
+  }
+
+  /** Sends keys to the command that runs. */
+  send(keys: string): void {
+    this.#shell.write(Buffer.from(keys))
+  }
+
+  close(): void {
+    this.isClosed = true
+    this.#shell.close()
+  }
+}

@@ -1,0 +1,28 @@
+import type { CourseLab } from '../../course/course.ts'
+import { readPages } from '../../course/lesson-steps.ts'
+import type { Release } from '../../release.ts'
+import { doLesson, type LessonRun } from '../lesson/do-lesson.ts'
+import type { LessonFault } from '../lesson/fault.ts'
+import type { State } from '../states.ts'
+import { partsOfState } from './parts.ts'
+import { recordingOf, storeRecording } from './record-lab.ts'
+import { stampsOf } from './stamps.ts'
+
+/** Does a lesson, and records the state at its end. A run with a fault on the way leaves no recording. */
+export const recordLesson = async (
+  run: LessonRun,
+  lab: CourseLab,
+  release: Release,
+  on: { readonly onFault: (fault: LessonFault) => void; readonly onRefused: (states: readonly State[]) => void }
+): Promise<void> => {
+  const { study, locale } = run
+  // Taken first: a block that the author changes during the run must not count as recorded.
+  const madeBy = stampsOf(await partsOfState(study, release, lab, ['lesson']), study.values)
+  const began = performance.now()
+  const observed = await doLesson(run, lab, await readPages(lab), on.onFault)
+  if (observed === undefined) return
+  const tookMs = Math.round(performance.now() - began)
+  const recording = recordingOf({ open: observed.open, study }, lab, observed, { madeBy, tookMs })
+  if (!(await storeRecording({ course: study.course, locale }, lab, recording, observed.result)))
+    on.onRefused(['lesson'])
+}
