@@ -178,7 +178,7 @@ const tasks = {
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
   bench: { needs: [packagesStep, buildStep], argv: [...typescript, 'test/bench/bench.ts'] },
   prove: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/prove/prove.ts'] },
-  causes: { needs: [packagesStep], argv: [...typescript, 'src/dev/causes.ts'] },
+  mistakes: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/mistakes/mistakes.ts'] },
   captures: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/captures.ts'] }
 }
 

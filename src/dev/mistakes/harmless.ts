@@ -1,0 +1,41 @@
+// Edits that do no harm, as every learner's controllers have them.
+
+import { shuffled } from '../../draw.ts'
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { pick } from './draw.ts'
+
+export interface HarmlessEdit {
+  readonly node: NodeName
+  readonly file: string
+  /** It is appended, where the file exists. */
+  readonly line: string
+}
+
+const comment = '# looked at this today'
+
+const edits: readonly (readonly [file: string, line: string])[] = [
+  ['/etc/hosts', '192.0.2.40 printer'],
+  ['/etc/chrony/chrony.conf', 'logchange 0.5'],
+  ['/etc/chrony/chrony.conf', comment],
+  ['/etc/memcached.conf', '-R 25'],
+  ['/etc/memcached.conf', comment],
+  ['/etc/nova/nova.conf', comment],
+  ['/etc/mysql/mariadb.conf.d/50-server.cnf', 'long_query_time = 7'],
+  ['/etc/mysql/mariadb.conf.d/99-openstack.cnf', comment],
+  ['/etc/rabbitmq/rabbitmq.conf', 'collect_statistics_interval = 7000'],
+  ['/etc/corosync/corosync.conf', comment],
+  ['/etc/haproxy/haproxy.cfg', comment],
+  ['/etc/default/haproxy', 'NOTE=mine']
+]
+
+/** Up to three edits, each on one controller. */
+export const drawHarmless = (files: readonly string[], seed: string): readonly HarmlessEdit[] =>
+  shuffled(
+    edits.filter(([file]) => files.includes(file)),
+    seed,
+    String
+  )
+    .slice(0, 3)
+    .map(([file, line]) => ({ file, line, node: pick(nodeNames, `${seed} ${file}`) ?? nodeNames[0] }))
+
+export const harmlessLines: readonly string[] = edits.map(([, line]) => line)

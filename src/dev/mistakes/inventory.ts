@@ -1,0 +1,45 @@
+// Finds what mistakes have changed, by comparing the controllers with those of a run without mistakes.
+
+import { readFile } from 'node:fs/promises'
+import { readDescription } from '../../compare/description.ts'
+import { subjectOf } from '../../compare/explain.ts'
+import type { CourseLab } from '../../course/course.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { describeNode } from '../../lab/study/differences.ts'
+import { isState } from '../../probe/setup/state.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../topology.ts'
+import { harmlessLines } from './harmless.ts'
+
+/** For each controller, the state of each file, unit, and thing that a service stores. */
+export type Inventory = Readonly<Record<NodeName, Readonly<Record<string, string>>>>
+
+export interface Change {
+  readonly node: NodeName
+  readonly place: string
+}
+
+export const takeInventory = async (open: OpenLab, lab: CourseLab): Promise<Inventory> => {
+  const script = await readFile(new URL('inventory.sh', import.meta.url), 'utf8')
+  return forEachNode(async (node) => {
+    const { stdout } = await open.controllers.exec(node, ['bash', '-c', script, 'inventory', harmlessLines.join('\n')])
+    const lines = Map.groupBy(stdout.trim().split('\n'), (line) => line.split(' ')[0] ?? '')
+    const described = readDescription(await describeNode(open, node, subjectOf([lab]), false), String)
+    const states = Object.entries(described).filter(([place]) => isState(place))
+    return Object.fromEntries([...lines, ...states].map(([place, all]) => [place, all.toSorted().join('\n')]))
+  })
+}
+
+/** These differ in every run. What counts is which controllers share one. */
+const isDrawn = (place: string): boolean => /authkey|cookie/.test(place)
+
+const stateOf = (inventory: Inventory, node: NodeName, place: string): string | undefined => {
+  const state = inventory[node][place]
+  return state !== undefined && isDrawn(place) ? nodeNames.find((other) => inventory[other][place] === state) : state
+}
+
+export const findChanges = (right: Inventory, mistaken: Inventory): readonly Change[] =>
+  nodeNames.flatMap((node) =>
+    Object.keys({ ...right[node], ...mistaken[node] })
+      .filter((place) => stateOf(right, node, place) !== stateOf(mistaken, node, place))
+      .map((place) => ({ node, place }))
+  )

@@ -1,0 +1,101 @@
+// Judges a screen by the places that it names.
+
+import { type NodeName, nodeNames } from '../../topology.ts'
+import { type Mistake, mistakeKinds } from './draw.ts'
+import type { HarmlessEdit } from './harmless.ts'
+import type { Change } from './inventory.ts'
+
+/** What the mistakes of a run have touched. */
+export interface Touched {
+  readonly nodes: readonly NodeName[]
+  readonly files: readonly string[]
+  /** Without `.service`. */
+  readonly units: readonly string[]
+  /** Mistyped words and numbers, as they were typed and as they were meant. */
+  readonly words: readonly string[]
+  /** Whether the rules of a packet filter have changed. */
+  readonly hasFilter: boolean
+}
+
+export const listTouched = (
+  mistakes: readonly Mistake[],
+  named: readonly string[],
+  changes: readonly Change[]
+): Touched => {
+  const ofFiles = changes.filter(({ place }) => place.startsWith('/'))
+  return {
+    // A unit may stop because of another controller, so only a changed file shows that a block has reached this one.
+    nodes: [...new Set([...mistakes.flatMap(({ nodes }) => nodes), ...ofFiles.map(({ node }) => node)])],
+    files: [...new Set([...named, ...ofFiles.map(({ place }) => place)])],
+    units: [...new Set(changes.flatMap(({ place }) => /^([\w@.-]+)\.service$/.exec(place)?.[1] ?? []))],
+    hasFilter: changes.some(({ place }) => place === 'firewall'),
+    // Any screen has short numbers, and the names of controllers.
+    words: mistakes.flatMap(({ typo = [] }) => typo).filter((word) => word.length > 3 && word !== 'controller')
+  }
+}
+
+const filesIn = (text: string): readonly string[] => text.match(/\/(?:etc|usr\/local|var\/lib)\/[\w./-]*\w/g) ?? []
+
+const nodesIn = (text: string): readonly NodeName[] =>
+  /all three|each controller/.test(text) ? nodeNames : nodeNames.filter((node) => text.includes(node))
+
+const namesFile = (text: string, { files }: Touched): boolean =>
+  files.some((file) => text.includes(file) || (/\.\w+$/.test(file) && text.includes(file.replace(/.*\//, ''))))
+
+const namesWord = (text: string, { words }: Touched): boolean =>
+  words.some((word) => new RegExp(`\\b${word}\\b`).test(text))
+
+/** A unit is a place only together with a controller. `rabbitmq-server` is also named by "RabbitMQ". */
+const namesUnit = (text: string, { units, nodes }: Touched): boolean =>
+  units.some((unit) => text.toLowerCase().includes(unit.replace(/-server$/, ''))) &&
+  nodesIn(text).some((node) => nodes.includes(node))
+
+const namesFilter = (text: string, { hasFilter }: Touched): boolean => hasFilter && /packet filter|firewall/.test(text)
+
+const isInnocent = (first: string, touched: Touched, harmless: readonly HarmlessEdit[]): boolean => {
+  if (harmless.some(({ line }) => first.includes(line))) return true
+  if (namesFile(first, touched) || namesWord(first, touched)) return false
+  const nodes = nodesIn(first)
+  return filesIn(first).length > 0 || (nodes.length > 0 && !nodes.some((node) => touched.nodes.includes(node)))
+}
+
+/**
+ * - `unchanged`: the mistakes have left no trace, so the run does not count
+ * - `green`: they have, but the checks pass
+ * - `points`: the screen names a file, word, unit or packet filter that they have touched
+ * - `vague`: it names none
+ * - `innocent`: its first evidence names a harmless edit, or only files or controllers that they have not touched
+ */
+export type Verdict = 'unchanged' | 'green' | 'points' | 'vague' | 'innocent'
+
+/** @param screen without the titles of the lab and of its checks, which name the services in any case */
+export const judgeScreen = (
+  { first, screen }: { readonly first: string; readonly screen: string },
+  touched: Touched,
+  harmless: readonly HarmlessEdit[]
+): Verdict => {
+  if (isInnocent(first, touched, harmless)) return 'innocent'
+  return [namesFile, namesWord, namesUnit, namesFilter].some((names) => names(screen, touched)) ? 'points' : 'vague'
+}
+
+/** A table in Markdown. A run counts in the row of each of its mistakes. */
+export const summarize = (
+  runs: readonly { readonly mistakes: readonly Mistake[]; readonly verdict: Verdict }[]
+): string => {
+  const row = (name: string, own: typeof runs): string => {
+    const count = (...verdicts: readonly Verdict[]): number =>
+      own.filter(({ verdict }) => verdicts.includes(verdict)).length
+    return `| ${[name, count('points', 'vague', 'innocent'), count('points'), count('innocent'), count('green')].join(' | ')} |`
+  }
+  return [
+    '| mistake | failed labs | points to a touched place | begins with an innocent place | green |',
+    '| --- | --- | --- | --- | --- |',
+    ...mistakeKinds.map((kind) =>
+      row(
+        kind,
+        runs.filter(({ mistakes }) => mistakes.some((mistake) => mistake.kind === kind))
+      )
+    ),
+    row('all runs', runs)
+  ].join('\n')
+}

@@ -1,0 +1,86 @@
+// `npm run mistakes`: does pages of lessons with mistakes on real controllers, and counts how often the first screen of
+// `quorate check` points to a place that a mistake has touched.
+
+import { appendFile, mkdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Command } from 'commander'
+import { builtInFolder } from '../../course/built-in.ts'
+import { openEngine } from '../../engine/open.ts'
+import type { LabContext } from '../../lab/machines/session.ts'
+import { homeOf } from '../../lab/store/home.ts'
+import { requireCourseLab } from '../../lab/study/study.ts'
+import type { LessonRun } from '../../prove/lesson/do-lesson.ts'
+import { withOwnLab } from '../../prove/recording/own-lab.ts'
+import { defaultRelease } from '../../release.ts'
+import { preventDeadlockAtExit } from '../../runtime/garbage.ts'
+import { environmentOf, programFile, runProgram } from '../program.ts'
+import { pick } from './draw.ts'
+import { summarize } from './judge.ts'
+import { deletePages, preparePages, runTrial, type Trial } from './trial.ts'
+
+preventDeadlockAtExit()
+
+const usualLabs = ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', 'grow']
+
+const command = new Command('npm run mistakes --')
+  .argument('[labs...]', 'the labs', usualLabs)
+  .requiredOption('--seed <word>', 'decides the mistakes; a second call with it goes on where the first has stopped')
+  .option('--runs <count>', 'the runs that count, for each lab', '12')
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse()
+const { seed, runs } = command.opts<{ seed: string; runs: string }>()
+if (!/^\w+$/.test(seed) || !/^[1-9]\d*$/.test(runs)) command.error('The seed has to be a word, and the runs a number.')
+const [labIds] = command.processedArgs as [readonly string[]]
+
+const environment = environmentOf('mistakes')
+const home = homeOf(environment)
+const resultsFile = join(home.folder, `${seed}.jsonl`)
+await mkdir(home.folder, { recursive: true })
+const earlierLines = (await readFile(resultsFile, 'utf8').catch(() => '')).split('\n').filter(Boolean)
+const trials: Trial[] = earlierLines.map((line) => JSON.parse(line))
+
+const interruption = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interruption.abort())
+const job = { report: () => undefined, signal: interruption.signal }
+
+const measure = async (run: LessonRun, id: string): Promise<void> => {
+  const own = (): readonly Trial[] => trials.filter(({ lab }) => lab === id)
+  const isDone = (): boolean => own().filter(({ verdict }) => verdict !== 'unchanged').length >= Number(runs)
+  if (isDone()) return
+  const lab = requireCourseLab(run.study.course, id)
+  const pages = await preparePages(run, lab)
+  while (!isDone()) {
+    const ofRun = `${seed} ${id} ${own().length}`
+    const page = pick(pages, `${ofRun} page`)
+    if (page === undefined) throw new Error(`The lesson of ${id} has no block that changes anything.`)
+    const trial = await runTrial(run, lab, page, ofRun)
+    trials.push(trial)
+    await appendFile(resultsFile, `${JSON.stringify(trial)}\n`)
+    console.log(
+      `${ofRun}: ${trial.verdict} (${trial.mistakes.map(({ kind, line }) => `${kind} at line ${line}`).join(', ')})`
+    )
+  }
+  await deletePages(run, pages)
+}
+
+await runProgram(environment, 'doctor', '--fix')
+const author: LabContext = {
+  home,
+  connect: (kind) => openEngine(kind, home),
+  program: programFile,
+  courseFolder: builtInFolder,
+  command: 'npm run mistakes',
+  engine: undefined
+}
+try {
+  await withOwnLab(author, { release: defaultRelease, keeps: false }, job, async (context, study) => {
+    const onPart: LessonRun['onPart'] = ({ id }, part) => console.log(`${id}: ${Object.values(part).join(' ')}`)
+    for (const id of labIds) requireCourseLab(study.course, id)
+    for (const id of labIds) await measure({ context, study, job, onPart, locale: 'en', records: false }, id)
+  })
+} catch (error) {
+  if (!interruption.signal.aborted) throw error
+  process.exitCode = 130
+} finally {
+  console.log(`\n${summarize(trials)}\n\nThe screens are in ${resultsFile}.`)
+}

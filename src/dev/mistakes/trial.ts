@@ -1,0 +1,139 @@
+// Does one page of a lesson with mistakes, from a snapshot of a run without any.
+
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import type { CheckReport } from '../../check/outcome.ts'
+import { findShownCheck, formatScreen } from '../../cli/check-screen.ts'
+import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { type Page, readPages, type Step } from '../../course/lesson-steps.ts'
+import { describeFailure } from '../../failure/failure.ts'
+import { plainText } from '../../failure/quotations.ts'
+import { en } from '../../i18n/en/index.ts'
+import { withLab } from '../../lab/machines/session.ts'
+import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
+import { deleteSnapshot, restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
+import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
+import { isDue } from '../../prove/lesson/page-end.ts'
+import { paintFor } from '../../terminal/paint.ts'
+import { drawMistakes, hasWork, listNamedFiles, type Mistake } from './draw.ts'
+import { drawHarmless, type HarmlessEdit } from './harmless.ts'
+import { findChanges, type Inventory, takeInventory } from './inventory.ts'
+import { judgeScreen, listTouched, type Touched, type Verdict } from './judge.ts'
+
+/** A page with work, as the run without mistakes has found and left it. */
+export interface PreparedPage {
+  /** The pages up to this one. */
+  readonly done: readonly Page[]
+  readonly snapshot: string
+  /** What Quorate remembered of earlier checks at the time of the snapshot. */
+  readonly earlier: string | undefined
+  readonly before: Inventory
+  readonly after: Inventory
+}
+
+export interface Trial {
+  readonly lab: string
+  readonly page: string
+  readonly seed: string
+  readonly mistakes: readonly Mistake[]
+  readonly harmless: readonly HarmlessEdit[]
+  readonly touched: Touched
+  readonly verdict: Verdict
+  readonly screen: string
+}
+
+/** After a mistake, many waits cannot end. */
+const impatient: Pace = { ...usualPace, blockLimit: 90_000, waitLimit: 20_000 }
+
+const doPage = async (
+  run: LessonRun,
+  lab: CourseLab,
+  done: readonly Page[],
+  steps: readonly Step[],
+  pace: Pace
+): Promise<{ readonly report: CheckReport; readonly inventory: Inventory }> => {
+  const learner = new Learner(run.context, run.study.values, run.job, pace)
+  try {
+    for (const step of steps) await learner.take(step)
+    await learner.finish()
+    const open = await learner.connect()
+    return { report: await checkAfter(run, open, lab, done), inventory: await takeInventory(open, lab) }
+  } finally {
+    await learner.close()
+  }
+}
+
+const hasFailed = (report: CheckReport, done: readonly Page[]): boolean =>
+  report.labs.some(({ checks }) => checks.some((check) => isDue(done, check) && check.outcome !== 'pass'))
+
+/** Does the lesson without mistakes. The earlier labs of the course are solved, as a learner has them. */
+export const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly PreparedPage[]> => {
+  const { context, job, study } = run
+  const { course } = study
+  const earlierLabs = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isOfQuestions(other))
+  await reachStart(run, lab, isStandalone(course, lab) ? neededFor(course, lab) : earlierLabs)
+  await rm(context.home.earlier, { force: true })
+  const pages = await readPages(lab)
+  const prepared: PreparedPage[] = []
+  let before = await withLab(context, 'to-read', job, (open) => takeInventory(open, lab))
+  for (const [index, { task, steps, heading }] of pages.entries()) {
+    if (task === undefined) continue
+    run.onPart(lab, { kind: 'page', name: heading })
+    const [done, snapshot] = [pages.slice(0, index + 1), `page-${lab.id}-${index}`]
+    const earlier = await readFile(context.home.earlier, 'utf8').catch(() => undefined)
+    if (hasWork(steps, study.values))
+      await withLab(context, 'exclusively', job, (open) => saveSnapshot(open, snapshot, job))
+    const { report, inventory } = await doPage(run, lab, done, steps, usualPace)
+    if (hasFailed(report, done))
+      throw new Error(`${lab.id}: "${heading}" fails without a mistake. Run verify --lesson.`)
+    if (hasWork(steps, study.values)) prepared.push({ done, snapshot, earlier, before, after: inventory })
+    before = inventory
+  }
+  return prepared
+}
+
+export const deletePages = async ({ context, job }: LessonRun, pages: readonly PreparedPage[]): Promise<void> => {
+  for (const { snapshot } of pages)
+    await withLab(context, 'exclusively', job, (open) => deleteSnapshot(open, findSnapshot(open.record, snapshot), job))
+}
+
+const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: paintFor(false, true) } as const
+
+const firstEvidence = ({ labs }: CheckReport): string => {
+  const shown = findShownCheck(labs.flatMap(({ checks }) => checks))
+  const [part] = shown === undefined ? [] : describeFailure(shown, terminal).parts
+  if (part === undefined || part.kind === 'cause') return part?.text ?? ''
+  if (part.kind === 'statements') return part.statements[0]?.text ?? ''
+  return [part.title, ...part.lines.map(plainText)].join('\n')
+}
+
+export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPage, seed: string): Promise<Trial> => {
+  const { context, job, study } = run
+  const { steps: right = [], heading = '' } = page.done.at(-1) ?? {}
+  const { steps, mistakes } = drawMistakes(right, study.values, seed)
+  const harmless = drawHarmless(Object.keys(page.before.controller1), seed)
+  await withLab(context, 'exclusively', job, async (open) => {
+    await restoreSnapshot(open, findSnapshot(open.record, page.snapshot), job)
+  })
+  await (page.earlier === undefined
+    ? rm(context.home.earlier, { force: true })
+    : writeFile(context.home.earlier, page.earlier))
+  const edits = harmless.map(
+    ({ node, file, line }): Step => ({
+      kind: 'run',
+      nodes: [node],
+      text: `[ ! -e ${file} ] || echo '${line}' >> ${file}`,
+      line: 0
+    })
+  )
+  const { report, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
+  const changes = findChanges(page.after, inventory)
+  const touched = listTouched(mistakes, listNamedFiles(right, mistakes), changes)
+  const screen = formatScreen(terminal, report, [lab], study.values)
+  const titles = report.labs.flatMap(({ checks }) => checks.map(({ title }) => title.slice(0, 30)))
+  const evidence = screen.split('\n').filter((row, at) => at > 0 && !titles.some((title) => row.includes(title)))
+  const shown = { first: firstEvidence(report), screen: evidence.join('\n') }
+  const unnoticed = changes.length > 0 ? 'green' : 'unchanged'
+  const verdict = hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed
+  return { lab: lab.id, page: heading, seed, mistakes, harmless, touched, verdict, screen }
+}
