@@ -16,7 +16,7 @@ export const lessonRun = {
     'not-seen': 'the expected text was not in the output.',
     'no-controller': 'the command of the instruction «on» succeeded on no controller.',
     'not-allowed':
-      'on the lab host, only these commands of quorate are run: check, exec, packages, pager, rebuild, snapshot, status.'
+      'on the lab host, only these commands of Quorate are run: check, exec, packages, pager, rebuild, snapshot, status.'
   },
   page: {
     check: (p: CheckProblem) => `After «${p.page}», the check ${p.check} does not pass.`,
