@@ -68,8 +68,8 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   for (const { lab } of all) if (isOfQuestions(lab)) context.remark(context.messages.cli.verify.questionsOnly(lab.id))
   const withChecks = all.filter(({ lab }) => !isOfQuestions(lab))
   const selections = options.lesson ? await selectLessons(context, withChecks) : withChecks
-  if (isLive && selections.some(({ named }) => named.includes('lesson')))
-    return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
+  const areLessons = selections.length > 0 && selections.every(({ named }) => named.join() === 'lesson')
+  if (isLive && areLessons) return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
   if (isLive) return verifyLive(context, study, selections, options)
   const release = options.release === undefined ? undefined : releaseOf(options.release)
   const targets = await recordedTargets(study.course, selections, { release, short: options.short })
