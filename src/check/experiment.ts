@@ -38,7 +38,8 @@ export const hostTroubles = [
   'time-port',
   'bmc-port',
   'pager-port',
-  'store-port'
+  'store-port',
+  'strip-port'
 ] as const
 export type HostTrouble = (typeof hostTroubles)[number]
 

@@ -13,7 +13,8 @@ const signs: Readonly<Record<HostService, RegExp>> = {
   time: /\{\{timePort\}\}|^chrony\.(?:reference|stratum|leap|offset|source[SR]|servedBy|unsynchronised)|\.(?:timeSource|clockOffset)$/,
   bmc: /\{\{bmcPort\}\}|^pacemaker\.fence(?:Ready|Failed)$/,
   pager: /\{\{pagerPort\}\}|^pager\./,
-  store: /\{\{storePort\}\}/
+  store: /\{\{storePort\}\}/,
+  strip: /\{\{stripPort\}\}/
 }
 
 const servicesIn = (texts: readonly string[]): readonly HostService[] =>

@@ -46,10 +46,10 @@ export const machineSizes = {
 
 /**
  * Ports of the lab host on the management network: the time source (NTP over UDP), the virtual BMC (Redfish over TLS),
- * the pager and the backup store (HTTP). They are above 1023, so that their programs need no root.
+ * the pager, the backup store and the power strip (HTTP). They are above 1023, so that their programs need no root.
  */
-export const hostPorts = { time: 1123, bmc: 8443, pager: 8911, store: 8912 } as const
-export const hostServices = ['time', 'bmc', 'pager', 'store'] as const
+export const hostPorts = { time: 1123, bmc: 8443, pager: 8911, store: 8912, strip: 8913 } as const
+export const hostServices = ['time', 'bmc', 'pager', 'store', 'strip'] as const
 export type HostService = (typeof hostServices)[number]
 
 /** The prefix of a lab where none was chosen. */

@@ -18,6 +18,7 @@ export const topologyVariables = (topology: Topology): Values => ({
   bmcPort: hostPorts.bmc,
   pagerPort: hostPorts.pager,
   storePort: hostPorts.store,
+  stripPort: hostPorts.strip,
   ...Object.fromEntries(
     nodeNames.flatMap((name) => [
       [name, topology.nodes[name].management],

@@ -212,7 +212,10 @@ export const layers: Readonly<Record<string, Layer>> = {
   'lab/store': { job: 'has what is kept on disk', imports: ['check/outcome.ts', 'compare', 'engine'] },
   client: { job: 'plays the users of the cluster', imports: ['client/measure', 'course'] },
   'client/measure': { job: 'turns the log of the client into a timeline, and reaches no machine', imports: ['course'] },
-  'host-services': { job: 'has the time source, the virtual BMC, the pager and the backup store', imports: ['engine'] },
+  'host-services': {
+    job: 'has the time source, the virtual BMC, the power strip, the pager and the backup store',
+    imports: ['engine']
+  },
   engine: { job: 'drives LXD, Incus and Vagrant', imports: ['process'] },
   process: { job: 'starts programs', imports: [] },
   failure: {

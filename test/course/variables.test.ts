@@ -69,6 +69,7 @@ describe('a learner’s values', () => {
       bmcPort: 8443,
       pagerPort: 8911,
       storePort: 8912,
+      stripPort: 8913,
       controller1: '10.9.0.11',
       controller2: '10.9.0.12',
       controller3: '10.9.0.13',

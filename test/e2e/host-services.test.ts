@@ -30,7 +30,7 @@ const stateOf2 = async () => (await json(['status']))['nodes']?.[1]?.['state']
 const untilRunning = () =>
   expect
     .poll(async () => (await json(['status']))['services'], patiently)
-    .toEqual({ time: 'running', bmc: 'running', pager: 'running', store: 'running' })
+    .toEqual({ time: 'running', bmc: 'running', pager: 'running', store: 'running', strip: 'running' })
 const pidOf = async () => (await findHolder(servicePaths(home).lock))?.pid
 
 describe('the lab host', () => {
@@ -75,6 +75,23 @@ describe('the lab host', () => {
       }))
     )
     expect((await quorate(['status'])).stdout).toMatch(/controller2 +ForceOff +by controller1/)
+  })
+
+  it('cuts the power of a controller and its BMC at the strip, until the outlet is on or Quorate starts it', async () => {
+    const strip = async (query = '') =>
+      (await on1(`curl -sSf -u admin:${password} 'http://${topology.labHost}:${hostPorts.strip}/hidden.htm${query}'`))
+        .stdout
+    const cut = async () => {
+      await strip('?P02=0')
+      await expect.poll(strip, patiently).toContain('P02=0')
+      expect([await stateOf2(), (await fence('on')).code]).toEqual(['stopped', 1])
+    }
+    await cut()
+    await strip('?P02=1')
+    await expect.poll(async () => (await fence('status')).stdout, patiently).toContain('Status: ON')
+    await cut()
+    expect(await quorate(['up'])).toMatchObject({ code: 0 })
+    expect([await strip(), (await fence('status')).code]).toEqual([expect.stringContaining('P02=1'), 0])
   })
 
   it('fences a controller that hangs', async () => {

@@ -115,6 +115,23 @@ describe('the course on virtual machines', () => {
     await must('check', 'galera')
   })
 
+  it('has the power of one machine cut at the strip, and boots it with its outlet', async () => {
+    const topology = topologyOf(prefix)
+    const { bmcPassword } = drawValues({}, (await readLearner(homeOf(environment))).seed, topology)
+    const strip = async (query = ''): Promise<string> => {
+      const url = `http://${topology.labHost}:${hostPorts.strip}/hidden.htm${query}`
+      return (await quorate(['exec', 'controller1', '--', 'curl', '-sSf', '-u', `admin:${bmcPassword}`, url])).stdout
+    }
+    const stateOf3 = async () => Object.values<{ state: string }>((await json(['status']))['nodes'] ?? [])[2]?.state
+    const patiently = { timeout: 300_000, interval: 2000 }
+    await strip('?P03=0')
+    await expect.poll(strip, patiently).toContain('P03=0')
+    expect(await stateOf3()).toBe('stopped')
+    await strip('?P03=1')
+    await expect.poll(stateOf3, patiently).toBe('running')
+    await must('up')
+  })
+
   it('gets the packages of monitoring without apt on the host', async () => {
     const folder = join(testHome, 'programs')
     rmSync(folder, { recursive: true, force: true })

@@ -28,7 +28,8 @@ const servicesLine = ({ messages, paint }: CliContext, { services }: StatusDocum
   const texts = messages.cli.status
   const tone = { running: 'good', starting: 'quiet', stopped: 'quiet', waiting: 'warning', blocked: 'bad' } as const
   const painted = (state: HostServices['time']): string => paint(tone[state], texts.serviceStates[state])
-  return texts.services(painted(services.time), painted(services.bmc), painted(services.pager), painted(services.store))
+  const { time, bmc, pager, store, strip } = services
+  return texts.services(painted(time), painted(bmc), painted(pager), painted(store), painted(strip))
 }
 
 const fencingLines = ({ messages, locale, paint }: CliContext, { fencing }: StatusDocument): string[] => {

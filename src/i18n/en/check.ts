@@ -90,14 +90,15 @@ export const check = {
     secondTry: (check: string) => `${check} has not passed. It gets one more try, alone.`,
     repeated: (p: { check: string; why: string }) => `${p.check} is repeated at no cost, because ${p.why}.`,
     troubles: {
-      services: "Quorate's own services (BMC, pager, time source, backup store) failed",
+      services: "Quorate's own services (BMC, power strip, pager, time source, backup store) failed",
       engine: 'the engine did not answer',
       sleep: 'this machine was asleep or paused',
       overload: 'other programs overloaded this machine',
       'time-port': 'the time source cannot listen on UDP port 1123 of the lab host',
       'bmc-port': 'the virtual BMC cannot listen on port 8443 of the lab host',
       'pager-port': 'the pager cannot listen on port 8911 of the lab host',
-      'store-port': 'the backup store cannot listen on port 8912 of the lab host'
+      'store-port': 'the backup store cannot listen on port 8912 of the lab host',
+      'strip-port': 'the power strip cannot listen on port 8913 of the lab host'
     },
     lastFailure: (p: { why: string; step: string; printed: string }) =>
       `${p.why}. In the last try, the step «${p.step}» did not pass ${p.printed}`,

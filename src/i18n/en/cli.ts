@@ -15,7 +15,8 @@ export const cli = {
   commands: {
     learn: 'open the terminal UI',
     start: 'set everything up and open Quorate',
-    serve: "run the lab host's services: time source, virtual BMC, pager and backup store (Quorate starts this itself)",
+    serve:
+      "run the lab host's services: time source, virtual BMC, power strip, pager and backup store (Quorate starts this itself)",
     doctor: 'show what this machine has and lacks',
     up: 'create or start the three controllers',
     down: 'stop the three controllers',
@@ -231,8 +232,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
     lab: 'Lab: ',
     snapshots: 'Snapshots: ',
     labStates: { absent: 'absent', stopped: 'stopped', running: 'running', partial: 'incomplete' },
-    services: (time: string, bmc: string, pager: string, store: string) =>
-      `Lab host: time source ${time}, virtual BMC ${bmc}, pager ${pager}, backup store ${store}`,
+    services: (time: string, bmc: string, pager: string, store: string, strip: string) =>
+      `Lab host: time source ${time}, virtual BMC ${bmc}, pager ${pager}, backup store ${store}, power strip ${strip}`,
     serviceStates: {
       running: 'running',
       starting: 'starting',

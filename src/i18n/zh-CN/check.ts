@@ -74,14 +74,15 @@ export const check = {
     secondTry: (check: string) => `${check} 没有通过，会单独再试一次。`,
     repeated: (p: { check: string; why: string }) => `由于${p.why}，${p.check} 将重新运行，不会因此扣分。`,
     troubles: {
-      services: '本程序自身的服务（BMC、寻呼器、时间源、备份存储）出了故障',
+      services: '本程序自身的服务（BMC、电源插排、寻呼器、时间源、备份存储）出了故障',
       engine: '引擎没有应答',
       sleep: '本机曾休眠或暂停',
       overload: '其他程序使本机过载',
       'time-port': '时间源无法监听实验主机的 UDP 1123 端口',
       'bmc-port': '虚拟 BMC 无法监听实验主机的 8443 端口',
       'pager-port': '寻呼器无法监听实验主机的 8911 端口',
-      'store-port': '备份存储无法监听实验主机的 8912 端口'
+      'store-port': '备份存储无法监听实验主机的 8912 端口',
+      'strip-port': '电源插排无法监听实验主机的 8913 端口'
     },
     lastFailure: (p: { why: string; step: string; printed: string }) =>
       `${p.why}。最后一次尝试中，“${p.step}”这一步没有通过：${p.printed}`,

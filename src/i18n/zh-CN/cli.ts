@@ -14,7 +14,7 @@ export const cli = {
   commands: {
     learn: '打开终端界面',
     start: '完成全部准备并打开 Quorate',
-    serve: '运行实验主机上的服务：时间源、虚拟 BMC、寻呼器和备份存储（由 Quorate 自动启动）',
+    serve: '运行实验主机上的服务：时间源、虚拟 BMC、电源插排、寻呼器和备份存储（由 Quorate 自动启动）',
     doctor: '查看本机具备和缺少什么',
     up: '创建或启动三个控制节点',
     down: '停止三个控制节点',
@@ -225,8 +225,8 @@ export const cli = {
     lab: '实验环境：',
     snapshots: '快照：',
     labStates: { absent: '不存在', stopped: '已停止', running: '运行中', partial: '不完整' },
-    services: (time: string, bmc: string, pager: string, store: string) =>
-      `实验主机：时间源${time}，虚拟 BMC ${bmc}，寻呼器${pager}，备份存储${store}`,
+    services: (time: string, bmc: string, pager: string, store: string, strip: string) =>
+      `实验主机：时间源${time}，虚拟 BMC ${bmc}，寻呼器${pager}，备份存储${store}，电源插排${strip}`,
     serviceStates: {
       running: '运行中',
       starting: '正在启动',

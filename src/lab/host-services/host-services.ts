@@ -3,6 +3,7 @@ import { rm, stat, utimes } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import * as z from 'zod'
 import { environmentError } from '../../common/errors.ts'
+import type { HostService } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { serviceStates } from '../../host-services/service.ts'
 import { startInBackground } from '../../process/background.ts'
@@ -24,7 +25,8 @@ const stateSchema = z.object({
   bmc: z.enum(serviceStates),
   // The process of an older version does not have these.
   pager: z.enum(serviceStates).default('waiting'),
-  store: z.enum(serviceStates).default('waiting')
+  store: z.enum(serviceStates).default('waiting'),
+  strip: z.enum(serviceStates).default('waiting')
 })
 export type ReportedState = z.infer<typeof stateSchema>
 
@@ -41,25 +43,23 @@ const wasJustStarted = async (home: Home): Promise<boolean> => {
 
 /** `starting` means that the process has just been started; `stopped`, that there is none. */
 export const hostServiceStates = [...serviceStates, 'starting', 'stopped'] as const
-export interface HostServices {
-  readonly time: (typeof hostServiceStates)[number]
-  readonly bmc: (typeof hostServiceStates)[number]
-  readonly pager: (typeof hostServiceStates)[number]
-  readonly store: (typeof hostServiceStates)[number]
-}
+export type HostServices = Readonly<Record<HostService, (typeof hostServiceStates)[number]>>
+
+const allIn = (state: HostServices['time']): HostServices => ({
+  time: state,
+  bmc: state,
+  pager: state,
+  store: state,
+  strip: state
+})
 
 /** Reads the state of the services. Changes nothing. */
 export const readHostServices = async (home: Home): Promise<HostServices> => {
   const paths = servicePaths(home)
   const holder = await findHolder(paths.lock)
-  if (holder === undefined) {
-    const state = (await wasJustStarted(home)) ? 'starting' : 'stopped'
-    return { time: state, bmc: state, pager: state, store: state }
-  }
-  const state = await readJson(paths.state, stateSchema)
-  return state?.pid === holder.pid
-    ? { time: state.time, bmc: state.bmc, pager: state.pager, store: state.store }
-    : { time: 'starting', bmc: 'starting', pager: 'starting', store: 'starting' }
+  if (holder === undefined) return allIn((await wasJustStarted(home)) ? 'starting' : 'stopped')
+  const { pid, ...states } = (await readJson(paths.state, stateSchema)) ?? { pid: undefined, ...allIn('starting') }
+  return pid === holder.pid ? states : allIn('starting')
 }
 
 /** The command in the lock of the services' process. It differs between labs, versions and builds. */

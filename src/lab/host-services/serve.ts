@@ -7,9 +7,11 @@ import type { Controllers, Engine } from '../../engine/engine.ts'
 import { listenForBackups } from '../../host-services/backup-server.ts'
 import { listenForRedfish } from '../../host-services/bmc-server.ts'
 import { keptCertificate } from '../../host-services/certificate.ts'
+import { createOutlets } from '../../host-services/outlets.ts'
 import { listenForPages, type PagerStore } from '../../host-services/pager-server.ts'
 import { createPower, type LabOperation } from '../../host-services/power.ts'
 import { keepListening, type ServiceState } from '../../host-services/service.ts'
+import { listenForOutlets } from '../../host-services/strip-server.ts'
 import { listenForTime } from '../../host-services/time-server.ts'
 import { watchSleep } from '../../runtime/sleep.ts'
 import { backupPaths } from '../store/backups.ts'
@@ -31,7 +33,7 @@ interface ServeContext {
   readonly connect: (kind: LabRecord['engine']) => Promise<Engine>
 }
 
-/** The user of every virtual BMC. The password differs for each learner. */
+/** The user of every virtual BMC, and of the power strip. The password differs for each learner. */
 const bmcUser = 'admin'
 
 /** How often the process checks whether its services are still wanted, in milliseconds. */
@@ -126,6 +128,7 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     engineLimit: engineTimeout,
     operationLimit: ownWorkTimeout
   })
+  const outlets = createOutlets(power)
   const seed = (await readLearner(home)).seed
   const certificate = await keptCertificate(paths, topology.labHost)
   const bmc = {
@@ -134,7 +137,7 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     password: String(drawValues({}, seed, topology)['bmcPassword']),
     power,
     nameOf: namesIn(topology),
-    dead: () => readDeadBmcs(home),
+    dead: async () => [...(await readDeadBmcs(home)), ...(await outlets.listOff().catch(() => []))],
     onUnauthorised: (by: string) => log('unauthorised', by)
   }
 
@@ -150,7 +153,8 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     time: 'waiting',
     bmc: 'waiting',
     pager: 'waiting',
-    store: 'waiting'
+    store: 'waiting',
+    strip: 'waiting'
   }
   const onState =
     (service: keyof typeof hostPorts) =>
@@ -167,7 +171,8 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     keepListening(() => listenForTime(labHost, hostPorts.time), onState('time'), signal),
     keepListening(() => listenForRedfish(bmc, labHost, hostPorts.bmc), onState('bmc'), signal),
     keepListening(() => listenForPages(pager, labHost, hostPorts.pager), onState('pager'), signal),
-    keepListening(() => listenForBackups(backups, labHost, hostPorts.store), onState('store'), signal)
+    keepListening(() => listenForBackups(backups, labHost, hostPorts.store), onState('store'), signal),
+    keepListening(() => listenForOutlets({ ...bmc, outlets }, labHost, hostPorts.strip), onState('strip'), signal)
   ]
   const stopWatching = watchSleep((sleep) => {
     writeJson(home.sleep, sleep).catch(() => undefined)
@@ -179,6 +184,8 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     while (!signal.aborted) {
       const wanted = (await wantedLab(home)) === record.id && (await readRecord(home))?.id === record.id
       if (!wanted) stop.abort()
+      // This notices a machine that Quorate has started, before anybody stops it in another way.
+      else await outlets.listOff().catch(() => undefined)
       await pause(pollInterval, undefined, { signal }).catch(() => undefined)
     }
   } finally {

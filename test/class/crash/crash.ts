@@ -33,9 +33,10 @@ const look = (id: string, points: number, run: string) =>
 const experiment = [
   { says: 'The homework is spoilt', on: 'each', run: 'rm -f /root/homework' },
   {
-    says: 'The virtual BMC answers',
+    says: 'The virtual BMC and the power strip answer',
     on: ['controller1'],
-    run: 'curl -fsk -u admin:{{bmcPassword}} https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/controller2 | grep -q \'"On"\''
+    run: `curl -fsk -u admin:{{bmcPassword}} https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/controller2 | grep -q '"On"' &&
+curl -fs -u admin:{{bmcPassword}} http://{{labHost}}:{{stripPort}}/hidden.htm | grep -q P02=1`
   }
 ]
 

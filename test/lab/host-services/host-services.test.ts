@@ -63,7 +63,7 @@ const pidOf = async (): Promise<number | undefined> => (await holder())?.pid
 const untilRunning = () =>
   expect
     .poll(() => readHostServices(home), patiently)
-    .toEqual({ time: 'running', bmc: 'running', pager: 'running', store: 'running' })
+    .toEqual({ time: 'running', bmc: 'running', pager: 'running', store: 'running', strip: 'running' })
 const untilGone = () => expect.poll(pidOf, patiently).toBeUndefined()
 
 /** Runs `quorate serve` to its end. */
@@ -82,7 +82,8 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
       time: 'stopped',
       bmc: 'stopped',
       pager: 'stopped',
-      store: 'stopped'
+      store: 'stopped',
+      strip: 'stopped'
     })
     await begin()
     await untilRunning()
@@ -125,7 +126,8 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
       time: 'stopped',
       bmc: 'stopped',
       pager: 'stopped',
-      store: 'stopped'
+      store: 'stopped',
+      strip: 'stopped'
     })
     await ensureHostServices(home, lab, program)
     expect(await readHostServices(home)).not.toMatchObject({ time: 'stopped' })
@@ -207,6 +209,6 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
     await ensureHostServices(home, record.id, program)
     await expect
       .poll(() => readHostServices(home), patiently)
-      .toEqual({ time: 'waiting', bmc: 'waiting', pager: 'waiting', store: 'waiting' })
+      .toEqual({ time: 'waiting', bmc: 'waiting', pager: 'waiting', store: 'waiting', strip: 'waiting' })
   })
 })

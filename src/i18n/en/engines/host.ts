@@ -49,7 +49,7 @@ export const hostFindings = {
     ({ detail }) => ({
       message:
         'A firewall keeps the controllers from pinging this machine, or from reaching its virtual BMC or its time source.',
-      fix: `Let the network ${detail} ping this machine, and reach the TCP ports 8443, 8911 and 8912 and the UDP port 1123. With ufw: sudo ufw allow from ${detail}. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}, then sudo firewall-cmd --reload. On Windows, open wf.msc and delete the inbound rules that block Node.js, because they win over all others. Then run as administrator: netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+      fix: `Let the network ${detail} ping this machine, and reach the TCP ports 8443 and 8911 to 8913 and the UDP port 1123. With ufw: sudo ufw allow from ${detail}. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}, then sudo firewall-cmd --reload. On Windows, open wf.msc and delete the inbound rules that block Node.js, because they win over all others. Then run as administrator: netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
     })
   )
 } as const

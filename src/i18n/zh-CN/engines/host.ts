@@ -48,7 +48,7 @@ export const hostFindings = {
     () => ({ message: '控制节点可以连到实验主机的服务。' }),
     ({ detail }) => ({
       message: '防火墙使控制节点无法 ping 通本机，或者连不上本机的虚拟 BMC 或时间源。',
-      fix: `请允许网段 ${detail} ping 本机，并访问 TCP 端口 8443、8911、8912 和 UDP 端口 1123。使用 ufw 时：sudo ufw allow from ${detail}。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}，然后 sudo firewall-cmd --reload。在 Windows 上，先打开 wf.msc，删除阻止 Node.js 的入站规则（它们优先于其他所有规则），再以管理员身份运行：netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
+      fix: `请允许网段 ${detail} ping 本机，并访问 TCP 端口 8443、8911 至 8913 和 UDP 端口 1123。使用 ufw 时：sudo ufw allow from ${detail}。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-source=${detail}，然后 sudo firewall-cmd --reload。在 Windows 上，先打开 wf.msc，删除阻止 Node.js 的入站规则（它们优先于其他所有规则），再以管理员身份运行：netsh advfirewall firewall add rule name=Quorate dir=in action=allow remoteip=${detail}`
     })
   )
 } as const
