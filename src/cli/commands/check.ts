@@ -15,7 +15,7 @@ import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
 import { isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
-import { beginSecondLook } from '../../lab/study/second-look.ts'
+import { takeSecondLook } from '../../lab/study/second-look.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -203,16 +203,14 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     if (shown === undefined) context.remark(context.paint('accent', waiting))
     else context.job.report({ step: 'wait-for-checks', detail: waiting })
   }
-  const isLikelyToPass =
-    experiments === undefined && labs.every((lab) => study.progress.get(lab.id)?.state === 'passed')
-  const withRemarks = beginSecondLook(open, study, session.single ? [] : labs, { isLikelyToPass })
   const began = Date.now()
   // With experiments, a lab is not done after its plain checks.
   const printsEachLab = labs.length > 1 && experiments === undefined && !context.json
   const onLab = printsEachLab ? (result: LabResult) => printLab(session, result) : undefined
   const checked = await checkForLearner(context.home, checker, labs, { ...context.job, experiments, onWait, onLab })
   await requireRunning(open, checked)
-  const report = await withRemarks(await explain(checked, narrow(session, checked)))
+  const explained = await explain(checked, narrow(session, checked))
+  const report = await takeSecondLook(open, study, session.single ? [] : labs, explained, checker)
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
   let hasAdvice = await record(session, checked, began)

@@ -4,8 +4,8 @@ import type { CourseLab } from '../../course/course.ts'
 import { probeIds } from '../../probe/registry.ts'
 import { buildSetupScript, listPatterns, type RawSetup } from '../../probe/setup/setup.ts'
 import { buildCommandsScript, commandsOf, listStates } from '../../probe/setup/state.ts'
-import { script } from '../../probe/shell.ts'
-import { dropsPackets, filterCommand, matchesPattern, readDescription } from '../description.ts'
+import { script, sentText } from '../../probe/shell.ts'
+import { dropsPackets, matchesPattern, readDescription } from '../description.ts'
 import { comparedProbes } from '../explain.ts'
 import { comparedStates, listSettings, type Setting } from '../settings.ts'
 
@@ -27,13 +27,14 @@ export const reviewedIn = (labs: readonly CourseLab[]): Reviewed => {
 export const hasPlace = ({ files, states }: Reviewed, place: string): boolean =>
   place === 'firewall' || states.includes(place) || matchesPattern(files, place)
 
+/** A broker's limits can be set on one node. The other states are the same on all nodes of a cluster that has passed its checks. */
+export const isReplicated = (state: string): boolean => comparedStates.includes(state) && state !== 'limits'
+
 /** @param seconds the time limit for each service */
 export const reviewScript = ({ files, states }: Reviewed, seconds: number): string =>
   buildSetupScript(files, 'files') +
-  buildCommandsScript(
-    { firewall: filterCommand, 'own-units': script('setup/list-own-units.pl'), ...commandsOf(states) },
-    seconds
-  )
+  `${sentText(script('setup/read-own-setup.pl'))} 2>/dev/null </dev/null\n` +
+  (states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
 
 /** A description has this as the first line of each file. */
 export const isMode = ({ text }: Setting): boolean => /^\(\d{3,4} \S+\)$/.test(text)

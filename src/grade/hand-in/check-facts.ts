@@ -17,7 +17,7 @@ import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import { openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
-import { beginSecondLook } from '../../lab/study/second-look.ts'
+import { takeSecondLook } from '../../lab/study/second-look.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { probesOf } from '../../probe/registry.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -49,7 +49,7 @@ const checkOnce = async (lab: OpenLab, { study, labs, locale, job }: FactOptions
     onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
     const checked = await checker.check(labs, { settle: true, ...job, onProbeRun })
     await requireRunning(lab, checked)
-    const report = await beginSecondLook(lab, study, labs)(await openDifferenceFinder(lab, study).explain(checked))
+    const report = await takeSecondLook(lab, study, labs, await openDifferenceFinder(lab, study).explain(checked))
     const probes = probesOf(factsToGrade(labs))
     const files = await forEachNode(async (node) => [...(await fetchConfiguration(lab.controllers, node, probes))])
     return { report, looks, files }

@@ -25,7 +25,7 @@ import { isBeforeWork, keepStart } from '../study/lab-start.ts'
 import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
 import { isOutdated, noteResults } from '../study/results.ts'
-import { beginSecondLook } from '../study/second-look.ts'
+import { takeSecondLook } from '../study/second-look.ts'
 import { noteOpened, openStudy } from '../study/study.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
@@ -144,7 +144,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       experiment = running.catch(() => undefined)
       return differences.explain(await running)
     },
-    review: (lab, report) => beginSecondLook(open, study, [lab])(report),
+    review: (lab, report) => takeSecondLook(open, study, [lab], report),
     note: async (report) => {
       if (await isOutdated(home, checkedAt)) return
       const current = await openStudy(home, courseFolder)

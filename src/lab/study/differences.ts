@@ -42,7 +42,7 @@ interface Seen {
   readonly at: number
 }
 
-type OpenChannels = Pick<Checker, 'askOpen'>
+export type OpenChannels = Pick<Checker, 'askOpen'>
 
 /** A controller that cannot be entered has no setup to compare: its checks say so. */
 export const askNode = async (

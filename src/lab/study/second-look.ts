@@ -12,7 +12,14 @@ import { comparedProbes } from '../../compare/explain.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import { belongsTo, listOwnUnits, remarkOnUnits } from '../../compare/remarks/own-units.ts'
 import { type Accepted, findRemarks, type Review } from '../../compare/remarks/remarks.ts'
-import { hasPlace, listReviewed, reviewedIn, reviewScript } from '../../compare/remarks/reviewed.ts'
+import {
+  hasPlace,
+  isReplicated,
+  listReviewed,
+  type Reviewed,
+  reviewedIn,
+  reviewScript
+} from '../../compare/remarks/reviewed.ts'
 import { listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
@@ -22,7 +29,7 @@ import { redact, redactCommand } from '../../secrets/redact.ts'
 import { writeJson } from '../store/files.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { markDismissed, readDismissed, readRemarks } from '../store/remarks.ts'
-import { askNode } from './differences.ts'
+import { askNode, type OpenChannels } from './differences.ts'
 import { isCompared, readSetups, readWholeLesson } from './right-setups.ts'
 import type { Study } from './study.ts'
 
@@ -108,47 +115,61 @@ const withoutRemarks = (error: unknown): readonly Remark[] => {
 /** The time that a service gets to answer on a fast machine, in seconds. */
 const limit = 3
 
-/** Begins to read the setup of some labs, so that the checks can run meanwhile. */
-export const beginSecondLook = (
+/** The services replicate most of what they store, so one controller is asked for that. */
+const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
+  const [first] = nodeNames
+  const seconds = Math.ceil(limit * slownessOf(open))
+  const ofOthers = { ...reviewed, states: reviewed.states.filter((name) => !isReplicated(name)) }
+  const raw = await forEachNode((node) =>
+    askNode(open, node, reviewScript(node === first ? reviewed : ofOthers, seconds), checker)
+  )
+  const replicated = raw[first].filter(([word = '']) => isReplicated(word))
+  return forEachNode(async (node) => (node === first ? raw[node] : [...raw[node], ...replicated]))
+}
+
+/**
+ * Adds remarks to the labs that have passed.
+ * @param checker lends its open channels. It must not probe meanwhile.
+ */
+export const takeSecondLook = async (
   open: OpenLab,
   { course, values }: Study,
   labs: readonly CourseLab[],
-  { isLikelyToPass = false }: { readonly isLikelyToPass?: boolean } = {}
-): ((report: CheckReport) => Promise<CheckReport>) => {
+  report: CheckReport,
+  checker?: OpenChannels
+): Promise<CheckReport> => {
   const { home, record } = open
-  // A hand-in grades an exam as one lab that the course does not have.
-  const compared = labs.filter((lab) => course.labs.some(({ id }) => id === lab.id) && isCompared(course, lab))
-  const script = reviewScript(reviewedIn(compared), Math.ceil(limit * slownessOf(open)))
-  const describe = (): Promise<RawSetups> => forEachNode((node) => askNode(open, node, script))
-  const begun = isLikelyToPass && compared.length > 0 ? describe() : undefined
+  const passed = labs
+    // A hand-in grades an exam as one lab that the course does not have.
+    .filter((lab) => course.labs.some(({ id }) => id === lab.id) && isCompared(course, lab))
+    .filter((lab) => report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'pass'))
+  if (passed.length === 0) return report
   const readOriginals: ReviewSource['readOriginals'] = (node, paths) => askNode(open, node, buildOriginalsScript(paths))
-
-  return async (report) => {
-    const passed = compared.filter((lab) => report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'pass'))
-    const raw = await (begun ?? (passed.length > 0 ? describe() : undefined))
-    // A controller that has not answered would seem to lack everything.
-    if (raw === undefined || Object.values(raw).some((lines) => !lines.some(([word]) => word === 'firewall')))
-      return report
-    const [kept, dismissed] = await Promise.all([readRemarks(home), readDismissed(home)])
-    const found = { ...kept }
-    const shown = new Set<string>()
-    const remarks = new Map<string, readonly Remark[]>()
-    for (const lab of passed) {
-      // Reading the right setups takes longer than the checks.
-      const setup = hash('sha256', JSON.stringify([version, course.folder, raw]))
-      const source = { course, values, release: record.release, raw, readOriginals }
-      const own = kept[lab.id]?.setup === setup ? kept[lab.id] : undefined
-      const entry = own ?? { setup, remarks: await reviewLab(lab, source).catch(withoutRemarks) }
-      found[lab.id] = entry
-      // Several labs have the same file.
-      const fresh = entry.remarks.filter(({ id }) => !shown.has(id) && shown.add(id))
-      remarks.set(lab.id, markDismissed(fresh, dismissed))
-    }
-    // Without the file, the next look only takes longer.
-    if (passed.some(({ id }) => found[id] !== kept[id])) await writeJson(home.remarks, found).catch(() => undefined)
-    return {
-      ...report,
-      labs: report.labs.map((lab) => (remarks.has(lab.id) ? { ...lab, remarks: remarks.get(lab.id) ?? [] } : lab))
-    }
+  const [raw, kept, dismissed] = await Promise.all([
+    readSetup(open, reviewedIn(passed), checker),
+    readRemarks(home),
+    readDismissed(home)
+  ])
+  // A controller that has not answered would seem to lack everything.
+  if (Object.values(raw).some((lines) => !lines.some(([word]) => word === 'firewall'))) return report
+  const found = { ...kept }
+  const shown = new Set<string>()
+  const remarks = new Map<string, readonly Remark[]>()
+  for (const lab of passed) {
+    // Reading the right setups takes longer than the checks.
+    const setup = hash('sha256', JSON.stringify([version, course.folder, raw]))
+    const source = { course, values, release: record.release, raw, readOriginals }
+    const own = kept[lab.id]?.setup === setup ? kept[lab.id] : undefined
+    const entry = own ?? { setup, remarks: await reviewLab(lab, source).catch(withoutRemarks) }
+    found[lab.id] = entry
+    // Several labs have the same file.
+    const fresh = entry.remarks.filter(({ id }) => !shown.has(id) && shown.add(id))
+    remarks.set(lab.id, markDismissed(fresh, dismissed))
+  }
+  // Without the file, the next look only takes longer.
+  if (passed.some(({ id }) => found[id] !== kept[id])) await writeJson(home.remarks, found).catch(() => undefined)
+  return {
+    ...report,
+    labs: report.labs.map((lab) => (remarks.has(lab.id) ? { ...lab, remarks: remarks.get(lab.id) ?? [] } : lab))
   }
 }

@@ -9,7 +9,7 @@ import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { providePackages } from '../../lab/study/packages.ts'
-import { beginSecondLook } from '../../lab/study/second-look.ts'
+import { takeSecondLook } from '../../lab/study/second-look.ts'
 import { makeDefects } from '../../lab/study/solve.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
@@ -57,7 +57,8 @@ export const checkAfter = async (
       settle: { isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check)) },
       signal: job.signal
     })
-    return await beginSecondLook(open, study, [lab])(await openDifferenceFinder(open, study, checker).explain(report))
+    const explained = await openDifferenceFinder(open, study, checker).explain(report)
+    return await takeSecondLook(open, study, [lab], explained, checker)
   } finally {
     checker.close()
   }

@@ -3,7 +3,7 @@ import type { CheckReport } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
-import { beginSecondLook } from '../../../src/lab/study/second-look.ts'
+import { takeSecondLook } from '../../../src/lab/study/second-look.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
@@ -24,7 +24,7 @@ const remarksOn = async (change: Partial<CourseLab>) => {
   const lab = { ...requireCourseLab(study.course, 'memcached'), ...change }
   const score = { outcome: 'pass', points: 1, possible: 1 } as const
   const report: CheckReport = { ...score, durationMs: 0, labs: [{ ...score, id: lab.id, checks: [] }] }
-  return (await beginSecondLook({ home, record, controllers }, study, [lab])(report)).labs[0]?.remarks
+  return (await takeSecondLook({ home, record, controllers }, study, [lab], report)).labs[0]?.remarks
 }
 
 it('a passed lab gets its remarks', async () => expect(await remarksOn({})).toMatchObject([{ line: '-R 25' }]))
