@@ -140,7 +140,8 @@ export const concerns =
   (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = withNeeded(systems)) =>
   (place: string): boolean =>
     isState(place)
-      ? listStates(used).includes(place)
+      ? // Only the brokers use their cookie. Their clients do not notice it.
+        listStates(place === 'cookie' ? systems : used).includes(place)
       : !place.startsWith('/') ||
         matchesPattern(filesOfLab, place) ||
         isFileOf([...systems, ...listManagers(systems), ...ofMachine], place)

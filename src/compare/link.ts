@@ -56,12 +56,24 @@ const listDisabled = (lab: CourseLab): readonly string[] =>
     )
   )
 
+/** No packet travels when such a fact is read, or when what it describes comes about. */
+const isLocal = (fact: string): boolean => /^(?:file|content|package|user|group)\(|\.(?:enabled|installed)$/.test(fact)
+
 /** Lists in which a line of an unknown program says nothing, unless the check or an error names it. */
 const inventories = ['units', 'packages', 'sockets']
 
 /** Undefined for a check that has not failed. */
 export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
-  const { id, outcome, failedOn = [], observed = '', ownWords = [], stepsPassed, untested = [] } = result
+  const {
+    id,
+    outcome,
+    failedOn = [],
+    failedFacts = [],
+    observed = '',
+    ownWords = [],
+    stepsPassed,
+    untested = []
+  } = result
   const lab = labs.find((one) => id.startsWith(`${one.id}.`))
   const check = lab?.checks.find((one) => `${lab.id}.${one.id}` === id)
   if (lab === undefined || check === undefined || outcome !== 'fail') return undefined
@@ -91,6 +103,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     String
   )
   const disabled = listDisabled(lab)
+  const usesNetwork = isExperiment || !failedFacts.every(isLocal) || failedFacts.length === 0
   const units = [...listUnits(isExperiment ? [] : factsOf(check)), ...listServices(used).map(({ unit }) => unit)]
   return {
     nodes: isExperiment ? nodeNames : failedOn,
@@ -105,6 +118,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     hasUnit: (unit) => units.includes(unit) || (isGeneral && !isForeign(unit)),
     hasLine: (place, line) => {
       if (!isPlace(place) && !isOfMachine(place)) return true
+      if (!usesNetwork && ['firewall', 'network', 'arp', 'sockets'].includes(place)) return false
       if (disabled.some((unit) => line === `${unit}.service enabled`)) return false
       if (!inventories.includes(place)) return !isForeign(line)
       return isListed(line)

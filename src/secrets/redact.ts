@@ -22,8 +22,8 @@ const word = `"[^"\\n]*"|'[^'\\n]*'|[^\\s"']\\S*`
 /** `password = x`, `"password": "x"` */
 const keyed = new RegExp(`^([^=:\\n]{0,80}${secretWord}[\\w.-]*["']?[ \\t]*[=:][ \\t]*)(\\S[^\\n]*)$`, 'gim')
 
-/** `auth_pass x`, `user admin password x` */
-const spaced = new RegExp(`^([^=:\\n]{0,80}?${secretName}[ \\t]+)(?![=:])(${word})`, 'gim')
+/** `auth_pass x`, `user admin password x`. `[hash 1a2b]` is how Quorate shows a key. */
+const spaced = new RegExp(`^([^=:\\n]{0,80}?${secretName}[ \\t]+)(?![=:]|\\[hash \\w{4}\\])(${word})`, 'gim')
 
 /** `name="password" value="x"`, as in Pacemaker's configuration. */
 const attribute = new RegExp(`(name="[^"\\n]{0,80}${secretWord}[^"\\n]{0,80}"[^>\\n]{0,80}? value=")([^"\\n]*)`, 'gi')

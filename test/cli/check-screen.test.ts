@@ -55,6 +55,21 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect(formatScreen(context, report, course.labs, values)).toContain('-p 11212')
   })
 
+  it('prefers a stopped unit to the right lines of a service that waits for it', () => {
+    const failed = { task: 'broker', outcome: 'fail', points: 0, possible: 1, durationMs: 0 } as const
+    const options = [
+      { node: 'controller1', file: '/etc/rabbitmq/rabbitmq.conf', lines: ['1: log.level = info'] }
+    ] as const
+    const ownWords = [{ node: 'controller3', command: 'journalctl', lines: ['Stopped pacemaker.service'] }] as const
+    const checks = [
+      { ...failed, id: 'grow.brokers', title: 'The brokers', options },
+      { ...failed, id: 'grow.nodes', title: 'The nodes', ownWords }
+    ]
+    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const screen = formatScreen(context, asReport({ ...failed, id: 'grow', checks }), course.labs, values)
+    expect([screen.includes('Stopped pacemaker'), screen.includes('rabbitmq.conf')]).toEqual([true, false])
+  })
+
   it('shows the best place, and all of them with --verbose', async () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     const failed = red?.result.checks.find(({ outcome }) => outcome === 'fail')

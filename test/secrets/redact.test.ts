@@ -75,6 +75,11 @@ describe('a configuration file that is handed in', () => {
   })
 })
 
+it('the short hash of a cookie stays, so that two controllers can be compared', () => {
+  const line = '/var/lib/rabbitmq/.erlang.cookie [hash a6e5]'
+  expect([redacted(line), redacted('cookie [a6e5]')]).toEqual([line, 'cookie ***'])
+})
+
 describe('a command that a learner types during a drill', () => {
   it.each([
     'grep -i token /var/log/keystone/keystone.log',

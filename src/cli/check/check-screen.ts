@@ -33,9 +33,16 @@ const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
 const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
-/** A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. */
-const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  checks.find((check) => check.outcome === 'fail' && hasEvidence(check))
+/**
+ * A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. The
+ * lines in effect are listed for a consequence, too, so they count last.
+ */
+const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined => {
+  const failed = checks.filter(({ outcome }) => outcome === 'fail')
+  const hasMoreThanLines = ({ options = [], ...rest }: CheckResult): boolean =>
+    hasEvidence(rest) || options.some(({ absent }) => absent !== undefined)
+  return failed.find(hasMoreThanLines) ?? failed.find(hasEvidence)
+}
 
 /** The one check that the report in a terminal shows in full. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>

@@ -129,10 +129,19 @@ export const drawMistakes = (right: readonly Step[], values: Values, seed: strin
   return { steps, mistakes }
 }
 
-/** The files that the blocks with mistakes name. A skipped block may have left no other trace of them. */
-export const listNamedFiles = (right: readonly Step[], mistakes: readonly Mistake[]): readonly string[] =>
-  right.flatMap((step) =>
-    'text' in step && mistakes.some(({ line }) => line === step.line)
-      ? (fillGaps(step.text).match(/\/(?:etc|usr\/local|var\/lib)\/[\w./-]*\w/g) ?? [])
-      : []
-  )
+export interface Named {
+  readonly files: readonly string[]
+  readonly units: readonly string[]
+}
+
+/** What the blocks with mistakes name. A skipped block may have left no other trace of it. */
+export const listNamed = (right: readonly Step[], mistakes: readonly Mistake[]): Named => {
+  const text = right
+    .flatMap((step) => ('text' in step && mistakes.some(({ line }) => line === step.line) ? fillGaps(step.text) : []))
+    .join('\n')
+  const calls = text.matchAll(/systemctl (?:start|stop|restart|reload|enable|disable)(?: --now)?((?: \w[\w-]*)+)/g)
+  return {
+    files: text.match(/\/(?:etc|usr\/local|var\/lib)\/[\w./-]*\w/g) ?? [],
+    units: [...calls].flatMap(([, names = '']) => names.trim().split(' '))
+  }
+}

@@ -1,7 +1,7 @@
 // Judges a screen by the places that it names.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { type Mistake, mistakeKinds } from './draw.ts'
+import { type Mistake, mistakeKinds, type Named } from './draw.ts'
 import type { HarmlessEdit } from './harmless.ts'
 import type { Change } from './inventory.ts'
 
@@ -11,23 +11,22 @@ export interface Touched {
   readonly files: readonly string[]
   /** Without `.service`. */
   readonly units: readonly string[]
+  /** The units that the blocks with mistakes name. A restart that was left out changes no file and no unit. */
+  readonly namedUnits: readonly string[]
   /** Mistyped words and numbers, as they were typed and as they were meant. */
   readonly words: readonly string[]
   /** Whether the rules of a packet filter have changed. */
   readonly hasFilter: boolean
 }
 
-export const listTouched = (
-  mistakes: readonly Mistake[],
-  named: readonly string[],
-  changes: readonly Change[]
-): Touched => {
+export const listTouched = (mistakes: readonly Mistake[], named: Named, changes: readonly Change[]): Touched => {
   const ofFiles = changes.filter(({ place }) => place.startsWith('/'))
   return {
     // A unit may stop because of another controller, so only a changed file shows that a block has reached this one.
     nodes: [...new Set([...mistakes.flatMap(({ nodes }) => nodes), ...ofFiles.map(({ node }) => node)])],
-    files: [...new Set([...named, ...ofFiles.map(({ place }) => place)])],
+    files: [...new Set([...named.files, ...ofFiles.map(({ place }) => place)])],
     units: [...new Set(changes.flatMap(({ place }) => /^([\w@.-]+)\.service$/.exec(place)?.[1] ?? []))],
+    namedUnits: named.units,
     hasFilter: changes.some(({ place }) => place === 'firewall'),
     // Any screen has short numbers, and the names of controllers.
     words: mistakes.flatMap(({ typo = [] }) => typo).filter((word) => word.length > 3 && word !== 'controller')
@@ -46,8 +45,8 @@ const namesWord = (text: string, { words }: Touched): boolean =>
   words.some((word) => new RegExp(`\\b${word}\\b`).test(text))
 
 /** A unit is a place only together with a controller. `rabbitmq-server` is also named by "RabbitMQ". */
-const namesUnit = (text: string, { units, nodes }: Touched): boolean =>
-  units.some((unit) => text.toLowerCase().includes(unit.replace(/-server$/, ''))) &&
+const namesUnit = (text: string, { units, namedUnits, nodes }: Touched): boolean =>
+  [...units, ...namedUnits].some((unit) => text.toLowerCase().includes(unit.replace(/-server$/, ''))) &&
   nodesIn(text).some((node) => nodes.includes(node))
 
 const namesFilter = (text: string, { hasFilter }: Touched): boolean => hasFilter && /packet filter|firewall/.test(text)
@@ -55,6 +54,8 @@ const namesFilter = (text: string, { hasFilter }: Touched): boolean => hasFilter
 const isInnocent = (first: string, touched: Touched, harmless: readonly HarmlessEdit[]): boolean => {
   if (harmless.some(({ line }) => first.includes(line))) return true
   if (namesFile(first, touched) || namesWord(first, touched)) return false
+  // Other units may have stopped only as a consequence.
+  if (namesUnit(first, { ...touched, units: [] })) return false
   const nodes = nodesIn(first)
   return filesIn(first).length > 0 || (nodes.length > 0 && !nodes.some((node) => touched.nodes.includes(node)))
 }

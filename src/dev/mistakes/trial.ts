@@ -16,7 +16,7 @@ import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-le
 import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
 import { paintFor } from '../../terminal/paint.ts'
-import { drawMistakes, hasWork, listNamedFiles, type Mistake } from './draw.ts'
+import { drawMistakes, hasWork, listNamed, type Mistake } from './draw.ts'
 import { drawHarmless, type HarmlessEdit } from './harmless.ts'
 import { type BeforeAndAfter, findChanges, type Inventory, takeInventory } from './inventory.ts'
 import { judgeScreen, listTouched, type Touched, type Verdict } from './judge.ts'
@@ -141,7 +141,7 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
   )
   const { report, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
   const changes = findChanges(page, { before, after: inventory })
-  const touched = listTouched(mistakes, listNamedFiles(right, mistakes), changes)
+  const touched = listTouched(mistakes, listNamed(right, mistakes), changes)
   const screen = formatScreen(terminal, report, [lab], study.values)
   const titles = report.labs.flatMap(({ checks }) => checks.map(({ title }) => title.slice(0, 30)))
   const evidence = screen.split('\n').filter((row, at) => at > 0 && !titles.some((title) => row.includes(title)))

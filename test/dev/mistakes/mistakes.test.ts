@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
 import { drawValues } from '../../../src/course/variables.ts'
-import { drawMistakes, mistakeKinds } from '../../../src/dev/mistakes/draw.ts'
+import { drawMistakes, listNamed, mistakeKinds } from '../../../src/dev/mistakes/draw.ts'
 import { findChanges } from '../../../src/dev/mistakes/inventory.ts'
 import { judgeScreen, listTouched } from '../../../src/dev/mistakes/judge.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
@@ -64,7 +64,7 @@ describe('the changes of a run', () => {
 describe('a screen', () => {
   const touched = listTouched(
     [{ kind: 'word', line: 1, nodes: ['controller2'], typo: ['listeners', 'listners'] }],
-    [],
+    { files: [], units: [] },
     [
       { node: 'controller2', place: '/etc/rabbitmq/rabbitmq.conf' },
       { node: 'controller2', place: 'rabbitmq-server.service' }
@@ -83,6 +83,15 @@ describe('a screen', () => {
   ])('is judged as «%s» if it says: %s', (verdict, first) =>
     expect(judgeScreen({ first, screen: first }, touched, harmless)).toBe(verdict)
   )
+
+  it('points to a restart that was left out, although it names a file that is right', () => {
+    const mistakes = [{ kind: 'skip', line: 7, nodes: ['controller2'] }] as const
+    const block = { kind: 'run', line: 7, nodes: ['controller2'], text: 'systemctl restart memcached' } as const
+    const first = 'memcached on controller2 has not been restarted since /etc/memcached.conf was changed.'
+    expect(judgeScreen({ first, screen: first }, listTouched(mistakes, listNamed([block], mistakes), []), [])).toBe(
+      'points'
+    )
+  })
 
   it('begins with an innocent place even if the right one follows', () =>
     expect(judgeScreen({ first: '/etc/hosts differs', screen: '/etc/hosts differs. rabbitmq.conf' }, touched, [])).toBe(

@@ -12,7 +12,7 @@ export const haproxyOptions = [
   {
     names: ['balance', 'option allbackups', 'stick', 'default_backend', 'default-server', 'server'],
     block: database,
-    explains: ['writers', 'nextWriters', 'reserves', 'preferred', 'databaseStrangers']
+    explains: ['upServers', 'writers', 'nextWriters', 'reserves', 'preferred', 'databaseStrangers']
   },
   {
     names: [...serverKeywords, 'option mysql-check'],
