@@ -48,10 +48,13 @@ sed: [sed]
 socat: [socat]
 systemd: [journalctl, systemctl, systemd-detect-virt, systemd-run]
 tar: [tar]
+util-linux: [setpriv]
 
 # These come with the `packages` of single labs, under the name by which the lab asks for them.
 cinder-volume: [cinder-manage]
 corosync-qdevice: [corosync-qdevice-net-certutil]
+etcd-client: [etcdctl]
+fence-agents-eps: [fence_eps]
 keystone: [keystone-manage, openstack]
 mariadb-backup: [mariadb-backup]
 monitoring-plugins-contrib: [/usr/lib/nagios/plugins/pmp-check-mysql-status]

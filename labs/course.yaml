@@ -22,9 +22,11 @@ labs:
   - two-nodes
   - ovn
   - grow
+  - power
+  - volumes
 
 # Remove a lab from this list to make it count for the grade.
-ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn, grow]
+ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn, grow, power, volumes]
 
 drills:
   - api-trouble

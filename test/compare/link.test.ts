@@ -68,6 +68,17 @@ describe('a failed experiment', () => {
   })
 })
 
+it.each([
+  ['power.agent', 'file(/usr/sbin/fence_eps).exists', false],
+  ['power.bmc-reached', 'connect(10.77.0.1:8443).open', true]
+])('a packet filter is evidence for %s only if its fact needs the network', async (id, fact, isShown) => {
+  const rules = 'table inet bmc {\n chain out {\n  tcp dport 8443 reject\n }\n}\n'
+  const { all } = await explain(id, { failedFacts: [fact], failedOn: ['controller3'] }, (raw, node) =>
+    node === 'controller2' ? edit(raw, 'firewall', () => rules) : raw
+  )
+  expect(all.includes('8443 reject')).toBe(isShown)
+})
+
 describe('in grow', () => {
   const newer = (raw: RawSetup) => [
     ...raw,

@@ -33,7 +33,9 @@ const unrelated: Readonly<Record<string, readonly string[]>> = {
   takeover: ['ntp'],
   'two-nodes': ['ntp', 'memcached', 'rabbitmq'],
   ovn: ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker'],
-  grow: ['ntp', 'memcached']
+  grow: ['ntp', 'memcached'],
+  power: ['ntp', 'memcached', 'galera', 'rabbitmq'],
+  volumes: ['ntp']
 }
 
 const labOf = (id: string) => course.labs.find((lab) => lab.id === id)!

@@ -1,0 +1,5 @@
+#!/bin/bash
+# One controller did not get the package.
+set -euo pipefail
+
+dpkg --purge fence-agents-eps
