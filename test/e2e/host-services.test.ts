@@ -83,7 +83,7 @@ describe('the lab host', () => {
         .stdout
     const cut = async () => {
       await strip('?P02=0')
-      await expect.poll(strip, patiently).toContain('P02=0')
+      await expect.poll(() => strip(), patiently).toContain('P02=0')
       expect([await stateOf2(), (await fence('on')).code]).toEqual(['stopped', 1])
     }
     await cut()

@@ -125,7 +125,7 @@ describe('the course on virtual machines', () => {
     const stateOf3 = async () => Object.values<{ state: string }>((await json(['status']))['nodes'] ?? [])[2]?.state
     const patiently = { timeout: 300_000, interval: 2000 }
     await strip('?P03=0')
-    await expect.poll(strip, patiently).toContain('P03=0')
+    await expect.poll(() => strip(), patiently).toContain('P03=0')
     expect(await stateOf3()).toBe('stopped')
     await strip('?P03=1')
     await expect.poll(stateOf3, patiently).toBe('running')
