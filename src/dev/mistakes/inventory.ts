@@ -8,6 +8,7 @@ import type { CourseLab } from '../../course/course.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { describeNode } from '../../lab/study/differences.ts'
 import { isState } from '../../probe/setup/state.ts'
+import { configurationFile } from '../../probe/systems/pacemaker/sections.ts'
 import { harmlessLines } from './harmless.ts'
 
 /** For each controller, the state of each file, unit, and thing that a service stores. */
@@ -18,6 +19,9 @@ export interface Change {
   readonly place: string
 }
 
+/** Each resource of Pacemaker is a place of its own. Constraints and properties are under `resource` without a name. */
+const placeInCib = (line: string): string => `resource ${/^(?:primitive|group|clone) ([\w-]+)/.exec(line)?.[1] ?? ''}`
+
 export const takeInventory = async (open: OpenLab, lab: CourseLab): Promise<Inventory> => {
   const script = await readFile(new URL('inventory.sh', import.meta.url), 'utf8')
   return forEachNode(async (node) => {
@@ -25,7 +29,9 @@ export const takeInventory = async (open: OpenLab, lab: CourseLab): Promise<Inve
     const lines = Map.groupBy(stdout.trim().split('\n'), (line) => line.split(' ')[0] ?? '')
     const described = readDescription(await describeNode(open, node, subjectOf([lab]), false), String)
     const states = Object.entries(described).filter(([place]) => isState(place))
-    return Object.fromEntries([...lines, ...states].map(([place, all]) => [place, all.toSorted().join('\n')]))
+    const resources = Map.groupBy(described[configurationFile]?.slice(1) ?? [], placeInCib)
+    const places = [...lines, ...states, ...resources]
+    return Object.fromEntries(places.map(([place, all]) => [place, all.toSorted().join('\n')]))
   })
 }
 

@@ -15,6 +15,8 @@ export interface Touched {
   readonly namedUnits: readonly string[]
   /** Mistyped words and numbers, as they were typed and as they were meant. */
   readonly words: readonly string[]
+  /** The changed resources of Pacemaker. An empty name stands for the rest of its configuration. */
+  readonly resources: readonly string[]
   /** Whether the rules of a packet filter have changed. */
   readonly hasFilter: boolean
 }
@@ -27,6 +29,7 @@ export const listTouched = (mistakes: readonly Mistake[], named: Named, changes:
     files: [...new Set([...named.files, ...ofFiles.map(({ place }) => place)])],
     units: [...new Set(changes.flatMap(({ place }) => /^([\w@.-]+)\.service$/.exec(place)?.[1] ?? []))],
     namedUnits: named.units,
+    resources: [...new Set(changes.flatMap(({ place }) => /^resource (.*)/.exec(place)?.[1] ?? []))],
     hasFilter: changes.some(({ place }) => place === 'firewall'),
     // Any screen has short numbers, and the names of controllers.
     words: mistakes.flatMap(({ typo = [] }) => typo).filter((word) => word.length > 3 && word !== 'controller')
@@ -44,6 +47,10 @@ const namesFile = (text: string, { files }: Touched): boolean =>
 const namesWord = (text: string, { words }: Touched): boolean =>
   words.some((word) => new RegExp(`\\b${word}\\b`).test(text))
 
+const namesResource = (text: string, { resources }: Touched): boolean =>
+  (resources.length > 0 && /Pacemaker's\s+configuration/.test(text)) ||
+  resources.some((name) => name !== '' && new RegExp(`(?<![\\w/-])${name}\\b`).test(text))
+
 /** A unit is a place only together with a controller. `rabbitmq-server` is also named by "RabbitMQ". */
 const namesUnit = (text: string, { units, namedUnits, nodes }: Touched): boolean =>
   [...units, ...namedUnits].some((unit) => text.toLowerCase().includes(unit.replace(/-server$/, ''))) &&
@@ -53,7 +60,7 @@ const namesFilter = (text: string, { hasFilter }: Touched): boolean => hasFilter
 
 const isInnocent = (first: string, touched: Touched, harmless: readonly HarmlessEdit[]): boolean => {
   if (harmless.some(({ line }) => first.includes(line))) return true
-  if (namesFile(first, touched) || namesWord(first, touched)) return false
+  if ([namesFile, namesWord, namesResource].some((names) => names(first, touched))) return false
   // Other units may have stopped only as a consequence.
   if (namesUnit(first, { ...touched, units: [] })) return false
   const nodes = nodesIn(first)
@@ -63,7 +70,7 @@ const isInnocent = (first: string, touched: Touched, harmless: readonly Harmless
 /**
  * - `unchanged`: the mistakes have left no trace, so the run does not count
  * - `green`: they have, but the checks pass
- * - `points`: the screen names a file, word, unit or packet filter that they have touched
+ * - `points`: the screen names a file, word, unit, resource or packet filter that they have touched
  * - `vague`: it names none
  * - `innocent`: its first evidence names a harmless edit, or only files or controllers that they have not touched
  */
@@ -76,7 +83,8 @@ export const judgeScreen = (
   harmless: readonly HarmlessEdit[]
 ): Verdict => {
   if (isInnocent(first, touched, harmless)) return 'innocent'
-  return [namesFile, namesWord, namesUnit, namesFilter].some((names) => names(screen, touched)) ? 'points' : 'vague'
+  const kinds = [namesFile, namesWord, namesUnit, namesResource, namesFilter]
+  return kinds.some((names) => names(screen, touched)) ? 'points' : 'vague'
 }
 
 /** A table in Markdown. A run counts in the row of each of its mistakes. */

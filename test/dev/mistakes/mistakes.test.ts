@@ -93,6 +93,14 @@ describe('a screen', () => {
     )
   })
 
+  it.each([
+    ['points', 'The fence device fence-controller2 cannot log in.'],
+    ['vague', 'The resource vip is stopped.']
+  ])('is judged as «%s» after a mistake in one resource if it says: %s', (verdict, first) => {
+    const changes = [{ node: 'controller1', place: 'resource fence-controller2' }] as const
+    expect(judgeScreen({ first, screen: first }, listTouched([], { files: [], units: [] }, changes), [])).toBe(verdict)
+  })
+
   it('begins with an innocent place even if the right one follows', () =>
     expect(judgeScreen({ first: '/etc/hosts differs', screen: '/etc/hosts differs. rabbitmq.conf' }, touched, [])).toBe(
       'innocent'
