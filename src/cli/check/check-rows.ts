@@ -62,11 +62,13 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   const { messages } = localization
   const inner = { messages, paint, columns: page.columns - failureMargin }
   const title = formatOutcome(check, page)
-  if (!hasFailed(check) && check.ownWords === undefined) return title
+  // A screen shows one check in full. A learner who has skipped a step of the lesson has to see what is missing.
+  const isDescribed = hasFailed(check) || (check.outcome === 'not-yet' && rows !== undefined)
+  if (!isDescribed && check.ownWords === undefined) return title
   const definition = lab.checks.find(({ id }) => `${lab.id}.${id}` === check.id)
   const why = definition && check.outcome === 'fail' ? localization.text(definition.why) : undefined
-  const failure = describeFailure(hasFailed(check) ? check : { ownWords: check.ownWords ?? [] }, localization, why)
-  const before = hasFailed(check) ? [] : [paint('warning', messages.check.report.keepsLogging)]
+  const failure = describeFailure(isDescribed ? check : { ownWords: check.ownWords ?? [] }, localization, why)
+  const before = isDescribed ? [] : [paint('warning', messages.check.report.keepsLogging)]
   const steps = definition && isBehaviour(definition) ? stepsOfResult(definition, check).experiment.length : 0
   const after =
     check.stepsPassed === undefined
