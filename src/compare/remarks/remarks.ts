@@ -86,9 +86,10 @@ const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accep
   return (entry) => {
     const { place, text } = entry.setting
     if (text === '(644 root:root)') return lines.some((line) => line.includes(`> ${place} `))
-    // A lesson may write a file on one controller, and copy it to the others.
+    // A lesson may write a file on one controller, and copy it to others.
+    const copies = nodeNames.filter((node) => nodes[node].some((other) => other.place === place))
     const has = (node: NodeName): boolean => nodes[node].some((other) => other.place === place && other.text === text)
-    return isWritten(entry) && nodeNames.every(has)
+    return isWritten(entry) && copies.length > 1 && copies.every(has)
   }
 }
 
