@@ -27,7 +27,10 @@ export const takeInventory = async (open: OpenLab, lab: CourseLab): Promise<Inve
   return forEachNode(async (node) => {
     const { stdout } = await open.controllers.exec(node, ['bash', '-c', script, 'inventory', harmlessLines.join('\n')])
     const lines = Map.groupBy(stdout.trim().split('\n'), (line) => line.split(' ')[0] ?? '')
-    const described = readDescription(await describeNode(open, node, subjectOf([lab]), false), String)
+    const described = readDescription(
+      await describeNode(open, node, subjectOf([lab]), false, { isQuick: true }),
+      String
+    )
     const states = Object.entries(described).filter(([place]) => isState(place))
     const resources = Map.groupBy(described[configurationFile]?.slice(1) ?? [], placeInCib)
     const places = [...lines, ...states, ...resources]

@@ -12,6 +12,7 @@ import { en } from '../../i18n/en/index.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { forLearner } from '../../lab/study/checker.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
@@ -61,7 +62,9 @@ const doPage = async (
     for (const step of steps) await learner.take(step)
     await learner.finish()
     const open = await learner.connect()
-    return { report: await checkAfter(run, open, lab, done), inventory: await takeInventory(open, lab) }
+    // After mistakes, the checks wait only as long as they do for a learner.
+    const report = await checkAfter(run, open, lab, done, pace === impatient ? forLearner : {})
+    return { report, inventory: await takeInventory(open, lab) }
   } finally {
     await learner.close()
   }
@@ -119,6 +122,9 @@ const firstEvidence = ({ labs }: CheckReport): string => {
   return [part.title, ...part.lines.map(plainText)].join('\n')
 }
 
+/** The controllers after a restore of a page's snapshot. They are the same each time. */
+const afterBoot = new Map<PreparedPage, Inventory>()
+
 export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPage, seed: string): Promise<Trial> => {
   const { context, job, study } = run
   const { steps: right = [], heading = '' } = page.done.at(-1) ?? {}
@@ -127,7 +133,8 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
   await withLab(context, 'exclusively', job, async (open) => {
     await restoreSnapshot(open, findSnapshot(open.record, page.snapshot), job)
   })
-  const before = await withLab(context, 'to-read', job, (open) => takeInventory(open, lab))
+  const before = afterBoot.get(page) ?? (await withLab(context, 'to-read', job, (open) => takeInventory(open, lab)))
+  afterBoot.set(page, before)
   await (page.earlier === undefined
     ? rm(context.home.earlier, { force: true })
     : writeFile(context.home.earlier, page.earlier))

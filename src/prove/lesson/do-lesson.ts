@@ -1,4 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
+import type { WaitingRules } from '../../check/waiting.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
@@ -49,12 +50,16 @@ export const checkAfter = async (
   { study, locale, job }: LessonRun,
   open: OpenLab,
   lab: CourseLab,
-  done: readonly Page[]
+  done: readonly Page[],
+  rules: Pick<WaitingRules, 'patience'> = {}
 ): Promise<CheckReport> => {
   const checker = openChecker(open, study, locale)
   try {
     const report = await checker.check([lab], {
-      settle: { isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check)) },
+      settle: {
+        ...rules,
+        isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check))
+      },
       signal: job.signal
     })
     const explained = await openDifferenceFinder(open, study, checker).explain(report)
