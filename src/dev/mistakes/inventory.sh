@@ -11,3 +11,4 @@ systemctl list-unit-files --type=service --state=enabled,masked --no-legend | aw
 systemctl list-units --type=service --state=running,failed --no-legend --plain |
   awk '$1 !~ /^(ssh|user@|systemd-|dbus)/ { print $1, $4 }'
 echo "firewall $(nft --stateless list ruleset | md5sum)"
+ip -brief link | awk '{ print "network", $2 }'

@@ -19,6 +19,8 @@ export interface Touched {
   readonly resources: readonly string[]
   /** Whether the rules of a packet filter have changed. */
   readonly hasFilter: boolean
+  /** Whether a network card is in another state. */
+  readonly hasNetwork: boolean
 }
 
 export const listTouched = (mistakes: readonly Mistake[], named: Named, changes: readonly Change[]): Touched => {
@@ -31,6 +33,7 @@ export const listTouched = (mistakes: readonly Mistake[], named: Named, changes:
     namedUnits: named.units,
     resources: [...new Set(changes.flatMap(({ place }) => /^resource (.*)/.exec(place)?.[1] ?? []))],
     hasFilter: changes.some(({ place }) => place === 'firewall'),
+    hasNetwork: changes.some(({ place }) => place === 'network'),
     // Any screen has short numbers, and the names of controllers.
     words: mistakes.flatMap(({ typo = [] }) => typo).filter((word) => word.length > 3 && word !== 'controller')
   }
@@ -51,16 +54,21 @@ const namesResource = (text: string, { resources }: Touched): boolean =>
   (resources.length > 0 && /Pacemaker's\s+configuration/.test(text)) ||
   resources.some((name) => name !== '' && new RegExp(`(?<![\\w/-])${name}\\b`).test(text))
 
-/** A unit is a place only together with a controller. `rabbitmq-server` is also named by "RabbitMQ". */
+/** A unit is a place only together with a controller. `rabbitmq-server` is also named by "RabbitMQ" and "broker". */
 const namesUnit = (text: string, { units, namedUnits, nodes }: Touched): boolean =>
-  [...units, ...namedUnits].some((unit) => text.toLowerCase().includes(unit.replace(/-server$/, ''))) &&
-  nodesIn(text).some((node) => nodes.includes(node))
+  [...units, ...namedUnits].some((unit) =>
+    text
+      .toLowerCase()
+      .replaceAll('broker', 'rabbitmq')
+      .includes(unit.replace(/-server$/, ''))
+  ) && nodesIn(text).some((node) => nodes.includes(node))
 
-const namesFilter = (text: string, { hasFilter }: Touched): boolean => hasFilter && /packet filter|firewall/.test(text)
+const namesNetwork = (text: string, { hasFilter, hasNetwork }: Touched): boolean =>
+  (hasFilter && /packet\s+filter|firewall/.test(text)) || (hasNetwork && /network\s+(?:card|interface)/.test(text))
 
 const isInnocent = (first: string, touched: Touched, harmless: readonly HarmlessEdit[]): boolean => {
   if (harmless.some(({ line }) => first.includes(line))) return true
-  if ([namesFile, namesWord, namesResource].some((names) => names(first, touched))) return false
+  if ([namesFile, namesWord, namesResource, namesNetwork].some((names) => names(first, touched))) return false
   // Other units may have stopped only as a consequence.
   if (namesUnit(first, { ...touched, units: [] })) return false
   const nodes = nodesIn(first)
@@ -70,7 +78,7 @@ const isInnocent = (first: string, touched: Touched, harmless: readonly Harmless
 /**
  * - `unchanged`: the mistakes have left no trace, so the run does not count
  * - `green`: they have, but the checks pass
- * - `points`: the screen names a file, word, unit, resource or packet filter that they have touched
+ * - `points`: the screen names a file, word, unit, resource, packet filter or network card that they have touched
  * - `vague`: it names none
  * - `innocent`: its first evidence names a harmless edit, or only files or controllers that they have not touched
  */
@@ -83,7 +91,7 @@ export const judgeScreen = (
   harmless: readonly HarmlessEdit[]
 ): Verdict => {
   if (isInnocent(first, touched, harmless)) return 'innocent'
-  const kinds = [namesFile, namesWord, namesUnit, namesResource, namesFilter]
+  const kinds = [namesFile, namesWord, namesUnit, namesResource, namesNetwork]
   return kinds.some((names) => names(screen, touched)) ? 'points' : 'vague'
 }
 
