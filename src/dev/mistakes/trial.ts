@@ -89,7 +89,11 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
     const [done, snapshot] = [pages.slice(0, index + 1), `page-${lab.id}-${index}-${Date.now()}`]
     const earlier = await readFile(context.home.earlier, 'utf8').catch(() => undefined)
     if (hasWork(steps, study.values))
-      await withLab(context, 'exclusively', job, (open) => saveSnapshot(open, snapshot, job))
+      await withLab(context, 'exclusively', job, async (open) => {
+        await saveSnapshot(open, snapshot, job)
+        // A cluster may split while its controllers are frozen. The checks wait until it is whole again.
+        await checkAfter(run, open, lab, done.slice(0, -1))
+      })
     const { report, inventory } = await doPage(run, lab, done, steps, usualPace)
     if (hasFailed(report, done)) {
       const screen = formatScreen(terminal, report, [lab], study.values)
