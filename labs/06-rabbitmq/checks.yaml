@@ -12,7 +12,9 @@
     zh-CN: >-
       systemd 看到的是 Erlang 虚拟机，不是里面的 broker：自行暂停的、用 `stop_app` 停掉的 broker，单元仍然是 active，`rabbitmq-diagnostics ping` 也会成功。所以两者都要问。
   tier: foundation
-  expect: { rabbitmq.active: true, rabbitmq.state: { oneOf: [running, rejected] } }
+  expect: { rabbitmq.active: true, rabbitmq.state: running }
+  # The check of the cookie reports a broker that rejects it.
+  orExpect: { rabbitmq.active: true, rabbitmq.state: { oneOf: [running, rejected] } }
   within: 30s
   points: 2
 

@@ -360,7 +360,7 @@
       the packets, the address is wrong, or that machine is down.
     zh-CN: >-
       {{node}} 上的 HAProxy 连不上 {{haproxy.downServers}} 的健康检查（L4TOUT）：数据包被防火墙丢弃，地址写错，或那台机器宕机了。
-  look: curl -i --max-time 3 http://controller2:9200/; nft list ruleset
+  look: curl -sS -m 3 'http://controller[1-3]:9200/'; nft list ruleset
 
 - code: haproxy.check-expects-other
   fallback: true
@@ -384,7 +384,7 @@
       query it.
     zh-CN: >-
       {{node}} 上的 HAProxy 认为 {{haproxy.downServers}} 已宕机，因为那里的健康检查返回了不符合预期的状态码（L7STS）。503 表示数据库未同步，或健康检查无法查询数据库。
-  look: curl -i --max-time 3 http://controller2:9200/
+  look: curl -sS -m 3 'http://controller[1-3]:9200/'
 
 - code: haproxy.servers-down
   fallback: true

@@ -123,7 +123,21 @@ const judgeOnNodes = (check: FactCheck, expected: Expectation, facts: ClusterFac
     nodes.map((one) => one.outcome)
   )
   const isOpen = outcome === 'fail' && isExcused(check, nodes, facts, values) && !isUrgent(check, nodes, facts, values)
-  return { check, outcome: isOpen ? 'not-yet' : outcome, nodes }
+  return { check, outcome: isOpen ? 'not-yet' : outcome, nodes: blameBegun(check, nodes, facts, values) }
+}
+
+/** Where only some of the failed controllers have begun, the cause is looked for on them. The others are as the lesson has left them. */
+const blameBegun = (
+  { notBegun, on }: FactCheck,
+  nodes: readonly NodeJudgement[],
+  facts: ClusterFacts,
+  values: Values
+): readonly NodeJudgement[] => {
+  const failed = nodes.filter(({ outcome }) => outcome === 'fail')
+  const open = failed.filter(({ node }) => holdsOn(node, notBegun, facts, values))
+  // The other scopes compare the controllers, or need only one of them.
+  if ((typeof on === 'string' && on !== 'each') || open.length === failed.length) return nodes
+  return nodes.map((one) => (open.includes(one) ? { ...one, outcome: 'not-yet' } : one))
 }
 
 const holdsOn = (node: NodeName, expectation: Expectation | undefined, facts: ClusterFacts, values: Values): boolean =>

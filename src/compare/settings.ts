@@ -29,6 +29,9 @@ const splitOptions = (text: string): string =>
 /** States that are the same on every engine, and whatever else is installed. */
 export const comparedStates: readonly string[] = ['grants', 'broker', 'limits', 'identity']
 
+/** A broker's limits can be set on one node. The other states are the same on all nodes of a whole cluster. */
+export const isReplicated = (state: string): boolean => comparedStates.includes(state) && state !== 'limits'
+
 /** @param withoutSecrets replaces secrets in the text of a file */
 export const listSettings = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {
   // Scripts are no settings, and neither are the results of exercises in root's home.

@@ -11,7 +11,7 @@ import type {
   Unusual
 } from '../check/outcome.ts'
 import { nodeNames } from '../common/topology.ts'
-import { dropsPackets, isPlace } from '../compare/description.ts'
+import { dropsPackets, filterCommand, isPlace } from '../compare/description.ts'
 import { pairLines } from '../compare/pairs.ts'
 import {
   enablesService,
@@ -22,6 +22,7 @@ import {
   sharesName,
   stopsDependency
 } from '../compare/relevance.ts'
+import { isReplicated } from '../compare/settings.ts'
 import { withoutSpace } from '../compare/words.ts'
 import type { Language } from '../i18n/messages.ts'
 import {
@@ -83,9 +84,10 @@ const levels = [
   'symptom',
   'error',
   'missing-setting',
+  'suspect-lines',
+  'guess',
   'lines-in-effect',
   'unusual',
-  'guess',
   'hint',
   'side-issue'
 ] as const
@@ -97,7 +99,7 @@ const givesWay: Partial<Record<Level, readonly Level[]>> = {
   unusual: ['cause-at-place', 'cause'],
   guess: ['cause-at-place', 'cause'],
   hint: levels.slice(0, levels.indexOf('confirmed-missing')),
-  'side-issue': levels.slice(0, levels.indexOf('lines-in-effect'))
+  'side-issue': levels.slice(0, levels.indexOf('suspect-lines'))
 }
 
 const confirmedLevels: readonly Level[] = [
@@ -106,6 +108,7 @@ const confirmedLevels: readonly Level[] = [
   'confirmed-lines',
   'error-at-place',
   'confirmed-missing',
+  'suspect-lines',
   'lines-in-effect'
 ]
 
@@ -126,7 +129,9 @@ const levelOfDifference = (difference: Difference, findings: Findings): Level =>
   if (place === 'sockets' && isConfirmed(here, { ownWords: findings.ownWords ?? [] })) return 'error-at-place'
   if (isPlace(place) || from === 'start') return 'side-issue'
   if (keepsStopped(linesOf(difference), findings)) return 'confirmed-place'
-  if (!isConfirmed([place, ...linesOf(difference)], findings)) return 'place'
+  // Controllers differ in what a service replicates when their cluster is split. That is a consequence, not the cause.
+  if (!isConfirmed([place, ...linesOf(difference)], findings))
+    return from === 'others' && isReplicated(place) ? 'side-issue' : 'place'
   // Only a single wrong line says more than a cause.
   return here.length === 1 && (there.length === 0 || pairLines(here, there).size === 1)
     ? 'confirmed-place'
@@ -144,6 +149,10 @@ const levelOfSettings = ({ place, lines, missing }: OtherSettings, findings: Fin
   if (isConfirmed(missing, findings)) return 'confirmed-missing'
   return lines.length > 0 ? 'setting' : 'missing-setting'
 }
+
+/** The lines in effect may all be right, so even a cause that only describes the symptom stands before them. */
+const levelOfOptions = ({ absent, file }: OptionLines): Level =>
+  absent !== undefined || file === filterCommand ? 'suspect-lines' : 'lines-in-effect'
 
 const levelOfError = ({ lines }: ErrorOutput, findings: Findings): Level => {
   if (lines.some((line) => stopsDependency(line, findings))) return 'confirmed-place'
@@ -301,7 +310,13 @@ export const rankCandidates = (findings: Findings, language: Language): readonly
         )
       ),
       ...as('difference', quoteAdditions(level === 'hint' ? additions : [], positions, messages)),
-      ...as('options', quoteOptions(level === 'lines-in-effect' ? options : [], messages)),
+      ...as(
+        'options',
+        quoteOptions(
+          options.filter((one) => levelOfOptions(one) === level),
+          messages
+        )
+      ),
       ...as(
         'error-output',
         quoteErrors(

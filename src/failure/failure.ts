@@ -103,9 +103,11 @@ const choosePlace = (
 ): Candidate | undefined => {
   const places = all.filter((candidate) => isPlace(candidate) && !candidate.isSideIssue)
   if (cause === undefined || cause.isGuess || places[0] === all[0]) return places[0]
+  // What only one controller has cannot explain a cause that all three have.
   const isOnItsNode = (place: Candidate): boolean =>
     place.kind === 'difference' &&
     !place.isGuess &&
+    (!areAllNodes(nodesIn(cause, messages)) || areAllNodes(nodesIn(place, messages))) &&
     nodesIn(place, messages).some((node) => nodesIn(cause, messages).includes(node))
   // The lines in effect are listed for every cause of a fact, so they need a sign that this cause is about them.
   const isMeant = (place: Candidate): boolean =>

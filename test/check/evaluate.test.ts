@@ -39,6 +39,15 @@ describe('a check on each controller', () => {
     expect(outcomes(solved, begins)).toEqual(['pass'])
   })
 
+  it('looks for the cause only on the failed controllers that have begun', () => {
+    const begins = { ...memory, notBegun: { 'memcached.memory': 64 } }
+    const facts = given(given(solved, 'controller1', { 'memcached.memory': 64 }), 'controller2', {
+      'memcached.memory': 16
+    })
+    const [judgement] = evaluate([begins], facts, { memory: 160 })
+    expect(judgement?.nodes.map(({ outcome }) => outcome)).toEqual(['not-yet', 'fail', 'pass'])
+  })
+
   it.each([
     ['has not been begun', { notBegun: { 'memcached.active': true } }, 'not-yet'],
     ['waits for another one', { needs: ['stopped'] }, 'blocked']

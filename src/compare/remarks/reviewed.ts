@@ -27,9 +27,6 @@ export const reviewedIn = (labs: readonly CourseLab[]): Reviewed => {
 export const hasPlace = ({ files, states }: Reviewed, place: string): boolean =>
   place === 'firewall' || states.includes(place) || matchesPattern(files, place)
 
-/** A broker's limits can be set on one node. The other states are the same on all nodes of a cluster that has passed its checks. */
-export const isReplicated = (state: string): boolean => comparedStates.includes(state) && state !== 'limits'
-
 /** @param seconds the time limit for each service */
 export const reviewScript = ({ files, states }: Reviewed, seconds: number): string =>
   buildSetupScript(files, 'files') +

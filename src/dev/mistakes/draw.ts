@@ -142,6 +142,9 @@ export const listNamed = (right: readonly Step[], mistakes: readonly Mistake[]):
   const calls = text.matchAll(/systemctl (?:start|stop|restart|reload|enable|disable)(?: --now)?((?: \w[\w-]*)+)/g)
   return {
     files: text.match(/\/(?:etc|usr\/local|var\/lib)\/[\w./-]*\w/g) ?? [],
-    units: [...calls].flatMap(([, names = '']) => names.trim().split(' '))
+    units: [
+      ...[...calls].flatMap(([, names = '']) => names.trim().split(' ')),
+      ...(/rabbitmqctl (?:stop_app|start_app|join_cluster)/.test(text) ? ['rabbitmq-server'] : [])
+    ]
   }
 }

@@ -12,15 +12,8 @@ import { comparedProbes } from '../../compare/explain.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import { belongsTo, listOwnUnits, remarkOnUnits } from '../../compare/remarks/own-units.ts'
 import { type Accepted, findRemarks, type Review } from '../../compare/remarks/remarks.ts'
-import {
-  hasPlace,
-  isReplicated,
-  listReviewed,
-  type Reviewed,
-  reviewedIn,
-  reviewScript
-} from '../../compare/remarks/reviewed.ts'
-import { listSettings } from '../../compare/settings.ts'
+import { hasPlace, listReviewed, type Reviewed, reviewedIn, reviewScript } from '../../compare/remarks/reviewed.ts'
+import { isReplicated, listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'

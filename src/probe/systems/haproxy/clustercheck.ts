@@ -34,7 +34,10 @@ export const clustercheck = defineProbe({
   words: { en, 'zh-CN': zhCN },
   files: ['/etc/clustercheck.cnf', '/usr/local/bin/clustercheck', '/etc/xinetd.d/mysqlchk'],
   sections: { ...endpoint.sections, words: wordsSection },
-  errorOutput: [{ fact: 'errors', explains: ['status', 'answer'] }],
+  errorOutput: [
+    { fact: 'errors', explains: ['status', 'answer'] },
+    { fact: 'text', explains: ['status'] }
+  ],
   options: [
     { names: ['user', 'host', 'port', 'socket', 'protocol'].map((name) => `[client] ${name}`), explains: ['status'] }
   ],
