@@ -163,10 +163,11 @@ export const runningApiFacts = (
 }
 
 /**
- * Servers that go down and up again and again, with HAProxy's count: at least three times, more than once a minute, and within
- * the last seconds. The short time lets a check pass soon after a learner has restarted a server on purpose.
+ * Servers that go down and up again and again, with HAProxy's count: at least five times, more than once a minute, and within
+ * the last seconds. A boot and the lesson's exercises take a server down four times. The short time lets a check pass soon
+ * after a learner has restarted a server on purpose.
  */
 export const findFlapping = (state: HaproxyState | undefined, servers: readonly ServerState[]): string[] =>
   servers.flatMap(({ proxy, name, downs, changed }) =>
-    downs >= 3 && (state?.uptime ?? 0) < 60 * downs && changed <= 12 ? `${proxy}/${name} (${downs})` : []
+    downs >= 5 && (state?.uptime ?? 0) < 60 * downs && changed <= 12 ? `${proxy}/${name} (${downs})` : []
   )
