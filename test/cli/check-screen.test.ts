@@ -70,6 +70,15 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect([screen.includes('Stopped pacemaker'), screen.includes('rabbitmq.conf')]).toEqual([true, false])
   })
 
+  it('says what is missing where the next check is not begun', () => {
+    const open = { task: 'install', outcome: 'not-yet', points: 0, possible: 2, durationMs: 0 } as const
+    const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller2'] }] }] as const
+    const checks = [{ ...open, id: 'memcached.running', title: 'It runs', mismatches }]
+    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const screen = formatScreen(context, asReport({ ...open, id: 'memcached', checks }), course.labs, values)
+    expect(screen).toContain('package: not installed (controller2)')
+  })
+
   it('shows the best place, and all of them with --verbose', async () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     const failed = red?.result.checks.find(({ outcome }) => outcome === 'fail')

@@ -64,6 +64,23 @@ describe('a failure', () => {
     expect(show({ settings, diagnoses })).toMatch(/USE_LONGNAME.*cluster of one/s)
   })
 
+  it('has even a symptom before the lines in effect, which may all be right', () => {
+    const options = [{ node, file: '/etc/a.conf', lines: ['3: check inter 2s'] }] as const
+    const diagnoses = [{ code: 'a.b', message: 'A server is down.', fallback: true }] as const
+    expect(show({ options, diagnoses })).toMatch(/^A server is down.*inter 2s/s)
+  })
+
+  it('does not explain a cause of all three controllers by a line of one', () => {
+    const diagnoses = [{ code: 'a.b', message: `The user is missing on ${en.check.concerned(nodeNames)}.` }] as const
+    expect(show({ ...differs(['ticks = 11'], ['ticks = 10']), diagnoses })).not.toContain('ticks')
+  })
+
+  it('leaves out what the controllers of a split cluster have not replicated', () => {
+    const differences = [{ from: 'others', node, place: 'grants', here: [], there: ['GRANT ALL TO nova'] }] as const
+    const diagnoses = [{ code: 'a.b', message: `${node} is a cluster of one.` }] as const
+    expect(show({ differences, diagnoses })).not.toContain('GRANT')
+  })
+
   it('begins with a file that nothing reads', () => {
     const files = [
       { node, kind: 'misplaced', path: '/etc/chrony.conf', unit: 'chrony', pattern: '/etc/chrony/*' }

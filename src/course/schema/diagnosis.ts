@@ -36,9 +36,7 @@ const diagnosis = z.strictObject({
   unspecific: z
     .boolean()
     .optional()
-    .describe(
-      'It lists possible causes or names a consequence, and is shown after error lines, differences and the lines in effect'
-    ),
+    .describe('It lists possible causes or names a consequence, and is shown after error lines and differences'),
   symptom: z
     .boolean()
     .optional()
