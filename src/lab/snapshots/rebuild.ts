@@ -6,6 +6,7 @@ import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Controllers, ExecResult } from '../../engine/engine.ts'
+import { pause } from '../../runtime/pause.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Contents } from '../store/contents.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
@@ -22,6 +23,9 @@ const marker = '/var/lib/quorate/rebuilt'
 
 /** Milliseconds for Pacemaker to miss a controller and fence it, to be multiplied by the machine's slowness. */
 const fencingLimit = 60_000
+
+/** After a long freeze, Galera seems whole for a second or two, and splits only then. Milliseconds, as above. */
+const splitDelay = 5000
 
 const othersThan = (node: NodeName): readonly NodeName[] => nodeNames.filter((other) => other !== node)
 
@@ -142,7 +146,9 @@ export const saveAndRebuild = async (lab: OpenLab, node: NodeName, job: Job, hol
     before: `rebuild ${node}`
   })
   // A cluster that is still forming again after the snapshot could lose its quorum with this member.
-  await waitForServices(lab, findSnapshot(record, name).machines, job)
+  const { machines } = findSnapshot(record, name)
+  if (Object.keys(machines[node].health).length > 0) await pause(splitDelay * slownessOf(lab), job.signal)
+  await waitForServices(lab, machines, job)
   if (job.signal.aborted) throw new Interrupted()
   await finishRebuild({ ...lab, record }, { node }, job)
   return name
