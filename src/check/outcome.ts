@@ -159,7 +159,9 @@ export interface CheckResult {
   readonly untested?: readonly { readonly promise: string; readonly until: string }[]
   /** The controllers on which it failed. */
   readonly failedOn?: readonly NodeName[]
-  /** The facts that are not as expected there, such as `galera.clusterSize`. */
+  /** Of a check that is not yet done, but passes on other controllers: those on which its work is missing. */
+  readonly missingOn?: readonly NodeName[]
+  /** The facts that are not as expected where it failed, such as `galera.clusterSize`. */
   readonly failedFacts?: readonly string[]
   readonly differences?: readonly Difference[]
   readonly options?: readonly OptionLines[]

@@ -170,6 +170,8 @@ const reportCheck = (
     ...known.filter(({ fallback }) => fallback)
   ]
   const { check: words } = localization.messages
+  const missingOn = nodesWith(judgement, 'not-yet')
+  const isHalfDone = judgement.outcome === 'not-yet' && missingOn.length > 0 && nodesWith(judgement, 'pass').length > 0
   const tally = judgement.tally === undefined ? [] : [words.tally(judgement.tally)]
   return {
     ...commonResult(lab, judgement, durationMs, localization),
@@ -178,8 +180,9 @@ const reportCheck = (
     ...(shown.length === 0 ? {} : { mismatches: listMismatches(judgement, shown, wording, localization) }),
     ...(evidence.length === 0 ? {} : { evidence }),
     ...(judgement.outcome === 'fail'
-      ? { failedOn: failedOn(judgement), failedFacts: shown.map(({ fact }) => fact) }
+      ? { failedOn: nodesWith(judgement, 'fail'), failedFacts: shown.map(({ fact }) => fact) }
       : {}),
+    ...(isHalfDone ? { missingOn } : {}),
     ...(diagnoses.length === 0 ? {} : { diagnoses }),
     ...(ownWords.length === 0 ? {} : { ownWords }),
     ...(unusual.length > 0 && {
@@ -202,8 +205,8 @@ const describeProgress = (progress: Progress, { check }: Judgement, { messages, 
   return words[progress.kind]({ system, nodes: messages.check.list(progress.nodes) })
 }
 
-const failedOn = ({ nodes }: Judgement): readonly NodeName[] =>
-  nodes.flatMap(({ node, outcome }) => (outcome === 'fail' ? [node] : []))
+const nodesWith = ({ nodes }: Judgement, wanted: Outcome): readonly NodeName[] =>
+  nodes.flatMap(({ node, outcome }) => (outcome === wanted ? [node] : []))
 
 /** The output of each command once: it may show several facts. */
 const evidenceOf = (shown: readonly ShownFact[]): readonly Evidence[] => {

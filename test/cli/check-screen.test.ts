@@ -70,6 +70,38 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect([screen.includes('Stopped pacemaker'), screen.includes('rabbitmq.conf')]).toEqual([true, false])
   })
 
+  it('begins with a package that one controller lacks, and keeps the titles of the later failures', () => {
+    const common = { points: 0, possible: 1, durationMs: 0 } as const
+    const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller3'] }] }] as const
+    const settings = [
+      { node: 'controller1', place: '/etc/nova/nova.conf', lines: [], missing: ['transport_url'] }
+    ] as const
+    const open = {
+      ...common,
+      id: 'rabbitmq.running',
+      task: 'install',
+      title: 'It runs',
+      outcome: 'not-yet',
+      mismatches
+    } as const
+    const later = {
+      ...common,
+      id: 'rabbitmq.all-brokers',
+      task: 'access',
+      title: 'All brokers',
+      outcome: 'fail',
+      settings
+    } as const
+    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const screenOf = (...checks) =>
+      formatScreen(context, asReport({ ...common, id: 'rabbitmq', outcome: 'fail', checks }), course.labs, values)
+    const screen = screenOf({ ...open, missingOn: ['controller3'] }, later)
+    expect(screen).toMatch(/not installed[\s\S]*FAILED +All brokers/)
+    expect(screen).not.toContain('nova.conf')
+    // A learner who has not begun a task at all may be working on the later one.
+    expect(screenOf(open, later)).toContain('nova.conf')
+  })
+
   it('says what is missing where the next check is not begun', () => {
     const open = { task: 'install', outcome: 'not-yet', points: 0, possible: 2, durationMs: 0 } as const
     const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller2'] }] }] as const

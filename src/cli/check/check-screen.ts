@@ -44,9 +44,18 @@ const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined 
   return failed.find(hasMoreThanLines) ?? failed.find(hasEvidence)
 }
 
+/** The later tasks are red until the learner reaches them, so a step that was left out on one controller comes first. */
+const findHalfDone = (checks: readonly CheckResult[]): CheckResult | undefined => {
+  const first = checks.find((check) => hasFailed(check) || check.missingOn !== undefined)
+  return first?.missingOn && first
+}
+
 /** The one check that the report in a terminal shows in full. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  findExplained(checks) ?? findUrgent(checks) ?? checks.find(({ ownWords }) => ownWords !== undefined)
+  findHalfDone(checks) ??
+  findExplained(checks) ??
+  findUrgent(checks) ??
+  checks.find(({ ownWords }) => ownWords !== undefined)
 
 const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page): readonly string[] =>
   lab.tasks.flatMap((task) => {
@@ -117,7 +126,7 @@ export const formatScreen = (
   const tasks = formatTasks(shown, lab, page)
   const formatBody = (): readonly string[] => {
     if (urgent === undefined) return formatPassed(shown, tasks, page, rows)
-    if (hasFailed(urgent)) return formatFailure(urgent, checks, lab, page, rows)
+    if (checks.some(hasFailed)) return formatFailure(urgent, checks, lab, page, rows)
     return [...tasks, '', ...formatCheck(urgent, lab, page, rows - tasks.length - 1)]
   }
   return [...others, ...(report.labs.length > 1 ? [''] : []), ...head, ...formatBody()].join('\n')
