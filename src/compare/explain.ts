@@ -161,6 +161,18 @@ const pickSettings = (
     .filter(({ lines, missing }) => lines.length + missing.length > 0)
 }
 
+/** While a later task is open, a missing setting may belong to that one. So it counts only if something points to it. */
+const withoutLaterWork = (
+  all: readonly OtherSettings[],
+  check: CheckResult,
+  { labs }: CheckReport
+): readonly OtherSettings[] => {
+  const checks = labs.find((lab) => lab.checks.includes(check))?.checks ?? []
+  const later = checks.slice(checks.findLastIndex(({ task }) => task === check.task) + 1)
+  if (!later.some(({ outcome }) => outcome === 'fail' || outcome === 'not-yet')) return all
+  return all.map((one) => ({ ...one, missing: one.missing.filter((line) => isConfirmed([line], check)) }))
+}
+
 /** Adds the differences from right setups, each at the first failed check, and only at places without another difference. */
 export const withSettings = (
   report: CheckReport,
@@ -172,7 +184,7 @@ export const withSettings = (
     !places.has(`${node} ${place}`) && !!places.add(`${node} ${place}`)
   const allFacts = report.labs.flatMap(({ checks }) => checks.flatMap(({ failedFacts = [] }) => failedFacts))
   const explain = (check: CheckResult): CheckResult => {
-    const found = check.outcome === 'fail' ? find(check) : []
+    const found = check.outcome === 'fail' ? find(check).map((ofNode) => withoutLaterWork(ofNode, check, report)) : []
     const leavesUnconfirmed =
       hasCause(check) && !hasSymptom(check) && report.labs.some(({ checks }) => checks.some(hasSymptom))
     const settings = found.flatMap((ofNode) => pickSettings(ofNode, check, leavesUnconfirmed, allFacts)).filter(isNew)
