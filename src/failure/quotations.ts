@@ -76,12 +76,12 @@ const showingCommands: Readonly<Record<string, string>> = {
 }
 
 /** The name of a file comes from a controller, so only a plain one becomes part of a command. */
-const commandToShow = (place: string): string | undefined =>
-  Object.hasOwn(showingCommands, place)
-    ? showingCommands[place]
-    : /^\/[\w./@-]+$/.test(place)
-      ? `cat -n ${place}`
-      : undefined
+const commandToShow = (place: string): string | undefined => {
+  if (Object.hasOwn(showingCommands, place)) return showingCommands[place]
+  if (!/^\/[\w./@-]+$/.test(place)) return undefined
+  // A setting that no file has is missing in a folder, such as /etc/mysql. grep reads a file with such a name, too.
+  return /^\/etc\/[^/.]+$|\.d$/.test(place) ? `grep -rn '^[^#]' ${place}` : `cat -n ${place}`
+}
 
 /** `redact` writes the name of a password's variable as `{{name}}`, which a learner would take for an unfilled template. */
 export const nameSecrets = (text: string): string => text.replace(/\{\{(?!end\b|else\b)([a-z]\w*)\}\}/g, '***($1)')

@@ -95,6 +95,14 @@ describe('the order of candidates', () => {
     expect(bestOf({ failedFacts, unusual, settings })[0]).toBe(unusual[0].text)
   })
 
+  it.each([
+    ['/etc/mysql', "grep -rn '^[^#]' /etc/mysql"],
+    ['/etc/mysql/my.cnf', 'cat -n /etc/mysql/my.cnf']
+  ])('has a command that can show %s', (place, look) => {
+    const settings = [{ node, place, lines: [], missing: ['[mysqld] bind-address'] }] as const
+    expect(rank({ failedFacts, settings }).best.map((one) => one.look)).toEqual([look])
+  })
+
   it('has a difference before a cause if an unusual fact names its file', () => {
     const unusual = [{ node, fact: 'chrony.error', text: 'error: line 5 in file /etc/a.conf' }] as const
     const findings = { differences: [differs('/etc/a.conf', 'alow all')], diagnoses: [cause('Restart it.')] }
