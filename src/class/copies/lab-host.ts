@@ -12,7 +12,8 @@ const { state, fencing } = servicePaths(deskHome)
 export const startServicesScript = `systemctl is-active --quiet quorate-serve ||
   systemd-run --quiet --collect --unit quorate-serve -E HOME=/root -E QUORATE_GATE=${inside.gateSocket} ${quorate} serve`
 
-export const areRunningScript = `[ "$(grep -cs '"running"' ${state})" = 4 ]`
+/** It does not count the services, because the program on the class's server may be of another version. */
+export const areRunningScript = `grep -qs '"running"' ${state} && ! grep -qsE '"(waiting|blocked)"' ${state}`
 
 const readScript = `pid=$(systemctl show quorate-serve -P MainPID); echo "$pid"
 grep -s '"failed"' ${fencing} | tail -n 1
