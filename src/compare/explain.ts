@@ -170,7 +170,10 @@ const withoutLaterWork = (
   const checks = labs.find((lab) => lab.checks.includes(check))?.checks ?? []
   const later = checks.slice(checks.findLastIndex(({ task }) => task === check.task) + 1)
   if (!later.some(({ outcome }) => outcome === 'fail' || outcome === 'not-yet')) return all
-  return all.map((one) => ({ ...one, missing: one.missing.filter((line) => isConfirmed([line], check)) }))
+  // Where a place has wrong lines, too, the missing one may be the line that they have replaced.
+  return all.map((one) =>
+    one.lines.length > 0 ? one : { ...one, missing: one.missing.filter((line) => isConfirmed([line], check)) }
+  )
 }
 
 /** Adds the differences from right setups, each at the first failed check, and only at places without another difference. */

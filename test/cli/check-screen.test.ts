@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
+import type { CheckReport, CheckResult, LabResult } from '../../src/check/outcome.ts'
 import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { formatScreen } from '../../src/cli/check/check-screen.ts'
 import { checkText } from '../../src/cli/check/check-text.ts'
@@ -93,7 +93,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
       settings
     } as const
     const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
-    const screenOf = (...checks) =>
+    const screenOf = (...checks: CheckResult[]) =>
       formatScreen(context, asReport({ ...common, id: 'rabbitmq', outcome: 'fail', checks }), course.labs, values)
     const screen = screenOf({ ...open, missingOn: ['controller3'] }, later)
     expect(screen).toMatch(/not installed[\s\S]*FAILED +All brokers/)

@@ -31,7 +31,12 @@ it.each([
   const score = { outcome: 'fail', points: 0, possible: 1, durationMs: 1 } as const
   const partition = { ...score, id: 'rabbitmq.one-cluster', task: 'cluster', title: 'One cluster' }
   const checks = [partition, { ...score, id: 'rabbitmq.all-brokers', task: 'access', title: 'All brokers', outcome }]
-  const lacking = { node: 'controller1', place: '/etc/nova/nova.conf', lines: [], missing: ['[DEFAULT] transport_url'] }
+  const lacking = {
+    node: 'controller1',
+    place: '/etc/nova/nova.conf',
+    lines: [],
+    missing: ['[DEFAULT] transport_url']
+  } as const
   const { labs: results } = withSettings({ ...score, labs: [{ ...score, id: 'rabbitmq', checks }] }, () => [[lacking]])
-  expect(results[0].checks[0].settings?.[0].missing).toEqual(missing)
+  expect(results[0]?.checks[0]?.settings?.[0]?.missing).toEqual(missing)
 })
