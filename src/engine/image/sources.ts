@@ -4,9 +4,6 @@ import type { Target } from './recipe.ts'
 /** The keys that sign Debian. Packages from anywhere else stay out of the image. */
 export const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
 
-/** Used where this machine has no mirror of Debian. */
-export const publicUrl = 'http://deb.debian.org/debian'
-
 const fields = ['$(ORIGIN)', '$(CODENAME)', '$(REPO_URI)', '$(RELEASE)', '$(COMPONENT)', '$(ARCHITECTURE)'].join('\t')
 
 /** Calls of `apt-get` that list this machine's sources, one a line, whichever format its files have. */
@@ -36,7 +33,7 @@ export interface Mirror {
    * `unknown`: apt has no lists yet, from which to tell whether a source is a mirror of Debian.
    */
   readonly kind: 'named' | 'own' | 'public' | 'unknown'
-  /** A host, or a folder on this machine; shown to the user. */
+  /** A host, or a folder on this machine; shown to the user. Empty where this machine has no mirror. */
   readonly location: string
   /** In apt's one-line form. */
   readonly sources: readonly string[]
@@ -77,7 +74,8 @@ export const mirrorAt = (url: string, codeName: string): Mirror => ({
   sources: suitesOf(codeName).map((suite) => oneLine(`${url}${suite.endsWith('-security') ? '-security' : ''}/`, suite))
 })
 
-const publicMirror = ([main]: Suites): Mirror => ({ ...mirrorAt(publicUrl, main), kind: 'public' })
+/** Without sources, mmdebstrap takes Debian's public mirror, with its updates. */
+const publicMirror: Mirror = { kind: 'public', location: '', sources: [] }
 
 /**
  * Chooses the mirror of Debian that this machine uses, whichever release it runs itself. Where it has sources of the
@@ -88,10 +86,10 @@ export const chooseMirror = (answers: AptSources, target: Target): Mirror => {
   const [main] = suites
   const fetched = parse(answers.fetched, target)
   const configured = parse(answers.configured, target)
-  if (answers.fetched.trim() === '' && configured.length > 0) return { ...publicMirror(suites), kind: 'unknown' }
+  if (answers.fetched.trim() === '' && configured.length > 0) return { ...publicMirror, kind: 'unknown' }
   const debian = fetched.filter(({ origin }) => origin === 'Debian')
   const [first] = debian
-  if (first === undefined) return publicMirror(suites)
+  if (first === undefined) return publicMirror
   // A source whose list apt has not fetched yet is Debian's, too, if it is on the same mirror.
   const locations = new Set(debian.map(({ uri }) => locationOf(uri)))
   const isFetched = (source: Source) => fetched.some(({ uri, name }) => uri === source.uri && name === source.name)
@@ -102,6 +100,6 @@ export const chooseMirror = (answers: AptSources, target: Target): Mirror => {
     ? exact.map(({ uri, suite }) => oneLine(uri, suite))
     : all.flatMap(({ uri, suite }) => matchingSuites(suite, suites).map((name) => oneLine(uri, name)))
   // A mirror may have only a part of Debian, such as backports: nothing can be built from it.
-  if (!sources.some((source) => source.endsWith(` ${main} main`))) return publicMirror(suites)
+  if (!sources.some((source) => source.endsWith(` ${main} main`))) return publicMirror
   return { kind: 'own', location: locationOf(first.uri), sources: [...new Set(sources)] }
 }

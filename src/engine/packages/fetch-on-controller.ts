@@ -11,7 +11,7 @@ import { rootFolder } from '../../common/root.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Controllers } from '../engine.ts'
-import { mirrorAt, publicUrl } from '../image/sources.ts'
+import { mirrorAt } from '../image/sources.ts'
 import type { PackageOrder } from './fetch.ts'
 
 const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-controller.sh')
@@ -32,14 +32,15 @@ const hostsOf = async (urls: readonly string[]): Promise<string> => {
 
 /**
  * As `fetchPackages`, for a lab host without apt: a virtual machine fetches them over Vagrant's own NIC.
- * @throws environment error `lab-packages-not-fetched`
+ * @throws environment errors `lab-packages-need-mirror` and `lab-packages-not-fetched`
  */
 export const fetchOnController = async (
   controllers: Controllers,
   node: NodeName,
-  { target, packages, folder, mirror = publicUrl }: PackageOrder,
+  { target, packages, folder, mirror }: PackageOrder,
   { report, signal }: Job
 ): Promise<string> => {
+  if (mirror === undefined) throw environmentError('lab-packages-need-mirror', {})
   report({ step: 'fetch-packages' })
   const proxy = proxyForGuests(process.env)
   const hosts = await hostsOf([mirror, ...Object.values(proxy)])

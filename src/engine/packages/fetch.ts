@@ -59,7 +59,7 @@ tar --create --file "$2" --owner=0 --group=0 --mode=u=rwX,go=rX .`
 /**
  * Fetches packages with their dependencies from a mirror of Debian, unless they were fetched before.
  * @returns a tar file of an archive that apt reads from a disk; the next call replaces it
- * @throws environment error `lab-packages-need-apt` or `lab-packages-not-fetched`
+ * @throws environment error `lab-packages-need-apt`, `lab-packages-need-mirror` or `lab-packages-not-fetched`
  */
 export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgram = runProgram): Promise<string> => {
   const { folder, target, packages, mirror } = order
@@ -94,6 +94,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
   if (files === undefined || (await missingOf(files)).length > 0) {
     job.report({ step: 'list-packages' })
     const { sources } = await fetchMirror({ runProgram: run, target, mirror }, folder, signal)
+    if (sources.length === 0) throw environmentError('lab-packages-need-mirror', {})
     // Either may contain the password of a mirror or a proxy.
     await writeFile(file('sources.list'), `${sources.join('\n')}\n`, { mode: 0o600 })
     await writeFile(file('apt.conf'), await aptSettings(run), { mode: 0o600 })

@@ -188,6 +188,10 @@ export const labErrors = {
     message: `This lab needs further packages, and ${p.program}, with which they are fetched, is not on this machine.`,
     fix: 'On Debian or Ubuntu, run as root: apt-get install apt-utils debian-archive-keyring. Elsewhere, use virtual machines, which fetch them by themselves: quorate --engine vagrant'
   }),
+  'lab-packages-need-mirror': () => ({
+    message: 'This lab needs more packages, and this machine has no Debian mirror to fetch them from.',
+    fix: 'Name a mirror once, and repeat the command: quorate --mirror URL. Debian lists them at https://www.debian.org/mirror/list'
+  }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `The packages of this lab could not be fetched (${p.detail}).`,
     fix: `This needs the network once. Try again: the packages that were downloaded are kept. ${otherWays}`

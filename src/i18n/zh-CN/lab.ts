@@ -181,6 +181,10 @@ export const labErrors = {
     message: `本实验需要额外的软件包，但本机没有下载它们所需的 ${p.program}。`,
     fix: '在 Debian 或 Ubuntu 上，请以 root 身份运行：apt-get install apt-utils debian-archive-keyring。在其他系统上请使用虚拟机，它们会自己下载：quorate --engine vagrant'
   }),
+  'lab-packages-need-mirror': () => ({
+    message: '这个实验还需要其他软件包，但本机没有可供下载的 Debian 镜像站。',
+    fix: '请先指定一次镜像站，再重新执行命令：quorate --mirror 网址。Debian 的镜像站列表见 https://www.debian.org/mirror/list'
+  }),
   'lab-packages-not-fetched': (p: { detail: string }) => ({
     message: `无法下载本实验的软件包（${p.detail}）。`,
     fix: `这一步需要联网一次。请再试一次，已下载的软件包会保留。${otherWays}`

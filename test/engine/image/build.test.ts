@@ -97,10 +97,10 @@ describe('builtImage', () => {
     )
     await build(onUbuntu, undefined, events)
     expect(events.map(({ step }) => step)).toEqual(['public-mirror', 'bootstrap-image', 'collect-archive'])
-    expect(en.engine.steps['public-mirror']).toContain('deb.debian.org')
+    expect(en.engine.steps['public-mirror']).toContain('public mirror')
     const sources = calls.find(({ args }) => args.includes('mmdebstrap'))?.args.filter((one) => one.startsWith('deb '))
-    expect(sources).toHaveLength(3)
-    for (const source of sources ?? []) expect(source).toContain('deb.debian.org/')
+    // Only then mmdebstrap takes its own default.
+    expect(sources).toEqual([])
   })
 
   it('fetches its own lists if apt has none yet, and leaves those of this machine alone', async () => {

@@ -168,7 +168,7 @@ describe('examine', () => {
     machine.answer = () => ended(0, source('Debian', 'mirror.example'))
     expect(await found('lxd.mirror')).toMatchObject({ level: 'ok', detail: 'mirror.example' })
     machine.answer = () => ended(0, source('Ubuntu', 'mirror.example'))
-    expect(await found('lxd.mirror')).toMatchObject({ level: 'warn', detail: 'deb.debian.org' })
+    expect(await found('lxd.mirror')).toMatchObject({ level: 'warn', detail: '' })
     machine.answer = (call) => ended(0, call.includes('--no-release-info') ? source('$(ORIGIN)', 'mirror.example') : '')
     expect(await found('lxd.mirror')).toBeUndefined()
     machine.answer = (call) => (call.startsWith('apt-get') ? ended(100, '', 'E: Malformed entry') : ended(0))

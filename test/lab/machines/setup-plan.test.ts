@@ -48,8 +48,8 @@ describe('the plan of a setup', () => {
   it('names the mirror for the image, if that is known', () => {
     const imageOf = (findings: readonly DoctorFinding[]) =>
       planSetup('lxd', findings, 'absent').find(({ kind }) => kind === 'image')
-    expect(imageOf([...nothingThere, finding('lxd.mirror', 'warn', false, 'deb.debian.org')])).toMatchObject({
-      from: 'deb.debian.org'
+    expect(imageOf([...nothingThere, finding('lxd.mirror', 'warn', false, 'mirror.example')])).toMatchObject({
+      from: 'mirror.example'
     })
     expect(imageOf(nothingThere)).not.toHaveProperty('from')
   })

@@ -11,7 +11,7 @@ export const lxd = {
     machines: 'containers',
     start: 'Start the engine, and create what Quorate needs there: a project and a storage pool of its own.',
     image: (p: { download: string; disk: string; from: string | undefined }) =>
-      `Build the image of a controller, one to three minutes: ${p.download} to download from ${p.from ?? 'the Debian mirror of this machine (deb.debian.org if it has none)'}, ${p.disk} on disk.`
+      `Build the image of a controller, one to three minutes: ${p.download} to download from ${p.from || 'the Debian mirror of this machine (a public one if it has none)'}, ${p.disk} on disk.`
   },
   findings: {
     'lxd.platform': finding(
@@ -136,9 +136,10 @@ export const lxd = {
       ok: ({ detail }: { detail: string }) => ({
         message: `The packages of the controller image come from the Debian mirror ${detail}.`
       }),
-      warn: ({ detail }: { detail: string }) => ({
-        message: `This machine has no Debian mirror: the packages of the controller image come from ${detail}.`,
-        fix: 'Nothing to do if that host can be reached. Otherwise name a mirror: quorate --mirror URL'
+      warn: (_: { detail: string }) => ({
+        message:
+          "This machine has no Debian mirror: the packages of the controller image come from Debian's public mirror.",
+        fix: 'Labs with further packages need a named mirror: quorate --mirror URL'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt cannot read the package sources of this machine, from which the controller image is built.',

@@ -11,7 +11,7 @@ export const lxd = {
     machines: '容器',
     start: '启动引擎，并在其中创建 Quorate 专用的项目和存储池。',
     image: (p: { download: string; disk: string; from: string | undefined }) =>
-      `构建控制节点的镜像，需要一到三分钟：从${p.from === undefined ? '本机使用的 Debian 镜像站（没有配置时为 deb.debian.org）' : ` ${p.from} `}下载 ${p.download}，占用磁盘 ${p.disk}。`
+      `构建控制节点的镜像，需要一到三分钟：从${!p.from ? '本机使用的 Debian 镜像站（没有配置时为公共镜像站）' : ` ${p.from} `}下载 ${p.download}，占用磁盘 ${p.disk}。`
   },
   findings: {
     'lxd.platform': finding(
@@ -134,9 +134,9 @@ export const lxd = {
       ok: ({ detail }: { detail: string }) => ({
         message: `控制节点镜像的软件包来自 Debian 镜像站 ${detail}。`
       }),
-      warn: ({ detail }: { detail: string }) => ({
-        message: `本机没有配置 Debian 镜像站：控制节点镜像的软件包将从 ${detail} 下载。`,
-        fix: '如果能访问该主机，就不必处理。否则请指定一个镜像站：quorate --mirror 网址'
+      warn: (_: { detail: string }) => ({
+        message: '本机没有配置 Debian 镜像站：控制节点镜像的软件包将从 Debian 的公共镜像站下载。',
+        fix: '需要其他软件包的实验必须先指定镜像站：quorate --mirror 网址'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt 无法给出本机的软件源，而控制节点镜像要用它们来构建。',
