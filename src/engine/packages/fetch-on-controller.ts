@@ -40,7 +40,7 @@ export const fetchOnController = async (
   { target, packages, folder, mirror }: PackageOrder,
   { report, signal }: Job
 ): Promise<string> => {
-  if (mirror === undefined) throw environmentError('lab-packages-need-mirror', {})
+  if (mirror === undefined) throw environmentError('lab-packages-need-mirror', undefined)
   report({ step: 'fetch-packages' })
   const proxy = proxyForGuests(process.env)
   const hosts = await hostsOf([mirror, ...Object.values(proxy)])

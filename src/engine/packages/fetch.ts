@@ -94,7 +94,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
   if (files === undefined || (await missingOf(files)).length > 0) {
     job.report({ step: 'list-packages' })
     const { sources } = await fetchMirror({ runProgram: run, target, mirror }, folder, signal)
-    if (sources.length === 0) throw environmentError('lab-packages-need-mirror', {})
+    if (sources.length === 0) throw environmentError('lab-packages-need-mirror', undefined)
     // Either may contain the password of a mirror or a proxy.
     await writeFile(file('sources.list'), `${sources.join('\n')}\n`, { mode: 0o600 })
     await writeFile(file('apt.conf'), await aptSettings(run), { mode: 0o600 })
