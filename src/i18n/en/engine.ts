@@ -6,7 +6,7 @@ export const engine = {
     'install-packages': 'Installing packages',
     'start-daemon': 'Starting the engine',
     'create-pool': 'Creating the storage pool',
-    'public-mirror': "No Debian mirror configured: using Debian's public mirror",
+    'public-mirror': 'No Debian mirror here: using a public mirror',
     'bootstrap-image': 'Building the controller image',
     'collect-archive': 'Collecting the package archive',
     'import-image': 'Importing the image',

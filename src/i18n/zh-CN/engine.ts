@@ -6,7 +6,7 @@ export const engine = {
     'install-packages': '正在安装软件包',
     'start-daemon': '正在启动引擎',
     'create-pool': '正在创建存储池',
-    'public-mirror': '本机没有 Debian 镜像站，改用 Debian 的公共镜像站',
+    'public-mirror': '本机没有 Debian 镜像站，改用公共镜像站',
     'bootstrap-image': '正在构建控制节点镜像',
     'collect-archive': '正在收集离线软件包',
     'import-image': '正在导入镜像',
