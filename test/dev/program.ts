@@ -111,13 +111,13 @@ export const upUntouched = async (): Promise<void> => {
 }
 
 /** Does something to the controllers of the tests' lab behind the back of the program. */
-export const withControllers = async (use: (controllers: Controllers) => Promise<void>): Promise<void> => {
+export const withControllers = async <T>(use: (controllers: Controllers) => Promise<T>): Promise<T> => {
   const home = homeOf(environment)
   const record = await readRecord(home)
   if (record === undefined) throw new Error('no lab')
   const controllers = await (await openEngine(record.engine, home)).controllers(identityOf(record))
   try {
-    await use(controllers)
+    return await use(controllers)
   } finally {
     controllers.close()
   }

@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { homeOf } from '../../src/lab/store/home.ts'
-import { begin, json, quorate, testHome, testPrefix } from '../dev/program.ts'
+import { begin, json, on, quorate, testHome, testPrefix, upUntouched, withControllers } from '../dev/program.ts'
 
 interface Snapshots {
   readonly snapshots: readonly { readonly name: string; readonly createdAt: string }[]
@@ -138,6 +138,28 @@ describe('Quorate killed in the middle', () => {
     expect(await names()).not.toContain('going')
     const pending = await readFile(join(testHome, 'pending.json'), 'utf8').catch(() => 'none')
     expect(pending).toBe('none')
+  })
+})
+
+describe('Quorate killed while the engine makes a slow snapshot', () => {
+  it('lets the next command wait for it, so that the lab can still be removed', async () => {
+    // The engine reads all folders for a snapshot. Those in /var come late, and change as soon as the controller is thawed.
+    await on(
+      'controller1',
+      `mkdir /srv/many /var/busy; cd /srv/many; seq 150000 | xargs mkdir
+      systemd-run sh -c 'cd /var/busy; while :; do seq 2000 | xargs mkdir; rm -r ./*; done'`
+    )
+    const listed = () => withControllers((controllers) => controllers.snapshots.keys('controller1'))
+    const before = await listed()
+    const saving = begin(['snapshot', 'save', 'slow'])
+    await expect.poll(listed, { timeout: 60_000 }).not.toEqual(before)
+    saving.child.kill('SIGKILL')
+    await saving.done
+
+    expect(await quorate(['exec', 'controller1', '--', 'true'])).toMatchObject({ code: 0 })
+    expect(await listed()).toEqual(before)
+    expect(await quorate(['destroy', '--yes'])).toMatchObject({ code: 0 })
+    await upUntouched()
   })
 })
 

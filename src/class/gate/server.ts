@@ -11,6 +11,7 @@ import * as z from 'zod'
 import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { parseEndpoint, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
+import { waitForSnapshots } from '../../engine/lxd/tasks.ts'
 import { engineCalls, newBudget } from './budget.ts'
 import { maxOperations, OwnOperations } from './operations.ts'
 import { type Call, decide } from './rules.ts'
@@ -116,7 +117,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   const change = async (call: Call, response: http.ServerResponse): Promise<void> =>
     operations.isFull && call.path.endsWith('/exec')
       ? refuse(response, 429, reasons.operations)
-      : operations.during((begun) => pass(call, response, begun))
+      : operations.during((begun) => waitForSnapshots(engine, call).then(() => pass(call, response, begun)))
 
   /** The last call for a snapshot of each controller. */
   const saving = new Map<string, Promise<unknown>>()

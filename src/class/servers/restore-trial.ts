@@ -6,7 +6,7 @@ import { inheritedFrom } from '../../engine/lxd/copy.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { madeBy } from '../../engine/lxd/names.ts'
 import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
-import { drop, ensureProject, rootDisk, switchTo } from './containers.ts'
+import { drop, ensureProject, rootDisk, setFrozen, switchTo } from './containers.ts'
 
 /** The value of `restricted.containers.lowlevel` for the projects of seats. */
 export const lowLevelSchema = z.enum(['block', 'allow'])
@@ -57,6 +57,8 @@ export const findLowLevel = async (server: LxdClient, trial: Trial, signal: Abor
         source
       })
       await switchTo(client, name, 'Running')
+      // The snapshot fails if the booting system removes a folder meanwhile.
+      await setFrozen(client, name, true)
       await client.change('POST', `${path}/snapshots`, { name, stateful: false }, signal)
       await switchTo(client, name, 'Stopped')
       return await client.change('PUT', path, { restore: name }, signal).then(

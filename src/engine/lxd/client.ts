@@ -14,6 +14,7 @@ import {
 } from './exec-session.ts'
 import { parseEndpoint, type Remote, tlsOptionsOf } from './remote.ts'
 import { collectResults } from './results.ts'
+import { waitForSnapshots } from './tasks.ts'
 
 /** The daemon and the project that a client works with. */
 export interface LxdTarget {
@@ -208,8 +209,8 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   }
 
   /** Reads something. @returns the `metadata` of the response, for the caller's schema */
-  async get(path: string): Promise<unknown> {
-    return (await this.#request('GET', path)).metadata
+  async get(path: string, signal?: AbortSignal): Promise<unknown> {
+    return (await this.#request('GET', path, undefined, undefined, signal)).metadata
   }
 
   /** Calls `use` with a client for another project of the same daemon. */
@@ -219,9 +220,9 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   }
 
   /** Reads something, or undefined where it does not exist. */
-  async find(path: string): Promise<unknown> {
+  async find(path: string, signal?: AbortSignal): Promise<unknown> {
     try {
-      return await this.get(path)
+      return await this.get(path, signal)
     } catch (error) {
       if (error instanceof EngineRefusal && error.status === 404) return undefined
       throw error
@@ -238,6 +239,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     body?: object,
     signal?: AbortSignal
   ): Promise<unknown> {
+    await waitForSnapshots(this, { method, path }, signal)
     return retryWhileRefused(busyMessage, busyRetry, async () => this.#complete(method, path, body, undefined, signal))
   }
 

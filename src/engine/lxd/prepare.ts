@@ -9,6 +9,7 @@ import { EngineRefusal } from './errors.ts'
 import { translateErrors } from './failure.ts'
 import { madeBy, poolName, projectName } from './names.ts'
 import { poolSize } from './pool.ts'
+import { waitForTasks } from './tasks.ts'
 import {
   hasArchive,
   isArchiveName,
@@ -130,27 +131,9 @@ const importImage = async (client: LxdClient, hash: string, image: BuiltImage, j
   await client.upload('/1.0/images', body, { 'Content-Type': `multipart/form-data; boundary=${boundary}` }, job.signal)
 }
 
-const operationsSchema = z.record(
-  z.string(),
-  z.array(
-    z.object({
-      id: z.string(),
-      class: z.string(),
-      resources: z.record(z.string(), z.array(z.string()).nullish()).nullish()
-    })
-  )
-)
-
-/** Waits for operations that an interrupted command has begun: the engine refuses to begin them again meanwhile. */
-const settle = async (client: LxdClient): Promise<void> => {
-  const operations = Object.values(operationsSchema.parse((await client.get('/1.0/operations?recursion=1')) ?? {}))
-  const concernsTemplate = /\/(?:template-|images|archive-)/
-  const waited = operations.flat().filter(({ class: kind, resources }) => {
-    const paths = Object.values(resources ?? {}).flatMap((list) => list ?? [])
-    return kind === 'task' && paths.some((path) => concernsTemplate.test(path))
-  })
-  await Promise.all(waited.map(({ id }) => client.find(`/1.0/operations/${id}/wait?timeout=120`)))
-}
+/** Waits for tasks that an interrupted command has begun: the engine refuses to begin them again meanwhile. */
+const settle = (client: LxdClient, signal: AbortSignal): Promise<void> =>
+  waitForTasks(client, ({ subjects }) => subjects.some((path) => /\/(?:template-|images|archive-)/.test(path)), signal)
 
 const instanceSchema = z.object({ name: z.string(), config: z.record(z.string(), z.string()) })
 const volumeSchema = z.object({ name: z.string(), used_by: z.array(z.string()).nullish() })
@@ -192,7 +175,7 @@ export const prepare = async (preparation: Preparation, job: Job): Promise<void>
     if (!(await isTemplateReady(client, hash))) {
       const isArchiveKept = await hasArchive(client, hash)
       const image = isArchiveKept && (await hasImage(client, hash)) ? undefined : await builtImage(build, hash, job)
-      await settle(client)
+      await settle(client, job.signal)
       if (image !== undefined) await importImage(client, hash, image, job)
       const run = 'socketPath' in client.target ? build.runProgram : undefined
       await makeTemplate(client, { hash, archiveFolder: isArchiveKept ? undefined : image?.archive, run }, job)

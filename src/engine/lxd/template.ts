@@ -12,6 +12,7 @@ import { readDenials } from '../unit-trouble.ts'
 import { stackedRules } from './apparmor.ts'
 import type { LxdClient } from './client.ts'
 import { inheritedFrom } from './copy.ts'
+import { EngineRefusal } from './errors.ts'
 import { madeBy, poolName, selfTestKey } from './names.ts'
 import { mendFor, parseSelfTest, runSelfTest, type SelfTest, type Subject } from './self-test/self-test.ts'
 
@@ -123,13 +124,21 @@ export const hasArchive = async (client: LxdClient, hash: string): Promise<boole
 
 const statusSchema = z.object({ status: z.string() })
 
-/** Removes an instance, running or not. It need not exist. */
+/**
+ * Removes an instance, running or not. It need not exist.
+ * @throws environment error `engine-stray-snapshot`
+ */
 export const removeInstance = async (client: LxdClient, name: string, signal: AbortSignal): Promise<void> => {
   const found = await client.find(instancePath(name))
   if (found === undefined) return
   if (statusSchema.parse(found).status !== 'Stopped')
     await client.change('PUT', `${instancePath(name)}/state`, { action: 'stop', force: true, timeout: -1 }, signal)
-  await client.change('DELETE', instancePath(name), undefined, signal)
+  await client.change('DELETE', instancePath(name), undefined, signal).catch((error: unknown) => {
+    // See `waitForSnapshots`. The engine has deleted the snapshots that it knows by now, and has no call for the others.
+    if (!(error instanceof EngineRefusal && error.message.includes('volume that has snapshots'))) throw error
+    const folder = `/var/lib/lxd/storage-pools/${poolName}/containers-snapshots/${client.target.project}_${name}`
+    throw environmentError('engine-stray-snapshot', { name, folder }, error)
+  })
 }
 
 /** Removes a volume. It need not exist. */

@@ -79,6 +79,10 @@ export const engineErrors = {
     message: `The engine refused: ${p.detail.replace(/\.?\s*$/, '.')}`,
     fix: 'Repeat the command; if the engine refuses again, run: quorate doctor'
   }),
+  'engine-stray-snapshot': (p: { name: string; folder: string }) => ({
+    message: `The engine cannot remove ${p.name}: a snapshot that failed has left data in the storage pool.`,
+    fix: `Run this on the engine's machine, then repeat the command: sudo sh -c 'btrfs subvolume delete ${p.folder}/*'`
+  }),
   'controller-state-unknown': (p: { node: string }) => ({
     message: `The engine cannot tell whether ${p.node} runs: the process that watches over it does not answer. It may be running.`,
     fix: 'On a busy machine this passes: wait a little, look with quorate status, and repeat the command.'

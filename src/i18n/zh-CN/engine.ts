@@ -78,6 +78,10 @@ export const engineErrors = {
     message: `引擎拒绝了请求：${p.detail.replace(/\.?\s*$/, '。')}`,
     fix: '请重试一次；如果仍被拒绝，请运行：quorate doctor'
   }),
+  'engine-stray-snapshot': (p: { name: string; folder: string }) => ({
+    message: `引擎无法删除 ${p.name}：一次失败的快照在存储池中留下了数据。`,
+    fix: `请在引擎所在的机器上运行下面的命令，然后重试：sudo sh -c 'btrfs subvolume delete ${p.folder}/*'`
+  }),
   'controller-state-unknown': (p: { node: string }) => ({
     message: `引擎无法确定 ${p.node} 是否在运行：监视它的进程没有应答。它可能仍在运行。`,
     fix: '机器繁忙时会暂时出现这种情况：请稍等片刻，用 quorate status 查看，再重试一次。'

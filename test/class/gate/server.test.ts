@@ -15,10 +15,12 @@ import { folderWith } from '../../dev/folder.ts'
 /** A gate before an engine that lists a snapshot only when its operation has ended. */
 const gateWith = async (existing: number, commandsGoOn = false) => {
   const snapshots = Array.from({ length: existing }, (_, index) => `old-${index}`)
-  const engine = { snapshots, begun: 0, id: '', waiting: [] as http.ServerResponse[] }
+  const engine = { snapshots, begun: 0, id: '', waiting: [] as http.ServerResponse[], running: [] as object[] }
   const { key, certificate } = await makeCertificate('127.0.0.1')
   const server = https.createServer({ key, cert: certificate }, ({ method, url = '' }, response) => {
-    if (method === 'POST') Object.assign(engine, { begun: engine.begun + 1, id: randomUUID() })
+    if (url.startsWith('/1.0/operations?'))
+      return void response.end(JSON.stringify({ type: 'sync', metadata: { running: engine.running } }))
+    if (method !== 'GET') Object.assign(engine, { begun: engine.begun + 1, id: randomUUID() })
     if (url.includes('/wait?') && commandsGoOn) return void engine.waiting.push(response)
     if (url.includes('/wait?')) snapshots.push('new')
     const answer =
@@ -37,8 +39,8 @@ const gateWith = async (existing: number, commandsGoOn = false) => {
     server.close().closeAllConnections()
   })
   await vi.waitUntil(() => existsSync(socketPath), 10_000)
-  const call = async (path: string, body?: object, headers = {}): Promise<number> => {
-    const sent = http.request({ socketPath, method: body ? 'POST' : 'GET', path, headers }).end(JSON.stringify(body))
+  const call = async (path: string, body?: object, headers = {}, method = body ? 'POST' : 'GET'): Promise<number> => {
+    const sent = http.request({ socketPath, method, path, headers }).end(JSON.stringify(body))
     const [answer] = await once(sent, 'response')
     return answer.resume().statusCode
   }
@@ -47,6 +49,7 @@ const gateWith = async (existing: number, commandsGoOn = false) => {
   return {
     engine,
     call,
+    controller,
     save: (name: string) => call(`${controller}/snapshots`, { name, stateful: false }),
     exec: () => call(`${controller}/exec`, command)
   }
@@ -70,6 +73,17 @@ describe('the gate of a desk', () => {
     expect(statuses.filter((status) => status === 429)).toHaveLength(2)
     engine.waiting.shift()?.end('{"type":"sync","metadata":{}}')
     await expect.poll(exec, { timeout: 20_000 }).toBe(200)
+  })
+
+  it('thaws a controller only when its unfinished snapshot has ended', async () => {
+    const { engine, call, controller } = await gateWith(0, true)
+    const resources = { instances: [controller] }
+    engine.running.push({ id: randomUUID(), class: 'task', description: 'Snapshotting instance', resources })
+    const thawing = call(`${controller}/state`, { action: 'unfreeze', timeout: -1 }, {}, 'PUT')
+    await vi.waitUntil(() => engine.waiting.length > 0, 10_000)
+    expect(engine.begun).toBe(0)
+    engine.waiting.shift()?.end('{"type":"sync","metadata":{}}')
+    expect([await thawing, engine.begun]).toEqual([200, 1])
   })
 
   it('keeps the limit of 48 snapshots, also against calls that come at once', async () => {

@@ -113,13 +113,13 @@ it('a connection that the daemon has closed causes no failure, and no change is 
   try {
     for (const count of [1, 2, 3]) expect(await own.get('/1.0')).toBe(count)
     expect(await own.change('POST', '/1.0/instances', {})).toBe(4)
-    expect(await own.change('PUT', '/1.0/instances/one', {})).toBe(5)
+    expect(await own.change('PUT', '/1.0/projects/one', {})).toBe(5)
     expect(daemon.answered).toEqual([
       'GET /1.0',
       'GET /1.0',
       'GET /1.0',
       'POST /1.0/instances',
-      'PUT /1.0/instances/one'
+      'PUT /1.0/projects/one'
     ])
   } finally {
     own.close()

@@ -1,0 +1,63 @@
+// The daemon goes on with a task when the program that began it is killed. The next command has to wait for it.
+
+import * as z from 'zod'
+
+export const operationsPath = '/1.0/operations?recursion=1'
+
+const taskSchema = z.object({
+  id: z.string(),
+  class: z.string(),
+  description: z.string(),
+  resources: z.record(z.string(), z.array(z.string()).nullish()).nullish(),
+  /** The newest versions of LXD name the subject of a task here. */
+  metadata: z.object({ entity_url: z.string().optional() }).nullish()
+})
+
+/** The operations of a project, by their status. */
+const operationsSchema = z.object({ pending: z.array(taskSchema).optional(), running: z.array(taskSchema).optional() })
+
+interface Reader {
+  find(path: string, signal?: AbortSignal): Promise<unknown>
+}
+
+interface Task {
+  readonly description: string
+  /** The paths in the API of what it works on. */
+  readonly subjects: readonly string[]
+}
+
+/** Waits until the unfinished tasks that match have ended, well or not. */
+export const waitForTasks = async (
+  client: Reader,
+  matches: (task: Task) => boolean,
+  signal?: AbortSignal
+): Promise<void> => {
+  const { pending = [], running = [] } = operationsSchema.parse((await client.find(operationsPath)) ?? {})
+  const tasks = [...pending, ...running].filter(({ class: kind, description, resources, metadata }) => {
+    const subjects = [...Object.values(resources ?? {}), metadata?.entity_url].flatMap((paths) => paths ?? [])
+    return kind === 'task' && matches({ description, subjects })
+  })
+  await Promise.all(tasks.map(({ id }) => client.find(`/1.0/operations/${id}/wait?timeout=-1`, signal)))
+}
+
+const instanceIn = (path: string): string | undefined => /^\/1\.0\/instances\/([^/?]+)/.exec(path)?.[1]
+
+/**
+ * Holds a call back that would change an instance while the daemon makes a snapshot of it. The daemon does not do that itself.
+ * LXD 5.0.2 reads all folders of the instance then, and fails if one disappears, as after a thaw. It leaves a subvolume behind
+ * that it does not know, and it can never remove the instance again.
+ */
+export const waitForSnapshots = async (
+  client: Reader,
+  { method, path }: { readonly method: string; readonly path: string },
+  signal?: AbortSignal
+): Promise<void> => {
+  const instance = instanceIn(path)
+  if (instance === undefined || (method !== 'PUT' && method !== 'DELETE')) return
+  await waitForTasks(
+    client,
+    ({ description, subjects }) =>
+      description === 'Snapshotting instance' && subjects.some((subject) => instanceIn(subject) === instance),
+    signal
+  )
+}
