@@ -47,8 +47,8 @@ export const findMirror = async (
   return chooseMirror({ fetched, configured }, target)
 }
 
-/** The mirror for the controllers' packages. Where apt has no lists yet, it fetches them into `folder`, which needs no root. */
-export const fetchMirror = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
+/** Where apt has no lists yet, it fetches them into `folder`, which needs no root. */
+const findMirrorWithLists = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
   const mirror = await findMirror(query)
   if (mirror.kind !== 'unknown') return mirror
   const lists = join(folder, 'apt')
@@ -60,6 +60,29 @@ export const fetchMirror = async (query: MirrorQuery, folder: string, signal: Ab
   } finally {
     await rm(lists, { recursive: true, force: true })
   }
+}
+
+/** Lets mmdebstrap print its default sources. Without package lists it downloads and installs nothing, and it needs no root. */
+const printDefaultSources = [
+  '--mode=chrootless',
+  '--variant=extract',
+  '--skip=update',
+  '--skip=check/chrootless',
+  '--setup-hook=cat "$1/etc/apt/sources.list"'
+]
+
+/**
+ * The mirror for the controllers' packages. Where this machine has none, it is the public one that mmdebstrap uses by default.
+ * It has no sources if mmdebstrap is missing, too.
+ */
+export const fetchMirror = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
+  const mirror = await findMirrorWithLists(query, folder, signal)
+  if (mirror.sources.length > 0) return mirror
+  const codeName = codeNames[query.target.release]
+  const result = await query.runProgram('mmdebstrap', [...printDefaultSources, codeName, '/dev/null'], { signal })
+  // mmdebstrap writes the output of its hooks into its log.
+  const url = result.kind === 'ended' ? /^deb (?:\[.*\] )?(\S+) /m.exec(result.stderr)?.[1] : undefined
+  return url === undefined ? mirror : { ...mirrorAt(url, codeName), kind: 'public' }
 }
 
 /** Settings below `Acquire` that decide how apt reaches a mirror: proxies, certificates, retries, how old lists may be. */

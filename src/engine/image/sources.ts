@@ -74,7 +74,7 @@ export const mirrorAt = (url: string, codeName: string): Mirror => ({
   sources: suitesOf(codeName).map((suite) => oneLine(`${url}${suite.endsWith('-security') ? '-security' : ''}/`, suite))
 })
 
-/** Without sources, mmdebstrap takes Debian's public mirror, with its updates. */
+/** `fetchMirror` asks mmdebstrap for its address. */
 const publicMirror: Mirror = { kind: 'public', location: '', sources: [] }
 
 /**

@@ -92,15 +92,17 @@ describe('builtImage', () => {
   it('names the public mirror before it is used', async () => {
     const ubuntu = 'Ubuntu\tnoble\thttp://mirror.example/ubuntu/\tnoble\tmain\tamd64\n'
     const events: ProgressEvent[] = []
-    const onUbuntu = contextOf(async (program, ...rest) =>
-      program === 'apt-get' ? ended(0, ubuntu) : leavings(program, ...rest)
-    )
+    const onUbuntu = contextOf(async (program, ...rest) => {
+      if (program === 'mmdebstrap')
+        return ended(0, '', 'deb [signed-by="/keys.gpg"] http://public.example/debian trixie main\n')
+      return program === 'apt-get' ? ended(0, ubuntu) : leavings(program, ...rest)
+    })
     await build(onUbuntu, undefined, events)
     expect(events.map(({ step }) => step)).toEqual(['public-mirror', 'bootstrap-image', 'collect-archive'])
     expect(en.engine.steps['public-mirror']).toContain('public mirror')
     const sources = calls.find(({ args }) => args.includes('mmdebstrap'))?.args.filter((one) => one.startsWith('deb '))
-    // Only then mmdebstrap takes its own default.
-    expect(sources).toEqual([])
+    expect(sources).toHaveLength(3)
+    for (const source of sources ?? []) expect(source).toContain(' http://public.example/debian')
   })
 
   it('fetches its own lists if apt has none yet, and leaves those of this machine alone', async () => {

@@ -139,7 +139,7 @@ export const lxd = {
       warn: (_: { detail: string }) => ({
         message:
           "This machine has no Debian mirror: the packages of the controller image come from Debian's public mirror.",
-        fix: 'Labs with further packages need a named mirror: quorate --mirror URL'
+        fix: 'Nothing to do if it can be reached. Otherwise name a mirror: quorate --mirror URL'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt cannot read the package sources of this machine, from which the controller image is built.',

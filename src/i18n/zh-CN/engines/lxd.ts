@@ -136,7 +136,7 @@ export const lxd = {
       }),
       warn: (_: { detail: string }) => ({
         message: '本机没有配置 Debian 镜像站：控制节点镜像的软件包将从 Debian 的公共镜像站下载。',
-        fix: '需要其他软件包的实验必须先指定镜像站：quorate --mirror 网址'
+        fix: '如果能访问它，就不必处理。否则请指定一个镜像站：quorate --mirror 网址'
       }),
       error: (_: { detail: string }) => ({
         message: 'apt 无法给出本机的软件源，而控制节点镜像要用它们来构建。',
