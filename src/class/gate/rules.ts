@@ -3,7 +3,6 @@
 
 import * as z from 'zod'
 import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
-import { operationsPath } from '../../engine/lxd/tasks.ts'
 import { controllerRecipe } from '../../engine/lxd/template.ts'
 import { sittingKeyPrefix } from '../../lab/snapshots/snapshot-names.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
@@ -124,8 +123,6 @@ export const decide = (seat: GateSeat, { method, path: asked, body }: Call): Dec
   // The bridges of a seat exist already, and stay when its lab is removed.
   if (method === 'GET' && path === '/1.0/networks?recursion=1') return { kind: 'answer', metadata: [] }
   if (method === 'POST' && path === '/1.0/networks') return { kind: 'answer', metadata: {} }
-  // The list would show the instructor's operations. The gate waits for unfinished snapshots in place of the desk.
-  if (method === 'GET' && path === operationsPath) return { kind: 'answer', metadata: {} }
   const rule = rules.find((one) => one.method === method && whole(one.path).test(path))
   if (rule === undefined) return refusal
   const made = rule.body?.(seat).safeParse(body)

@@ -1,8 +1,7 @@
 // The daemon goes on with a task when the program that began it is killed. The next command has to wait for it.
 
 import * as z from 'zod'
-
-export const operationsPath = '/1.0/operations?recursion=1'
+import { EngineRefusal } from './errors.ts'
 
 const taskSchema = z.object({
   id: z.string(),
@@ -26,18 +25,28 @@ interface Task {
   readonly subjects: readonly string[]
 }
 
+/**
+ * A refusal must not stop the change that waits. A cluster refuses the list while it has just lost a member. The gate of a desk
+ * always refuses it, and waits in place of the desk.
+ */
+const findUnlessRefused = (client: Reader, path: string, signal?: AbortSignal): Promise<unknown> =>
+  client.find(path, signal).catch((error: unknown) => {
+    if (!(error instanceof EngineRefusal)) throw error
+  })
+
 /** Waits until the unfinished tasks that match have ended, well or not. */
 export const waitForTasks = async (
   client: Reader,
   matches: (task: Task) => boolean,
   signal?: AbortSignal
 ): Promise<void> => {
-  const { pending = [], running = [] } = operationsSchema.parse((await client.find(operationsPath)) ?? {})
+  const listed = await findUnlessRefused(client, '/1.0/operations?recursion=1', signal)
+  const { pending = [], running = [] } = operationsSchema.parse(listed ?? {})
   const tasks = [...pending, ...running].filter(({ class: kind, description, resources, metadata }) => {
     const subjects = [...Object.values(resources ?? {}), metadata?.entity_url].flatMap((paths) => paths ?? [])
     return kind === 'task' && matches({ description, subjects })
   })
-  await Promise.all(tasks.map(({ id }) => client.find(`/1.0/operations/${id}/wait?timeout=-1`, signal)))
+  await Promise.all(tasks.map(({ id }) => findUnlessRefused(client, `/1.0/operations/${id}/wait?timeout=-1`, signal)))
 }
 
 const instanceIn = (path: string): string | undefined => /^\/1\.0\/instances\/([^/?]+)/.exec(path)?.[1]

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
 import { waitForSnapshots } from '../../../src/engine/lxd/tasks.ts'
 
 /** The ids of the operations for which a call waits. */
@@ -38,6 +39,11 @@ describe('a call to the engine', () => {
   it('does not wait for a shutdown, which a power cut has to end', async () => {
     const stopping = { ...snapshot('stop', resourcesOf('web')), description: 'Stopping instance' }
     expect(await awaitedBy('PUT', '/1.0/instances/web/state', { running: [stopping] })).toEqual([])
+  })
+
+  it('goes on if the engine refuses the list, as a cluster does that has just lost a member', async () => {
+    const find = () => Promise.reject(new EngineRefusal(500, 'Failed connecting to member'))
+    await expect(waitForSnapshots({ find }, { method: 'DELETE', path: '/1.0/instances/web' })).resolves.toBeUndefined()
   })
 
   it('starts a command at once', async () => {
