@@ -32,5 +32,5 @@ it('class grade restores its copy for the second try of an experiment', async ()
     '--out',
     join(instructor.folder, 'submissions')
   )
-  expect(stderr).toMatch(/one more try.*FAILED {2}small.fenced\nada: +Expected: This step passes/s)
+  expect(stderr).toMatch(/one more try.*FAILED {2}small.fenced\nada: +[^\n]*needed: This step passes/s)
 })
