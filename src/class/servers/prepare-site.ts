@@ -143,5 +143,5 @@ export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, reco
   await shipProgram(client, site, await withTemplates(serverPool, site, record, shipment), job)
   const project = `${classProject(record.id)}-trial`
   const trial = { project, member: site.member, templates: templateProject(site.member), hash }
-  return { lowLevel: await findLowLevel(serverPool.client(site), trial, job.signal), buffersCommand }
+  return { lowLevel: await findLowLevel(serverPool.client(site, 'default'), trial, job.signal), buffersCommand }
 }

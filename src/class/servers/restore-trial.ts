@@ -34,7 +34,7 @@ const name = 'trial'
 /**
  * Engines with the security fixes of June 2026 compare the volatile settings of a snapshot with the present ones, and refuse the
  * restore because a stopped container has lost the name of its network card. Only allowing low-level settings turns that off.
- * @param server a client with the rights of the instructor
+ * @param server a client with the rights of the instructor. In a cluster it names the member, where the template is.
  */
 export const findLowLevel = async (server: LxdClient, trial: Trial, signal: AbortSignal): Promise<LowLevel> => {
   const { project, member, templates, hash } = trial
