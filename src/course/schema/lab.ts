@@ -12,6 +12,10 @@ const task = z.strictObject({
   rebuilds: nodeName
     .optional()
     .describe('The controller that the learner rebuilds in this task. The solution does that before its script'),
+  demonstration: z
+    .literal(true)
+    .optional()
+    .describe('The learner only watches something here. A challenge lists its checks under the task before it'),
   hints: hintLadder.describe('Three hints: what the task is about; where to look; the idea of the solution')
 })
 
@@ -75,6 +79,10 @@ export const labSchema = z.strictObject({
     })
     .optional()
     .describe('Mistakes that are made at the start, for the learner to repair. Such a lab is always standalone'),
+  repairs: z
+    .array(id)
+    .optional()
+    .describe('Names of the mistakes that `quorate challenge --repair` may begin with. Each has to survive a reboot'),
   needsExperiments: z
     .literal(true)
     .optional()
