@@ -3,6 +3,7 @@
 import { callError } from '../common/errors.ts'
 import { studentSchema } from '../grade/submission/student.ts'
 import { runningAttempt } from '../lab/store/attempts.ts'
+import { runningChallenge } from '../lab/store/challenges.ts'
 import { importedSchema } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { nameOf, type ProgressFiles } from '../lab/store/progress-files.ts'
@@ -57,7 +58,11 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const exam = runningAttempt(linesOf(all)) ?? runningAttempt(linesOf(there))
   const isChanging = !isSame || subtract(there, all).length > 0
   // An exam sets the controllers of the homework aside, and only its own start and end can do that.
-  if (exam && isChanging && lab !== undefined) throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
+  if (exam && isChanging && lab !== undefined) {
+    const challenge = runningChallenge(linesOf(all)) ?? runningChallenge(linesOf(there))
+    if (challenge) throw callError('import-in-challenge', { lab: challenge.lab.slice(0, 80) })
+    throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
+  }
 
   const here = isSame ? all : historyOfLab(all, lab)
   const journal = joinJournals(here, there)

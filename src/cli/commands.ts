@@ -116,7 +116,8 @@ export const commands: readonly CommandDefinition[] = [
     options: [
       { flags: '--page <page>', help: 'onePage' },
       { flags: '--html <file>', help: 'lessonPage' },
-      { flags: '--handout', help: 'handout' }
+      { flags: '--handout', help: 'handout' },
+      { flags: '--lesson', help: 'lessonInChallenge' }
     ],
     load: async () => (await import('./commands/read.ts')).run
   },
@@ -128,9 +129,19 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--watch', help: 'watch' },
       { flags: '--behaviour', help: 'behaviour', conflicts: ['watch'] },
       { flags: '--only <check>', help: 'only', conflicts: ['all', 'watch'] },
-      { flags: '--junit <file>', help: 'junit' }
+      { flags: '--junit <file>', help: 'junit' },
+      { flags: '--explain', help: 'explain', conflicts: ['watch'] }
     ],
     load: async () => (await import('./commands/check.ts')).run
+  },
+  {
+    syntax: 'challenge [lab]',
+    help: 'challenge',
+    options: [{ flags: '--repair', help: 'repair' }],
+    load: async () => (await import('./commands/challenge.ts')).run,
+    subcommands: [
+      { syntax: 'end', help: 'challengeEnd', load: async () => (await import('./commands/challenge.ts')).runEnd }
+    ]
   },
   { syntax: 'hint [lab] [task]', help: 'hint', load: async () => (await import('./commands/hint.ts')).run },
   { syntax: 'dismiss <id...>', help: 'dismiss', load: async () => (await import('./commands/dismiss.ts')).run },

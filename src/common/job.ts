@@ -53,6 +53,7 @@ export const progressSteps = [
   'wait-for-start',
   'wait-for-services',
   'wait-for-checks',
+  'make-mistakes',
   'delete-snapshot',
   'rebuild',
   'wait-for-fencing',

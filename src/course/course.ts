@@ -1,4 +1,5 @@
 import { type Locale, locales } from '../i18n/locales.ts'
+import type { ChallengeKind } from './challenge/kinds.ts'
 import type { BehaviourCheck, CheckDefinition, FactCheck } from './schema/check.ts'
 import type { CourseFile } from './schema/course.ts'
 import type { DiagnosisDefinition } from './schema/diagnosis.ts'
@@ -10,6 +11,9 @@ export interface CourseLab extends LabFile {
   readonly folder: string
   /** The total in its own file, if the course sets other points. Its checks and questions then have this key, too. */
   readonly writtenPoints?: number
+  readonly hasSheet?: true
+  /** Set while the learner has this lab as a challenge, also in an exam. */
+  readonly challenge?: ChallengeKind
 }
 
 /** The points that the author gave. A check without any may pass before work is done, whatever a course pays for it. */

@@ -185,6 +185,10 @@ export const layers: Readonly<Record<string, Layer>> = {
       'process'
     ]
   },
+  'lab/challenge': {
+    job: 'begins a challenge, counts its help, and says its result',
+    imports: ['lab/study', 'lab/snapshots', 'lab/store', 'course']
+  },
   'lab/study': {
     job: 'follows what a learner does',
     imports: ['lab/snapshots', 'lab/inspect', 'lab/store', 'check', 'compare', 'course', 'probe', 'engine']
@@ -209,7 +213,10 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: "runs the host's services in the background",
     imports: ['lab/store', 'host-services', 'course/variables.ts', 'engine', 'process']
   },
-  'lab/store': { job: 'has what is kept on disk', imports: ['check/outcome.ts', 'compare', 'engine'] },
+  'lab/store': {
+    job: 'has what is kept on disk',
+    imports: ['check/outcome.ts', 'compare', 'course/challenge/kinds.ts', 'engine']
+  },
   client: { job: 'plays the users of the cluster', imports: ['client/measure', 'course'] },
   'client/measure': { job: 'turns the log of the client into a timeline, and reaches no machine', imports: ['course'] },
   'host-services': {
@@ -235,6 +242,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   i18n: {
     job: 'has the texts for people',
     imports: [
+      'course/challenge/kinds.ts',
       'course/load/problem.ts',
       'grade/finding.ts',
       'probe/live/damage.ts',

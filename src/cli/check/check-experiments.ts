@@ -1,7 +1,9 @@
 // Runs the experiments of `check`, and tells on standard error how far they are.
 
+import { concealCheck } from '../../check/conceal.ts'
 import type { ExperimentSelection } from '../../check/plan/plan.ts'
 import type { CheckRun } from '../../check/run.ts'
+import type { CourseLab } from '../../course/course.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -13,12 +15,13 @@ import { createPage } from './check-text.ts'
 export const runAndTell = (
   context: CliContext,
   open: OpenLab,
-  { values }: Study,
+  { values, challenge }: Study,
+  concealed: readonly CourseLab[],
   selection: ExperimentSelection = {}
 ): CheckRun['experiments'] => {
   const { messages, job, paint, remark } = context
   const words = messages.check.experiment
-  const page = createPage(context, values)
+  const page = createPage({ ...context, hasNoPoints: challenge !== undefined }, values)
   const began = Date.now()
   const onEvent = (event: ExperimentEvent): void => {
     if (event.kind === 'begin') remark(paint('strong', words.begins({ ...event, check: event.experiment.check.id })))
@@ -28,7 +31,8 @@ export const runAndTell = (
     } else if (event.kind === 'retry' && event.trouble)
       remark(paint('warning', words.repeated({ check: event.id, why: words.troubles[event.trouble] })))
     else if (event.kind === 'verdict') {
-      const { result } = event
+      const isConcealed = concealed.some(({ id }) => event.result.id.startsWith(`${id}.`))
+      const result = isConcealed ? concealCheck(event.result) : event.result
       if (result.outcome === 'pass' && result.observed) remark(`  ${result.observed}`)
       const said =
         result.stepsPassed !== undefined && result.mismatches ? words.notPassed(result.observed ?? '') : result.observed

@@ -16,6 +16,7 @@ export interface Page {
   readonly paint: Paint
   /** Show the details of a failure, too. */
   readonly verbose?: boolean | undefined
+  readonly hasNoPoints?: boolean | undefined
 }
 
 export const tones = {
@@ -48,7 +49,11 @@ export const formatOutcome = (
   check: Pick<CheckResult, 'outcome' | 'title' | 'points' | 'possible'>,
   page: Page
 ): readonly string[] =>
-  formatMarked(check.outcome, `${check.title}  ${page.localization.messages.check.report.points(check)}`, page)
+  formatMarked(
+    check.outcome,
+    page.hasNoPoints ? check.title : `${check.title}  ${page.localization.messages.check.report.points(check)}`,
+    page
+  )
 
 /** Only the first row of the title. */
 export const formatShortOutcome = (check: CheckResult, page: Page): string => {

@@ -8,7 +8,8 @@ import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 import { countWaiting, formatCheck, hasFailed, type Page, tones } from './check-rows.ts'
 
-export type TextContext = Pick<CliContext, 'messages' | 'locale' | 'columns' | 'paint' | 'verbose'>
+export type TextContext = Pick<CliContext, 'messages' | 'locale' | 'columns' | 'paint' | 'verbose'> &
+  Pick<Page, 'hasNoPoints'>
 
 export type Progress = Parameters<typeof findStanding>[0]
 
@@ -16,7 +17,8 @@ export const createPage = (context: TextContext, values: Values): Page => ({
   localization: new Localization({ ...context, values }),
   columns: context.columns,
   paint: context.paint,
-  verbose: context.verbose
+  verbose: context.verbose,
+  hasNoPoints: context.hasNoPoints
 })
 
 export const formatHeading = (lab: CourseLab, { paint, localization, columns }: Page): readonly string[] =>
@@ -26,7 +28,7 @@ export const formatHeading = (lab: CourseLab, { paint, localization, columns }: 
 export const formatSummary = (
   result: LabResult,
   lab: CourseLab,
-  { paint, localization }: Page,
+  { paint, localization, hasNoPoints }: Page,
   study: Progress | undefined
 ): readonly string[] => {
   const words = localization.messages.check.report
@@ -34,6 +36,7 @@ export const formatSummary = (
     const count = result.checks.filter((check) => check.outcome === kind).length
     return count === 0 ? [] : [words.counts[kind](count)]
   })
+  if (hasNoPoints) return [paint(tones[result.outcome], localization.messages.check.list(counts))]
   const standing = study && findStanding(study, lab, result)
   const { rollback } = localization.messages
   return [

@@ -1,12 +1,14 @@
+import { concealReport, hasHiddenMistake } from '../../check/conceal.ts'
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
-import { narrowReport } from '../../check/report.ts'
+import { narrowReport, reportLabs } from '../../check/report.ts'
 import type { CheckRun } from '../../check/run.ts'
 import { callError } from '../../common/errors.ts'
 import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
+import { askForHelp } from '../../lab/challenge/help.ts'
 import { type LabHandle, withLab } from '../../lab/machines/session.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { checkForLearner } from '../../lab/study/after-experiments.ts'
@@ -21,6 +23,8 @@ import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
+import { concludeCheck } from '../challenge/check.ts'
+import { formatOutcomes } from '../challenge/check-text.ts'
 import { formatClosing, formatWaiting } from '../check/check-closing.ts'
 import { runAndTell } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
@@ -39,6 +43,7 @@ interface Options {
   readonly behaviour?: boolean
   readonly only?: string
   readonly junit?: string
+  readonly explain?: boolean
 }
 
 /**
@@ -56,7 +61,8 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const conclude = async (checked?: CheckReport): Promise<number> => {
     const report = withQuestions(chosenLabs, study, checked)
     if (options.junit !== undefined) await writeOut(options.junit, toJunit(report))
-    if (context.json) context.printJson(report)
+    const ofChallenge = study.challenge && (await concludeCheck(context, study, report))
+    if (context.json) context.printJson({ ...report, ...ofChallenge })
     return report.outcome === 'pass' ? 0 : 1
   }
   const [only] = chosenLabs
@@ -74,11 +80,23 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     if (problem !== undefined) context.remark(problem)
     // Opening the lab may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
+    const challenges = labs.filter(({ challenge }) => challenge)
+    for (const lab of options.explain ? challenges : []) await askForHelp(context.home, present, lab, 'causes')
+    const concealed = options.explain ? [] : challenges
     const checker = openChecker(open, present, context.locale)
-    const session: CheckSession = { context, open, study: present, checker, labs, single, printed: new Set() }
+    const session: CheckSession = {
+      context,
+      open,
+      study: present,
+      checker,
+      labs,
+      concealed,
+      single,
+      printed: new Set()
+    }
     try {
       const report = await (options.watch === true ? watch(session) : checkOnce(session, options))
-      await remarkOnDamage(context, open, present, report)
+      if (concealed.length === 0) await remarkOnDamage(context, open, present, report)
       return await conclude(report)
     } finally {
       checker.close()
@@ -93,6 +111,8 @@ interface CheckSession {
   readonly study: Study
   readonly checker: Checker
   readonly labs: readonly CourseLab[]
+  /** The challenges among them, unless the learner has asked for the causes. */
+  readonly concealed: readonly CourseLab[]
   /** The check of `--only`. */
   readonly single: SingleCheck | undefined
   /** The lines of the labs that were done before the others. */
@@ -118,15 +138,26 @@ const findCheck = ([lab, ...others]: readonly CourseLab[], name: string): Single
   })
 }
 
-const narrow = ({ single }: CheckSession, report: CheckReport): CheckReport =>
-  single === undefined ? report : narrowReport(report, `${single.lab.id}.${single.check.id}`)
+/** In a repair, even the outcome of one check would tell where the mistake is. */
+const isMistakeHidden = ({ concealed: [lab] }: CheckSession, { labs: [result] }: CheckReport): boolean =>
+  lab !== undefined && hasHiddenMistake(lab, result)
+
+/** The part of a report that the learner gets. */
+const narrow = (session: CheckSession, whole: CheckReport): CheckReport => {
+  const { single, concealed } = session
+  const report = concealReport(concealed, whole)
+  return single === undefined || isMistakeHidden(session, whole)
+    ? report
+    : narrowReport(report, `${single.lab.id}.${single.check.id}`)
+}
 
 /** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
-const experimentsOf = ({ context, open, study, single }: CheckSession, behaviour: boolean): CheckRun['experiments'] => {
-  if (single === undefined) return behaviour ? runAndTell(context, open, study) : undefined
+const experimentsOf = (session: CheckSession, behaviour: boolean): CheckRun['experiments'] => {
+  const { context, open, study, single, concealed } = session
+  if (single === undefined) return behaviour ? runAndTell(context, open, study, concealed) : undefined
   const last = study.progress.get(single.lab.id)?.passing ?? []
   const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
-  return runAndTell(context, open, study, { only: [single.check.id], passed })
+  return runAndTell(context, open, study, concealed, { only: [single.check.id], passed })
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
@@ -139,7 +170,8 @@ const labsOnControllers = ({ course, progress }: Study): readonly CourseLab[] =>
 
 const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] => {
   // Labs of questions have no checks.
-  if (all) return labsOnControllers(study).filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
+  if (all && !study.challenge)
+    return labsOnControllers(study).filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
   return (labIds.length === 0 ? [study.current.id] : labIds).map((id) => labToWorkOn(study, id))
 }
 
@@ -155,8 +187,13 @@ const record = async (
 ): Promise<boolean> => {
   if (await isOutdated(context.home, began)) return false
   const texts = context.messages.cli.check
-  for (const { id, isKept } of await noteResults(open, study, report, context.lab.command, context.job)) {
-    if (!context.json) context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
+  const passed = await noteResults(open, study, report, context.lab.command, context.job)
+  // A challenge has an ending of its own.
+  if (study.challenge) return true
+  for (const { id, isKept } of context.json ? [] : passed) {
+    context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
+    if (!isInExam(study.course, id) && labToWorkOn(study, id).hasSheet)
+      context.print(context.messages.challenge.offer(id))
   }
   const owing = report.outcome === 'pass' ? report.labs.filter((result) => owesExperiments(study, result)) : []
   for (const { id } of context.json ? [] : owing) context.print(texts.owesExperiments(id))
@@ -167,9 +204,25 @@ const record = async (
 }
 
 /** The total of a lab would not fit the report of one check. */
-const formatReport = ({ context, labs, study, single, printed }: CheckSession, report: CheckReport): string => {
+const formatReport = (session: CheckSession, report: CheckReport): string => {
+  const { context, labs, concealed, study, single, printed } = session
   const format = context.brief ? formatScreen : checkText
-  return format({ ...context, printed }, report, labs, study.values, single ? undefined : study)
+  const others = reportLabs(
+    report.labs.filter(({ id }) => !concealed.some((lab) => lab.id === id)),
+    report.durationMs
+  )
+  return [
+    format(
+      { ...context, printed, hasNoPoints: study.challenge !== undefined },
+      others,
+      labs,
+      study.values,
+      single ? undefined : study
+    ),
+    formatOutcomes(context, report, concealed, study.values)
+  ]
+    .filter(Boolean)
+    .join('\n\n')
 }
 
 const listOutcomes = ({ labs }: CheckReport): string =>
@@ -189,16 +242,32 @@ const printLab = ({ context, study, printed }: CheckSession, result: LabResult):
 const checkOnce = async (session: CheckSession, { behaviour = false }: Options): Promise<CheckReport> => {
   const { context, open, study, checker, labs } = session
   const texts = context.messages.cli.check
-  const experiments = experimentsOf(session, behaviour)
-  const { explain } = openDifferenceFinder(open, study, checker)
+  const isConcealed = session.concealed.length > 0
+  const asked = experimentsOf(session, behaviour)
+  // Which experiments have to wait would tell where the mistake of a repair is.
+  const mustWait =
+    asked &&
+    isConcealed &&
+    study.challenge?.kind === 'repair' &&
+    isMistakeHidden(session, await checker.check(labs, { settle: forLearner, signal: context.job.signal }))
+  const experiments = mustWait ? undefined : asked
+  const finder = openDifferenceFinder(open, study, checker)
+  const explain = async (report: CheckReport): Promise<CheckReport> => {
+    const shown = narrow(session, report)
+    return session.concealed.length === labs.length
+      ? shown
+      : concealReport(session.concealed, await finder.explain(report, shown))
+  }
   /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
   let shown: CheckReport | undefined
   const onWait = async (sofar: CheckReport): Promise<void> => {
     if (context.brief && !context.json && shown === undefined) {
-      shown = await explain(sofar, narrow(session, sofar))
+      shown = await explain(sofar)
       context.print(formatReport(session, shown))
     }
-    const waiting = formatWaiting(context, sofar, forLearner.patience)
+    const waiting = isConcealed
+      ? context.messages.challenge.waiting
+      : formatWaiting(context, sofar, forLearner.patience)
     if (waiting === undefined) return
     if (shown === undefined) context.remark(context.paint('accent', waiting))
     else context.job.report({ step: 'wait-for-checks', detail: waiting })
@@ -209,8 +278,8 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
   const onLab = printsEachLab ? (result: LabResult) => printLab(session, result) : undefined
   const checked = await checkForLearner(context.home, checker, labs, { ...context.job, experiments, onWait, onLab })
   await requireRunning(open, checked)
-  const explained = await explain(checked, narrow(session, checked))
-  const report = await takeSecondLook(open, study, session.single ? [] : labs, explained, checker)
+  const reviewed = session.single ? [] : labs.filter((lab) => !session.concealed.includes(lab))
+  const report = await takeSecondLook(open, study, reviewed, await explain(checked), checker)
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
   let hasAdvice = await record(session, checked, began)
@@ -221,7 +290,7 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     hasAdvice = true
   }
   const situation = { labs, study: session.single ? undefined : study, isOverloaded: isHostOverloaded() }
-  const closing = context.json || hasAdvice ? undefined : formatClosing(context, report, situation)
+  const closing = context.json || hasAdvice || isConcealed ? undefined : formatClosing(context, report, situation)
   if (closing !== undefined)
     context.print(`\n${context.paint('accent', wrapText(closing, context.columns).join('\n'))}`)
   return report
@@ -236,24 +305,26 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   const { signal } = context.job
   const { messages, paint } = context
   const time = new Intl.DateTimeFormat(context.locale, { timeStyle: 'medium' })
-  let before = new Map<string, string>()
+  let before: ReadonlyMap<string, string> | undefined
   for (;;) {
     const began = Date.now()
-    const report = await checker.check(labs, { settle: false, signal })
+    const whole = await checker.check(labs, { settle: false, signal })
+    const report = narrow(session, whole)
     const checks = report.labs.flatMap((lab) => lab.checks)
-    const changed = checks.filter(({ id, outcome }) => before.get(id) !== outcome)
-    if (!context.json && before.size === 0) {
-      await requireRunning(open, report)
+    const changed = checks.filter(({ id, outcome }) => before?.get(id) !== outcome)
+    if (!context.json && before === undefined) {
+      await requireRunning(open, whole)
       context.print(formatReport(session, report))
       if (report.outcome !== 'pass') context.print(paint('quiet', messages.cli.check.watching))
     } else if (!context.json) {
       for (const check of changed) {
         const { title, outcome } = check
-        const cause = outcome === 'fail' ? `\n  ${summarizeFailure(check, context)}` : ''
+        const cause =
+          outcome === 'fail' && session.concealed.length === 0 ? `\n  ${summarizeFailure(check, context)}` : ''
         context.print(`${time.format(new Date())}  ${messages.check.outcomes[outcome]}  ${title}${cause}`)
       }
     }
-    if (changed.length > 0) await record(session, report, began)
+    if (changed.length > 0) await record(session, whole, began)
     if (report.outcome === 'pass') return report
     before = new Map(checks.map(({ id, outcome }) => [id, outcome]))
     await pause(watchPause, signal)

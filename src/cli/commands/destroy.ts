@@ -4,6 +4,7 @@ import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
 import { removeLostLab, requireLostLab } from '../../lab/machines/lost.ts'
 import { isEndOfExam } from '../../lab/snapshots/snapshot-names.ts'
 import { runningAttempt } from '../../lab/store/attempts.ts'
+import { runningChallenge } from '../../lab/store/challenges.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -40,9 +41,11 @@ export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (co
     : undefined
   const belongings = engine === undefined ? await fetchBelongings(context.lab) : await engine.belongings()
   list(context, belongings)
-  const exam = runningAttempt(await readJournal(context.home).catch(() => []))?.exam
+  const journal = await readJournal(context.home).catch(() => [])
+  const exam = runningAttempt(journal)?.exam
   const saved = record?.snapshots.find(({ name }) => isEndOfExam(name))
-  if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
+  if (runningChallenge(journal)) context.remark(context.paint('warning', messages.challenge.destroy))
+  else if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
   else if (saved !== undefined) context.remark(context.paint('warning', messages.exam.destroySaved(saved.name)))
   if (!(await confirm(context, messages.cli.destroy.question))) return 1
   if (record !== undefined) await destroy(context.lab, context.job)

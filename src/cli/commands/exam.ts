@@ -1,6 +1,7 @@
 import { isInDesk } from '../../common/desk.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { shownDate } from '../../course/grading/due.ts'
+import { findExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { requireRecord, withLab } from '../../lab/machines/session.ts'
@@ -11,7 +12,7 @@ import { removeFile } from '../../lab/store/files.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
 import { readRecord } from '../../lab/store/record.ts'
-import { beginExam, endExam, saveExam } from '../../lab/study/exam.ts'
+import { beginExam, endSitting, saveExam } from '../../lab/study/exam.ts'
 import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -56,13 +57,13 @@ const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledE
     const saved = isInDesk() || open.record.homework === undefined ? open : await saveExam(open, exam, job)
     if (!isInDesk()) await stop()
     context.remark(messages.exam.returning)
-    await endExam(saved, exam, job)
+    await endSitting(saved, exam, job)
   })
 }
 
 const show = (context: CliContext, { course, attempts }: Study, state: ExamState | undefined): void => {
   const texts = context.messages.exam
-  const taken = [...attempts.keys()].at(-1)
+  const taken = [...attempts.keys()].findLast((id) => findExam(course, id))
   if (context.json) {
     const { exam, kind, ...rest } = state ?? {}
     const { id, labs, drills, opens, closes } = exam ?? {}
@@ -106,6 +107,7 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
         context.columns
       ).join('\n')
     )
+    if (study.challenge) context.remark(context.messages.challenge.endsForExam)
     if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
     await prepare(context, state.exam, extraMinutes)
   } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)

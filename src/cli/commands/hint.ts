@@ -4,6 +4,7 @@ import { isInExam } from '../../course/grading/exam.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
+import { askForHelp } from '../../lab/challenge/help.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
@@ -19,6 +20,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   const task = requireTask(lab, taskId ?? firstOpen(lab, at))
   const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, await readLesson(lab, locale), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
+  await askForHelp(context.home, study, lab, 'hint')
   await appendJournal(context.home, { event: 'hint', lab: lab.id, task: task.id, rung: hint.rung })
   if (context.json) {
     context.printJson({ lab: lab.id, task: task.id, rung: hint.rung, of: hint.of, hint: hint.text })

@@ -3,6 +3,7 @@ import { shownDate } from '../../course/grading/due.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
+import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
 import { showState } from '../../lab/study/progress.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
@@ -31,7 +32,8 @@ export const run: CommandHandler<[]> = async (context) => {
         better: at?.better,
         possible: lab.points,
         due,
-        opens: course.file.grading?.opens?.[lab.id]
+        opens: course.file.grading?.opens?.[lab.id],
+        ...(lab.hasSheet && { challenges: resultsOf(study, lab.id) })
       })),
       ...(exams.length > 0 && {
         exams: exams.map(({ exam: { id, labs, drills, opens, closes }, kind, ...rest }) => ({
@@ -64,12 +66,15 @@ export const run: CommandHandler<[]> = async (context) => {
         lab.id,
         localization.text(lab.title),
         paint(tones[state], texts.states[state]),
-        texts.points(at?.pointsNow ?? 0, lab.points),
+        study.challenge ? '' : texts.points(at?.pointsNow ?? 0, lab.points),
         paint('quiet', texts.minutes(lab.minutes)),
         dateOfLab(study, lab.id, context) ?? ''
       ]
     })
-  )
+  ).flatMap((line, index) => {
+    const results = describeResults(resultsOf(study, course.labs[index]?.id ?? ''), context)
+    return results === '' ? line : [line, `     ${paint('quiet', results)}`]
+  })
   const examLines = exams.map((state) => {
     const { id, labs, drills = [], opens, closes } = state.exam
     const [from = '', to = ''] = [opens, closes].map((date) => shownDate(date, course.file.grading, context.locale))

@@ -2,11 +2,13 @@ import { existsSync } from 'node:fs'
 import { classFile } from '../../class/store.ts'
 import { deskPrefix, isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
+import { readSheet } from '../../course/challenge/sheet.ts'
 import type { Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
+import { askForHelp } from '../../lab/challenge/help.ts'
 import { labToWorkOn, requireCourseLab } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -20,9 +22,10 @@ interface Options {
   readonly html?: string
   readonly handout?: true
   readonly page?: string
+  readonly lesson?: true
 }
 
-/** `quorate read [LAB]`: shows the lesson in a pager, or prints it as Markdown for a file or a pipe. */
+/** `quorate read [LAB]`: shows the lesson, or the sheet of a challenge, in a pager, or prints it as Markdown for a file or a pipe. */
 export const run: CommandHandler<[string | undefined, Options?]> = async (context, labId, options = {}) => {
   const { html, handout, page } = options
   const { locale, columns, paint } = context
@@ -38,7 +41,9 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
     : study.values
   const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
-  const sections = onPage(await readLesson(lab, locale), page, lab.id).map((section) => ({
+  const isSheet = lab.challenge !== undefined && !options.lesson
+  if (lab.challenge !== undefined && !isSheet) await askForHelp(context.home, study, lab, 'lesson')
+  const sections = onPage(await (isSheet ? readSheet : readLesson)(lab, locale), page, lab.id).map((section) => ({
     ...section,
     heading: fill(section.heading, values),
     markdown: fill(asShown(section, lab.tasks, hints).markdown, values)

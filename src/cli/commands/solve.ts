@@ -13,6 +13,7 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   const lab = labToWorkOn(study, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+  if (study.challenge) throw callError('challenge-no-solution', {})
   const only = task && requireTask(lab, task).id
   const result = await askAndChange(context, { kind: 'solve', lab: lab.id, task: only })
   if (result === undefined) return 1

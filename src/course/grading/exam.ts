@@ -1,5 +1,6 @@
 // Exams: `grading.exams` are held at set times during a course, and `grading.exam` makes the whole course one.
 
+import { asChallenge } from '../challenge/challenge.ts'
 import { type Course, type CourseLab, isBehaviour, neededFor } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
 import type { ScheduledExam } from '../schema/course.ts'
@@ -10,7 +11,9 @@ export const findExam = (course: Pick<Course, 'file'>, id: string | undefined): 
   examsOf(course).find((exam) => exam.id === id)
 
 const labsOf = ({ labs }: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] =>
-  labs.filter(({ id }) => exam.labs.includes(id))
+  labs
+    .filter(({ id }) => exam.labs.includes(id))
+    .map((lab) => (exam.challenges?.includes(lab.id) ? asChallenge(lab, 'build') : lab))
 
 type Needing = readonly { readonly needs: readonly string[] }[]
 

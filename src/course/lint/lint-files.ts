@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
+import { sheetFile } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, languagesOf } from '../course.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
@@ -16,9 +17,11 @@ import {
   recordingsFolder,
   scriptsFolder
 } from '../load/sources.ts'
+import type { CourseFile } from '../schema/course.ts'
 import { mistakeScript, scriptFolders, taskOfScript } from '../scripts.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
+import { lintSheet } from './lint-sheet.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */
@@ -59,7 +62,8 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     // Problems show the path that the user gave, not the absolute one.
     const shown: Shown = (file) =>
       join(parsed.folder, file.slice(lab.lab.folder.length - basename(lab.lab.folder).length))
-    await lintLabFiles(lab, { variables, commands, languages: languagesOf(parsed.file?.content) }, shown, report)
+    const [languages, definitions] = [languagesOf(parsed.file?.content), parsed.file?.content.variables ?? {}]
+    await lintLabFiles(lab, { variables, definitions, commands, languages }, shown, report)
   }
 }
 
@@ -69,6 +73,7 @@ type Shown = (file: string) => string
 interface Vocabulary {
   readonly languages: readonly Locale[]
   readonly variables: readonly string[]
+  readonly definitions: CourseFile['variables']
   readonly commands: readonly string[]
 }
 
@@ -103,7 +108,7 @@ const lintLabFiles = async (
     'solution',
     'mistakes',
     'routes',
-    ...locales.map((locale) => basename(lessonFile(lab, locale)))
+    ...locales.flatMap((locale) => [lessonFile(lab, locale), sheetFile(lab, locale)].map((file) => basename(file)))
   ]
   for (const name of await namesIn(lab.folder)) {
     if (!expected.includes(name) && !isIgnored(name)) stray(shown(join(lab.folder, name)), report)
@@ -114,10 +119,16 @@ const lintLabFiles = async (
   }
   await lintLessons(parsed, vocabulary, shown, report)
 
-  const script = async (file: string): Promise<void> => {
+  const lintFile = async (file: string): Promise<string | undefined> => {
     const text = await textOf(file)
     if (text === undefined) report({ file: shown(file) }, { code: 'missing-file', name: basename(file) })
     else lintLines(text, vocabulary.variables, shown(file), report)
+    return text
+  }
+  for (const locale of lab.hasSheet || lab.repairs ? vocabulary.languages : []) {
+    const text = await lintFile(sheetFile(lab, locale))
+    if (text !== undefined)
+      lintSheet(lab, vocabulary.definitions, { file: shown(sheetFile(lab, locale)), text }, report)
   }
   const tasks = lab.tasks.map(({ id }) => id)
   const taskScripts = async (folder: string): Promise<readonly string[]> => {
@@ -129,7 +140,7 @@ const lintLabFiles = async (
       else if (done.includes(task))
         report({ file: shown(join(folder, name)) }, { code: 'duplicate', of: 'task', id: task })
       else done.push(task)
-      if (task !== undefined) await script(join(folder, name))
+      if (task !== undefined) await lintFile(join(folder, name))
     }
     return done
   }
@@ -139,7 +150,7 @@ const lintLabFiles = async (
     const name = `NN-${task}.sh`
     if (!solved.includes(task)) report({ file: shown(scriptFolders.solution(lab)) }, { code: 'missing-file', name })
   }
-  for (const { name } of lab.mistakes) await script(mistakeScript(lab, name))
+  for (const { name } of lab.mistakes) await lintFile(mistakeScript(lab, name))
   const mistakes = lab.mistakes.map(({ name }) => `${name}.sh`)
   for (const name of await namesIn(scriptFolders.mistakes(lab))) {
     if (!mistakes.includes(name)) stray(shown(join(scriptFolders.mistakes(lab), name)), report)

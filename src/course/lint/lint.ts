@@ -1,5 +1,5 @@
 import { nearest } from '../../text/nearest.ts'
-import { isBehaviour, isOfQuestions } from '../course.ts'
+import { factChecksOf, isBehaviour, isOfQuestions } from '../course.ts'
 import { readDrills } from '../drills/read.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import type { Problem, Referent, SourceLocation } from '../load/problem.ts'
@@ -159,6 +159,12 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   for (const [index, group] of (lab.defects?.groups ?? []).entries()) {
     for (const [at, name] of group.entries())
       refer('mistake', name, names(lab.mistakes), ['defects', 'groups', index, at])
+  }
+  for (const [index, name] of (lab.repairs ?? []).entries()) {
+    refer('mistake', name, names(lab.mistakes), ['repairs', index])
+    const fails = lab.mistakes.find((mistake) => mistake.name === name)?.fails
+    if (fails && !factChecksOf(lab).some(({ id }) => fails.includes(id)))
+      report(places.of(['repairs', index]), { code: 'repair-unseen', name })
   }
   if (!isOfQuestions(lab) && lab.routes.length === 0) report(places.of(['checks']), { code: 'no-route', lab: lab.id })
   const sum = [...lab.checks, ...lab.quiz].reduce((all, { points }) => all + points, 0)

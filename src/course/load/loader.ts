@@ -65,9 +65,10 @@ export const courseDigest = async (folder: string): Promise<string> => {
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-const hashCourse = ({ folder, files }: CourseBytes, version: string | undefined): string => {
+const hashCourse = ({ folder, files, labs }: CourseBytes, version: string | undefined): string => {
   // Dates without an offset depend on the time zone.
   const hash = createHash('sha256').update(JSON.stringify([version, resolve(folder), new Date().getTimezoneOffset()]))
+  hash.update(labs.map(({ hasSheet }) => hasSheet).join())
   for (const [path, content] of files) hash.update(`${path} ${content.length}`).update(content)
   return hash.digest('hex')
 }

@@ -81,7 +81,8 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
     }
     if (shared) problems.push(...findUnknownNames(lab, shared, locateValues(source)))
     const expanded = expandChecks(shared ? expandExperiments(lab, shared) : lab)
-    return [{ lab: { ...expanded, folder: source.folder }, source, scripts: assembled.scripts }]
+    const { folder, hasSheet } = source
+    return [{ lab: { ...expanded, folder, ...(hasSheet && { hasSheet }) }, source, scripts: assembled.scripts }]
   })
 
   const diagnoses = sources.diagnoses.flatMap((source) => {

@@ -74,6 +74,7 @@ export const referents = [
   'kept',
   'row',
   'drill',
+  'challenge',
   'cause',
   'system',
   'fault',
@@ -116,6 +117,8 @@ export type ProblemDetail =
   | { readonly code: 'same-text' }
   | { readonly code: 'one-language-variable'; readonly name: string; readonly locale: Locale }
   | { readonly code: 'section-missing'; readonly task: string }
+  | { readonly code: 'sheet-lacks'; readonly name: string; readonly check: string }
+  | { readonly code: 'repair-unseen'; readonly name: string }
   | { readonly code: 'review-missing'; readonly cause: string }
   | { readonly code: 'sections-differ'; readonly other: string }
   | {

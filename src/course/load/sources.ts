@@ -27,6 +27,7 @@ export interface LabSource extends SourceGroup {
   readonly id: string
   /** Absolute path. */
   readonly folder: string
+  readonly hasSheet?: boolean
 }
 
 /** The text of all YAML files of a course. */
@@ -62,6 +63,7 @@ interface LabListing {
   readonly id: string
   readonly parts: readonly string[]
   readonly scripts: readonly string[]
+  readonly hasSheet: boolean
 }
 
 const listLab = async (folder: string, name: string, id: string, keys: readonly string[]): Promise<LabListing> => {
@@ -71,7 +73,8 @@ const listLab = async (folder: string, name: string, id: string, keys: readonly 
     path: join(folder, name),
     id,
     parts: keys.filter((key) => names.includes(`${key}.yaml`)),
-    scripts: scripts.filter((script) => /^[^.].*\.sh$/.test(script)).map((script) => `${scriptsFolder}/${script}`)
+    scripts: scripts.filter((script) => /^[^.].*\.sh$/.test(script)).map((script) => `${scriptsFolder}/${script}`),
+    hasSheet: names.some((file) => /^sheet\.[\w-]+\.md$/.test(file))
   }
 }
 
@@ -160,6 +163,7 @@ export const decodeSources = ({ folder, base, labs, diagnoses, experiments, file
         ...source,
         id: lab.id,
         folder: resolve(lab.path),
+        hasSheet: lab.hasSheet,
         ...decodeGroup(lab)
       }))
     ),

@@ -39,6 +39,10 @@ const scheduledExam = z
     id: id.describe('Names the exam in commands, and its column in gradebooks'),
     title: text.optional(),
     labs: z.array(id).default([]).describe('The labs to do in it. Labs that they need are solved at its start'),
+    challenges: z
+      .array(id)
+      .optional()
+      .describe('Labs to build in it from their sheets, without lesson, questions and causes'),
     drills: z
       .array(id)
       .optional()
@@ -49,6 +53,8 @@ const scheduledExam = z
     taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework'),
     withheld: z.literal(true).optional().describe('Quorate sets this in the copy for desks that has no right answers')
   })
+  // A challenge is a lab of the exam in all other respects.
+  .overwrite((exam) => ({ ...exam, labs: [...new Set([...exam.labs, ...(exam.challenges ?? [])])] }))
   .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
 
 const percent = z.number().min(0).max(100)
@@ -87,6 +93,15 @@ const grading = z
       .optional()
       .describe('A factor for all points of a lab, in steps of 0.25'),
     drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
+    challenges: z
+      .strictObject({
+        points: z
+          .record(z.string(), z.int().min(1).max(1000))
+          .describe('The points of the challenges that count, by LAB.build or LAB.repair'),
+        helpCost: percent.default(25).describe('The cost of each use of help, in percent of those points')
+      })
+      .optional()
+      .describe('Challenges as homework. Without this, their results are shown, but give no points'),
     late: z
       .strictObject({
         due: moment,

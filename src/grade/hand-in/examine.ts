@@ -17,7 +17,7 @@ import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import type { Allowance } from '../../lab/study/reductions.ts'
 import { closedLabs } from '../../lab/study/schedule.ts'
-import { examRunning, requireCourseLab, type Study } from '../../lab/study/study.ts'
+import { challengeRunning, examRunning, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { drillsPart, gradeDrills, ofExam } from '../scoring/drills.ts'
 import { computeGrade, type Grade } from '../scoring/score.ts'
 import type { Submission } from '../submission/submission.ts'
@@ -59,6 +59,7 @@ export const labsToGrade = (
 export const studyToGrade = async (home: Home, study: Study, ids: readonly string[]): Promise<Study> => {
   const { course, seed, attempts } = study
   if (study.exam !== undefined) throw examRunning(study.exam)
+  if (study.challenge !== undefined) throw challengeRunning(study.challenge)
   const exam = ids.find((id) => findExam(course, id) !== undefined)
   if (exam === undefined) {
     // A desk has no right answers of the labs of an exam that is being held.

@@ -66,6 +66,7 @@ const referents: Record<Referent, string> = {
   kept: 'kept value of an earlier step',
   row: 'row of the live view',
   drill: 'drill',
+  challenge: 'challenge',
   cause: 'cause',
   system: 'system',
   fault: 'fault',
@@ -139,6 +140,10 @@ const problems = {
     'The English and the Chinese text are the same: it was not translated. For a course in English only, write `languages: [en]` in course.yaml.',
   'one-language-variable': (p) => `Only the ${p.locale} text uses {{${p.name}}}.`,
   'section-missing': (p) => `The lesson has no section for the task «${p.task}»: ## … {#${p.task}}`,
+  'sheet-lacks': (p) =>
+    `The check «${p.check}» uses {{${p.name}}}, but the sheet does not name that value. A learner could not know it.`,
+  'repair-unseen': (p) =>
+    `Only experiments catch the mistake «${p.name}», so a repair would begin with green checks. Take it out of «repairs».`,
   'review-missing': (p) => `The review has no section for the cause «${p.cause}»: ## … {#${p.cause}}`,
   'sections-differ': (p) => `The sections are not those of ${p.other} in the same order.`,
   'code-blocks-differ': (p) =>

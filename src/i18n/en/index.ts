@@ -1,5 +1,6 @@
 import { accidentErrors, accidents } from './accidents.ts'
 import { backup, backupErrors } from './backup.ts'
+import { challenge, challengeErrors } from './challenge.ts'
 import { check, checkErrors } from './check.ts'
 import { classErrors, classes } from './class.ts'
 import { cli, cliErrors } from './cli.ts'
@@ -26,13 +27,14 @@ import { web, webErrors } from './web.ts'
 export const en = {
   accidents,
   backup,
+  challenge,
   check,
   class: classes,
   cli,
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
+  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps, ...challenge.steps } },
   exam,
   grade,
   handIn,
@@ -50,6 +52,7 @@ export const en = {
   errors: {
     ...accidentErrors,
     ...backupErrors,
+    ...challengeErrors,
     ...checkErrors,
     ...classErrors,
     ...cliErrors,

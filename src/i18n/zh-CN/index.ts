@@ -1,6 +1,7 @@
 import type { Messages } from '../messages.ts'
 import { accidentErrors, accidents } from './accidents.ts'
 import { backup, backupErrors } from './backup.ts'
+import { challenge, challengeErrors } from './challenge.ts'
 import { check, checkErrors } from './check.ts'
 import { classErrors, classes } from './class.ts'
 import { cli, cliErrors } from './cli.ts'
@@ -27,13 +28,14 @@ import { web, webErrors } from './web.ts'
 export const zhCN = {
   accidents,
   backup,
+  challenge,
   check,
   class: classes,
   cli,
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps } },
+  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps, ...challenge.steps } },
   exam,
   grade,
   handIn,
@@ -51,6 +53,7 @@ export const zhCN = {
   errors: {
     ...accidentErrors,
     ...backupErrors,
+    ...challengeErrors,
     ...checkErrors,
     ...classErrors,
     ...cliErrors,

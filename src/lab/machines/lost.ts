@@ -26,7 +26,7 @@ export const noteOwner = async ({ home, connect }: LabContext): Promise<void> =>
   const [record, user] = [await readRecord(home), process.getuid?.()]
   if (record === undefined || user === undefined || isInDesk()) return
   const { seed } = await readLearner(home)
-  const lasting = { ...record, slowness: 1, snapshots: [], homework: undefined }
+  const lasting = { ...record, slowness: 1, snapshots: [], homework: undefined, solvedForRepairs: undefined }
   const note: LostLab = { user, home: home.folder, seed, record: lasting }
   await (await connect(record.engine)).notes?.write(record.id, JSON.stringify(note)).catch(ignoreTrouble)
 }

@@ -78,6 +78,7 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
   for (const step of way.solving) {
     const { lab } = step
     if (isInExam(scan.study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+    if (scan.study.challenge) throw callError('challenge-no-solution', {})
     const closed = closureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
     // The learner may have done these tasks, and no `undo` gives their points back.

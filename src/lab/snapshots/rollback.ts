@@ -1,5 +1,6 @@
 import { explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
+import { examPoint } from '../store/attempts.ts'
 import { removeFile } from '../store/files.ts'
 import { readHandIn } from '../store/hand-in.ts'
 import { appendJournal } from '../store/journal.ts'
@@ -24,9 +25,8 @@ import { isFailedBoot } from './waits.ts'
  */
 export type StateIntent = 'keep' | 'repair' | 'ask' | 'replace'
 
-/** The names of the snapshots to which the controllers are rolled back. They exist only until then. */
+/** The snapshot to which a drill rolls the controllers back. It exists only until then. */
 export const drillPoint = 'drill/before'
-export const examPoint = 'exam/before'
 
 const findRollbackPoint = (record: LabRecord): SnapshotRecord | undefined =>
   record.snapshots.find(({ name }) => [gradePoint, drillPoint, examPoint].includes(name))

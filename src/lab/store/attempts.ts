@@ -2,7 +2,10 @@
 
 import type { JournalLine } from './journal-line.ts'
 
-/** A learner's attempt at an exam. There is one for each exam. */
+/** The snapshot of the homework during an exam or a challenge. */
+export const examPoint = 'exam/before'
+
+/** A learner's attempt at an exam. There is one for each exam, and for each run of a challenge. */
 export interface Attempt {
   readonly exam: string
   readonly begunAt: string
@@ -64,6 +67,13 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
 /** The name of a drill of an exam in the journal for grades, where it is no run of the homework. */
 export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
 
+/** After a kill, the rollback to the homework can come before the line that ends the sitting. */
+const concernsHomework = (line: JournalLine): boolean =>
+  'exam' in line ||
+  line.event === 'lab-created' ||
+  line.event === 'lab-destroyed' ||
+  ('name' in line && line.name === examPoint)
+
 /**
  * The lines of one sitting, rewritten for the lab that stands for its exam in grades (`examAsLab`).
  * @param all the lines of all sittings of that exam
@@ -92,7 +102,7 @@ const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly Jou
       case 'opened':
         return [{ ...line, lab: exam }]
       default:
-        return 'exam' in line || line.event === 'lab-created' || line.event === 'lab-destroyed' ? [line] : []
+        return concernsHomework(line) ? [line] : []
     }
   })
 }
@@ -118,9 +128,13 @@ const linesOfExam = (parts: readonly JournalPart[], id: string): readonly Journa
 
 /** The journal for grades: the work in an exam belongs to that exam, not to the homework in the same labs. */
 export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
-  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
-    exam === undefined ? lines : asOneLab(exam, lines, linesOfExam(parts, exam))
-  )
+  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) => {
+    if (exam === undefined) return lines
+    // Of a challenge, only its result counts.
+    if (lines.some((line) => line.event === 'exam-begun' && line.challenge))
+      return lines.filter((line) => concernsHomework(line) || line.event.startsWith('challenge-'))
+    return asOneLab(exam, lines, linesOfExam(parts, exam))
+  })
 
 /** During an exam, only its own lines: earlier work does not count. Otherwise the journal for grades. */
 export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {

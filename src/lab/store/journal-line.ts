@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { challengeKinds, helpKinds } from '../../course/challenge/kinds.ts'
 
 const outcome = z.enum(['pass', 'fail', 'not-yet', 'blocked', 'error'])
 
@@ -48,8 +49,16 @@ const eventSchema = z.discriminatedUnion('event', [
     /** Of the recording, without the learner's notes. */
     digest: z.string()
   }),
-  /** Extra time is only for the learner's clock: the grade goes by the instructor's adjustments. */
-  z.object({ event: z.literal('exam-begun'), exam: z.string(), extraMinutes: z.number().optional() }),
+  z.object({
+    event: z.literal('exam-begun'),
+    exam: z.string(),
+    /** Only for the learner's clock: the grade goes by the instructor's adjustments. */
+    extraMinutes: z.number().optional(),
+    /** A challenge is an exam without a clock. Each run has an id of its own. */
+    challenge: z.object({ lab: z.string(), kind: z.enum(challengeKinds), mistakes: z.array(z.string()) }).optional()
+  }),
+  z.object({ event: z.literal('challenge-help'), kind: z.enum(helpKinds) }),
+  z.object({ event: z.literal('challenge-passed') }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the start and the end of the time by the instructor's clock. */
   z.object({
     event: z.literal('exam-stopped'),

@@ -58,8 +58,10 @@ export const recordSchema = z.object({
   /** How much slower the processor of a controller was than the reference at the last `up`. The budgets of drills grow with it. */
   slowness: z.number().min(1),
   snapshots: z.array(snapshotSchema),
-  /** During an exam: the snapshots from before it, which the learner cannot use meanwhile. */
-  homework: z.array(snapshotSchema).optional()
+  /** During an exam or a challenge: the snapshots from before it, which the learner cannot use meanwhile. */
+  homework: z.array(snapshotSchema).optional(),
+  /** The solved lab that the last repair began from. `digest` stands for the values and scripts that made it. */
+  solvedForRepairs: z.object({ digest: z.string(), snapshot: snapshotSchema }).optional()
 })
 /** The lab of this home: `lab.json`. */
 export type LabRecord = z.infer<typeof recordSchema>

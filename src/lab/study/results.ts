@@ -72,7 +72,8 @@ export const noteResults = async (
   await appendJournal(
     home,
     ...report.labs.map(eventOf),
-    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id }))
+    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),
+    ...(study.challenge?.isReady && passed.length > 0 ? [{ event: 'challenge-passed' } as const] : [])
   )
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))
   const keepDone = (lab: CourseLab): Promise<boolean> =>
@@ -82,7 +83,7 @@ export const noteResults = async (
       const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
       await saveSnapshot(locked, name, job, { lab: lab.id, holds })
     })
-  const isKept = last !== undefined && (await keepDone(last))
+  const isKept = last !== undefined && study.challenge === undefined && (await keepDone(last))
   return passed.map(({ id }) => ({ id, isKept: isKept && id === last?.id }))
 }
 

@@ -74,8 +74,9 @@ export const readSetups = async (
   return Promise.all(setups)
 }
 
+/** In the exam of a class, a desk has no lesson of a challenge. */
 export const readWholeLesson = async (lab: CourseLab): Promise<string> =>
-  (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
+  (await readLesson(lab, 'en').catch(() => [])).map(({ markdown }) => markdown).join('\n')
 
 const ofLesson = (lesson: string): RightSetups => ({
   setups: [],

@@ -63,7 +63,7 @@ type LabJudgements = ReadonlyMap<CourseLab, readonly Judgement[]>
 /** Runs the checks of labs once, without looking for causes. @returns undefined where a controller cannot be asked */
 export const judgeOnce = async (
   reader: Pick<FactsReader, 'probe'>,
-  { values }: Study,
+  { values }: Pick<Study, 'values'>,
   labs: readonly CourseLab[]
 ): Promise<LabJudgements | undefined> => {
   const run = await reader.probe({ facts: expectedFacts(labs), toExplain: [], fillIn: (text) => fill(text, values) })

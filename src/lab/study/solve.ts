@@ -5,6 +5,7 @@ import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
+import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { mistakeScript, solutionScripts, type TaskScript } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
@@ -72,14 +73,23 @@ export const lacksDefects = async ({ controllers }: OpenLab, lab: CourseLab, sig
   lab.defects !== undefined &&
   (await controllers.exec(nodeNames[0], ['test', '-e', markOfDefects(lab)], { signal })).exitCode !== 0
 
-/** Makes the drawn defects of a lab, unless these controllers have had them. */
-export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values, { signal }: Job): Promise<void> => {
-  if (!(await lacksDefects(open, lab, signal))) return
-  for (const { name, on } of drawDefects(lab, values)) {
-    // An error message must not name the defect.
+/** Makes mistakes for the learner to find, so an error message names only the lab. */
+export const makeMistakes = async (
+  open: OpenLab,
+  lab: CourseLab,
+  mistakes: readonly MistakeDefinition[],
+  values: Values,
+  { signal }: Job
+): Promise<void> => {
+  for (const { name, on } of mistakes)
     await runText(open, lab.id, await readFile(mistakeScript(lab, name), 'utf8'), on, values, signal)
-  }
-  await runText(open, lab.id, `install -D -m 644 /dev/null ${markOfDefects(lab)}`, nodeNames, values, signal)
+}
+
+/** Makes the drawn defects of a lab, unless these controllers have had them. */
+export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values, job: Job): Promise<void> => {
+  if (!(await lacksDefects(open, lab, job.signal))) return
+  await makeMistakes(open, lab, drawDefects(lab, values), values, job)
+  await runText(open, lab.id, `install -D -m 644 /dev/null ${markOfDefects(lab)}`, nodeNames, values, job.signal)
 }
 
 /** The scripts of one task, or of all. @throws call error `task-unknown`, which names the nearest */

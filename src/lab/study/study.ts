@@ -2,6 +2,7 @@ import { isInDesk } from '../../common/desk.ts'
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
+import { courseInChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { courseInExam, examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
@@ -12,6 +13,7 @@ import type { EngineKind } from '../../engine/engines.ts'
 import { nearest } from '../../text/nearest.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
 import { attemptsOf, runningAttempt } from '../store/attempts.ts'
+import { type ChallengeRun, keyOfValues, runningChallenge } from '../store/challenges.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
@@ -24,9 +26,11 @@ import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 
 /** A course with the values and progress of one learner. */
 export interface Study extends Calendar {
-  /** During an exam it has only the labs of that exam. Values, progress and journal are then the exam's, too. */
+  /** During an exam or a challenge it has only the labs of that sitting. So have values, progress and journal. */
   readonly course: Course
   readonly exam: ScheduledExam | undefined
+  /** It is not ready where the controllers are others than its own, for example after a kill at its start. */
+  readonly challenge?: (ChallengeRun & { readonly isReady: boolean }) | undefined
   /** Labs that are no homework now, by id. */
   readonly closed: ReadonlyMap<string, Closure>
   readonly values: Values
@@ -55,11 +59,13 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   if (isInDesk() && whole.file.grading?.timeZone) process.env['TZ'] = whole.file.grading.timeZone
   const attempt = runningAttempt(journal)
   const exam = findExam(whole, attempt?.exam)
-  if (attempt !== undefined && exam === undefined)
+  const challenge = runningChallenge(journal)
+  if (challenge && !whole.labs.some(({ id }) => id === challenge.lab)) throw challengeRunning(challenge)
+  if (attempt !== undefined && exam === undefined && challenge === undefined)
     throw callError('exam-not-in-course', { exam: attempt.exam.slice(0, 80) })
-  const course = exam === undefined ? whole : courseInExam(whole, exam)
-  const valuesIn = (of: ScheduledExam | undefined): Values =>
-    drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), of?.id)
+  const course = exam ? courseInExam(whole, exam) : challenge ? courseInChallenge(whole, challenge) : whole
+  const valuesIn = (sitting: string | undefined): Values =>
+    drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), sitting)
   const opened = journal.findLast((line) => line.event === 'opened' && course.labs.some(({ id }) => id === line.lab))
   const current =
     course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0] ?? whole.labs[0]
@@ -79,14 +85,15 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   for (const one of exam === undefined ? examsOf(course) : []) {
     const lab = examAsLab(course, one)
     const isSecret = one.withheld || Date.now() < Date.parse(one.closes)
-    for (const entry of computeProgress([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one))))
+    for (const entry of computeProgress([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one.id))))
       progress.set(...entry)
   }
   return {
     course,
     exam,
+    challenge: challenge && { ...challenge, isReady: record?.homework !== undefined },
     closed,
-    values: valuesIn(exam),
+    values: valuesIn(challenge ? keyOfValues(challenge) : exam?.id),
     seed,
     progress,
     journal,
@@ -115,9 +122,11 @@ export const closureError = ({ closed, course, attempts }: Study, lab: string): 
     : callError('lab-in-exam', { lab, exam: closure.exam, isTaken: attempts.has(closure.exam) })
 }
 
-/** A lab to work on. @throws call errors where it is unknown, closed, or not part of the exam that runs */
+/** A lab to work on. @throws call errors where it is unknown, closed, or not part of the sitting that runs */
 export const labToWorkOn = (study: Study, id: string): CourseLab => {
-  const { exam } = study
+  const { exam, challenge } = study
+  if (challenge?.isReady === false) throw callError('challenge-interrupted', { lab: challenge.lab })
+  if (challenge !== undefined && challenge.lab !== id) throw challengeRunning(challenge)
   if (exam !== undefined && !exam.labs.includes(id)) throw examRunning(exam)
   const error = closureError(study, id)
   if (error !== undefined) throw error
@@ -126,6 +135,9 @@ export const labToWorkOn = (study: Study, id: string): CourseLab => {
 
 export const examRunning = ({ id, labs, drills = [] }: ScheduledExam): QuorateError =>
   callError('exam-running', { exam: id, labs: [...labs, ...drills].join(', ') })
+
+export const challengeRunning = ({ lab }: ChallengeRun): QuorateError =>
+  callError('challenge-running', { lab: lab.slice(0, 80) })
 
 /** Makes a lab the current one. */
 export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {

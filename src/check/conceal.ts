@@ -1,0 +1,36 @@
+// In a challenge, a result tells nothing but outcomes until the learner asks for more.
+
+import { type CourseLab, factChecksOf } from '../course/course.ts'
+import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
+import { reportLabs } from './report.ts'
+
+/** It names what stays, so that a new kind of evidence is hidden without a change here. */
+export const concealCheck = (check: CheckResult): CheckResult => {
+  const { id, task, title, outcome, points, possible, durationMs, blockedBy } = check
+  return { id, task, title, outcome, points, possible, durationMs, ...(blockedBy !== undefined && { blockedBy }) }
+}
+
+/** Whether the learner of a repair still has to find something. Which checks fail would tell where. */
+export const hasHiddenMistake = (lab: CourseLab, result: LabResult | undefined): boolean =>
+  lab.challenge === 'repair' &&
+  !factChecksOf(lab).every(({ id }) =>
+    result?.checks.some((check) => check.id === `${lab.id}.${id}` && check.outcome === 'pass')
+  )
+
+export const concealLab = (lab: CourseLab, result: LabResult): LabResult => {
+  if (lab.challenge === undefined) return result
+  const { id, outcome, points, possible, checks } = result
+  if (hasHiddenMistake(lab, result))
+    return { id, outcome: outcome === 'error' ? 'error' : 'fail', points, possible, checks: [] }
+  return { id, outcome, points, possible, checks: checks.map(concealCheck) }
+}
+
+/** The labs of an exam that are no challenges stay as they are. */
+export const concealReport = (labs: readonly CourseLab[], report: CheckReport): CheckReport =>
+  reportLabs(
+    report.labs.map((result) => {
+      const lab = labs.find(({ id }) => id === result.id)
+      return lab ? concealLab(lab, result) : result
+    }),
+    report.durationMs
+  )

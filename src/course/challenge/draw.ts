@@ -1,0 +1,38 @@
+import { shuffled } from '../../common/draw.ts'
+import type { LabFile, MistakeDefinition } from '../schema/lab.ts'
+
+/** After so many passed repairs of a lab, the next ones have two mistakes. */
+const singleRepairs = 3
+
+/** A draw may not work on the controllers, so there are others to try. */
+const maxDraws = 3
+
+export interface EarlierRepair {
+  readonly mistakes: readonly string[]
+  readonly passedAt?: string | undefined
+}
+
+/** Two mistakes that one check catches may change the same line, and the second would then replace the first. */
+const fitTogether = (first: MistakeDefinition, second: MistakeDefinition): boolean =>
+  !first.alone && !second.alone && !first.fails.some((check) => second.fails.includes(check))
+
+/** The mistakes for the next repair, with further choices. Those that the learner has met least often come first. */
+export const drawRepairs = (
+  { mistakes, repairs = [] }: Pick<LabFile, 'mistakes' | 'repairs'>,
+  earlier: readonly EarlierRepair[],
+  { seed, release }: { readonly seed: string; readonly release: number }
+): readonly (readonly MistakeDefinition[])[] => {
+  const timesMet = ({ name }: MistakeDefinition): number => earlier.filter((run) => run.mistakes.includes(name)).length
+  const possible = mistakes.filter(
+    (mistake) => repairs.includes(mistake.name) && (mistake.release ?? release) === release
+  )
+  const order = shuffled(possible, seed, ({ name }) => name).toSorted((a, b) => timesMet(a) - timesMet(b))
+  const hasTwo = earlier.filter(({ passedAt }) => passedAt !== undefined).length >= singleRepairs
+  return order.slice(0, maxDraws).map((first, index) => {
+    const isLastChoice = index === maxDraws - 1
+    const second =
+      hasTwo && !isLastChoice ? order.slice(index + 1).find((other) => fitTogether(first, other)) : undefined
+    // The lab lists its mistakes in the order in which they can be made together.
+    return possible.filter((mistake) => mistake === first || mistake === second)
+  })
+}

@@ -1,0 +1,106 @@
+import type { Challenge, ChallengeKind } from '../../course/challenge/kinds.ts'
+
+const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+
+const kinds = { build: 'Build', repair: 'Repair' } as const
+
+export const challenge = {
+  title: 'Challenges',
+  kinds,
+  results: {
+    open: (help: number) => (help === 0 ? 'not passed yet' : `not passed yet, help used ${times(help)}`),
+    alone: (date: string) => `passed alone on ${date}`,
+    helped: (p: { help: number; date: string }) => `passed on ${p.date}, help used ${times(p.help)}`
+  },
+  /** For tables. */
+  short: { open: 'not passed', alone: 'passed alone', helped: (help: number) => `passed, help used ${times(help)}` },
+  result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
+  name: (p: Challenge) => `${kinds[p.kind]} of ${p.lab}`,
+  state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${p.lab}: ${p.result}.`,
+  none: 'No lab of this course has a challenge.',
+  notTried: 'not tried',
+  howToBegin:
+    'Build a lab without its lesson: quorate challenge LAB\nFind a mistake in it:           quorate challenge LAB --repair',
+  offer: (lab: string) => `Can you do it without the lesson? Try it in a few days: quorate challenge ${lab}`,
+  beginQuestion: (p: Challenge) =>
+    `${p.kind === 'build' ? `You build ${p.lab} on fresh controllers, without the lesson.` : `You get ${p.lab} with a mistake in it, and repair it.`}\nYour own cluster is saved, and comes back afterwards. Begin?`,
+  endQuestion: (p: Challenge) => `You have not passed the ${p.kind} of ${p.lab}. Your work in it is not kept. End it?`,
+  preparing: 'Saving your work, and preparing the controllers for the challenge',
+  steps: { 'make-mistakes': 'Breaking something' },
+  begun: {
+    build: (lab: string) =>
+      `The challenge has begun. Build ${lab} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
+    repair: (lab: string) =>
+      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state, with new values.`
+  },
+  next: (lab: string) =>
+    `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Your own cluster:  quorate challenge end`,
+  returning: 'Bringing your own cluster back',
+  returned: 'Your own cluster is back.',
+  somethingWrong: 'Something is wrong: not all checks pass.',
+  noAnswer: 'Not all checks got an answer from the controllers.',
+  waiting: 'The checks run again, because a system is still changing.',
+  help: 'Help is counted. The causes: quorate check --explain\nA hint: quorate hint. The lesson: quorate read --lesson',
+  experimentsLeft: 'The experiments have to pass, too: quorate check --behaviour',
+  nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
+  howToEnd: 'Get your own cluster back: quorate challenge end',
+  whatItWas: (nodes: string) => `This was done on ${nodes}`,
+  broke: 'It made these checks fail:',
+  destroy: 'Warning: you are in a challenge. This also removes your own cluster, which was saved at its start.',
+  endsForExam: 'The challenge that you are in ends now, and your work in it is not kept.',
+  inUi: {
+    sheet: 'Sheet',
+    result: 'Result',
+    aside: (p: { kind: ChallengeKind; help: number }) =>
+      `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
+    ask: 'Help is counted, and this run is then not "passed alone". Press y to get it.',
+    concealed: 'Press i to see what was found, and why it matters. That counts as help.',
+    noHelp: 'An exam does not show what was found.',
+    allPass: 'All checks pass, and there are no remarks.',
+    liveHidden: 'The live view would give the mistake away. It shows while you have help (i).',
+    experimentsLater: 'The experiments can run when the mistake is repaired.',
+    passed: (result: string) => `The challenge is ${result}. Press w to read more.`,
+    only: 'This key works only in a challenge. B begins one.',
+    offer: 'Can you do it alone? In a few days, press B to build this lab without its lesson.',
+    offerRepair: 'Press P to find and repair a mistake in it.',
+    afterwards: 'E brings your own cluster back.',
+    end: 'end the challenge'
+  }
+} as const
+
+export const challengeErrors = {
+  'no-challenge': (p: { lab: string; isRepair: boolean; others: readonly string[] }) => ({
+    message: p.isRepair
+      ? `The lab ${p.lab} has no repair: it needs a sheet, and a list of mistakes under «repairs».`
+      : `The lab ${p.lab} has no challenge, because it has no sheet.`,
+    fix: p.others.length > 0 ? `These labs have one: ${p.others.join(', ')}.` : 'See the challenges: quorate challenge'
+  }),
+  'challenge-running': (p: { lab: string }) => ({
+    message: `That is not possible during a challenge, and you are in that of ${p.lab}.`,
+    fix: 'End it, which brings your own cluster back: quorate challenge end'
+  }),
+  'challenge-no-solution': (_: object) => ({
+    message: 'A challenge has no reference solution: it shows what you can do yourself.',
+    fix: 'Ask for the causes, which counts as help: quorate check --explain'
+  }),
+  'challenge-interrupted': (p: { lab: string }) => ({
+    message: `The controllers are not those of the challenge of ${p.lab}. Its start or its end was interrupted, or they were replaced.`,
+    fix: 'Go back to your own work: quorate challenge end'
+  }),
+  'challenge-none-running': (_: object) => ({
+    message: 'You are not in a challenge.',
+    fix: 'See the challenges: quorate challenge'
+  }),
+  'import-in-challenge': (p: { lab: string }) => ({
+    message: `The challenge of ${p.lab} has not ended, on this computer or in the file. Nothing was changed.`,
+    fix: 'End it where it runs, before you export or import: quorate challenge end. If that computer is lost, remove the controllers here before the import: quorate destroy'
+  }),
+  'challenge-which-lab': (_: object) => ({
+    message: 'A repair needs the name of a lab.',
+    fix: 'See the labs that have one: quorate challenge'
+  }),
+  'repair-not-ready': (p: { lab: string }) => ({
+    message: `The repair of ${p.lab} could not be prepared: the solved lab did not pass in time, or the mistakes had no effect. The next command brings your own cluster back.`,
+    fix: `Try again when this machine is less busy: quorate challenge ${p.lab} --repair`
+  })
+} as const

@@ -1,0 +1,18 @@
+import { callError } from '../../common/errors.ts'
+import type { HelpKind } from '../../course/challenge/kinds.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { isInExam } from '../../course/grading/exam.ts'
+import type { Home } from '../store/home.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { Study } from '../study/study.ts'
+
+/** Comes before the help is shown. In a challenge, it is counted. @throws call error `exam-no-help` */
+export const askForHelp = async (
+  home: Home,
+  { course, challenge }: Pick<Study, 'course' | 'challenge'>,
+  lab: CourseLab,
+  kind: HelpKind
+): Promise<void> => {
+  if (isInExam(course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+  if (challenge !== undefined) await appendJournal(home, { event: 'challenge-help', kind })
+}
