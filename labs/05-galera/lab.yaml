@@ -117,6 +117,7 @@ tasks:
           `CREATE USER` 和 `GRANT` 与其他改动一样会被复制，所以在一个节点上做就够了；直接用 INSERT 写 `mysql` 库里的表则不会。在服务器加入之前建的账户，已经随它的旧数据一起消失了。
 
   - id: survive
+    demonstration: true
     title:
       en: Lose a node, then the majority
       zh-CN: 失去一个节点，再失去多数
@@ -145,6 +146,7 @@ tasks:
           其他节点把最近的改动留在一个环形缓冲区（gcache）里：只要缺的部分还在里面，就不需要全量同步。自增 ID 不会重复，是因为每个节点都以集群大小为步长来分配，除非有人把它改成手工设置。
 
   - id: power-loss
+    demonstration: true
     title:
       en: Cut the power to all three
       zh-CN: 三个同时断电
@@ -170,6 +172,7 @@ tasks:
           `SET GLOBAL` 只改变正在运行的服务器，重启之后又以配置文件为准，所以文件里必须是安全的值。只有每个节点都记得其他成员，并且都能自动启动，集群才会自己重新组成。
 
   - id: recover
+    demonstration: true
     title:
       en: Bootstrap the most advanced node
       zh-CN: 引导数据最新的节点

@@ -142,6 +142,7 @@ tasks:
           三项权限各是一个模式，用来匹配用户在某个虚拟主机中可以访问的对象的名称。服务会自己生成队列名，所以模式必须匹配所有名称。在 URL 里，每台主机前面都有自己的用户和密码，主机之间用逗号分隔。要列出 broker 本身，不要写虚拟 IP。
 
   - id: failover
+    demonstration: true
     title:
       en: Lose the broker that you talk to
       zh-CN: 失去正在使用的 broker
@@ -167,6 +168,7 @@ tasks:
           所有 broker 上的用户都相同。所以 URL 里只有部分条目被拒绝，错在文件；全部被拒绝，可能是 broker 里的密码不同。最后一个斜杠后面是虚拟主机的名称，用户在这个虚拟主机里必须有权限。
 
   - id: three-queues
+    demonstration: true
     title:
       en: Compare three queues when a broker fails
       zh-CN: 比较 broker 宕机时的三个队列

@@ -67,6 +67,7 @@ tasks:
           三个节点上的文件完全相同，也包括自己那一项；密钥只生成一次。两者都在启动时读取，所以进程可能比文件旧。如果文件和密钥都相同，它却仍然是孤立的，那就是有什么在丢弃节点之间的数据包（看 `nft list ruleset`），也许正是你自己在前面的任务里留下的。
 
   - id: lose-votes
+    demonstration: true
     title:
       en: Cut a cable, then take votes away
       zh-CN: 先断一条链路，再失去票数
@@ -141,6 +142,7 @@ tasks:
           把每个属性与讲义逐项比较，注意单位。如果缺了哪一个，可能是 crmsh 拒绝了它：原因写在 `CIB did not pass schema validation` 的上面几行。
 
   - id: minority
+    demonstration: true
     title:
       en: See what a minority does
       zh-CN: 看看少数派会做什么

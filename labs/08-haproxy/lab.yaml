@@ -68,6 +68,7 @@ tasks:
           克隆资源在每个控制节点上运行。同处约束（colocation）里前一个资源被放到后一个资源所在的地方，所以方向很要紧：是虚拟 IP 依赖 HAProxy，而不是反过来。分数为无穷大表示“必须”。
 
   - id: keepalived
+    demonstration: true
     title:
       en: 'Another way: Keepalived and its limits'
       zh-CN: 另一种办法：Keepalived 及其局限
@@ -140,6 +141,7 @@ tasks:
           这里不写 `backup`：让另外两个数据库待命的正是这个词。每台服务器都要有 `check`，而且是用 HTTP 去问。API 监听各节点自己的地址，因为虚拟 IP 的同一个端口属于 HAProxy。
 
   - id: lose-database
+    demonstration: true
     title:
       en: Lose the database
       zh-CN: 失去数据库
@@ -165,6 +167,7 @@ tasks:
           HAProxy 要连续 `fall` 次检查失败、每次间隔 `inter` 秒，才放弃一台服务器；而且健康检查说什么，它就信什么。所以每分钟检查一次就太晚了；健康检查问不到自己的数据库时，必须回答“不可以”。
 
   - id: lose-one
+    demonstration: true
     title:
       en: Lose the controller
       zh-CN: 失去控制节点

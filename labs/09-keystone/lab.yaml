@@ -161,6 +161,7 @@ tasks:
         zh-CN: 在三个节点的 `[fake]` 节里设置 `backend_host = {{volumeHost}}`，禁用该单元，建一次表，再添加资源 `systemd:cinder-volume`。
 
   - id: lose-one
+    demonstration: true
     title:
       en: Lose a controller during a login
       zh-CN: 登录期间失去一个控制节点
