@@ -9,6 +9,7 @@ import { writeLearner } from '../lab/store/learner.ts'
 import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
 import { fetchWork, withDesk } from './acts.ts'
 import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
+import { setChallengeAside } from './copies/homework.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
 import { GradingPlace, type UseCopy } from './copies/place.ts'
 import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
@@ -69,15 +70,16 @@ export class Grader {
       const copyLab = async (): Promise<Copied> => {
         await fetchWork(work, seat, learner)
         await copyHome(fetchedHome(work.open.home, learner), place.home)
+        const saved = await setChallengeAside(place.home)
         // A submission has to name a lab. One with only answers names the seat.
         const record = hasControllers
           ? await findLab(seat, place.home, work.open.record.release)
           : { ...newRecord('lxd', deskPrefix), id: learner.seat.id }
         if (record === undefined) throw environmentError('class-no-lab', {})
         if (copy === undefined) return { record, running: {}, stopsOthers: true }
-        const running: Running = await readRunning(seat, place.home, record)
-        await fetchHostFiles(seat, place.home)
-        await copy(originalOf(seat, record), record)
+        const running: Running = saved?.machines ?? (await readRunning(seat, place.home, record))
+        await fetchHostFiles(seat, place.home, saved?.key)
+        await copy(originalOf(seat, record, saved?.key), record)
         return { record, running, stopsOthers: true }
       }
       const copied = await withDesk(seat, () => (hasControllers ? holdingLab(seat, copyLab) : copyLab()))

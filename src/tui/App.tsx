@@ -3,12 +3,14 @@ import { useApp } from 'ink'
 import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { isInDesk } from '../common/desk.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
+import type { ChallengeKind } from '../course/challenge/kinds.ts'
 import { isOfQuestions } from '../course/course.ts'
 import { loadMessages } from '../i18n/locale.ts'
+import { refuseChallenge } from '../lab/challenge/refusal.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
-import { openStudy } from '../lab/study/study.ts'
+import { challengeRunning, openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
@@ -18,7 +20,7 @@ import { Loading } from './frame/Loading.tsx'
 import { isTooSmall, type Size } from './frame/layout.ts'
 import { formatError } from './frame/notice.ts'
 import { TooSmall } from './frame/TooSmall.tsx'
-import { toExam } from './frame/to-exam.ts'
+import { type ToChallenge, toExam } from './frame/to-exam.ts'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
 import { useExam } from './frame/useExam.ts'
 import { useJournalChanges } from './frame/useJournalChanges.ts'
@@ -57,7 +59,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       lab: lab && labToOpen(lab, paint),
       left: leftAt(
         start.places,
-        labs.map((one) => labToOpen(one, paint))
+        labs.flatMap((one) => (one.challenge ? [] : labToOpen(one, paint)))
       ),
       machineScreen: start.setup && 'setup',
       isInDrills: start.drills !== undefined
@@ -66,10 +68,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const places = useRef(start.places)
   useEffect(() => {
     const now = placesOf({ lab: state.lab, left: state.left }, places.current)
-    if (isDeepStrictEqual(now, places.current)) return
+    // The place in a sheet must not replace that in the lesson.
+    if (isDeepStrictEqual(now, places.current) || start.study.course.labs.some(({ challenge }) => challenge)) return
     places.current = now
     services.places.keep(now)
-  }, [services, state.lab, state.left])
+  }, [services, start, state.lab, state.left])
   const [setupMode, setSetupMode] = useState<SetupMode>(start.setup ?? 'view')
   /** Increases when the controllers were replaced: earlier results say nothing of the new ones. */
   const [machinesVersion, setMachinesVersion] = useState(0)
@@ -86,8 +89,12 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const refreshProgress = useCallback((): void => {
     // Only progress changes: the course stays as it was opened. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(
-      ({ progress }) =>
-        setStudy((before) => (isDeepStrictEqual(before.progress, progress) ? before : { ...before, progress })),
+      ({ progress, challenge }) =>
+        setStudy((before) =>
+          isDeepStrictEqual([before.progress, before.challenge], [progress, challenge])
+            ? before
+            : { ...before, progress, challenge }
+        ),
       () => undefined
     )
   }, [home, courseFolder])
@@ -125,13 +132,18 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     else await handOver(services.stop)
   }
   /** Leaves the UI. Where that would end a program in a shell, it warns first and leaves the second time. */
-  const leaveWith = (code: number): void => {
+  const leaveWith = (code: number | ToChallenge): void => {
     const running = loaded?.shells.running ?? []
     if (running.length === 0 || performance.now() - warnedAt.current < warningTime) exit(code)
     else {
       warnedAt.current = performance.now()
       say(messages.tui.stillRunning(new Intl.ListFormat(language.locale).format(running)))
     }
+  }
+  const beginChallenge = (kind: ChallengeKind): void => {
+    const refusal = refuseChallenge(study, chosenLab, kind)
+    if (refusal === undefined) leaveWith({ request: { lab: chosenLab.id, kind } })
+    else sayProblem(refusal)
   }
   const sharedCommands: CommandHandlers = {
     help: () => setOverlay('help'),
@@ -151,8 +163,15 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     fullShell: () => void visitShell(state.node),
     ask: () => void (isInDesk() && toggleHand(home).catch(sayProblem)),
     messages: () => void (isInDesk() && setOverlay('messages')),
-    exam: () => void ((exam?.kind === 'open' || exam?.kind === 'running') && leaveWith(toExam)),
-    drills: () => dispatch({ type: 'drills', isOpen: true }),
+    exam: () => {
+      if (exam?.kind === 'open' || exam?.kind === 'running') leaveWith(toExam)
+      else if (study.challenge) leaveWith({ request: 'end' })
+      else say(messages.challenge.inUi.nothingToEnd)
+    },
+    build: () => beginChallenge('build'),
+    repair: () => beginChallenge('repair'),
+    drills: () =>
+      study.challenge ? sayProblem(challengeRunning(study.challenge)) : dispatch({ type: 'drills', isOpen: true }),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
     undo: () => dispatch({ type: 'machine-screen', screen: 'undo' }),
     toStart: () => {

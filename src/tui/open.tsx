@@ -16,6 +16,7 @@ import { App } from './App.tsx'
 import { openKeyboard } from './frame/keyboard.ts'
 import { accessTo } from './frame/machines.ts'
 import { createKeeper } from './frame/place-keeper.ts'
+import type { ToChallenge } from './frame/to-exam.ts'
 import { newTrigger } from './frame/trigger.ts'
 import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
@@ -63,8 +64,13 @@ const ownTerminal = (): UiTerminal => ({
   copy: copyToClipboard
 })
 
-/** Runs the terminal UI. Returns its exit code. */
-export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTerminal()): Promise<number> => {
+const isToChallenge = (end: unknown): end is ToChallenge => typeof end === 'object' && end !== null && 'request' in end
+
+/** Runs the terminal UI. Returns its exit code, or why it is to be opened again. */
+export const openUi = async (
+  options: UiOptions,
+  terminal: UiTerminal = ownTerminal()
+): Promise<number | ToChallenge> => {
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
   const machines = accessTo(options.openMachines)
@@ -173,7 +179,7 @@ export const openUi = async (options: UiOptions, terminal: UiTerminal = ownTermi
   collectGarbage()
   try {
     const code = await instance.waitUntilExit()
-    return typeof code === 'number' ? code : 0
+    return typeof code === 'number' || isToChallenge(code) ? code : 0
   } finally {
     closing.abort()
     stdout.off('resize', onResize)

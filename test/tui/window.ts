@@ -176,7 +176,7 @@ export class Window {
   readonly screen: Screen
   readonly home: Home
   readonly machines: PreparedMachines
-  readonly exited: Promise<number>
+  readonly exited: ReturnType<typeof openUi>
   readonly interruption: AbortController
   /** Runs before the machines are reached. */
   reach: (report: Report) => Promise<void> = async () => undefined
@@ -209,7 +209,7 @@ export class Window {
     home: Home,
     machines: PreparedMachines,
     interruption: AbortController,
-    open: (reach: (report: Report) => Promise<LabConnection>) => Promise<number>
+    open: (reach: (report: Report) => Promise<LabConnection>) => ReturnType<typeof openUi>
   ) {
     this.screen = screen
     this.home = home

@@ -44,9 +44,9 @@ export const findLab = async (seat: SeatOnSite, fetched: Home, release: Release)
   return nodeNames.every(has) ? record : undefined
 }
 
-export const originalOf = (seat: SeatOnSite, record: LabRecord): Original => ({
+export const originalOf = (seat: SeatOnSite, record: LabRecord, snapshot?: string): Original => ({
   project: seat.target.project,
-  nameOf: (node) => instanceName(identityOf(record), node)
+  nameOf: (node) => [instanceName(identityOf(record), node), ...(snapshot ? [snapshot] : [])].join('/')
 })
 
 /** What ran on the controllers. One that did not answer is left out. */

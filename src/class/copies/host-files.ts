@@ -29,10 +29,17 @@ const names = [backupPaths(deskHome).folder, servicePaths(deskHome).key, service
 const maxBytes = 220e6
 
 /** The exit code 1 of tar means that a file has changed meanwhile. */
-const pack = `cd ${deskHome.hostServices} 2>/dev/null || exit 0
-tar --create --hard-dereference --ignore-failed-read ${names} || [ $? = 1 ]`
+const pack = (snapshot: string | undefined): string => {
+  const { folder, savedIn } = backupPaths(deskHome)
+  const [store, source] = [folder, snapshot ? savedIn(snapshot) : folder].map((path) =>
+    relative(deskHome.hostServices, path)
+  )
+  return `cd ${deskHome.hostServices} 2>/dev/null || exit 0
+tar --create --hard-dereference --ignore-failed-read --transform 's,^${source},${store},' ${names.replace(`${store}`, `${source}`)} || [ $? = 1 ]`
+}
 
-export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home): Promise<void> => {
+/** @param snapshot the key of the snapshot whose backups are taken, in place of the present ones */
+export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home, snapshot?: string): Promise<void> => {
   const aside = `${archiveIn(home)}.new`
   await writingState(aside, async () => {
     const file = openSync(aside, 'w', 0o600)
@@ -45,7 +52,7 @@ export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home):
         failures.push(error)
       }
     }
-    await desk.run(pack, { bytes: maxBytes, seconds: 300, into }).finally(() => {
+    await desk.run(pack(snapshot), { bytes: maxBytes, seconds: 300, into }).finally(() => {
       isOpen = false
       closeSync(file)
     })

@@ -33,7 +33,7 @@ const joinFiles = async (source: LabSource): Promise<void> => {
     await rm(join(source.folder, name), { recursive: true, force: true })
 }
 
-const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean): Promise<void> => {
+const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean, isChallenge: boolean): Promise<void> => {
   const { tasks, quiz, mistakes, defects } = lab
   // The desk makes the defects when its learner begins.
   const kept = mistakes.filter(({ name }) => defects?.groups.flat().includes(name))
@@ -41,7 +41,7 @@ const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean): Pr
   for (const name of ['solution', 'routes', ...(kept.length === 0 ? ['mistakes'] : others)])
     await rm(join(folder, name), { recursive: true, force: true })
   for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
-    await writeFile(file, hideAnswers(await readFile(file, 'utf8')))
+    await (isChallenge ? rm(file) : writeFile(file, hideAnswers(await readFile(file, 'utf8'))))
   await rewriteYaml(join(folder, 'lab.yaml'), {
     tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
     // The desk applies the weights of the course by itself.
@@ -51,12 +51,13 @@ const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean): Pr
       writtenPoints: undefined
     })),
     mistakes: kept.map(({ name, on, fails }) => ({ name, on, fails })),
+    repairs: undefined,
     routes: []
   })
 }
 
 /**
- * The labs of the exam that is held lose their solutions, hints, filled gaps and right answers. Labs that exist only in another exam are left
+ * The labs of the exam that is held lose their solutions, hints, filled gaps and right answers, and challenges their whole lesson. Labs that exist only in another exam are left
  * out with it. A course that is an exam as a whole keeps the right answers, because it tells them after the first try.
  * @returns the folder of the course for desks
  */
@@ -64,6 +65,7 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
   const { grading } = course.file
   const exams = examsOf(course).filter(({ id, taught }) => taught || id === held)
   const inExam = grading?.exam?.labs ?? exams.find(({ id }) => id === held)?.labs ?? []
+  const { challenges = [] } = exams.find(({ id }) => id === held) ?? {}
   const absent = examsOf(course)
     .flatMap((exam) => (exams.includes(exam) ? [] : exam.labs))
     .filter((id) => !inExam.includes(id))
@@ -76,11 +78,13 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
     for (const lab of course.labs) {
       const own = join(copy, basename(lab.folder))
       if (absent.includes(lab.id)) await rm(own, { recursive: true })
-      if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined)
+      if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined, challenges.includes(lab.id))
     }
     if (grading?.exams === undefined) return
-    const ofPresent = (rules: object = {}): object =>
-      Object.fromEntries(Object.entries(rules).filter(([name]) => !absent.includes(name.replace(/\..*/, ''))))
+    const ofPresent = (rules: object = {}, alsoAbsent: readonly string[] = []): object =>
+      Object.fromEntries(
+        Object.entries(rules).filter(([name]) => ![...absent, ...alsoAbsent].includes(name.replace(/\..*/, '')))
+      )
     await rewriteYaml(join(copy, 'course.yaml'), {
       labs: course.file.labs.filter((id) => !absent.includes(id)),
       ungraded: course.file.ungraded?.filter((id) => !absent.includes(id)),
@@ -89,6 +93,11 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
         opens: ofPresent(grading.opens),
         points: ofPresent(grading.points),
         weights: ofPresent(grading.weights),
+        // A repair of these labs has no mistakes left, so the desk would not know its name.
+        challenges: grading.challenges && {
+          ...grading.challenges,
+          points: ofPresent(grading.challenges.points, inExam)
+        },
         exams: exams.map((exam) => (exam.id === held ? { ...exam, withheld: true } : exam))
       }
     })

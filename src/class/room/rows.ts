@@ -22,7 +22,8 @@ export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomR
 
 type Cell = readonly [text: string, tone?: Tone]
 
-const cellsOf = (row: RoomRow, now: number, words: Messages['class']['room']): readonly Cell[] => {
+const cellsOf = (row: RoomRow, now: number, messages: Messages): readonly Cell[] => {
+  const words = messages.class.room
   const {
     student,
     name,
@@ -51,6 +52,7 @@ const cellsOf = (row: RoomRow, now: number, words: Messages['class']['room']): r
     if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withClock(''), 'bad']
     if (failure !== undefined) return [withClock(words.ungraded(failure)), 'bad']
     if (desk !== 'running') return [withClock(words.desks[desk]), desk === 'stopped' ? 'quiet' : 'bad']
+    if (row.challenge !== undefined) return [withClock(messages.challenge.inRoom(row.challenge)), 'accent']
     return [withClock(drill === undefined ? '' : words.drill(drill)), 'accent']
   }
   return [
@@ -75,7 +77,10 @@ export const roomLines = (
   now: number
 ): readonly string[] => {
   const words = messages.class.room
-  const table = [words.columns.map((title): Cell => [title, 'quiet']), ...rows.map((row) => cellsOf(row, now, words))]
+  const table = [
+    words.columns.map((title): Cell => [title, 'quiet']),
+    ...rows.map((row) => cellsOf(row, now, messages))
+  ]
   const widths = words.columns.map((_, column) => Math.max(...table.map((cells) => widthOf(cells[column]?.[0] ?? ''))))
   const room = Math.max(widths.length, columns - gap.length * (widths.length - 1))
   while (widths.reduce((sum, width) => sum + width) > room) {

@@ -1,6 +1,8 @@
 // Where a learner stands, from the journal.
 
+import type { ChallengeKind } from '../../course/challenge/kinds.ts'
 import type { Course } from '../../course/course.ts'
+import { runningChallenge } from '../../lab/store/challenges.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import { computeProgress } from '../../lab/study/progress.ts'
 
@@ -14,8 +16,9 @@ export interface Standing {
   readonly green?: { readonly check: string; readonly at: string } | undefined
   /** The check that has been red for the longest time without a break. */
   readonly red?: { readonly check: string; readonly since: string } | undefined
-  /** Hints taken in this lab. */
+  /** Hints taken in this lab; in a challenge, all help. */
   readonly hints: number
+  readonly challenge?: ChallengeKind
 }
 
 /** Only names of the course get into it, whatever a journal says. */
@@ -38,7 +41,8 @@ export const summarizeLearner = ({ labs }: Pick<Course, 'labs'>, journal: readon
   }
   const green = [...states].findLast(([, { outcome }]) => outcome === 'pass')
   const red = [...states].find(([, { outcome }]) => outcome === 'fail')
-  const isPassed = progress.state === 'passed'
+  const run = runningChallenge(journal)
+  const isPassed = run ? run.passedAt !== undefined : progress.state === 'passed'
   const isOpen = (task: string): boolean =>
     lab.checks.some(({ id, task: own }) => own === task && states.has(id) && states.get(id)?.outcome !== 'pass')
   return {
@@ -47,6 +51,7 @@ export const summarizeLearner = ({ labs }: Pick<Course, 'labs'>, journal: readon
     task: lab.tasks.find(({ id }) => isOpen(id))?.id,
     green: green && { check: green[0], at: green[1].at },
     red: red && { check: red[0], since: red[1].at },
-    hints: lab.tasks.reduce((sum, { id }) => sum + (progress.hints[id] ?? 0), 0)
+    ...(run && { challenge: run.kind }),
+    hints: run?.help ?? lab.tasks.reduce((sum, { id }) => sum + (progress.hints[id] ?? 0), 0)
   }
 }

@@ -1,10 +1,9 @@
 import { callError, QuorateError } from '../../common/errors.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { beginChallenge } from '../../lab/challenge/begin.ts'
+import { refuseChallenge } from '../../lab/challenge/refusal.ts'
 import { describeResult, describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { type ChallengeRun, runningChallenge } from '../../lab/store/challenges.ts'
@@ -13,7 +12,7 @@ import { acquireUi } from '../../lab/store/lock.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { endSitting } from '../../lab/study/exam.ts'
 import { closedLabs } from '../../lab/study/schedule.ts'
-import { closureError, examRunning, openStudy, requireCourseLab } from '../../lab/study/study.ts'
+import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
 import { printMistakes, readMistakes, summarizeRun } from '../challenge/review.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askLine, confirm } from '../output/confirm.ts'
@@ -26,20 +25,9 @@ const accessFor = async ({ home }: CliContext) => ((await readRecord(home))?.hom
 /** The lab of a challenge that can be begun now, and the whole course. @throws call errors with the reason against it */
 const requireChallenge = async ({ home, courseFolder }: CliContext, { lab: id, kind }: Challenge) => {
   const [study, course] = await Promise.all([openStudy(home, courseFolder), loadCourse(courseFolder)])
-  if (study.exam !== undefined) throw examRunning(study.exam)
   const lab = requireCourseLab(course, id, ['end'])
-  const offers = (other: CourseLab): boolean => challengesOf(other).some((challenge) => challenge.kind === kind)
-  if (!offers(lab)) {
-    const others = course.labs.filter(offers).map((other) => other.id)
-    throw callError('no-challenge', { lab: lab.id, isRepair: kind === 'repair', others })
-  }
-  const closed = closedLabs(course, Date.now())
-  // The controllers would show the solutions of these labs.
-  for (const used of [lab, ...neededFor(course, lab)]) {
-    if (isInExam(course, used.id)) throw callError('exam-no-help', { lab: used.id })
-    const error = closureError({ ...study, course, closed }, used.id)
-    if (error !== undefined) throw error
-  }
+  const refusal = refuseChallenge({ ...study, course, closed: closedLabs(course, Date.now()) }, lab, kind)
+  if (refusal !== undefined) throw refusal
   return { course, lab }
 }
 
@@ -151,6 +139,8 @@ export const betweenUis = async (called: CliContext, request: Challenge | 'end')
       hasNews = (await begin(context, request)) && hasNews
   } catch (error) {
     if (!(error instanceof QuorateError) || context.job.signal.aborted) throw error
+    // The UI would ask for the same end again.
+    if (request === 'end') throw error
     const { message, fix } = error.render(messages)
     context.remark(messages.cli.sentences([message, fix]))
     hasNews = true

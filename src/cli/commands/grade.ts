@@ -1,6 +1,7 @@
 import { drillsToGrade, gradeExamined, labsToGrade, studyToGrade } from '../../grade/hand-in/examine.ts'
 import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
+import { gradesChallenges } from '../../grade/scoring/challenges.ts'
 import { readStudent } from '../../grade/submission/student.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -26,7 +27,9 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const chosen = out === undefined ? format : formatFor(out, format)
   if (out !== undefined) await requireWritable(out)
   return gradeLabs(context, { study, labs }, async (examined) => {
-    const grade = await gradeExamined(context, study, labs, examined, drills)
+    const grade = await gradeExamined(context, study, labs, examined, drills, {
+      hasChallenges: gradesChallenges(study.course, labIds)
+    })
     const student = study.briefing?.student ?? (await readStudent(home))
     const document = buildDocument({
       ...(student !== undefined && { student }),

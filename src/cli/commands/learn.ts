@@ -7,7 +7,7 @@ import { readRecord } from '../../lab/store/record.ts'
 import { labToWorkOn, openStudy, requireCourseLab } from '../../lab/study/study.ts'
 import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
 import { type Paint, paintFor } from '../../terminal/paint.ts'
-import { toExam } from '../../tui/frame/to-exam.ts'
+import { type ToChallenge, toExam } from '../../tui/frame/to-exam.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { commandNames } from '../help-groups.ts'
@@ -27,14 +27,17 @@ interface Opening {
   readonly mouse?: boolean | undefined
 }
 
-/** Opens the terminal UI. It is left and opened again at the start and at the end of an exam. */
+/** Opens the terminal UI. It is left and opened again at the start and at the end of an exam or a challenge. */
 export const showUi = async (context: CliContext, first: Opening): Promise<number> => {
   const lock = await acquireUi(context.home.uiLock, context.lab.command)
   try {
     for (let opening = first; ; ) {
-      const code = await showOnce(context, opening)
-      if (code !== toExam) return code
-      const lab = await (await import('./exam.ts')).betweenUis(context)
+      const end = await showOnce(context, opening)
+      if (typeof end === 'number' && end !== toExam) return end
+      const lab =
+        typeof end === 'number'
+          ? await (await import('./exam.ts')).betweenUis(context)
+          : await (await import('./challenge.ts')).betweenUis(context, end.request)
       opening = { ...first, lab, beginsWithSetup: false, drills: undefined }
     }
   } finally {
@@ -45,7 +48,7 @@ export const showUi = async (context: CliContext, first: Opening): Promise<numbe
 const showOnce = async (
   context: CliContext,
   { lab: labId, beginsWithSetup, drills, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
-): Promise<number> => {
+): Promise<number | ToChallenge> => {
   const { home, courseFolder, locale, messages } = context
   const { signal } = context.job
   // Ink reads this variable, too.
@@ -57,7 +60,10 @@ const showOnce = async (
     readPlaces(home)
   ])
   const { color, unicode, links } = context.paint
-  const lab = labId === undefined ? undefined : labToWorkOn(study, labId).id
+  // The checks must not run on controllers that are not those of the challenge.
+  if (study.challenge?.isReady === false) return { request: 'end' }
+  const wanted = labId ?? (study.challenge && !study.closed.has(study.challenge.lab) ? study.challenge.lab : undefined)
+  const lab = wanted === undefined ? undefined : labToWorkOn(study, wanted).id
   const setup = beginsWithSetup ? (context.yes ? 'agreed' : 'ask') : undefined
   return await openUi({
     home,

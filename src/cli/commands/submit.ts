@@ -18,6 +18,7 @@ import { describeBetterStates, describeDuration, describeOpenPoints } from '../.
 import { findResumable, type ResumableHandIn } from '../../grade/hand-in/resume.ts'
 import { savesState } from '../../grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../grade/hand-in/submit.ts'
+import { gradesChallenges } from '../../grade/scoring/challenges.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
 import { seal } from '../../grade/submission/seal.ts'
 import { defaultFileName, parseStudent, readStudent, writeStudent } from '../../grade/submission/student.ts'
@@ -50,21 +51,26 @@ export const journalWarning = (journal: string, { grade: { submit: texts } }: Me
   return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
 }
 
-/** The labs and drills of a home that are graded. */
+/** The labs, drills and challenges of a home that are graded. */
 export const planGrading = async ({ home, courseFolder }: CliContext, labIds: readonly string[], now?: number) => {
   const study = await studyToGrade(home, await openStudy(home, courseFolder), labIds)
-  return { study, labs: labsToGrade(study, labIds, now), drills: await drillsToGrade(study, labIds) }
+  return {
+    study,
+    labs: labsToGrade(study, labIds, now),
+    drills: await drillsToGrade(study, labIds),
+    hasChallenges: gradesChallenges(study.course, labIds)
+  }
 }
 export type GradingPlan = Awaited<ReturnType<typeof planGrading>>
 
 export const sealSubmission = async (
   context: CliContext,
-  { study, labs, drills }: GradingPlan,
+  { study, labs, drills, hasChallenges }: GradingPlan,
   examined: Examined,
   student: string
 ) => {
   const [{ home }, { course, values }] = [context, study]
-  const grade = await gradeExamined(context, study, labs, examined, drills)
+  const grade = await gradeExamined(context, study, labs, examined, drills, { hasChallenges })
   const submission = await collectSubmission({ home, student, course, values, labs, examined, grade })
   return { grade, submission, sealed: seal(submission, await loadSigningKey(home)) }
 }
@@ -84,10 +90,10 @@ export const previewHandIn = async (context: CliContext, labIds: readonly string
   const { study, remarks, aboutHost, estimate } = needsControllers(plan.labs)
     ? await withLab(context.lab, 'exclusively', job, inspect)
     : { ...plan, remarks: [], aboutHost: [], estimate: undefined }
-  const [drills] = (await gradeExamined(context, study, [], unexamined(), plan.drills)).labs
+  const { labs: others } = await gradeExamined(context, study, [], unexamined(), plan.drills, plan)
   return {
     student: await readStudent(context.home),
-    lines: [...describeOpenPoints(study, plan.labs, messages, drills), ...remarks],
+    lines: [...describeOpenPoints(study, plan.labs, messages, others), ...remarks],
     aboutHost,
     estimate,
     warnings: describeBetterStates(study, plan.labs, messages)

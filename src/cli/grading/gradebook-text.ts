@@ -1,9 +1,11 @@
 import { weightOf } from '../../grade/finding.ts'
+import { challengesIn } from '../../grade/gradebook/challenge-results.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
 import type { Filled } from '../../grade/platforms/platforms.ts'
 import { describeDeductions, groupNotes } from '../../grade/report/words.ts'
+import { describeBriefly } from '../../grade/scoring/challenges.ts'
 import { sumHelp } from '../../grade/scoring/help.ts'
 import type { TableFile } from '../../grade/table/table-file.ts'
 import { fit } from '../../terminal/cells.ts'
@@ -69,6 +71,7 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
     marksOf(context, row).join(', ')
   ])
   if (rows.length > 0) context.print(table(rows).join('\n'))
+  for (const line of challengeLines(context, gradebook)) context.print(line)
   for (const file of written) context.print(texts.written({ file }))
   if (moodle !== undefined) context.remark(texts.percent({ file: moodle }))
   for (const { file, absent } of incomplete) {
@@ -92,6 +95,18 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
     context.remark(texts.noneInRoster({ file: roster.path, column: stripControl(roster.column) }))
   }
   context.remark(texts.sum(countSubmissions(gradebook.judged)))
+}
+
+/** A row for each student and challenge, because a column for each challenge would not fit a terminal. */
+const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): readonly string[] => {
+  const cells = rows.flatMap((row) =>
+    challengesIn(row).map((result) => [
+      shortened(row.enrolled.student),
+      messages.challenge.name(result),
+      describeBriefly(result, messages)
+    ])
+  )
+  return cells.length === 0 ? [] : ['', paint('strong', messages.challenge.title), ...table(cells)]
 }
 
 /** Says beside a grade how it came about. */
@@ -143,6 +158,7 @@ const jsonOf = (row: GradebookRow): object => {
       const { id, points, possible, credit } = lab
       return { id, points, possible, credit, graded: graded.includes(id), ...sumHelp([lab]) }
     }),
+    ...(challengesIn(row).length > 0 && { challenges: challengesIn(row) }),
     ...(adjustments.length > 0 && { adjustments }),
     ...(noResult.length > 0 && { noResult }),
     ...(remarksIn(row).length > 0 && { remarks: remarksIn(row) })

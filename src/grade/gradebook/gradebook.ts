@@ -1,9 +1,11 @@
+import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import { type Adjustment, type Finding, heaviest } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import type { GradedPart } from '../scoring/parts.ts'
 import type { Grade, LabGrade } from '../scoring/score.ts'
 import { type CsvValue, toCsv } from '../table/csv.ts'
 import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
+import { challengeColumns } from './challenge-results.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
 import { findCounted, handedInAt, newestFirst } from './counted.ts'
 import { type CountingRules, type FileRole, findingsForRow, weighFindings } from './held-back.ts'
@@ -179,13 +181,19 @@ const helpCells = ({ grade }: GradebookRow): readonly CsvValue[] => {
   return [hints, revealedPoints, revealedTasks.join(' ')]
 }
 
+const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
+  if (result?.passedAt === undefined) return result ? 'not passed' : ''
+  return result.help === 0 ? 'alone' : `help ${result.help}`
+}
+
 /** The gradebook as CSV. Column names are for programs, and the same in every language. */
 export const csvOfGradebook = (
   { rows }: Gradebook,
   labs: readonly Pick<GradedPart, 'id'>[],
   words: { readonly finding: (finding: Finding) => string }
-): string =>
-  toCsv(
+): string => {
+  const challenges = challengeColumns(rows)
+  return toCsv(
     [
       'student',
       'name',
@@ -200,9 +208,10 @@ export const csvOfGradebook = (
       'remarks',
       'hints',
       'revealed_points',
-      'revealed_tasks'
+      'revealed_tasks',
+      ...challenges.map(({ name }) => name)
     ],
-    rows.map((row): readonly CsvValue[] => [
+    rows.map((row, index): readonly CsvValue[] => [
       row.enrolled.student,
       row.enrolled.name ?? '',
       row.enrolled.email ?? '',
@@ -217,6 +226,8 @@ export const csvOfGradebook = (
       row.submittedAt ?? '',
       row.file ?? row.ungraded?.file ?? '',
       row.findings.map((finding) => words.finding(finding)).join(' '),
-      ...helpCells(row)
+      ...helpCells(row),
+      ...challenges.map(({ cells }) => challengeCell(cells[index]))
     ])
   )
+}

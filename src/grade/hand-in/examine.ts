@@ -18,6 +18,7 @@ import { readRecord } from '../../lab/store/record.ts'
 import type { Allowance } from '../../lab/study/reductions.ts'
 import { closedLabs } from '../../lab/study/schedule.ts'
 import { challengeRunning, examRunning, requireCourseLab, type Study } from '../../lab/study/study.ts'
+import { challengesPart, gradeChallenges, gradesChallenges } from '../scoring/challenges.ts'
 import { drillsPart, gradeDrills, ofExam } from '../scoring/drills.ts'
 import { computeGrade, type Grade } from '../scoring/score.ts'
 import type { Submission } from '../submission/submission.ts'
@@ -41,6 +42,7 @@ export const labsToGrade = (
   const counting = gradedLabs(course)
   const other = ids
     .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)
+    .filter((id) => id !== challengesPart || !gradesChallenges(course, ids))
     .map((id) => requireCourseLab({ ...course, labs: [...counting, ...course.labs] }, id))
     .find((lab) => !counting.includes(lab))
   if (other !== undefined) {
@@ -98,7 +100,7 @@ export const gradeExamined = async (
   labs: readonly CourseLab[],
   { report, at }: Examined,
   drills: readonly Drill[] = [],
-  allowance?: Allowance
+  { allowance, hasChallenges }: { readonly allowance?: Allowance | undefined; readonly hasChallenges?: boolean } = {}
 ): Promise<Grade> => {
   const { course, seed, values } = study
   const journal = await readJournal(open.home)
@@ -107,5 +109,14 @@ export const gradeExamined = async (
   const graded =
     drills.length === 0 ? [] : gradeDrills(ofExam({ course, drills, seed, journal, recordings }, exam)).graded
   const counted = exam ? { examDrills: new Map([[exam.id, graded]]) } : { drills: graded }
-  return computeGrade({ labs, ...counted, grading: course.file.grading, values, journal, report, at, allowance })
+  const rules = { grading: course.file.grading, journal, allowance }
+  return computeGrade({
+    labs,
+    ...counted,
+    challenges: hasChallenges ? gradeChallenges(rules) : [],
+    ...rules,
+    values,
+    report,
+    at
+  })
 }

@@ -11,6 +11,7 @@ import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import { hundredths } from '../../lab/study/reductions.ts'
 import type { Study } from '../../lab/study/study.ts'
+import { challengesPart } from '../scoring/challenges.ts'
 import type { LabGrade } from '../scoring/score.ts'
 
 const openPointsOf = (
@@ -31,12 +32,12 @@ const openPointsOf = (
   return parts.length === 0 ? [] : [`  ${handIn.openIn({ lab: lab.id, parts })}`]
 }
 
-/** The points so far, and those that the learner can still get. Nothing for an exam, which is over. */
+/** The points so far, and those that the learner can still get. Nothing for an exam, which is over. @param others drills and challenges */
 export const describeOpenPoints = (
   study: Study,
   labs: readonly CourseLab[],
   messages: Messages,
-  drills?: Pick<LabGrade, 'id' | 'credit' | 'possible'>
+  others: readonly Pick<LabGrade, 'id' | 'credit' | 'possible'>[] = []
 ): readonly string[] => {
   const words = messages.handIn
   const known = labs.flatMap((lab) => {
@@ -44,17 +45,18 @@ export const describeOpenPoints = (
     return progress === undefined || findExam(study.course, lab.id) ? [] : { lab, progress }
   })
   if (known.length === 0) return []
-  const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, drills?.credit ?? 0))
+  const sumOf = (key: 'credit' | 'possible'): number => others.reduce((sum, part) => sum + part[key], 0)
+  const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, sumOf('credit')))
   const open = known.flatMap(({ lab, progress }) => openPointsOf(lab, progress, messages))
   const solved = known
     .flatMap(({ lab, progress }) => lab.checks.filter(({ task }) => progress.solved.includes(task)))
     .reduce((sum, check) => sum + check.points, 0)
-  if (drills && drills.credit < drills.possible)
-    open.push(
-      `  ${words.openIn({ lab: drills.id, parts: [words.parts.drills(hundredths(drills.possible - drills.credit))] })}`
-    )
+  for (const { id, credit, possible } of others.filter((part) => part.credit < part.possible)) {
+    const describe = id === challengesPart ? messages.challenge.openPoints : words.parts.drills
+    open.push(`  ${words.openIn({ lab: id, parts: [describe(hundredths(possible - credit))] })}`)
+  }
   return [
-    words.expected({ points, possible: known.reduce((sum, { lab }) => sum + lab.points, drills?.possible ?? 0) }),
+    words.expected({ points, possible: known.reduce((sum, { lab }) => sum + lab.points, sumOf('possible')) }),
     ...(solved > 0 ? [words.solved(solved)] : []),
     ...(open.length > 0 ? [words.open, ...open] : []),
     ...(labs.some(({ checks }) => checks.some(isBehaviour)) ? [words.experiments] : [])

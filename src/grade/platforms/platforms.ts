@@ -4,6 +4,7 @@ import { gradedLabs } from '../../course/grading/exam.ts'
 import { locales } from '../../i18n/messages.ts'
 import { type Gradebook, type GradebookRow, isSetByHand, labGradeOf } from '../gradebook/gradebook.ts'
 import { comparable } from '../gradebook/names.ts'
+import { challengesPart } from '../scoring/challenges.ts'
 import { drillsPart } from '../scoring/drills.ts'
 import { columnKey, findColumns, withoutHash } from '../table/columns.ts'
 import { toCsv } from '../table/csv.ts'
@@ -62,6 +63,8 @@ const namedAfter = (course: Course, name: string): { readonly lab: string | unde
     [id, ...locales.map((locale) => title[locale])].some((known) => comparable(known) === comparable(name))
   const lab = labs.find(({ id, title }) => same(id, title))
   if (lab === undefined && file.drills?.length && comparable(name) === drillsPart) return { lab: drillsPart }
+  if (lab === undefined && file.grading?.challenges && comparable(name) === challengesPart)
+    return { lab: challengesPart }
   return lab !== undefined ? { lab: lab.id } : same(file.id, file.title) ? { lab: undefined } : undefined
 }
 

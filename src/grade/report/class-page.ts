@@ -2,8 +2,10 @@ import type { Course, CourseLab } from '../../course/course.ts'
 import { withPlaceholders } from '../../course/variables.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { heaviest, weightOf } from '../finding.ts'
+import { challengeColumns } from '../gradebook/challenge-results.ts'
 import { suggestDecisions } from '../gradebook/decisions.ts'
 import { type Gradebook, type GradebookRow, isSetByHand, labGradeOf } from '../gradebook/gradebook.ts'
+import { describeBriefly } from '../scoring/challenges.ts'
 import { sumHelp } from '../scoring/help.ts'
 import type { GradedPart } from '../scoring/parts.ts'
 import { formatCourseText, formatLine, nameOf, namesOf, stuckList } from './class-lists.ts'
@@ -47,7 +49,7 @@ export const classPage = (made: ClassPage): string => {
     }</dl>
 ${doubtsOf(made)}
 ${labTable(made, present)}
-${studentTable(made)}
+${studentTable(made)}${challengeTable(made)}
 ${stuckList(
   words.stuck,
   labs,
@@ -226,6 +228,23 @@ const studentTable = (made: ClassPage): Markup => {
   return html`<h2>${words.students}</h2>
 <p class="less">${more.aboutRevealed} <span class="screen">${feedback?.archive && more.unpack(feedback.archive)}</span></p>
 <div class="scroll ${gradebook.rows.length > 2 * maxLowestStudents ? 'long' : ''}"><table class="credits"><thead><tr><th>${messages.grade.student}<th>${more.standing}${numbers.map((name) => html`<th class="number">${name}`)}<th>${words.stuckAt}</thead><tbody>${gradebook.rows.map((row) => studentRow(made, row))}</tbody></table></div>`
+}
+
+/** The best result of each student in each challenge that somebody has tried. */
+const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup => {
+  const columns = challengeColumns(rows)
+  if (columns.length === 0) return html``
+  const cellsOf = (index: number): readonly Markup[] =>
+    columns.map(({ cells: { [index]: result } }) => {
+      const tone = result?.passedAt === undefined ? 'quiet' : result.help === 0 ? 'good' : 'warning'
+      return html`<td class="${tone}">${result ? describeBriefly(result, messages) : '-'}`
+    })
+  return html`<h2>${messages.challenge.title}</h2>
+<p class="less">${messages.challenge.aboutResults}</p>
+<div class="scroll"><table><thead><tr><th>${messages.grade.student}${columns.map(({ name }) => html`<th>${name}`)}</thead><tbody>${rows.map(
+    (row, index) => html`<tr><td>${nameOf(row)}${cellsOf(index)}
+`
+  )}</tbody></table></div>`
 }
 
 /** A sign for each check and question of each student. Runs of failures are marked together, which keeps the page small. */

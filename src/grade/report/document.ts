@@ -1,5 +1,7 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
+import { challengesOf } from '../../course/challenge/challenge.ts'
+import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { findExam, gradedLabs } from '../../course/grading/exam.ts'
@@ -9,6 +11,7 @@ import type { FailedCheck } from '../../failure/failure.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import { uncheckedIn } from '../finding.ts'
+import { challengesPart } from '../scoring/challenges.ts'
 import { drillsPart } from '../scoring/drills.ts'
 import type { Credit, Grade, LabGrade } from '../scoring/score.ts'
 
@@ -52,7 +55,7 @@ export interface DocumentInput {
   readonly course: Course
   readonly values: Values
   readonly locale: Locale
-  /** For the texts of graded drills. */
+  /** For the texts of graded drills and challenges. */
   readonly drills?: DrillTexts
   readonly student?: string
   readonly at: string
@@ -80,6 +83,8 @@ export const buildDocument = ({
   ...(uncheckedIn(report).length > 0 && { unchecked: uncheckedIn(report) }),
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
     const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
+    if (lab === undefined && graded.id === challengesPart && drills)
+      return [challengesIn(graded, course, drills.messages)]
     if (lab === undefined)
       return graded.id === drillsPart && drills !== undefined ? [drillsOf(graded, drills, locale)] : []
     const results = report.labs.find(({ id }) => id === lab.id)?.checks ?? []
@@ -120,6 +125,14 @@ const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Local
     title: all.find(({ id }) => id === nameOf(item.id))?.title[locale] ?? item.id,
     observed: observedOf(item)
   }))
+  return { ...graded, title: words.title, items }
+}
+
+const challengesIn = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
+  const titles = new Map(
+    labs.flatMap(challengesOf).map((challenge) => [nameOfChallenge(challenge), words.name(challenge)])
+  )
+  const items = graded.items.map((item) => ({ ...item, title: titles.get(nameOf(item.id)) ?? item.id }))
   return { ...graded, title: words.title, items }
 }
 

@@ -1,9 +1,10 @@
 import type { Course } from '../../course/course.ts'
 import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
+import { challengesPart, pointsOfChallenges } from './challenges.ts'
 import { drillsPart } from './drills.ts'
 
-/** A column of a table of grades: a lab, or all drills together. */
+/** A column of a table of grades: a lab, all drills together, or all challenges. */
 export interface GradedPart {
   readonly id: string
   readonly title: string
@@ -21,5 +22,12 @@ export const gradedParts = (course: Course, { locale, messages }: Language): rea
   }))
   const items = gradedDrills(course)
   const drills = { id: drillsPart, title: messages.drill.title, points: items.length * pointsOfDrill(course), items }
-  return items.length === 0 ? labs : [...labs, drills]
+  const given = pointsOfChallenges(course)
+  const challenges = {
+    id: challengesPart,
+    title: messages.challenge.title,
+    points: given.reduce((sum, [, points]) => sum + points, 0),
+    items: given.map(([name]) => name)
+  }
+  return [...labs, ...[drills, challenges].filter((part) => part.items.length > 0)]
 }

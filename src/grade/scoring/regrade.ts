@@ -16,6 +16,7 @@ import { examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { hasOtherControllers, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
+import { type ChallengeResult, findBestResults, listChallengeRuns } from '../../lab/store/challenges.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
 import type { Allowance } from '../../lab/study/reductions.ts'
 import { probesOf } from '../../probe/registry.ts'
@@ -27,6 +28,7 @@ import { withWitnesses } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
 import type { OpenedSubmission } from '../submission/seal.ts'
 import type { Submission } from '../submission/submission.ts'
+import { challengesPart, gradeChallenges } from './challenges.ts'
 import { drillsPart, gradeDrills, ofExam } from './drills.ts'
 import { asSubmitted } from './earlier-checks.ts'
 import { packHistory } from './history.ts'
@@ -76,6 +78,8 @@ export interface Regraded {
   readonly history: string
   readonly report: CheckReport
   readonly secondLook?: Submission['secondLook']
+  /** The best result of each challenge that the student has tried, if any. */
+  readonly challenges?: readonly ChallengeResult[]
   readonly grade: Grade
   readonly findings: readonly Finding[]
 }
@@ -142,6 +146,11 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const grade = computeGrade({
     labs: labs.map((lab) => withoutLeftOut(lab, open)),
     drills: drills.graded,
+    challenges: gradeChallenges({
+      grading: course.file.grading,
+      allowance: grading.allowance,
+      journal: handedIn.includes(challengesPart) ? journal : []
+    }),
     examDrills: new Map(examDrills.map(({ id, graded }) => [id, graded])),
     grading: course.file.grading,
     values,
@@ -179,6 +188,8 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
       : [])
   )
   const { student, createdAt, lab, seed } = submission
+  // Only names of the course get into a gradebook, whatever a journal says.
+  const tried = listChallengeRuns(journal).filter((run) => course.labs.some(({ id }) => id === run.lab))
   const fingerprints = {
     key: opened.key,
     lab: lab.id,
@@ -198,6 +209,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     history: packHistory(original.journal),
     report,
     secondLook: submission.secondLook,
+    ...(tried.length > 0 && { challenges: findBestResults(tried) }),
     grade,
     findings
   }

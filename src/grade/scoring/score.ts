@@ -4,16 +4,17 @@ import type { Values } from '../../course/variables.ts'
 import { countPoints, latest } from '../../lab/study/points.ts'
 import { isRightAnswer } from '../../lab/study/recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from '../../lab/study/reductions.ts'
+import { challengesPart } from './challenges.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 
 /** The result of a question. The first answer counts. */
 export type AnswerOutcome = 'right' | 'wrong' | 'unanswered'
 
-/** The grade of one check, question or drill. */
+/** The grade of one check, question, drill or challenge. */
 export interface Credit {
   /** `<lab>.<name>` */
   readonly id: string
-  readonly kind: 'check' | 'question' | 'drill'
+  readonly kind: 'check' | 'question' | 'drill' | 'challenge'
   readonly task?: string
   /** `not-checked` for a check that was not run. */
   readonly outcome: Outcome | AnswerOutcome | 'not-checked'
@@ -55,6 +56,8 @@ export interface GradeInput extends CreditRules {
   readonly labs: readonly CourseLab[]
   /** The drills that count. */
   readonly drills?: readonly GradedDrill[]
+  /** The challenges that count. */
+  readonly challenges?: readonly Credit[] | undefined
   /** The drills of exams, by the id of the exam. */
   readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
   readonly values: Values
@@ -68,7 +71,11 @@ export interface GradeInput extends CreditRules {
 
 /** Calculates a grade, with the reasons for reductions. */
 export const computeGrade = (work: GradeInput): Grade => {
-  const labs = [...work.labs.map((lab) => gradeLab(work, lab)), ...(work.drills?.length ? [gradeDrillsPart(work)] : [])]
+  const labs = [
+    ...work.labs.map((lab) => gradeLab(work, lab)),
+    ...asPart(drillsPart, drillItems(work, drillsPart, work.drills ?? [])),
+    ...asPart(challengesPart, work.challenges ?? [])
+  ]
   return { ...addSums(labs), labs }
 }
 
@@ -89,10 +96,8 @@ const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill
     }
   })
 
-const gradeDrillsPart = (work: GradeInput): LabGrade => {
-  const items = drillItems(work, drillsPart, work.drills ?? [])
-  return { id: drillsPart, ...addSums(items), solved: [], hints: {}, items }
-}
+const asPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
+  items.length === 0 ? [] : [{ id, ...addSums(items), solved: [], hints: {}, items }]
 
 /** @param journal the lines of this lab */
 const wasRevealed = (

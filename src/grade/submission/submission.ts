@@ -112,7 +112,7 @@ const asked = z.strictObject({
     .array(
       z.strictObject({
         id: plainText(300),
-        kind: z.enum(['check', 'question', 'drill']),
+        kind: z.enum(['check', 'question', 'drill', 'challenge']),
         task: plainText(300).optional(),
         points,
         possible: points,

@@ -17,6 +17,9 @@ export const challenge = {
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
   name: (p: Challenge) => `${kinds[p.kind]} of ${p.lab}`,
   state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${p.lab}: ${p.result}.`,
+  aboutResults: "The best run of each challenge, as the student's own Quorate has recorded it.",
+  openPoints: (points: number) => `${points} for challenges`,
+  inRoom: (kind: ChallengeKind) => `${kind} challenge`,
   none: 'No lab of this course has a challenge.',
   notTried: 'not tried',
   howToBegin:
@@ -62,8 +65,10 @@ export const challenge = {
     passed: (result: string) => `The challenge is ${result}. Press w to read more.`,
     only: 'This key works only in a challenge. B begins one.',
     offer: 'Can you do it alone? In a few days, press B to build this lab without its lesson.',
-    offerRepair: 'Press P to find and repair a mistake in it.',
+    offerRepair: 'P gives you a new mistake to find and repair.',
     afterwards: 'E brings your own cluster back.',
+    noQuestions: 'A challenge has no questions.',
+    nothingToEnd: 'No exam is open, and you are not in a challenge.',
     end: 'end the challenge'
   }
 } as const

@@ -36,7 +36,8 @@ export const homework = {
   lostIn: {
     check: (number: number) => `${count(number, 'check')} not passed`,
     question: (number: number) => `${count(number, 'question')} wrong or not answered`,
-    drill: (number: number) => `${count(number, 'drill')} below full points`
+    drill: (number: number) => `${count(number, 'drill')} below full points`,
+    challenge: (number: number) => `${count(number, 'challenge')} not passed`
   },
   page: {
     lost: 'Lost points',

@@ -14,6 +14,9 @@ export const challenge = {
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}：${p.result}`,
   name: (p: Challenge) => `${p.lab} 的${kinds[p.kind]}挑战`,
   state: (p: Challenge & { result: string }) => `${p.lab} 的${kinds[p.kind]}挑战：${p.result}。`,
+  aboutResults: '每项挑战的最好成绩，依据的是学员自己的 Quorate 所做的记录。',
+  openPoints: (points: number) => `挑战 ${points} 分`,
+  inRoom: (kind: ChallengeKind) => `${kinds[kind]}挑战`,
   none: '本课程的实验都没有挑战。',
   notTried: '未尝试',
   howToBegin: '不看讲义搭建一个实验：quorate challenge LAB\n找出并修复其中的错误：quorate challenge LAB --repair',
@@ -52,14 +55,16 @@ export const challenge = {
     ask: '求助会计入次数，这一次就不算“独立通过”。按 y 获得帮助。',
     concealed: '按 i 查看检查发现了什么，以及它为什么重要。这计为一次求助。',
     noHelp: '考试中不显示检查发现了什么。',
-    allPass: '所有检查都已通过，也没有备注。',
+    allPass: '所有检查都已通过，复查也没有发现什么。',
     liveHidden: '实时视图会暴露错误所在。求助（i）之后才会显示。',
     experimentsLater: '修复错误之后才能运行演练。',
     passed: (result: string) => `挑战${result}。按 w 查看详情。`,
     only: '这个键只在挑战中有效。按 B 开始挑战。',
     offer: '你能独立完成吗？过几天按 B，不看讲义搭建这个实验。',
-    offerRepair: '按 P 找出并修复其中的一个错误。',
+    offerRepair: '按 P 找出并修复一个新的错误。',
     afterwards: '按 E 恢复你自己的集群。',
+    noQuestions: '挑战没有题目。',
+    nothingToEnd: '现在没有开放的考试，你也不在挑战中。',
     end: '结束挑战'
   }
 } as const

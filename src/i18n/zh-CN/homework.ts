@@ -25,7 +25,8 @@ export const homework: Messages['homework'] = {
   lostIn: {
     check: (number) => `${number} 项检查未通过`,
     question: (number) => `${number} 道题目答错或未作答`,
-    drill: (number) => `${number} 个故障演习未得满分`
+    drill: (number) => `${number} 个故障演习未得满分`,
+    challenge: (number) => `${number} 项挑战未通过`
   },
   page: {
     lost: '失分项',

@@ -78,6 +78,7 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
     if (record === 'none') return quietly(words.noMachines)
     // The state of the cluster would give the fault away.
     if (isInDrill) return wrapText(words.drill, columns).map((row) => paint('accent', row))
+    if (ui.study.challenge?.kind === 'repair' && !ui.study.challenge.passedAt) return []
     const isOff = Object.values(live.nodes).every((node) => node.kind === 'silent' && node.machine === 'stopped')
     const warning = isOff ? words.stopped : live.isOverloaded && language.messages.lab.overloaded
     const snapshots = warning

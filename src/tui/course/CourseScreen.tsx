@@ -88,7 +88,11 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
     <Frame
       scope="course"
       title={`${file.title[locale]} (${describeSource(study.course.folder, messages)})`}
-      aside={messages.cli.labs.points(total.points, total.possible)}
+      aside={
+        study.challenge
+          ? messages.challenge.inUi.aside(study.challenge)
+          : messages.cli.labs.points(total.points, total.possible)
+      }
       notice={said}
       foot={['open', 'move', ...(file.drills?.length ? ['drills' as const] : []), 'language', 'leave']}
     >

@@ -1,6 +1,7 @@
 import type { CourseLab } from '../../course/course.ts'
 import { examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
+import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab } from '../../lab/study/dates.ts'
 import { showState } from '../../lab/study/progress.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -17,13 +18,16 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   return [
     findExam(study.course, lab.id) ? '' : texts.states[showState(lab, at)],
     dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
-    texts.points(at?.pointsNow ?? 0, lab.points)
+    study.challenge ? '' : texts.points(at?.pointsNow ?? 0, lab.points)
   ]
 }
 
+const challengesOf = (lab: CourseLab, study: Study, language: Language): string =>
+  describeResults(study.challenge ? [study.challenge] : resultsOf(study, lab.id), language)
+
 /** The exams that count in the total, as labs. They follow the graded labs, and cannot be chosen. */
-const examsIn = ({ course, exam }: Study, { messages }: Language): readonly CourseLab[] =>
-  (exam === undefined ? examsOf(course) : []).map((one) => {
+const examsIn = ({ course, exam, challenge }: Study, { messages }: Language): readonly CourseLab[] =>
+  (exam === undefined && challenge === undefined ? examsOf(course) : []).map((one) => {
     const lab = examAsLab(course, one)
     return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
   })
@@ -94,7 +98,13 @@ export const labRows = (study: Study, language: Language, columns: number, chose
     const { sign, tone } = labIcons[showState(lab, study.progress.get(lab.id))]
     const title = fitExactly(lab.title[locale], room)
     const [cursor, shown] = index === chosen ? [cursorSign, paint('strong', title)] : [' ', title]
-    return `${paint('accent', cursor)} ${paint(tone, sign)} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`
+    const results = challengesOf(lab, study, language)
+    return [
+      `${paint('accent', cursor)} ${paint(tone, sign)} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`,
+      ...(results === ''
+        ? []
+        : wrapText(results, columns - margin - gap).map((row) => ' '.repeat(margin + gap) + paint('quiet', row)))
+    ]
   })
   const exams = examsIn(study, language).flatMap((exam) =>
     wrapText([exam.title[locale], ...factsOf(exam, study, language)].filter(Boolean).join(' · '), columns - margin)
@@ -104,15 +114,19 @@ export const labRows = (study: Study, language: Language, columns: number, chose
     ...(optionalFrom < labs.length ? ['', paint('quiet', fit(`  ${messages.tui.course.optional}`, columns))] : [])
   ]
   return {
-    rows: rows.toSpliced(optionalFrom, 0, ...between),
-    chosenRow: chosen + (chosen < optionalFrom ? 0 : between.length)
+    rows: rows.toSpliced(optionalFrom, 0, between).flat(),
+    chosenRow: rows.slice(0, chosen).flat().length + (chosen < optionalFrom ? 0 : between.length)
   }
 }
 
 /** The same for screen readers. */
 export const spokenLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
   const items = [...study.course.labs, ...examsIn(study, { locale, messages })].map((lab, index) => ({
-    text: messages.tui.spoken.list([lab.title[locale], ...factsOf(lab, study, { locale, messages })]),
+    text: messages.tui.spoken.list([
+      lab.title[locale],
+      ...factsOf(lab, study, { locale, messages }),
+      ...[challengesOf(lab, study, { locale, messages })].filter(Boolean)
+    ]),
     isChosen: index === chosen
   }))
   return spokenList(items, columns, messages)

@@ -1,6 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/grading/exam.ts'
 import { countedRun, listRuns } from '../../drill/judge/runs.ts'
+import { gradeChallenges } from '../../grade/scoring/challenges.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 
@@ -9,7 +10,7 @@ interface Total {
   readonly possible: number
 }
 
-/** The learner's points in the labs and drills that count for the grade. */
+/** The learner's points in the labs, drills and challenges that count for the grade. */
 export const sumPoints = (
   course: Course,
   progress: ReadonlyMap<string, LabProgress>,
@@ -24,7 +25,10 @@ export const sumPoints = (
     ...(excused.includes('drills') ? [] : gradedDrills(course)).map((id) => ({
       points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
       possible: ofDrill
-    }))
+    })),
+    ...(excused.includes('challenges') ? [] : gradeChallenges({ grading: course.file.grading, journal })).map(
+      ({ credit, possible }) => ({ points: credit, possible })
+    )
   ]
   const sum = (key: keyof Total): number => Math.round(all.reduce((total, one) => total + one[key], 0) * 100) / 100
   return { points: sum('points'), possible: sum('possible') }

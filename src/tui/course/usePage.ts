@@ -14,7 +14,7 @@ export const usePage = (lab: CourseLab | undefined, left: LabState | undefined):
   const [found, setFound] = useState<{ readonly key: string; readonly page: PageOfLesson }>()
   const key = `${lab?.id} ${locale} ${section}`
   useEffect(() => {
-    if (lab === undefined || section === undefined) return
+    if (lab === undefined || lab.challenge || section === undefined) return
     let isWanted = true
     const read = async (): Promise<void> => {
       const { readLesson } = await import('../../course/lesson/lesson.ts')

@@ -60,6 +60,10 @@ export type UiCommand =
   | 'ask'
   | 'messages'
   | 'exam'
+  | 'build'
+  | 'repair'
+  | 'explain'
+  | 'lesson'
   | 'suspend'
   | 'quit'
 
@@ -141,6 +145,10 @@ export const bindings: readonly Binding[] = [
   { command: 'edge', keys: { home: -1, g: -1, end: 1, G: 1 }, shown: 'Home End', scopes: allScreens },
   { command: 'summary', keys: { w: 0 }, shown: 'w', scopes: ['lab'] },
   { command: 'dismiss', keys: { D: 0 }, shown: 'D', scopes: ['lab'] },
+  { command: 'build', keys: { B: 0 }, shown: 'B', scopes: outsideQuiz },
+  { command: 'repair', keys: { P: 0 }, shown: 'P', scopes: outsideQuiz },
+  { command: 'explain', keys: { i: 0 }, shown: 'i', scopes: ['lab'] },
+  { command: 'lesson', keys: { L: 0 }, shown: 'L', scopes: ['lab'] },
   { command: 'drills', keys: { d: 0 }, shown: 'd', scopes: outsideQuiz },
   { command: 'snapshots', keys: { s: 0 }, shown: 's', scopes: [...outsideQuiz, 'drill'] },
   { command: 'toStart', keys: { R: 0 }, shown: 'R', scopes: outsideQuiz },
@@ -168,8 +176,6 @@ export const bindingsShown = (
     ({ command, scopes }) =>
       scopes.includes(scope) &&
       (!['ask', 'messages'].includes(command) || isInDesk()) &&
-      // The title names its key when there is an exam.
-      command !== 'exam' &&
       (unicode || command !== 'language') &&
       !(spoken && onlyWithPanes.includes(command))
   )

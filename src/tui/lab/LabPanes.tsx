@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react'
 import type { MouseAct } from '../../terminal/mouse.ts'
+import { challengeCommands, challengeFoot } from '../challenge/challenge-commands.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
@@ -50,6 +51,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const commands: CommandHandlers = {
     ...labCommands(model, ui, dispatch, confirmation),
     ...blockCommands(model, ui, dispatch, typing, confirmation),
+    ...challengeCommands(model, ui, dispatch, confirmation),
     search: () => setIsSearching(true),
     ...overrides
   }
@@ -72,8 +74,12 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   if (!isVisible || overlay !== undefined) return overlay
   if (isSearching) return <SearchScreen model={model} dispatch={dispatch} onClose={() => setIsSearching(false)} />
 
-  const section = sections.length > 0 ? messages.tui.pageOf(state.section + 1, sections.length) : ''
-  const points = messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
+  const isSheet = data.challenge?.showsLesson === false
+  const section = sections.length > 0 && !isSheet ? messages.tui.pageOf(state.section + 1, sections.length) : ''
+  const { challenge: run } = ui.study
+  const points = run
+    ? messages.challenge.inUi.aside(run)
+    : messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
   return (
     <Frame
       scope={state.panes.focus === 'shell' ? 'shell' : 'lab'}
@@ -81,7 +87,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       aside={[section, points].filter((words) => words !== '').join(' · ')}
       notice={notice}
       isHeaded
-      foot={labFoot(model, messages)}
+      foot={challengeFoot(model, ui) ?? labFoot(model, messages)}
       keys={question?.keys ?? describeNextNode(model, messages)}
     >
       <PaneLayout model={model} />

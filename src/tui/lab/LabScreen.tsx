@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { useChallenge } from '../challenge/useChallenge.ts'
 import { useLive } from '../cluster/useLive.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { type Notice, noticeRows } from '../frame/notice.ts'
@@ -46,16 +47,20 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const needsMachines = isActive && !isOfQuestions(lab)
 
   useOpening(lab)
-  const lesson = useLesson(lab)
+  const allExperiments = useExperiments(lab)
+  const { running, dropOutdated } = allExperiments
+  // While an experiment disturbs the cluster, checks say nothing of the learner's work.
+  const allChecks = useChecks(lab, needsMachines && running === undefined)
+  useEffect(() => {
+    if (allChecks.result !== undefined) dropOutdated(allChecks.result)
+  }, [allChecks.result, dropOutdated])
+  const challenge = useChallenge(lab, allChecks, allExperiments.results)
+  const checks = challenge?.checks ?? allChecks
+  const experiments = { ...allExperiments, results: challenge?.experimentResults ?? allExperiments.results }
+  // The last hint of a task shows lines of the lesson.
+  const lesson = useLesson(lab, challenge !== undefined && !challenge.showsLesson && state.page !== 'hints')
   // A key that scrolls or turns the page would be lost while there is no lesson.
   useHeldKeys(lesson.kind === 'loading')
-  const experiments = useExperiments(lab)
-  const { running, dropOutdated } = experiments
-  // While an experiment disturbs the cluster, checks say nothing of the learner's work.
-  const checks = useChecks(lab, needsMachines && running === undefined)
-  useEffect(() => {
-    if (checks.result !== undefined) dropOutdated(checks.result)
-  }, [checks.result, dropOutdated])
   const remarks = useRemarks(checks)
   const live = useLive(ui)
   useLabRows(ui, lab)
@@ -96,7 +101,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
       />
     )
   }
-  const data: LabData = { lab, state, lesson, checks, remarks, experiments, live, opened, node }
+  const data: LabData = { lab, state, lesson, checks, remarks, experiments, live, opened, node, challenge }
   // Leaving ends the experiment first, so that it restores the cluster.
   const stay = (): void => say(ui.language.messages.tui.experiment.first)
   const whileRunning: CommandHandlers = {
@@ -105,6 +110,9 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     undo: stay,
     toStart: stay,
     handIn: stay,
+    build: stay,
+    repair: stay,
+    exam: stay,
     setup: stay,
     suspend: stay,
     quit: experiments.stop,

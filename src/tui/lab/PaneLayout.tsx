@@ -17,10 +17,12 @@ interface Head {
 
 /** The panes of a lab's screen, each in its area and below its head. */
 export const PaneLayout = ({ model }: { readonly model: LabModel }): ReactElement => {
-  const { paint, language } = useUi()
+  const { paint, language, study } = useUi()
   const { layout } = model
   const { page } = model.state
-  const { panes, pages } = language.messages.tui
+  const { tui, challenge } = language.messages
+  const panes = model.challenge?.showsLesson === false ? { ...tui.panes, lesson: challenge.inUi.sheet } : tui.panes
+  const pages = study.challenge ? { ...tui.pages, end: challenge.inUi.result } : tui.pages
   const isPage = (shown: typeof page): shown is keyof typeof pages => shown in pages
   const { focus } = model.state.panes
   const headOf = (pane: Pane): Head => ({

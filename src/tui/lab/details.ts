@@ -58,19 +58,20 @@ const stepRows = (
     return wrapText(step, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
   })
 
-/** The page of a check: its outcome, and what explains it. */
+/** The page of a check: its outcome, and what explains it. @param concealedNote stands in a challenge in place of all explanations */
 export const checkRows = (
   { definition, title, result, outcome, passedAt }: Entry,
   titleOf: (id: string) => string,
   values: Values,
   language: Language,
   page: MarkdownPage,
-  running?: RunningExperiment
+  running?: RunningExperiment,
+  concealedNote?: string
 ): readonly string[] => {
   const { columns, paint } = page
   const { locale, messages } = language
   const words = messages.tui.check
-  const why = titled(words.why, renderMarkdown(fillIn(definition.why[locale], values), page), page)
+  const why = concealedNote ? [] : titled(words.why, renderMarkdown(fillIn(definition.why[locale], values), page), page)
   const heading = wrapText(title, columns).map((row) => paint('strong', row))
   const own = running?.check === definition ? running : undefined
   /** The experiment that shows its steps: while another one that it needs runs first, that one. */
@@ -114,7 +115,7 @@ export const checkRows = (
   }
   const { sign, tone } = outcomeIcons[result.outcome]
   const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[result.outcome]}`
-  const { parts, details } = describeFailure(result, language)
+  const { parts, details } = concealedNote ? { parts: [], details: [] } : describeFailure(result, language)
   const pane = { messages, columns, paint, isPane: true }
   const spans = [
     { text: verdict, tones: [tone] },
@@ -124,6 +125,7 @@ export const checkRows = (
     ...wrap(spans, columns).map((row) => paintRow(row, paint)),
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
     ...failureRows(parts, pane),
+    ...(concealedNote && result.outcome !== 'pass' ? ['', ...quietly(concealedNote)] : []),
     ...(outcome === 'not-yet' && result.outcome === 'fail' ? quietly(messages.check.report.notYet) : []),
     // The page scrolls, so it has room for the rest at its end.
     ...why,

@@ -26,7 +26,8 @@ export const endRows = (
   progress: LabProgress | undefined,
   { locale, messages }: Language,
   { columns, paint }: MarkdownPage,
-  remarks: readonly Remark[] = []
+  remarks: readonly Remark[] = [],
+  offersChallenge = false
 ): readonly string[] => {
   const words = messages.tui.end
   const points = messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points)
@@ -74,6 +75,9 @@ export const endRows = (
     ...(left.length === 0 ? [] : ['', paint('strong', words.left)]),
     ...left.flatMap((text) => item(text, outcomeIcons['not-yet'])),
     ...(left.length === 0 ? [] : ['', ...onward]),
+    ...(offersChallenge && progress?.state === 'passed'
+      ? ['', ...wrapped(messages.challenge.inUi.offer).map((row) => paint('accent', row))]
+      : []),
     ...(remarks.length === 0 ? [] : ['', ...secondLookRows(remarks, { messages, columns, paint })]),
     ...section(
       words.survived,

@@ -27,6 +27,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   if (state.page === 'check') {
     const isExperiment = chosen !== undefined && isBehaviour(chosen.definition)
     return [
+      ...(model.challenge?.isConcealed ? (['explain'] as const) : []),
       isExperiment ? { command: 'experiment', words: chosen.outcome === 'pass' ? words.runAgain : words.run } : 'hint',
       { command: 'section', words: words.nextCheck },
       { command: 'back', words: words.lesson }

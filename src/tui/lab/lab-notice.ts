@@ -1,6 +1,7 @@
 import type { ProgressStep } from '../../common/job.ts'
 import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import { stepText } from '../../engine/amounts.ts'
+import { describeResult } from '../../lab/challenge/text.ts'
 import { experimentsOwed } from '../../lab/study/progress.ts'
 import { formatError, type Notice } from '../frame/notice.ts'
 import type { Ui } from '../frame/ui.ts'
@@ -63,6 +64,10 @@ const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const progress = study.progress.get(lab.id)
   const owed = experimentsOwed(lab, progress).length
   if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
+  if (study.challenge) {
+    const text = language.messages.challenge.inUi.passed(describeResult(study.challenge, language))
+    return { text: study.challenge.passedAt ? text : '', tone: 'good' }
+  }
   if (progress?.state !== 'passed') return { text: language.messages.tui.lab.recording(lab.id), tone: 'good' }
   const isAnswered = hasAllAnswers(lab, progress)
   const isTried = lab.checks.filter(isBehaviour).every(({ id }) => progress.passing.includes(id))

@@ -1,5 +1,7 @@
 import type { ReactElement } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
+import { wrapText } from '../../terminal/wrap.ts'
+import { hiddenMistakeRows } from '../challenge/challenge-rows.ts'
 import { ClusterPane } from '../cluster/ClusterPane.tsx'
 import { windowStart } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -30,8 +32,10 @@ const LessonPane = ({ area, model: { rows, scroll } }: PaneProps): ReactElement 
 const lessonPosition = ({ rows, scroll, limit, height }: LabModel, { tui }: Messages): string =>
   limit > 0 ? tui.lab.position(scroll + 1, scroll + Math.min(height, rows.length - scroll), rows.length) : ''
 
-const TasksPane = ({ area, model: { groups, state } }: PaneProps): ReactElement => {
+const TasksPane = ({ area, model: { groups, state, challenge, checks } }: PaneProps): ReactElement => {
   const { paint, language } = useUi()
+  if (challenge?.isMistakeHidden)
+    return <Rows size={area} rows={hiddenMistakeRows(checks.result, language, { ...area, paint })} />
   const list = paint.spoken
     ? spokenChecks(groups, state.check, area.columns, language.messages)
     : listRows(groups, state.check, {
@@ -45,11 +49,18 @@ const TasksPane = ({ area, model: { groups, state } }: PaneProps): ReactElement 
   return <Rows size={area} rows={list.rows.slice(from, from + area.rows)} />
 }
 
+const LivePane = ({ area, model: { live, challenge } }: PaneProps): ReactElement => {
+  const { paint, language } = useUi()
+  if (!challenge?.isMistakeHidden) return <ClusterPane snapshot={live} size={area} />
+  const note = wrapText(language.messages.challenge.inUi.liveHidden, area.columns)
+  return <Rows size={area} rows={note.map((row) => paint('quiet', row))} />
+}
+
 /** The panes of a lab's screen. Their columns are in `pane-layout.ts`, and their titles in the catalogues (`tui.panes`). */
 export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
   lesson: { Component: LessonPane, aside: lessonPosition },
-  tasks: { Component: TasksPane, aside: ({ groups }) => formatCount(groups) },
-  cluster: { Component: ({ area, model }) => <ClusterPane snapshot={model.live} size={area} /> },
+  tasks: { Component: TasksPane, aside: ({ groups }) => (groups.length === 0 ? '' : formatCount(groups)) },
+  cluster: { Component: LivePane },
   shell: {
     Component: ({ area, model: { opened, node, state } }) => (
       <ShellPane area={area} shells={opened} shown={node} isFocused={state.panes.focus === 'shell'} />

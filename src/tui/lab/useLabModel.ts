@@ -3,8 +3,11 @@ import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
+import { refuseChallenge } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
+import { resultRows } from '../challenge/challenge-rows.ts'
+import type { ChallengeView } from '../challenge/useChallenge.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
 import { type Entry, entriesOf, type Group, groupChecks, knownFrom } from './checklist.ts'
@@ -32,6 +35,7 @@ export interface LabData {
   readonly opened: Shells
   /** The controller whose shell shows. */
   readonly node: NodeName
+  readonly challenge?: ChallengeView | undefined
 }
 
 /** Everything that the panes of a lab show. */
@@ -66,7 +70,7 @@ const noLesson: Lesson = []
 
 /** Works out what the panes show from what is known of the lab. */
 export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
-  const { lab, state, lesson, checks, remarks, experiments, opened } = data
+  const { lab, state, lesson, checks, remarks, experiments, opened, challenge } = data
   const { paint, language, size, study, highlight } = useUi()
   const { locale, messages } = language
   const { values } = study
@@ -82,16 +86,38 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const hints = progress?.hints
   const sections = useMemo(() => written.map((one) => asShown(one, lab.tasks, hints)), [written, lab, hints])
   const section = sections[Math.min(state.section, sections.length - 1)]
-  const task = lab.tasks.find(({ id }) => id === section?.task)
+  const inHand = section?.task
+  // A sheet has no part for each task, so hints are for the first one that does not pass.
+  const task = lab.tasks.find(
+    ({ id }) => id === ((challenge?.showsLesson !== false && inHand) || challenge?.firstOpen?.task)
+  )
+  const isMistakeHidden = challenge?.isMistakeHidden === true
   const groups = useMemo(
     () =>
-      groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
-        ...(progress && knownFrom(lab, progress)),
-        task: task?.id,
-        reached: isComplete(lab, progress) ? undefined : [...(state.reached ?? []), ...(progress?.solved ?? [])],
-        doubtful: checks.doubtful
-      }),
-    [lab, state.reached, checks.doubtful, checks.result, experiments.results, locale, values, progress, task]
+      isMistakeHidden
+        ? []
+        : groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
+            ...(progress && knownFrom(lab, progress)),
+            task: inHand,
+            reached: lab.challenge
+              ? lab.tasks.map(({ id }) => id)
+              : isComplete(lab, progress)
+                ? undefined
+                : [...(state.reached ?? []), ...(progress?.solved ?? [])],
+            doubtful: checks.doubtful
+          }),
+    [
+      lab,
+      state.reached,
+      checks.doubtful,
+      checks.result,
+      experiments.results,
+      locale,
+      values,
+      progress,
+      inHand,
+      isMistakeHidden
+    ]
   )
   const hintsGiven = progress?.hints[task?.id ?? ''] ?? 0
 
@@ -102,15 +128,21 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     ({ id }) => study.progress.get(id)?.state === 'open'
   )
   const pattern = state.search?.pattern
+  const { challenge: run } = study
+  const offersChallenge = refuseChallenge(study, lab, 'build') === undefined
+  const review = challenge?.review ?? ''
+  const concealedNote = challenge?.isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
   const rows = useMemo((): readonly string[] => {
     const entries = entriesOf(groups)
     const entry = entries[state.check]
     if (state.page === 'check' && entry !== undefined) {
       const titleOf = (id: string): string =>
         entries.find(({ definition }) => `${lab.id}.${definition.id}` === id)?.title ?? id
-      return checkRows(entry, titleOf, values, language, page, experiments.running)
+      return checkRows(entry, titleOf, values, language, page, experiments.running, concealedNote)
     }
-    if (state.page === 'end') return endRows(lab, next, groups, progress, language, page, remarks.shown)
+    if (state.page === 'end' && run) return resultRows(lab, run, { review, remarks: remarks.shown }, language, page)
+    if (state.page === 'end')
+      return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
     if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
     return withChosenCode(
@@ -139,7 +171,11 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     next,
     progress,
     remarks.shown,
-    experiments.running
+    experiments.running,
+    run,
+    review,
+    concealedNote,
+    offersChallenge
   ])
   const limit = Math.max(0, rows.length - height)
   return {

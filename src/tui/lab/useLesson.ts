@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
@@ -10,18 +11,21 @@ export type LoadedLesson =
   | { readonly kind: 'lesson'; readonly lesson: Lesson }
   | { readonly kind: 'problem'; readonly error: unknown }
 
-/** Reads the lesson of a lab. After a change of language, the old one stays until the new one has been read. */
-export const useLesson = (lab: CourseLab): LoadedLesson => {
+const loading: LoadedLesson = { kind: 'loading' }
+
+/** Reads the lesson of a lab, or its sheet. After a change of language, the old one stays until the new one has been read. */
+export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
   const { language, study } = useUi()
   const { locale } = language
   const { values } = study
-  const [loaded, setLoaded] = useState<LoadedLesson>({ kind: 'loading' })
+  const [last, setLast] = useState<{ readonly isSheet: boolean; readonly loaded: LoadedLesson }>()
   useEffect(() => {
     let isWanted = true
-    const show = (next: LoadedLesson): void => {
-      if (isWanted) setLoaded(next)
+    const show = (loaded: LoadedLesson): void => {
+      if (isWanted) setLast({ isSheet, loaded })
     }
-    readLesson(lab, locale)
+    const read = isSheet ? readSheet : readLesson
+    read(lab, locale)
       .then((lesson) => lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) })))
       .then(
         (lesson) => show({ kind: 'lesson', lesson }),
@@ -30,6 +34,6 @@ export const useLesson = (lab: CourseLab): LoadedLesson => {
     return () => {
       isWanted = false
     }
-  }, [lab, locale, values])
-  return loaded
+  }, [lab, locale, values, isSheet])
+  return last?.isSheet === isSheet ? last.loaded : loading
 }

@@ -23,6 +23,7 @@ import {
 } from '../../../grade/hand-in/examine.ts'
 import { runAllChecks } from '../../../grade/hand-in/run-all-checks.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
+import { challengesPart } from '../../../grade/scoring/challenges.ts'
 import { drillsPart } from '../../../grade/scoring/drills.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
 import { gradedParts } from '../../../grade/scoring/parts.ts'
@@ -71,13 +72,16 @@ const findFallen = async (
 /** The grade of a new submission with the learner's own deadlines and time, in short and with its reasons. */
 const describeResult = async (
   context: CliContext,
-  { study, labs, drills }: GradingPlan,
+  { study, labs, drills, hasChallenges }: GradingPlan,
   examined: Examined,
   own: readonly Adjustment[],
   fallen: readonly Finding[]
 ): Promise<SeatGrade> => {
   const { messages, locale } = context
-  const reached = await gradeExamined(context, study, labs, examined, drills, allowanceOf(own))
+  const reached = await gradeExamined(context, study, labs, examined, drills, {
+    allowance: allowanceOf(own),
+    hasChallenges
+  })
   const grade = adjustGrade(reached.labs, own)
   const document = buildDocument({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
   const exceptions = own
@@ -117,7 +121,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
     await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
-    const labs = labIds.length > 0 ? labIds : parts.filter((id) => graded.includes(id) || id === drillsPart)
+    const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
       throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
     })

@@ -1,0 +1,86 @@
+// The keys for help in a challenge.
+
+import { callError } from '../../common/errors.ts'
+import type { HelpKind } from '../../course/challenge/kinds.ts'
+import { isInExam } from '../../course/grading/exam.ts'
+import { askForHelp } from '../../lab/challenge/help.ts'
+import { appendJournal } from '../../lab/store/journal.ts'
+import type { Foot } from '../frame/Frame.tsx'
+import type { CommandHandlers } from '../frame/keys.ts'
+import type { Ui } from '../frame/ui.ts'
+import type { Confirmation } from '../frame/useConfirmation.ts'
+import type { LabAction } from '../lab/lab-state.ts'
+import type { LabModel } from '../lab/useLabModel.ts'
+
+export const challengeCommands = (
+  model: LabModel,
+  ui: Ui,
+  dispatch: (action: LabAction) => void,
+  confirmation: Confirmation
+): CommandHandlers => {
+  const { lab, state, challenge: view, task, hintsGiven } = model
+  const { home, study, say, sayProblem } = ui
+  const words = ui.language.messages.challenge.inUi
+  if (view === undefined) return { explain: () => say(words.only), lesson: () => say(words.only) }
+
+  /** Only the first help needs a yes: it is the one that ends "passed alone". */
+  const withHelp = (kind: HelpKind, show: () => unknown): void => {
+    const take = (): void => void askForHelp(home, study, lab, kind).then(show).then(ui.refreshProgress, sayProblem)
+    if (study.challenge?.help === 0 && study.challenge.passedAt === undefined) confirmation.ask(words.ask, take)
+    else take()
+  }
+  const turnTo = (isLesson: boolean): void => {
+    view.showLesson(isLesson)
+    dispatch({ type: 'go-to-section', section: 0, check: undefined })
+  }
+  const showCauses = (): void => {
+    view.reveal()
+    const checks = lab.tasks.flatMap(({ id }) => lab.checks.filter((check) => check.task === id))
+    const first = checks.findIndex(({ id }) => `${lab.id}.${id}` === view.firstOpen?.id)
+    if (first !== -1 && state.page !== 'check')
+      dispatch({ type: 'choose-check', by: first - state.check, count: checks.length })
+    dispatch({ type: 'show', page: first === -1 ? 'end' : 'check' })
+  }
+  return {
+    explain: () => {
+      if (view.checks.result === undefined) say(ui.language.messages.tui.lab.looking)
+      else if (view.firstOpen === undefined && !view.hasRemarks) say(words.allPass)
+      else if (view.isConcealed) withHelp('causes', showCauses)
+      else showCauses()
+    },
+    lesson: () => {
+      if (view.showsLesson || study.challenge?.hasReadLesson) turnTo(!view.showsLesson)
+      else withHelp('lesson', () => turnTo(true))
+    },
+    hint: () => {
+      const show = (): void => dispatch({ type: 'show', page: 'hints' })
+      if (isInExam(study.course, lab.id)) sayProblem(callError('exam-no-help', { lab: lab.id }))
+      else if (task === undefined) say(view.checks.result ? words.allPass : ui.language.messages.tui.lab.looking)
+      else if (hintsGiven > 0 && (state.page !== 'hints' || hintsGiven >= task.hints.length)) show()
+      else
+        withHelp('hint', () =>
+          appendJournal(home, { event: 'hint', lab: lab.id, task: task.id, rung: hintsGiven + 1 }).then(show)
+        )
+    },
+    questions: () => say(words.noQuestions),
+    ...(view.isMistakeHidden && { experiment: () => say(words.experimentsLater) }),
+    ...(state.page === 'end' && { open: () => undefined })
+  }
+}
+
+/** The last row while the sheet shows. */
+export const challengeFoot = (
+  { challenge: view, state, entries }: LabModel,
+  { study, language }: Ui
+): Foot | undefined => {
+  const end = { command: 'exam', words: language.messages.challenge.inUi.end } as const
+  if (view === undefined || state.panes.focus === 'shell') return undefined
+  if (state.page === 'end' && study.challenge)
+    return [...(study.current.repairs ? ['repair' as const] : []), end, 'back']
+  if (state.page !== 'lesson' || state.panes.focus !== 'lesson' || state.search !== undefined) return undefined
+  if (view.showsLesson)
+    return [{ command: 'lesson', words: language.messages.challenge.inUi.sheet }, 'section', 'shell']
+  const hasOnlyExperiments = view.checks.result?.outcome === 'pass' && entries.some(({ outcome }) => outcome !== 'pass')
+  const work: Foot = [...(hasOnlyExperiments ? ['experiment' as const] : []), 'shell', 'page']
+  return study.challenge ? [...work, 'explain', 'hint', 'lesson', end] : work
+}

@@ -1,0 +1,61 @@
+import { useEffect, useMemo, useState } from 'react'
+import { concealCheck, concealLab, hasHiddenMistake } from '../../check/conceal.ts'
+import type { CheckResult } from '../../check/outcome.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { describeMistakes, revealMistakes } from '../../lab/challenge/text.ts'
+import { useUi } from '../frame/ui.ts'
+import type { CheckState } from '../lab/useChecks.ts'
+
+/** What the learner may see of a challenge now. */
+export interface ChallengeView {
+  readonly checks: CheckState
+  readonly experimentResults: readonly CheckResult[]
+  readonly isConcealed: boolean
+  /** In a repair: not even the outcomes of the checks show. */
+  readonly isMistakeHidden: boolean
+  /** The first check that does not pass, also while it is hidden. */
+  readonly firstOpen: CheckResult | undefined
+  readonly hasRemarks: boolean
+  readonly showsLesson: boolean
+  /** After a passed repair: what it was, as Markdown. */
+  readonly review: string
+  /** Shows the causes, until an outcome changes. */
+  readonly reveal: () => void
+  readonly showLesson: (isShown: boolean) => void
+}
+
+/** Undefined for a lab that is no challenge. */
+export const useChallenge = (
+  lab: CourseLab,
+  checks: CheckState,
+  experimentResults: readonly CheckResult[]
+): ChallengeView | undefined => {
+  const { study, language, sayProblem } = useUi()
+  const { challenge: run, values } = study
+  const [revealed, setRevealed] = useState<string>()
+  const [showsLesson, showLesson] = useState(false)
+  const [review, setReview] = useState('')
+  useEffect(() => {
+    if (run?.passedAt === undefined) return
+    revealMistakes(lab, run, values, language).then((all) => setReview(describeMistakes(all, language)), sayProblem)
+  }, [lab, run, values, language, sayProblem])
+  return useMemo((): ChallengeView | undefined => {
+    if (lab.challenge === undefined) return undefined
+    const { result, remarks = [] } = checks
+    const results = [...(result?.checks ?? []), ...experimentResults]
+    const outcomes = results.map(({ id, outcome }) => `${id} ${outcome}`).join()
+    const isConcealed = revealed !== outcomes
+    return {
+      checks: isConcealed ? { ...checks, result: result && concealLab(lab, result), remarks: undefined } : checks,
+      experimentResults: isConcealed ? experimentResults.map(concealCheck) : experimentResults,
+      isConcealed,
+      isMistakeHidden: isConcealed && hasHiddenMistake(lab, result),
+      firstOpen: results.find(({ outcome }) => outcome === 'fail') ?? results.find(({ outcome }) => outcome !== 'pass'),
+      hasRemarks: remarks.length > 0,
+      showsLesson,
+      review,
+      reveal: () => setRevealed(outcomes),
+      showLesson
+    }
+  }, [lab, checks, experimentResults, revealed, showsLesson, review])
+}
