@@ -28,6 +28,7 @@ const smoke = 'test/smoke/*.test.ts'
 const wholeProgram = [
   'test/cli/{calls,drill,exam,regrade,verify}.test.ts',
   'test/tui/{drills,experiments,looks,screens,setup,sizes,snapshots,terminal}.test.ts',
+  'test/challenge/{commands,ui}.test.ts',
   'test/class/commands.test.ts',
   'test/course/extends.test.ts',
   'test/dev/package.test.ts',

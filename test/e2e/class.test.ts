@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { appendFileSync, globSync, readFileSync } from 'node:fs'
+import { appendFileSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
@@ -33,6 +33,9 @@ beforeAll(async () => {
   await allowSeats(3)
   stopListening = await listenOnLoopback()
   instructor = await newInstructor('e2e-class')
+  const [lab] = globSync(join(instructor.course, '*-first'))
+  for (const lesson of globSync(join(lab ?? '', 'lesson.*.md')))
+    writeFileSync(lesson.replace('lesson.', 'sheet.'), '# A cache\n\nmemcached has to run on each controller.\n')
   const small = ['--memory', '1', '--first-port', '22201']
   await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
   await instructor.succeed('class', 'open')
@@ -169,6 +172,19 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(await creditNow()).toMatch(/ada: 2 of 3/)
     expect([await inventoryOf(instructor), await boot()]).toEqual(before)
     expect((await instructor.run('gradebook', out)).stdout).toMatch(/ada +graded +2 of 6/)
+  })
+
+  it('is graded on the homework during a challenge, which goes on meanwhile', async () => {
+    expect(await desk('quorate challenge first')).toMatchObject({ code: 0 })
+    expect(await desk('quorate check first')).toMatchObject({ code: 1 })
+    expect((await instructor.json('class')).learners).toMatchObject([{ lab: 'first', challenge: 'build' }])
+    const out = join(instructor.folder, 'submissions')
+    expect((await instructor.succeed('class', 'grade', '--lab', 'first', '--out', out)).stderr).toMatch(/ada: 2 of 3/)
+    expect((await instructor.json('gradebook', out)).students).toMatchObject([
+      { standing: 'graded', challenges: [{ lab: 'first', kind: 'build', help: 0 }] }
+    ])
+    expect((await desk(`${installMemcached}; quorate check first --behaviour`)).stdout).toContain('passed alone')
+    expect(await desk('quorate challenge end && quorate check first')).toMatchObject({ code: 0 })
   })
 
   it('gets a new desk with the same progress and controllers after wiping the old one', async () => {

@@ -57,6 +57,7 @@ const begin = async (context: CliContext, challenge: Challenge): Promise<boolean
     )
   )
   if (context.json) context.printJson({ challenge: summarizeRun({ ...challenge, help: 0 }), ended })
+  else sayWrapped(context, messages.challenge.begun[challenge.kind](lab.id))
   return true
 }
 
@@ -116,10 +117,7 @@ export const run: CommandHandler<[string | undefined, { readonly repair?: boolea
   if (lab === undefined) return show(context).then(() => 0)
   const challenge: Challenge = { lab, kind: repair ? 'repair' : 'build' }
   const code = await withoutUi(context, () => begin(context, challenge))
-  if (code === 0 && !context.json) {
-    sayWrapped(context, context.messages.challenge.begun[challenge.kind](lab))
-    context.print(context.messages.challenge.next(lab))
-  }
+  if (code === 0 && !context.json) context.print(context.messages.challenge.next(lab))
   return code
 }
 
@@ -132,9 +130,10 @@ export const betweenUis = async (called: CliContext, request: Challenge | 'end')
   const context = { ...called, yes: false }
   const { messages } = context
   const before = runningChallenge(await readJournal(context.home))
-  let hasNews = before !== undefined
+  // The learner has to read what the last mistake was, before the UI covers it.
+  let hasNews = before?.kind === 'repair'
   try {
-    if (request === 'end') hasNews = await end(context)
+    if (request === 'end') hasNews = (await end(context)) && hasNews
     else if (before || (await confirm(context, messages.challenge.beginQuestion(request))))
       hasNews = (await begin(context, request)) && hasNews
   } catch (error) {

@@ -47,7 +47,7 @@ export const challenge = {
   experimentsLeft: 'The experiments have to pass, too: quorate check --behaviour',
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
   howToEnd: 'Get your own cluster back: quorate challenge end',
-  whatItWas: (nodes: string) => `This was done on ${nodes}`,
+  whatItWas: (nodes: string) => `This was done on ${nodes}:`,
   broke: 'It made these checks fail:',
   destroy: 'Warning: you are in a challenge. This also removes your own cluster, which was saved at its start.',
   endsForExam: 'The challenge that you are in ends now, and your work in it is not kept.',

@@ -69,9 +69,9 @@ export const revealMistakes = (
 export const describeMistakes = (mistakes: readonly RevealedMistake[], { messages }: Language): string =>
   mistakes
     .flatMap(({ on, checks, script }) => [
-      `### ${messages.challenge.whatItWas(messages.check.list(on))}`,
+      `**${messages.challenge.whatItWas(messages.check.list(on))}**`,
       ...(script === '' ? [] : [`~~~~sh\n${script}\n~~~~`]),
       messages.challenge.broke,
-      ...checks.map(({ title, why }) => `**${title}**\n\n${why}`)
+      ...checks.map(({ title, why }) => `- **${title}**\n\n  ${why.replaceAll(/\s+/g, " ")}`)
     ])
     .join('\n\n')

@@ -1,0 +1,119 @@
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal } from '../../src/lab/store/journal.ts'
+import { ensureLearner } from '../../src/lab/store/learner.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
+import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
+import { folderWith } from '../dev/folder.ts'
+import { quorate } from '../dev/program.ts'
+import { begun, enterChallenge, help, passed, wholeRun } from './runs.ts'
+
+const learnerOf = async (grading = '{}') => {
+  const [course, folder] = [courseWith(grading, copyFirstLabs), folderWith({})]
+  const home = homeOf({ QUORATE_HOME: folder })
+  await ensureLearner(home)
+  const run = (...args: readonly string[]) => quorate(['--course', course, ...args], { QUORATE_HOME: folder })
+  const json = async (...args: readonly string[]) => JSON.parse((await run('--json', ...args)).stdout)
+  const errorOf = async (...args: readonly string[]) => (await json(...args)).error?.code
+  return { course, home, run, json, errorOf }
+}
+
+describe('during a challenge', () => {
+  it('`read` shows the sheet, and the lesson and a hint are counted', async () => {
+    const { home, run, json } = await learnerOf()
+    await enterChallenge(home, 'memcached', 'build')
+    expect((await run('read')).stdout).toMatch(/^# A shared cache for the API services/)
+    expect((await json('challenge')).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
+    expect((await run('read', '--lesson')).stdout).toContain('apt install')
+    await run('hint')
+    expect((await json('challenge')).challenge.help).toBe(2)
+  })
+
+  it('there is no solution, no other lab, and no hand-in', async () => {
+    const { home, errorOf } = await learnerOf()
+    await enterChallenge(home, 'memcached', 'build')
+    const calls = [['solve', 'memcached'], ['read', 'ntp'], ['goto', 'galera'], ['grade']]
+    expect(await Promise.all(calls.map((call) => errorOf(...call)))).toEqual([
+      'challenge-no-solution',
+      ...Array(3).fill('challenge-running')
+    ])
+  })
+
+  it('whose controllers are gone, its checks are refused, and its end says what the mistake was', async () => {
+    const { home, run, errorOf } = await learnerOf()
+    await appendJournal(home, begun('challenge-1', 'memcached', 'repair', ['loopback']))
+    expect(await errorOf('check', '--all')).toBe('challenge-interrupted')
+    expect((await run('challenge', 'end')).stdout).toMatch(/not passed yet.*-l 127\.0\.0\.1.*management address/s)
+    expect(await errorOf('challenge', 'end')).toBe('challenge-none-running')
+  })
+})
+
+describe('a challenge does not begin', () => {
+  it.each([
+    ['without a sheet', '{}', 'lab-tour', 'no-challenge'],
+    ['before its lab opens', `{ opens: { memcached: ${inMinutes(60)} } }`, 'memcached', 'lab-not-open'],
+    ['while an exam on its lab is open', openExam('memcached'), 'memcached', 'lab-in-exam']
+  ])('%s', async (_, grading, lab, code) => {
+    expect(await (await learnerOf(grading)).errorOf('challenge', lab)).toBe(code)
+  })
+})
+
+describe('an exam with a challenge', () => {
+  const grading = openExam('ntp', 'challenges: [memcached]')
+
+  it('has its sheet, and no help', async () => {
+    const { home, run, errorOf } = await learnerOf(grading)
+    await appendJournal(home, { event: 'exam-begun', exam: 'midterm' })
+    expect((await run('read', 'memcached')).stdout).toContain('### The servers')
+    expect([await errorOf('read', 'memcached', '--lesson'), await errorOf('hint', 'memcached')]).toEqual(['exam-no-help', 'exam-no-help'])
+  })
+
+  it('takes its lesson off the desks, and leaves that of its other lab', async () => {
+    const course = await loadCourse(courseWith(grading.replace('{', '{ challenges: { points: { memcached.repair: 5 } },'), copyFirstLabs))
+    const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course, 'midterm')
+    const files = ['04-memcached/lesson.en.md', '04-memcached/lesson.zh-CN.md', '04-memcached/sheet.en.md', '03-ntp/lesson.en.md']
+    expect(files.map((file) => existsSync(join(folder, file)))).toEqual([false, false, true, true])
+    expect((await loadCourse(folder)).file.grading?.exams).toMatchObject([{ labs: ['ntp', 'memcached'] }])
+  })
+})
+
+describe('the results of challenges', () => {
+  const handIn = async (grading: string, part: string) => {
+    const learner = await learnerOf(grading)
+    const { home, run } = learner
+    await appendJournal(
+      home,
+      ...wholeRun('a', 'memcached', 'build', passed),
+      ...wholeRun('b', 'memcached', 'repair', help('causes'), passed),
+      ...wholeRun('c', 'galera', 'build')
+    )
+    const folder = join(folderWith({}), 'files')
+    mkdirSync(folder)
+    expect(await run('submit', part, '--student', 's1', '--out', join(folder, 's1.quorate'))).toMatchObject({ code: 0 })
+    return { ...learner, folder }
+  }
+
+  it('stand in the list of labs, the gradebook and the class page, and give no points by default', async () => {
+    const { run, json, folder } = await handIn('{}', 'concepts')
+    expect((await run('labs')).stdout).toMatch(/memcached .*\n +Build: passed alone on .* · Repair: passed on .*, help used once/)
+    const [csv, html] = [join(folder, '../book.csv'), join(folder, '../book.html')]
+    expect((await run('gradebook', folder, '--out', csv, '--html', html)).stdout).toMatch(/s1 +Build of memcached +passed alone/)
+    expect(readFileSync(csv, 'utf8')).toMatch(/,galera.build,memcached.build,memcached.repair\r?\n.*,not passed,alone,help 1\r?\n/)
+    expect(readFileSync(html, 'utf8')).toMatch(/<h2>Challenges<\/h2>.*not passed.*passed alone.*help used once/s)
+    const [student] = (await json('gradebook', folder)).students
+    expect(student.labs.map(({ id }: { id: string }) => id)).not.toContain('challenges')
+  })
+
+  it('give the points of the course, less those for help', async () => {
+    const points = '{ memcached.build: 40, memcached.repair: 20, galera.build: 60 }'
+    const { json, run, folder } = await handIn(`{ challenges: { points: ${points} } }`, 'challenges')
+    expect((await json('gradebook', folder, '--lab', 'challenges')).students).toMatchObject([
+      { standing: 'graded', credit: 55, possible: 120 }
+    ])
+    expect((await run('grade', 'challenges')).stdout).toMatch(/Build of galera.*55 of 120/s)
+  })
+})

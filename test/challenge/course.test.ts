@@ -1,0 +1,122 @@
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { lintCourse } from '../../src/check/lint.ts'
+import { asChallenge, challengesOf } from '../../src/course/challenge/challenge.ts'
+import { drawRepairs } from '../../src/course/challenge/draw.ts'
+import { sheetFile } from '../../src/course/challenge/sheet.ts'
+import { gradedLabs } from '../../src/course/grading/exam.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
+import { courseWith, openExam } from '../course/with-grading.ts'
+
+const course = await loadCourse('labs')
+const withSheet = course.labs.filter((lab) => challengesOf(lab).length > 0)
+const [memcached, galera] = [requireCourseLab(course, 'memcached'), requireCourseLab(course, 'galera')]
+
+describe('the built-in course', () => {
+  it('has a challenge for each lab from ntp to keystone', () => {
+    expect(withSheet.map(({ id }) => id).join()).toBe('ntp,memcached,galera,rabbitmq,pacemaker,haproxy,keystone')
+  })
+
+  it('has at least 100 repairs in the four labs of its core', () => {
+    const core = ['memcached', 'galera', 'rabbitmq', 'pacemaker'].map((id) => requireCourseLab(course, id))
+    expect(core.flatMap(({ repairs = [] }) => repairs).length).toBeGreaterThanOrEqual(100)
+  })
+
+  it.each(withSheet)('has a sheet of $id without a block of code, in about two screens', (lab) => {
+    const text = readFileSync(sheetFile(lab, 'en'), 'utf8')
+    expect(text).not.toMatch(/^ *(```|~~~)/m)
+    expect(text.split('\n').length).toBeLessThanOrEqual(80)
+  })
+})
+
+describe('a challenge', () => {
+  // So the proofs of the solution and of the routes hold for it, too.
+  it.each(withSheet)('of $id has all checks of its lab, and changes only their tasks', (lab) => {
+    const withoutTasks = ({ checks }: typeof lab) => checks.map((check) => ({ ...check, task: '' }))
+    expect(withoutTasks(asChallenge(lab, 'build'))).toEqual(withoutTasks(lab))
+  })
+
+  it('lists the checks of a demonstration under the task before it', () => {
+    const { tasks, checks } = asChallenge(galera, 'build')
+    expect(tasks.map(({ id }) => id)).not.toContain('survive')
+    expect(checks.find(({ id }) => id === 'killed-node')?.task).toBe('accounts')
+  })
+
+  it('has the points of its checks in an exam, without those of the questions', async () => {
+    const grading = openExam('ntp', 'challenges: [memcached]')
+    const exam = gradedLabs(await loadCourse(courseWith(grading, copyFirstLabs))).at(-1)
+    expect(exam?.points).toBe(requireCourseLab(course, 'ntp').points + 24)
+    expect(exam?.quiz.filter(({ id }) => id.startsWith('memcached'))).toEqual([])
+  })
+
+  it.each([
+    ['an exam', openExam('', 'challenges: [concepts]')],
+    ['points', '{ challenges: { points: { memcached.biuld: 5 } } }']
+  ])('that does not exist cannot get %s', async (_, grading) => {
+    await expect(loadCourse(courseWith(grading, copyFirstLabs))).rejects.toMatchObject({
+      params: { problems: [{ code: 'unknown', of: 'challenge' }] }
+    })
+  })
+})
+
+describe('the mistakes of a repair', () => {
+  const draw = (earlier: Parameters<typeof drawRepairs>[1]) =>
+    drawRepairs(memcached, earlier, { seed: `run ${earlier.length}`, release: 13 })
+
+  it('come again only after all others', () => {
+    const earlier: { mistakes: string[] }[] = []
+    for (const _ of memcached.repairs ?? []) earlier.push({ mistakes: (draw(earlier)[0] ?? []).map(({ name }) => name) })
+    expect(earlier.flatMap(({ mistakes }) => mistakes).sort()).toEqual(memcached.repairs?.toSorted())
+  })
+
+  it('are two after three passed repairs, and fail different checks', () => {
+    const done = { mistakes: [], passedAt: '2027-01-01T00:00:00Z' }
+    expect(draw([done, done, { mistakes: [] }])[0]).toHaveLength(1)
+    const [pair = []] = draw([done, done, done])
+    expect(pair).toHaveLength(2)
+    const failed = pair.flatMap(({ fails }) => fails)
+    expect(new Set(failed).size).toBe(failed.length)
+  })
+
+  it('fit the release of the controllers', () => {
+    const mistakes = [{ name: 'old', on: [], fails: ['running'], release: 12 as const }]
+    expect(drawRepairs({ mistakes, repairs: ['old'] }, [], { seed: '', release: 13 })).toEqual([])
+  })
+})
+
+describe('lint', () => {
+  const problemsAfter = async (edit: (lab: string) => void) => {
+    const folder = courseWith('{}', copyFirstLabs)
+    edit(folder)
+    return (await lintCourse(folder)).filter(({ place }) => /sheet|lab\.yaml/.test(place.file))
+  }
+  const without = (file: string, text: string) => writeFileSync(file, readFileSync(file, 'utf8').replaceAll(text, ''))
+
+  it('refuses a sheet that lacks a variable of its checks', async () => {
+    const problems = await problemsAfter((folder) => without(join(folder, '04-memcached/sheet.zh-CN.md'), '{{deadRetry}}'))
+    expect(problems).toMatchObject([{ code: 'sheet-lacks', name: 'deadRetry', check: 'fails-fast' }])
+  })
+
+  it('asks for a password, and not for its hash', async () => {
+    const problems = await problemsAfter((folder) => without(join(folder, '05-galera/sheet.en.md'), '{{dbPassword}}'))
+    expect(problems).toMatchObject([{ code: 'sheet-lacks', name: 'dbPassword' }])
+  })
+
+  it('refuses a sheet in only one of two languages', async () => {
+    const problems = await problemsAfter((folder) => rmSync(join(folder, '04-memcached/sheet.zh-CN.md')))
+    expect(problems).toMatchObject([{ code: 'missing-file', name: 'sheet.zh-CN.md' }])
+  })
+
+  it('refuses a repair that would begin with green checks', async () => {
+    const { name } = memcached.mistakes.find(({ fails }) => fails.join() === 'loses-a-third') ?? {}
+    const problems = await problemsAfter((folder) => {
+      const file = join(folder, '04-memcached/lab.yaml')
+      writeFileSync(file, readFileSync(file, 'utf8').replace(/^repairs:.*\n(?:[ \]].*\n)*/m, ''))
+      appendFileSync(file, `repairs: [${name}]\n`)
+    })
+    expect(problems).toMatchObject([{ code: 'repair-unseen', name }])
+  })
+})

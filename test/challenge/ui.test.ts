@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest'
+import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
+import { factChecksOf } from '../../src/course/course.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { runningChallenge } from '../../src/lab/store/challenges.ts'
+import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
+import { readPlaces } from '../../src/lab/store/places.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { Window } from '../tui/window.ts'
+import { enterChallenge, passed } from './runs.ts'
+
+const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
+const allPass = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
+
+const openWithFailure = async (kind: ChallengeKind) => {
+  const prepare = (home: Window['home']) => enterChallenge(home, 'memcached', kind, kind === 'repair' ? ['loopback'] : [])
+  const window = await Window.open({ lab: 'memcached', course: 'shipped', prepare })
+  window.machines.outcomes = { ...allPass, 'management-address': 'fail' }
+  window.machines.more = { observed: 'only loopback', diagnoses: [{ code: 'memcached.loopback', message: 'The true cause.' }] }
+  return window
+}
+
+const helpOf = async ({ home }: Window) => runningChallenge(await readJournal(home))?.help
+
+it('a build shows its sheet and which checks pass, and the cause only after a yes', async () => {
+  const window = await openWithFailure('build')
+  await window.shows('Sheet', 'A shared cache for the API services', '✖ memcached listens on the management')
+  window.press('\r')
+  await window.shows('That counts as help')
+  expect(window.screen.text).not.toMatch(/true cause|only loopback|Why it matters/)
+  window.press('i')
+  await window.shows('Press y to get it')
+  expect(await helpOf(window)).toBe(0)
+  window.press('y')
+  await window.shows('The true cause.', 'help used once')
+})
+
+it('the causes are hidden again when another check fails', async () => {
+  const window = await openWithFailure('build')
+  await window.shows('✖ memcached listens on the management')
+  window.press('i')
+  await window.shows('Press y to get it')
+  window.press('y')
+  await window.shows('The true cause.')
+  window.machines.outcomes = { ...window.machines.outcomes, port: 'fail' }
+  await window.shows('That counts as help')
+})
+
+it('a repair shows neither its checks nor the live view, and afterwards what the mistake was', async () => {
+  const window = await openWithFailure('repair')
+  await window.shows('Something is wrong', 'The live view would give')
+  expect(window.screen.text).not.toContain('Listen on the management address')
+  window.machines.outcomes = allPass
+  await appendJournal(window.home, passed)
+  await window.shows('Listen on the management address')
+  window.press('w')
+  await window.shows('passed alone', 'This was done on', '-l 127.0.0.1')
+})
+
+it('the lesson counts once, and its page is not kept as the place of the homework', async () => {
+  const window = await openWithFailure('build')
+  await window.shows('Sheet')
+  window.press('L')
+  await window.shows('Press y to get it')
+  window.press('y')
+  await window.shows('After this lab, you can', 'help used once')
+  window.press('L')
+  await window.shows('A shared cache for the API services')
+  window.press('L')
+  await window.shows('After this lab, you can')
+  window.press('E')
+  expect(await window.exited).toEqual({ request: 'end' })
+  expect([await helpOf(window), (await readPlaces(window.home)).lessons]).toEqual([1, {}])
+})
+
+it('B leaves the UI to begin the build of the open lab', async () => {
+  const window = await Window.open({ lab: 'memcached', course: 'shipped' })
+  await window.shows('After this lab, you can')
+  window.press('B')
+  expect(await window.exited).toEqual({ request: { lab: 'memcached', kind: 'build' } })
+})

@@ -1,0 +1,91 @@
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { nodeNames } from '../../src/common/topology.ts'
+import { solutionScripts } from '../../src/course/scripts.ts'
+import { fill } from '../../src/course/variables.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import { begin, environment, json, on, quorate, upUntouched } from '../dev/program.ts'
+
+const studyNow = () => openStudy(homeOf(environment), 'labs')
+
+const lab = requireCourseLab(await studyNow().then(({ course }) => course), 'memcached')
+
+/** The learner types what the reference solution has. */
+const build = async () => {
+  const { values } = await studyNow()
+  for (const { file } of await solutionScripts(lab)) {
+    const script = `export DEBIAN_FRONTEND=noninteractive\n${fill(readFileSync(file, 'utf8'), values)}`
+    expect(await quorate(['exec', 'all', '--', 'bash', '-c', script])).toMatchObject({ code: 0 })
+  }
+}
+
+const homeworkNow = async () => {
+  const { progress, values, timeline } = await studyNow()
+  return { progress, values, snapshots: timeline.milestones.map(({ name }) => name) }
+}
+
+let homework: Awaited<ReturnType<typeof homeworkNow>>
+
+const expectHomework = async () => {
+  await on('all', 'test -e /root/homework && ! command -v memcached')
+  expect(await homeworkNow()).toEqual(homework)
+}
+
+beforeAll(async () => {
+  await upUntouched()
+  await on('all', 'touch /root/homework')
+  homework = await homeworkNow()
+})
+
+// The other files share this lab.
+afterAll(() => quorate(['challenge', 'end', '--yes']))
+
+describe('a challenge on real controllers', () => {
+  it('is built from fresh controllers with new values, and is passed only with its experiments', async () => {
+    await json(['challenge', 'memcached'])
+    await on('all', 'test ! -e /root/homework')
+    expect((await studyNow()).values['memcachedMemory']).not.toBe(homework.values['memcachedMemory'])
+    await build()
+    await on('all', 'test -e /usr/share/doc/memcached/changelog.Debian.gz')
+    await on(nodeNames[1], 'systemctl stop memcached')
+    const failed = await quorate(['--json', 'check'])
+    expect(failed.stdout).toMatch(/"id":"memcached.running"[^}]*"outcome":"fail"/)
+    expect(failed.stdout + (await quorate(['check', '--verbose'])).stdout).not.toMatch(/controller2|observed|diagnoses/)
+    await on(nodeNames[1], 'systemctl start memcached')
+    expect((await json(['check'])).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
+    expect((await quorate(['check', '--behaviour'])).stdout).toContain('passed alone')
+  })
+
+  it('is repaired with counted help, and then says what the mistake was', async () => {
+    await json(['challenge', 'memcached', '--repair'])
+    for (const options of [[], ['--only', 'running'], ['--behaviour']])
+      expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
+    await json(['reset', '--yes'])
+    expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
+    // Whichever mistake was drawn, a new installation has none.
+    await on('all', 'apt-get purge -y -qq memcached; rm -rf /etc/nova /etc/memcached.conf /etc/systemd/system/memcached.service*')
+    await on('all', 'systemctl daemon-reload')
+    await build()
+    expect((await json(['check', '--behaviour'])).challenge).toMatchObject({
+      help: 1,
+      passedAt: expect.any(String),
+      mistakes: expect.arrayContaining([expect.objectContaining({ script: expect.stringMatching(/\w/) })])
+    })
+  })
+
+  it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
+    const next = await quorate(['challenge', 'memcached', '--repair'])
+    expect(next).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Solving') })
+    await json(['challenge', 'end', '--yes'])
+    await expectHomework()
+  })
+
+  it('loses nothing when its start is killed', async () => {
+    const starting = begin(['challenge', 'memcached', '--repair'])
+    await starting.saw('Breaking something')
+    starting.child.kill('SIGKILL')
+    await starting.done
+    await expectHomework()
+  })
+})
