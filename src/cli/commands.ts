@@ -148,7 +148,10 @@ export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'quiz [lab] [task]',
     help: 'quiz',
-    options: [{ flags: '--answer <id=value...>', help: 'answer' }],
+    options: [
+      { flags: '--answer <id=value...>', help: 'answer' },
+      { flags: '--skip <id...>', help: 'skip', conflicts: ['answer'] }
+    ],
     load: async () => (await import('./commands/quiz.ts')).run
   },
   { syntax: 'solve <lab> [task]', help: 'solve', load: async () => (await import('./commands/solve.ts')).run },

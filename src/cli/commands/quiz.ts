@@ -8,21 +8,28 @@ import { challengeRunning, labToWorkOn, noteOpened, openStudy, requireTask, type
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { skipPredictions } from '../course/predictions.ts'
 import { askLine } from '../output/confirm.ts'
+
+interface Options {
+  readonly answer?: string[]
+  readonly skip?: string[]
+}
 
 /**
  * `quorate quiz [LAB] [TASK] [--answer ID=VALUE…]`: asks the questions of a lab or of one task, or takes the answers from the
  * call. Without a terminal it lists the questions.
  */
-export const run: CommandHandler<[string | undefined, string | undefined, { answer?: string[] }]> = async (
+export const run: CommandHandler<[string | undefined, string | undefined, Options]> = async (
   context,
   labId,
   taskId,
-  { answer }
+  { answer, skip }
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
   if (study.challenge) throw challengeRunning(study.challenge)
   const lab = labToWorkOn(study, labId ?? study.current.id)
+  if (skip !== undefined) return skipPredictions(context, study, lab, skip)
   const questions = askedOf(lab, taskId)
   if (answer === undefined && (context.json || !context.interactive)) {
     return listQuestions(context, study, lab, questions)

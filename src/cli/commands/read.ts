@@ -13,6 +13,7 @@ import { labToWorkOn, requireCourseLab } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CommandHandler } from '../context.ts'
+import { withOutcomesAtEnd, withOwnOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
 import { writeOut } from '../output/out.ts'
@@ -43,7 +44,9 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
   if (lab.challenge !== undefined && !isSheet) await askForHelp(context.home, study, lab, 'lesson')
-  const sections = onPage(await (isSheet ? readSheet : readLesson)(lab, locale), page, lab.id).map((section) => ({
+  const written = onPage(await (isSheet ? readSheet : readLesson)(lab, locale), page, lab.id)
+  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
+  const sections = asked.map((section) => ({
     ...section,
     heading: fill(section.heading, values),
     markdown: fill(asShown(section, lab.tasks, hints).markdown, values)

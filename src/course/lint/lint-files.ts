@@ -22,6 +22,8 @@ import { mistakeScript, scriptFolders, taskOfScript } from '../scripts.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
 import { lintSheet } from './lint-sheet.ts'
+import { lintGaps } from './lint-gaps.ts'
+import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */
@@ -212,6 +214,8 @@ const lintLessons = async (
     }
     lintLines(text, variables, file, report)
     lintCode(text, commands, file, report)
+    lintGaps(text, file, report)
+    lintPredictions({ file, text }, lab.quiz, report)
     lintInstructions({ file, text }, basename(lessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
     lessons.push({ locale, file, text, sections })
   }
@@ -225,6 +229,8 @@ const compareLessons = (first: ReadLesson, second: ReadLesson, report: ReportPro
     report({ file: second.file }, { code: 'sections-differ', other: basename(first.file) })
     return
   }
+  if (outlinePredictions(first.text) !== outlinePredictions(second.text))
+    report({ file: second.file }, { code: 'predictions-differ', other: basename(first.file) })
   let sameCount = true
   for (const [index, section] of second.sections.entries()) {
     const model = first.sections[index]

@@ -139,6 +139,12 @@ export type ProblemDetail =
   | { readonly code: 'instruction'; readonly forms: readonly string[] }
   | { readonly code: 'instruction-without-block' }
   | { readonly code: 'instruction-in-translation'; readonly other: string }
+  | { readonly code: 'prediction-marker'; readonly forms: readonly string[] }
+  | { readonly code: 'prediction-points'; readonly id: string }
+  | { readonly code: 'prediction-without-outcome'; readonly id: string }
+  | { readonly code: 'predictions-differ'; readonly other: string }
+  | { readonly code: 'work-in-outcome' }
+  | { readonly code: 'gap-given-away'; readonly answer: string }
   | { readonly code: 'formula'; readonly formula: string; readonly position: number }
   | { readonly code: 'formula-value'; readonly formula: string }
   | { readonly code: 'not-a-number'; readonly name: string }
@@ -158,7 +164,9 @@ export type Problem = ProblemDetail & { readonly place: SourceLocation }
 
 /** A draft works without these parts. */
 export const isWarning = ({ code }: Problem): boolean =>
-  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script', 'lab-unread', 'misspelt'].includes(code)
+  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script', 'lab-unread', 'misspelt', 'gap-given-away'].includes(
+    code
+  )
 
 /** Removes control characters, which names and values from a foreign file may contain. */
 const sanitized = (problem: Problem): Problem => {

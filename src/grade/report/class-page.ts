@@ -63,12 +63,15 @@ ${stuckList(
   words.wrong,
   labs,
   (lab) =>
-    lab.quiz.map((question) => ({
-      id: question.id,
-      kind: 'question',
-      points: question.points,
-      title: question.question[locale]
-    })),
+    // Predictions are meant to surprise, and would fill the list.
+    lab.quiz
+      .filter(({ points }) => points > 0)
+      .map((question) => ({
+        id: question.id,
+        kind: 'question',
+        points: question.points,
+        title: question.question[locale]
+      })),
   present,
   messages,
   locale

@@ -122,7 +122,9 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     results.find(({ id }) => id === `${lab.id}.${name}`)?.outcome ?? 'not-checked'
   const answerOutcome = (name: string, isRight: boolean): AnswerOutcome => {
     if (isRight) return 'right'
-    return own.some((line) => line.event === 'answered' && line.question === name) ? 'wrong' : 'unanswered'
+    // A skipped prediction has an empty answer.
+    const isGiven = own.some((line) => line.event === 'answered' && line.question === name && line.answer !== '')
+    return isGiven ? 'wrong' : 'unanswered'
   }
   const { solved, hints, ...counted } = countPoints(work, lab, {
     passes: ({ id }) => checkOutcome(id) === 'pass',

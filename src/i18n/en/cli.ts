@@ -170,6 +170,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     watch: 'check again whenever something changes, until all checks pass',
     junit: 'also write the result as JUnit XML',
     answer: 'answer a question without a terminal: ID=VALUE',
+    skip: 'show the outcome of a prediction without answering it',
     needed: 'solve only the labs that this lab needs, not all earlier ones',
     resume: 'go on with an interrupted hand-in, from its saved state',
     discard: 'begin a new hand-in, and discard an interrupted one with its time',

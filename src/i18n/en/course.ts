@@ -170,6 +170,17 @@ const problems = {
   'instruction-without-block': () =>
     'This instruction is for the next block of commands, but no such block follows on this page.',
   'instruction-in-translation': (p) => `Instructions are read only from ${p.other}. Move this one there.`,
+  'prediction-marker': (p) =>
+    `This marker is malformed, out of order, or has no end. Write these on one page, each on a line of its own: ${p.forms.join(' ')}`,
+  'prediction-points': (p) =>
+    `The question ${p.id} is a prediction, and the lesson tells its answer. Give it points: 0.`,
+  'prediction-without-outcome': (p) =>
+    `The prediction ${p.id} has no outcome. Put the text that tells it between <!-- outcome --> and <!-- end -->.`,
+  'predictions-differ': (p) =>
+    `The predictions and outcomes are not those of ${p.other}. Both languages need the same markers.`,
+  'work-in-outcome': () => 'A learner needs this block before the outcome shows. Move it out of the outcome.',
+  'gap-given-away': (p) =>
+    `The answer to this gap, «${p.answer}», stands in the same block. Make that a gap, too, or choose another gap.`,
   'no-client': () => 'No client runs here. Start one with at least one service, and stop it in a later step.',
   'no-route': (p) =>
     `The lab ${p.lab} has no route: nothing proves that its checks accept another legitimate way than the solution's.`,

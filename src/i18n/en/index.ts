@@ -16,6 +16,7 @@ import { homework, homeworkErrors } from './homework.ts'
 import { lab, labErrors } from './lab.ts'
 import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
+import { predictions, predictionsErrors } from './predictions.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
@@ -42,6 +43,7 @@ export const en = {
   homework,
   lab,
   live,
+  predictions,
   recordings,
   lessonRun,
   remarks,
@@ -64,6 +66,7 @@ export const en = {
     ...gradeErrors,
     ...homeworkErrors,
     ...labErrors,
+    ...predictionsErrors,
     ...recordingsErrors,
     ...remarksErrors,
     ...rollbackErrors,

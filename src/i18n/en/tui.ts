@@ -374,6 +374,7 @@ export const tui = {
     },
     mark: { brief: 'mark', long: 'mark or unmark the choice' },
     choose: { brief: 'choose', long: 'mark a choice by its letter or number' },
+    skip: { brief: 'skip', long: 'skip the prediction, and show its outcome' },
     dismiss: { brief: 'hide a remark', long: 'hide a remark until its line changes' },
     summary: { brief: 'what you built', long: 'what is left, what you built, and what comes next' },
     snapshots: { brief: 'snapshots', long: 'snapshots of the lab: save, restore, delete' },

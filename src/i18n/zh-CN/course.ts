@@ -163,6 +163,14 @@ const problems = {
   instruction: (p) => `无法理解这条验证指令。应写成 <!-- verify FORM -->，其中 FORM 为以下之一：${p.forms.join('；')}`,
   'instruction-without-block': () => '这条验证指令作用于下一个命令块，但本页后面没有命令块。',
   'instruction-in-translation': (p) => `验证指令只从 ${p.other} 读取，请把它移到那个文件中。`,
+  'prediction-marker': (p) =>
+    `这个标记写法不对、顺序不对，或者没有结束。请在同一页里依次写，每个单独一行：${p.forms.join(' ')}`,
+  'prediction-points': (p) => `题目 ${p.id} 是预测，讲义会给出它的答案。请设为 points: 0。`,
+  'prediction-without-outcome': (p) =>
+    `预测 ${p.id} 没有结果。请把说明结果的文字放在 <!-- outcome --> 和 <!-- end --> 之间。`,
+  'predictions-differ': (p) => `预测和结果与 ${p.other} 不一致。两种语言需要同样的标记。`,
+  'work-in-outcome': () => '学生在看到结果之前就需要这个代码块。请把它移到结果之外。',
+  'gap-given-away': (p) => `这个空缺的答案“${p.answer}”就写在同一个代码块里。请把那一处也改为空缺，或者另选一处空缺。`,
   'no-client': () => '这里没有正在运行的客户端。请先启动客户端并至少指定一个服务，再在后面的步骤中停止它。',
   'no-route': (p) => `实验 ${p.lab} 没有第二种做法（routes）：无法证明检查接受参考解答以外的正当做法。`,
   'unproved-check': (p) => `没有任何错误示例会让检查“${p.check}”失败，无法证明它会变红。`,

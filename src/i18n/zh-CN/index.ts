@@ -17,6 +17,7 @@ import { homework, homeworkErrors } from './homework.ts'
 import { lab, labErrors } from './lab.ts'
 import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
+import { predictions, predictionsErrors } from './predictions.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
@@ -43,6 +44,7 @@ export const zhCN = {
   homework,
   lab,
   live,
+  predictions,
   recordings,
   lessonRun,
   remarks,
@@ -65,6 +67,7 @@ export const zhCN = {
     ...gradeErrors,
     ...homeworkErrors,
     ...labErrors,
+    ...predictionsErrors,
     ...recordingsErrors,
     ...remarksErrors,
     ...rollbackErrors,

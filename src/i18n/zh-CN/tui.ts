@@ -352,6 +352,7 @@ export const tui = {
     question: { brief: '上下题', long: '上一题或下一题', each: { [-1]: '上一题', 1: '下一题' } },
     mark: { brief: '选中', long: '选中这一项，或取消选中' },
     choose: { brief: '选项', long: '按字母或数字选中一项' },
+    skip: { brief: '跳过', long: '跳过预测，显示它的结果' },
     dismiss: { brief: '隐藏意见', long: '隐藏一条复查意见，直到那一行有变化' },
     summary: { brief: '成果', long: '还要做什么，建成了什么，接下来是什么' },
     snapshots: { brief: '快照', long: '三个控制节点的快照：保存、恢复、删除' },

@@ -43,6 +43,21 @@ export interface Given extends Verdict {
 export const isAnswered = ({ progress }: Study, lab: CourseLab, { id }: Question): boolean =>
   progress.get(lab.id)?.answers[id] !== undefined
 
+/** @throws call error `exam-over` */
+const requireTimeLeft = async (home: Home, study: Study): Promise<void> => {
+  if (study.exam === undefined) return
+  const briefing = study.briefing && (await readBriefing(home))
+  if (stateOfExam({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
+}
+
+/** A skip is recorded as an empty answer, so every version reads it, and no later answer earns points with the outcome in view. */
+export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, question: Question): Promise<void> => {
+  if (isAnswered(study, lab, question)) return
+  await requireTimeLeft(home, study)
+  const asked = describeAsked(question, study.values)
+  await noteAnswer(home, lab, { question: question.id, answer: '', right: false, asked })
+}
+
 /** Says whether an answer to a question counts for points. */
 export const remarkOnPoints = ({ points }: Question, isRepeated: boolean, { cli: { quiz } }: Messages): string =>
   points === 0 ? quiz.noPoints : isRepeated ? quiz.again : quiz.first
@@ -76,10 +91,7 @@ export const giveAnswer = async (
   const answer = readAnswer(question, typed)
   if (answer === undefined) return undefined
   const { exam } = study
-  if (exam !== undefined) {
-    const briefing = study.briefing && (await readBriefing(home))
-    if (stateOfExam({ ...study, briefing }, exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
-  }
+  await requireTimeLeft(home, study)
   const verdict: Verdict =
     exam === undefined ? judge(question, answer, study.values) : { right: false, points: 0, explanations: [] }
   const counts = exam !== undefined || !isAnswered(study, lab, question)

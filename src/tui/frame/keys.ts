@@ -14,6 +14,7 @@ export type UiCommand =
   | 'shell'
   | 'hint'
   | 'questions'
+  | 'skip'
   | 'answer'
   | 'question'
   | 'mark'
@@ -121,6 +122,7 @@ export const bindings: readonly Binding[] = [
   { command: 'search', keys: { '/': 0 }, shown: '/', scopes: ['lab'] },
   { command: 'hint', keys: { h: 0 }, shown: 'h', scopes: ['lab'] },
   { command: 'questions', keys: { a: 0 }, shown: 'a', scopes: ['lab'] },
+  { command: 'skip', keys: { S: 0 }, shown: 'S', scopes: ['lab'] },
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
   { command: 'focus', keys: { tab: 1, 'shift+tab': -1 }, shown: 'Tab', scopes: ['lab'] },
   { command: 'move', keys: { up: -1, k: -1, down: 1, j: 1 }, shown: '↑↓', scopes: allScreens },

@@ -57,7 +57,7 @@ export const endRows = (
     ]
     return parts.length === 0 ? [] : [messages.tui.spoken.row(group.title, messages.tui.spoken.list(parts))]
   })
-  const questions = lab.quiz.filter(({ id }) => progress?.answers[id] === undefined).length
+  const questions = lab.quiz.filter(({ id, points }) => points > 0 && progress?.answers[id] === undefined).length
   const left = isComplete(lab, progress) ? [] : [...openTasks, ...(questions > 0 ? [words.questions(questions)] : [])]
   const section = (title: string, some: readonly Entry[]): readonly string[] =>
     some.length === 0 ? [] : ['', paint('strong', title), ...some.flatMap(listed)]

@@ -3,7 +3,9 @@ import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { questionsOf } from '../../course/quiz.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { Question } from '../../course/schema/question.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
+import { skipQuestion } from '../../lab/study/answers.ts'
 import { fit } from '../../terminal/cells.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
@@ -25,7 +27,7 @@ export const labCommands = (
   dispatch: Dispatch,
   confirmation: Confirmation
 ): CommandHandlers => {
-  const { lab, state, groups, entries, sections, task, hintsGiven, next, rows, limit } = model
+  const { lab, state, groups, entries, sections, task, hintsGiven, next, rows, limit, prediction } = model
   const words = ui.language.messages.tui
 
   const step = (by: number): void =>
@@ -42,7 +44,13 @@ export const labCommands = (
     dispatch({ type: 'go-to-section', section, check: firstOpenCheck(groups, sections[section]?.task) })
   }
   const openQuestions = (): void => {
-    const ofTask = lab.quiz.some((question) => question.task === task?.id) ? task?.id : undefined
+    if (prediction !== undefined && state.page !== 'end') {
+      dispatch({ type: 'open-quiz', task: undefined, question: prediction.id, isPractice: false, isPrediction: true })
+      return
+    }
+    // A task that has only predictions must not hide the questions that earn points.
+    const isOwn = ({ task: id, points }: Question): boolean => id === task?.id && (points > 0 || isOfQuestions(lab))
+    const ofTask = lab.quiz.some(isOwn) ? task?.id : undefined
     const opening = openingAt(questionsOf(lab.quiz, ofTask), ui.study.progress.get(lab.id)?.understood ?? [])
     if (opening === undefined) ui.say(words.questions.none)
     else {
@@ -64,6 +72,10 @@ export const labCommands = (
     // With a screen reader there is one pane at a time.
     ...(ui.paint.spoken ? {} : paneCommands(dispatch)),
     questions: openQuestions,
+    skip: () => {
+      if (prediction === undefined || state.page !== 'lesson') ui.say(ui.language.messages.predictions.none)
+      else void skipQuestion(ui.home, ui.study, lab, prediction).then(ui.refreshProgress, ui.sayProblem)
+    },
     experiment: () => nextOfExperiment(model, ui, dispatch),
     summary: () => dispatch({ type: 'show', page: 'end' }),
     dismiss: () => {

@@ -2,7 +2,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { inViewFrom } from '../frame/layout.ts'
-import { openedQuiz, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
+import { isSameQuiz, openedQuiz, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
 import { type Pane, type PaneChoice, panes, shownPanes, splitAfter } from './pane-layout.ts'
 
 /** Shows in the lesson's pane: the lesson, the result of a check, hints, or the end. The questions fill the window. */
@@ -72,6 +72,7 @@ export type LabAction =
       readonly task: string | undefined
       readonly question: string
       readonly isPractice: boolean
+      readonly isPrediction?: boolean
     }
   | { readonly type: 'quiz'; readonly action: QuizAction }
   | { readonly type: 'close-quiz' }
@@ -169,7 +170,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
       return {
         ...withPanes({ focus: 'lesson' }),
         page: 'quiz',
-        quiz: lab.quiz !== undefined && lab.quiz.task === action.task ? lab.quiz : openedQuiz(action)
+        quiz: lab.quiz !== undefined && isSameQuiz(lab.quiz, action) ? lab.quiz : openedQuiz(action)
       }
     case 'quiz':
       return { ...lab, quiz: lab.quiz && reduceQuiz(lab.quiz, action.action) }

@@ -4,6 +4,7 @@ import type { CourseLab, Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
+import type { Question } from '../../course/schema/question.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import { resultRows } from '../challenge/challenge-rows.ts'
@@ -16,6 +17,7 @@ import { endRows, isComplete } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
 import { renderWithCode, withChosenCode } from './lesson-code.ts'
 import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
+import { findOpenPrediction, withPredictions } from './predictions.ts'
 import { withMatches } from './search.ts'
 import type { CheckState } from './useChecks.ts'
 import type { Experiments } from './useExperiments.ts'
@@ -53,6 +55,8 @@ export interface LabModel extends LabData {
   readonly hintsGiven: number
   /** Whether that task has questions without an answer. */
   readonly hasOpenQuestions: boolean
+  /** The first prediction of this part that is neither answered nor skipped. */
+  readonly prediction: Question | undefined
   /** All rows of the lesson's pane, the first one that shows, and the last that can be the first. */
   readonly rows: readonly string[]
   readonly scroll: number
@@ -84,8 +88,17 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const progress = study.progress.get(lab.id)
   const written = lesson.kind === 'lesson' ? lesson.lesson : noLesson
   const hints = progress?.hints
-  const sections = useMemo(() => written.map((one) => asShown(one, lab.tasks, hints)), [written, lab, hints])
-  const section = sections[Math.min(state.section, sections.length - 1)]
+  const answers = progress?.answers
+  const sections = useMemo(
+    () => written.map((one) => withPredictions(asShown(one, lab.tasks, hints), lab, answers, values, language)),
+    [written, lab, hints, answers, values, language]
+  )
+  const at = Math.min(state.section, sections.length - 1)
+  const section = sections[at]
+  const prediction = useMemo(
+    () => findOpenPrediction(written[at]?.markdown ?? '', lab, answers),
+    [written, at, lab, answers]
+  )
   const inHand = section?.task
   // A sheet has no part for each task, so hints are for the first one that does not pass.
   const task = lab.tasks.find(
@@ -189,6 +202,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     task,
     hintsGiven,
     hasOpenQuestions: lab.quiz.some((one) => one.task === task?.id && progress?.answers[one.id] === undefined),
+    prediction,
     rows,
     scroll: Math.min(state.page === 'lesson' ? state.lessonScroll : state.scroll, limit),
     limit,

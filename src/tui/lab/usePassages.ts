@@ -4,6 +4,7 @@ import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
+import { withPredictions } from './predictions.ts'
 import { type Passage, passagesOf } from './search.ts'
 
 export interface LessonPassage extends Passage {
@@ -21,17 +22,20 @@ const passagesIn = (lab: CourseLab, lesson: Lesson): readonly LessonPassage[] =>
 /** The passages of a lesson as it shows, followed by those that define a term in the other lessons which may be read now. */
 export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPassage[] => {
   const { language, study } = useUi()
-  const { course, closed, exam, values } = study
+  const { course, closed, exam, values, progress } = study
   const [others, setOthers] = useState<readonly LessonPassage[]>([])
   useEffect(() => {
     const definitionsIn = async (other: CourseLab): Promise<readonly LessonPassage[]> => {
       // A lesson that cannot be read is reported when its lab is opened.
       const lesson = await readLesson(other, language.locale).catch(() => [])
-      const shown = lesson.map((section) => ({ ...section, markdown: fill(asShown(section, []).markdown, values) }))
+      const answers = progress.get(other.id)?.answers
+      const shown = lesson
+        .map((section) => withPredictions(asShown(section, []), other, answers, values, language))
+        .map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
       return passagesIn(other, shown).filter(({ bold, italic }) => bold.length + italic.length > 0)
     }
     const labs = exam === undefined ? course.labs.filter(({ id }) => id !== lab.id && !closed.has(id)) : []
     void Promise.all(labs.map(definitionsIn)).then((all) => setOthers(all.flat()))
-  }, [lab, course, closed, exam, values, language.locale])
+  }, [lab, course, closed, exam, values, progress, language])
   return useMemo(() => [...passagesIn(lab, sections), ...others], [lab, sections, others])
 }

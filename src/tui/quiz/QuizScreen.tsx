@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo, useRef } from 'react'
 import type { CourseLab } from '../../course/course.ts'
-import { inOwnOrder, questionsOf, readAnswer } from '../../course/quiz.ts'
+import { inOwnOrder, readAnswer } from '../../course/quiz.ts'
 import { giveAnswer, isAnswered } from '../../lab/study/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
@@ -9,7 +9,15 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useScreen } from '../frame/useScreen.tsx'
-import { answerOf, isOfNumber, isSingleChoice, nextQuestion, type QuizAction, type QuizState } from './quiz.ts'
+import {
+  answerOf,
+  isOfNumber,
+  isSingleChoice,
+  nextQuestion,
+  type QuizAction,
+  type QuizState,
+  questionsIn
+} from './quiz.ts'
 import { quizPage } from './quiz-page.ts'
 
 export interface QuizScreenProps {
@@ -31,8 +39,8 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const isGiving = useRef(false)
   const confirmation = useConfirmation()
   const questions = useMemo(
-    () => questionsOf(lab.quiz, quiz.task).map((one) => inOwnOrder(one, study.seed)),
-    [lab, quiz.task, study.seed]
+    () => questionsIn(lab.quiz, quiz).map((one) => inOwnOrder(one, study.seed)),
+    [lab, quiz, study.seed]
   )
   const question = questions.find(({ id }) => id === quiz.question) ?? questions[0]
   const progress = study.progress.get(lab.id)
@@ -68,7 +76,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     const answer = answerOf(quiz, question)
     if (readAnswer(question, answer) === undefined)
       say(choices > 0 ? messages.tui.quiz.needsMark : messages.cli.quiz.needsNumber)
-    else if (study.exam === undefined && isAnswered(study, lab, question)) void give()
+    else if (quiz.isPrediction || (study.exam === undefined && isAnswered(study, lab, question))) void give()
     else
       confirmation.ask(
         messages.tui.quiz[quiz.marked.length > 1 ? 'confirmSeveral' : 'confirm'](answer),
@@ -82,6 +90,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       return
     }
     dispatch({ type: 'close-quiz' })
+    if (quiz.isPrediction) return
     const right = lab.quiz.filter(({ id }) => understood.includes(id)).length
     const points = { points: progress?.pointsNow ?? 0, possible: lab.points }
     say(

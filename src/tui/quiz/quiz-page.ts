@@ -8,7 +8,7 @@ import type { Study } from '../../lab/study/study.ts'
 import { type MarkdownPage, renderInline } from '../../markdown/render.ts'
 import { widthOf } from '../../terminal/cells.ts'
 import { cursorSign, outcomeIcons } from '../frame/theme.ts'
-import { isSingleChoice, nextQuestion, type QuizState } from './quiz.ts'
+import { isSingleChoice, nextQuestion, type QuizState, questionsIn } from './quiz.ts'
 
 type Choices = Extract<Question, { kind: 'choice' }>['choices']
 
@@ -29,7 +29,9 @@ export const quizPage = (
 ): QuizPage => {
   const { locale, messages } = language
   const head = [
-    ...headRows(quiz, question, lab, study, language, page),
+    ...(quiz.isPrediction
+      ? quiet(messages.predictions.title, page)
+      : headRows(quiz, question, lab, study, language, page)),
     '',
     ...renderInline(fillIn(question.question[locale], study.values), page).map((row) => page.paint('strong', row)),
     ''
@@ -155,7 +157,7 @@ const verdictRows = (
     return hanging(`${choiceLetter(choice)}) `, messages.cli.sentences([verdict, explanation[locale]]), page)
   })
   const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(study.exam ? [quiz.question] : [])]
-  const next = nextQuestion(questionsOf(lab.quiz, quiz.task), quiz, understood)
+  const next = nextQuestion(questionsIn(lab.quiz, quiz), quiz, understood)
   return [
     ...(study.exam
       ? renderInline(messages.exam.noted, page)

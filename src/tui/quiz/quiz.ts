@@ -1,4 +1,4 @@
-import { choiceLetter } from '../../course/quiz.ts'
+import { choiceLetter, questionsOf } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Given } from '../../lab/study/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -9,6 +9,8 @@ export interface QuizState {
   readonly task: string | undefined
   /** All have been answered correctly before, and are asked once more. */
   readonly isPractice: boolean
+  /** Only the present question is asked, and only once. */
+  readonly isPrediction?: boolean
   /** The id of the present question. */
   readonly question: string
   /** The index of the choice at the cursor. */
@@ -36,13 +38,21 @@ const end = Number.MAX_SAFE_INTEGER
 /** Longer than any number. */
 const maxAnswerLength = 30
 
-export const openedQuiz = ({
-  task,
-  question,
-  isPractice
-}: Pick<QuizState, 'task' | 'question' | 'isPractice'>): QuizState => ({
+type Opening = Pick<QuizState, 'task' | 'question' | 'isPractice' | 'isPrediction'>
+
+/** Whether a quiz that was left unfinished goes on. */
+export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
+  left.task === opening.task && !left.isPrediction && !opening.isPrediction
+
+export const questionsIn = (
+  all: readonly Question[],
+  { task, question, isPrediction }: Opening
+): readonly Question[] => (isPrediction ? all.filter(({ id }) => id === question) : questionsOf(all, task))
+
+export const openedQuiz = ({ task, question, isPractice, isPrediction }: Opening): QuizState => ({
   task,
   isPractice,
+  ...(isPrediction && { isPrediction }),
   question,
   cursor: 0,
   marked: [],
@@ -99,13 +109,13 @@ export const openingAt = (
 /** The next question that has not been answered correctly; after the last one, the search goes on from the first. */
 export const nextQuestion = (
   questions: readonly Question[],
-  { question, isPractice, given }: Pick<QuizState, 'question' | 'isPractice' | 'given'>,
+  { question, isPractice, isPrediction, given }: Pick<QuizState, 'question' | 'isPractice' | 'isPrediction' | 'given'>,
   understoodBefore: readonly string[]
 ): Question | undefined => {
   // The present answer may still be on its way into the learner's progress.
   const understood = given?.right === true ? [...understoodBefore, question] : understoodBefore
   const at = questions.findIndex(({ id }) => id === question)
-  if (isPractice) return questions[at + 1]
+  if (isPractice || isPrediction) return questions[at + 1]
   const others = [...questions.slice(at + 1), ...questions.slice(0, at + 1)]
   return others.find(({ id }) => !understood.includes(id))
 }

@@ -1,0 +1,81 @@
+// A lesson asks before it tells. `<!-- predict ID -->` stands for a question of the lab, and the text between
+// `<!-- outcome -->` and `<!-- end -->` tells what happens.
+
+import type { Question } from '../schema/question.ts'
+import { lessonLines, sectionHeading } from './lesson.ts'
+
+/** `id` names the question, and `line` counts from 1. */
+export type LessonPart =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'question'; readonly id: string; readonly line: number }
+  | { readonly kind: 'outcome'; readonly id: string; readonly line: number; text: string }
+
+export interface SplitLesson {
+  readonly parts: readonly LessonPart[]
+  /** The lines of markers that are malformed, out of order, or never ended. */
+  readonly broken: readonly number[]
+}
+
+export const markerForms: readonly string[] = ['<!-- predict QUESTION -->', '<!-- outcome -->', '<!-- end -->']
+
+const marker = /^<!-- (?:predict (?<id>\S+)|(?<word>outcome|end)) -->\s*$/
+const nearMarker = /<!--\s*(?:predict|outcome|end\s*-->)/
+
+/** An outcome belongs to the last question before it on its page. */
+export const splitAtPredictions = (markdown: string): SplitLesson => {
+  const parts: LessonPart[] = []
+  const broken: number[] = []
+  let asked: string | undefined
+  let outcome: Extract<LessonPart, { kind: 'outcome' }> | undefined
+  for (const [index, { text, inCode }] of lessonLines(markdown).entries()) {
+    const line = index + 1
+    const prose = inCode ? '' : text
+    if (sectionHeading.test(prose)) {
+      if (outcome !== undefined) broken.push(outcome.line)
+      asked = outcome = undefined
+    }
+    const { id, word } = marker.exec(prose)?.groups ?? {}
+    if (id !== undefined && outcome === undefined) {
+      asked = id
+      parts.push({ kind: 'question', id, line })
+    } else if (word === 'outcome' && asked !== undefined && outcome === undefined) {
+      outcome = { kind: 'outcome', id: asked, line, text: '' }
+      parts.push(outcome)
+    } else if (word === 'end' && outcome !== undefined) outcome = undefined
+    else if (nearMarker.test(prose)) broken.push(line)
+    else if (outcome !== undefined) outcome.text += `${text}\n`
+    else parts.push({ kind: 'text', text })
+  }
+  return { parts, broken: outcome === undefined ? broken : [...broken, outcome.line] }
+}
+
+/** The questions that a text asks as predictions, in its order. */
+export const listPredictions = (markdown: string, quiz: readonly Question[]): readonly Question[] =>
+  splitAtPredictions(markdown).parts.flatMap((part) =>
+    part.kind === 'question' ? quiz.filter(({ id }) => id === part.id) : []
+  )
+
+/** The Markdown that stands in place of a question, and of each of its outcomes. */
+export interface PredictionView {
+  readonly question: (question: Question) => string
+  readonly outcome: (question: Question, text: string) => string
+}
+
+/** Replaces the markers. An outcome whose question does not exist shows, because nobody could answer it. */
+export const showPredictions = (markdown: string, quiz: readonly Question[], view: PredictionView): string =>
+  splitAtPredictions(markdown)
+    .parts.map((part) => {
+      if (part.kind === 'text') return part.text
+      const question = quiz.find(({ id }) => id === part.id)
+      if (part.kind === 'question') return question === undefined ? '' : view.question(question)
+      return question === undefined ? part.text : view.outcome(question, part.text.trimEnd())
+    })
+    .join('\n')
+
+/** Paragraphs as a quotation, which sets them off from the lesson's own text. */
+export const quote = (...paragraphs: readonly string[]): string =>
+  paragraphs
+    .map((paragraph) => paragraph.trim())
+    .filter((paragraph) => paragraph !== '')
+    .join('\n\n')
+    .replace(/^(.?)/gm, (first) => `> ${first}`.trimEnd())
