@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { asShown } from '../../src/course/lesson/gaps.ts'
 import { nextHint } from '../../src/course/lesson/hints.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
+import { lintGaps } from '../../src/course/lint/lint-gaps.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 
 const text = (en: string) => ({ en, 'zh-CN': en })
@@ -30,6 +31,17 @@ describe('what a lesson leaves to the learner', () => {
       'Idea\n\n```sh each\nport=80 # two\n```\n\n```sh controller1\nreboot\n```'
     )
     expect(shownAfter(3)).toMatch(/port=\{\{port\}\} # two\n.*reboot/s)
+  })
+
+  it.each([
+    ['url = [?http://{{vip}}/v3?]\nother = http://{{vip}}/v3', [2]],
+    ['url = [?http://{{vip}}/v3?]\nother = [?http://{{vip}}/v3?]', []],
+    ['one={{controller1}} two={{controller2}}\nfirst=[?{{controller1}}?]', []],
+    ['ip -4 address\nweight [?4?]', []]
+  ])('is reported by lint only if a longer answer stands in its block: %j', (code, lines) => {
+    const found: unknown[] = []
+    lintGaps(`~~~sh\n${code}\n~~~`, 'lesson.en.md', ({ line }) => found.push(line))
+    expect(found).toEqual(lines)
   })
 
   it('is something in every task from galera on, and a whole block in the last task of each lab', async () => {

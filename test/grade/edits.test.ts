@@ -372,6 +372,13 @@ describe.each(ages)('after a hand-in (%s file)', (age) => {
     expect(await afterEdit(change)).toMatchObject(held('- { keep: locks.bound, reason: "" }'))
   })
 
+  it('an added prediction changes no points, and causes no finding', async () => {
+    const addPrediction = inLab(({ quiz }) => ({
+      quiz: [...quiz, ...quiz.slice(0, 1).map((first) => ({ ...first, id: 'predict', points: 0 }))]
+    }))
+    expect(await afterEdit(addPrediction)).toEqual(await afterEdit(inLab(() => ({}))))
+  })
+
   it('a renamed experiment holds the grade back, with its evidence', async () => {
     const { lines, ...row } = await afterEdit(rename('lose-leader', 'failover'))
     expect(row).toMatchObject({ standing: 'withheld', points: handedIn })

@@ -73,8 +73,13 @@ export const labCommands = (
     ...(ui.paint.spoken ? {} : paneCommands(dispatch)),
     questions: openQuestions,
     skip: () => {
-      if (prediction === undefined || state.page !== 'lesson') ui.say(ui.language.messages.predictions.none)
-      else void skipQuestion(ui.home, ui.study, lab, prediction).then(ui.refreshProgress, ui.sayProblem)
+      const { none, skipped } = ui.language.messages.predictions
+      if (prediction === undefined || state.page !== 'lesson') ui.say(none)
+      else
+        void skipQuestion(ui.home, ui.study, lab, prediction).then(() => {
+          ui.refreshProgress()
+          ui.say(skipped)
+        }, ui.sayProblem)
     },
     experiment: () => nextOfExperiment(model, ui, dispatch),
     summary: () => dispatch({ type: 'show', page: 'end' }),
