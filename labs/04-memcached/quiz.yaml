@@ -276,3 +276,105 @@
           stores nothing on disk.
         zh-CN: 只有数据有副本，逐台重启才能保住数据。memcached 没有副本，也不写磁盘。
   points: 1
+
+- id: predict-order
+  task: clients
+  kind: choice
+  question:
+    en: >-
+      The cache holds 3000 keys. controller3 swaps the first two of the three servers in its list. How many keys does it
+      find?
+    zh-CN: 缓存里有 3000 个键。controller3 把列表里三台服务器中的前两台对调。它能找到多少个键？
+  choices:
+    - text:
+        en: All 3000
+        zh-CN: 全部 3000 个
+      explain:
+        en: A client asks only one server for a key. After a miss, it does not try the others.
+        zh-CN: 客户端只向一台服务器查询一个键，没有找到也不会再问其他服务器。
+    - text:
+        en: About 2000
+        zh-CN: 大约 2000 个
+      explain:
+        en: A swap changes two positions, so two thirds of the keys are affected.
+        zh-CN: 对调改变了两个位置，所以受影响的是三分之二的键。
+    - text:
+        en: About 1000
+        zh-CN: 大约 1000 个
+      correct: true
+      explain:
+        en: The hash chooses a position, and only the third position still has the same server.
+        zh-CN: 哈希选出的是位置，而只有第三个位置上还是原来的服务器。
+    - text:
+        en: None
+        zh-CN: 一个也没有
+      explain:
+        en: The hash of each key stays the same, and one server has kept its position.
+        zh-CN: 每个键的哈希没有变，而且有一台服务器的位置没有变。
+  points: 0
+
+- id: predict-stop
+  task: lose-one
+  kind: choice
+  question:
+    en: >-
+      The cache holds 3000 keys, and one of the three servers stops. You count the keys, store all of them again, and
+      count once more. What do you get?
+    zh-CN: 缓存里有 3000 个键，三台服务器停了一台。你数一次，把所有的键重新存入，再数一次。结果是什么？
+  choices:
+    - text:
+        en: 3000 both times
+        zh-CN: 两次都是 3000
+      explain:
+        en: That would need copies, and each key is on one server only.
+        zh-CN: 那需要有副本，而每个键只在一台服务器上。
+    - text:
+        en: About 2000, and then 3000
+        zh-CN: 先是大约 2000，然后是 3000
+      correct: true
+      explain:
+        en: The client stores the keys of a dead server on the other servers.
+        zh-CN: 客户端把属于宕机服务器的键改存到其他服务器上。
+    - text:
+        en: About 2000 both times
+        zh-CN: 两次都是大约 2000
+      explain:
+        en: When the client finds a server dead, it chooses another one for that key.
+        zh-CN: 客户端发现服务器宕机后，会为这个键另选一台。
+    - text:
+        en: An error both times
+        zh-CN: 两次都报错
+      explain:
+        en: The client treats a server that it cannot reach as a miss, and raises no error.
+        zh-CN: 连不上服务器时，客户端只当作没有找到，不会报错。
+  points: 0
+
+- id: predict-freeze
+  task: lose-one
+  kind: choice
+  question:
+    en: >-
+      A program counts 3000 keys every second. One server hangs for five seconds, and then continues with all its data.
+      What does the program find in the next minute?
+    zh-CN: 一个程序每秒统计一次 3000 个键。一台服务器卡死五秒，然后带着全部数据恢复。接下来的一分钟里，程序能找到什么？
+  choices:
+    - text:
+        en: All keys, as soon as the server continues
+        zh-CN: 服务器一恢复，就找到全部的键
+      explain:
+        en: The server has the keys, but the client has stopped asking it.
+        zh-CN: 服务器上有这些键，但客户端已经不再问它。
+    - text:
+        en: Nothing, because it still waits for its answer
+        zh-CN: 什么也找不到，因为它还在等应答
+      explain:
+        en: The client gives up on that server after the socket time-out.
+        zh-CN: 套接字超时之后，客户端就不再等这台服务器。
+    - text:
+        en: Only two thirds of the keys
+        zh-CN: 只有三分之二的键
+      correct: true
+      explain:
+        en: The client has marked the server as dead, and tries it again only after five minutes.
+        zh-CN: 客户端已把这台服务器标记为宕机，五分钟后才会再试。
+  points: 0

@@ -494,3 +494,31 @@
         en: Flow control keeps a slow node Synced by stopping the others. So another writer would not help.
         zh-CN: 流控靠暂停其他节点，让慢节点保持 Synced。所以换一个写节点也没有用。
   points: 0
+
+- id: predict-cut-off
+  task: survive
+  kind: choice
+  question:
+    en: controller3 cannot reach the other two members, but its server runs. Which of these tests still succeed there?
+    zh-CN: controller3 连不上另外两个成员，但它的服务器还在运行。在它上面，哪些测试仍然会成功？
+  choices:
+    - text:
+        en: 'None: it closes port 3306'
+        zh-CN: 都不成功：它会关闭 3306 端口
+      explain:
+        en: The server keeps its port open, and still accepts logins.
+        zh-CN: 服务器的端口仍然开着，也仍然接受登录。
+    - text:
+        en: A connection and `SELECT 1`, but no query of a table
+        zh-CN: 连接和 `SELECT 1` 成功，查询表不成功
+      correct: true
+      explain:
+        en: It refuses only what needs its data. So a simple health check sees no fault.
+        zh-CN: 它只拒绝要用到数据的语句，所以简单的健康检查看不出故障。
+    - text:
+        en: All that only read
+        zh-CN: 只读的测试都成功
+      explain:
+        en: Its rows may be out of date, so it refuses to read them, too.
+        zh-CN: 它的数据可能已经过时，所以读也会被拒绝。
+  points: 0

@@ -456,3 +456,150 @@
         en: Two of three members are a majority. Their logs need not be equal for an election.
         zh-CN: 三个成员中的两个就是多数派。选举并不要求它们的日志相同。
   points: 0
+
+- id: predict-layers
+  task: install
+  kind: choice
+  question:
+    en: >-
+      You stop only the application of a broker. Which of `systemctl is-active`, `rabbitmq-diagnostics ping` and a
+      connection to port 5672 still succeed?
+    zh-CN: 你只停掉 broker 的应用。`systemctl is-active`、`rabbitmq-diagnostics ping` 和连接 5672 端口，哪些仍然会成功？
+  choices:
+    - text:
+        en: None of them
+        zh-CN: 都不成功
+      explain:
+        en: The Erlang machine keeps running, so the unit stays active.
+        zh-CN: Erlang 节点还在运行，所以单元仍是 active。
+    - text:
+        en: Only `systemctl is-active`
+        zh-CN: 只有 `systemctl is-active`
+      explain:
+        en: '`ping` asks the Erlang machine, and not the application in it.'
+        zh-CN: '`ping` 问的是 Erlang 节点，而不是其中的应用。'
+    - text:
+        en: '`systemctl is-active` and `ping`'
+        zh-CN: '`systemctl is-active` 和 `ping`'
+      correct: true
+      explain:
+        en: Both test outer layers. The port belongs to the application.
+        zh-CN: 两者测试的都是外层，而端口属于应用。
+  points: 0
+
+- id: predict-return
+  task: failover
+  kind: choice
+  question:
+    en: >-
+      A client has changed to controller2, because the first broker in its list had stopped. Now that broker is back.
+      What does the client do?
+    zh-CN: 列表里的第一个 broker 停止后，客户端改连了 controller2。现在那个 broker 恢复了，客户端会怎么做？
+  choices:
+    - text:
+        en: It stays with controller2
+        zh-CN: 留在 controller2
+      correct: true
+      explain:
+        en: A client looks at its list only when it needs a new connection.
+        zh-CN: 客户端只在需要新连接时才看列表。
+    - text:
+        en: It returns to the first broker at once
+        zh-CN: 马上回到第一个 broker
+      explain:
+        en: The order is no preference, and nothing tells the client that the broker is back.
+        zh-CN: 顺序不代表优先级，也没有谁告诉客户端那个 broker 恢复了。
+    - text:
+        en: The cluster moves it back, to balance the load
+        zh-CN: 集群为了均衡负载，把它迁回去
+      explain:
+        en: Brokers cannot move connections.
+        zh-CN: broker 无法迁移连接。
+  points: 0
+
+- id: predict-retry
+  kind: choice
+  question:
+    en: >-
+      One of three brokers is killed. With `rabbit_retry_interval` at 1 second, the outage of its clients is a few
+      seconds. How long is it with 20?
+    zh-CN: 三个 broker 中的一个被杀掉。`rabbit_retry_interval` 为 1 秒时，它的客户端中断几秒。取 20 时中断多久？
+  choices:
+    - text:
+        en: About 20 seconds longer
+        zh-CN: 大约多 20 秒
+      explain:
+        en: The client tries the other brokers before it waits for this interval.
+        zh-CN: 客户端会先尝试其他 broker，然后才等待这个间隔。
+    - text:
+        en: About as long
+        zh-CN: 差不多一样
+      correct: true
+      explain:
+        en: The interval begins only after all brokers have failed, and two still work.
+        zh-CN: 所有 broker 都失败之后这个间隔才起作用，而现在还有两个正常。
+    - text:
+        en: About 20 times as long
+        zh-CN: 大约是 20 倍
+      explain:
+        en: The interval is not a pause before each attempt.
+        zh-CN: 这个间隔并不是每次尝试之前的等待。
+  points: 0
+
+- id: predict-heartbeat
+  kind: choice
+  question:
+    en: >-
+      A broker freezes without closing its connections. `heartbeat_timeout_threshold` is 60 seconds. How long is the
+      outage of its clients?
+    zh-CN: 一个 broker 停住不动，却不关闭连接。`heartbeat_timeout_threshold` 是 60 秒。它的客户端会中断多久？
+  choices:
+    - text:
+        en: A few seconds
+        zh-CN: 几秒
+      explain:
+        en: That needs a closed connection. Here the client gets no sign of the failure.
+        zh-CN: 那需要连接被关闭，而这里客户端得不到任何故障的迹象。
+    - text:
+        en: About one minute
+        zh-CN: 大约一分钟
+      explain:
+        en: The library gives up only after about twice the threshold.
+        zh-CN: 过了大约两倍的阈值，客户端库才会放弃。
+    - text:
+        en: More than two minutes
+        zh-CN: 两分多钟
+      correct: true
+      explain:
+        en: The library waits for about twice the threshold, and then has to reconnect.
+        zh-CN: 客户端库要等大约两倍的阈值，然后还要重新连接。
+  points: 0
+
+- id: predict-new-worker
+  kind: choice
+  question:
+    en: >-
+      A worker on oslo.messaging is killed during a call, and systemd restarts it at once. All brokers are healthy. What
+      does the caller get?
+    zh-CN: 一个使用 oslo.messaging 的工作进程在处理 call 时被杀掉，systemd 马上重启了它。所有 broker 都正常。调用者会得到什么？
+  choices:
+    - text:
+        en: The reply of the new worker
+        zh-CN: 新工作进程的答复
+      explain:
+        en: The old worker had acknowledged the request, so the broker no longer has it.
+        zh-CN: 原来的工作进程已经签收了请求，broker 里已经没有它了。
+    - text:
+        en: An error, at once
+        zh-CN: 马上得到报错
+      explain:
+        en: Nothing tells the caller that the worker has died.
+        zh-CN: 没有谁告诉调用者工作进程已经退出。
+    - text:
+        en: An error, after its time-out
+        zh-CN: 超时之后得到报错
+      correct: true
+      explain:
+        en: The request was acknowledged before the work, so no reply will ever come.
+        zh-CN: 请求在开始工作之前就已签收，所以永远不会有答复。
+  points: 0

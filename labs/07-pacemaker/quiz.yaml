@@ -487,3 +487,123 @@
           ARP.
         zh-CN: Pacemaker 不知道有哪些客户端，而且大多数客户端并不是控制节点。它们只能通过 ARP 得知地址漂移了。
   points: 0
+
+- id: predict-votes
+  task: lose-votes
+  kind: choice
+  question:
+    en: >-
+      You stop corosync cleanly on controller3, and then on controller2. A Galera node would go on alone. Does
+      controller1 keep quorum?
+    zh-CN: 你先后在 controller3 和 controller2 上正常停止 corosync。换成 Galera，剩下的节点会继续工作。controller1 还能达到法定票数吗？
+  choices:
+    - text:
+        en: Yes, because both have said that they leave
+        zh-CN: 能，因为两个节点都声明了要离开
+      explain:
+        en: Unlike Galera, corosync still expects the vote of a node that has left cleanly.
+        zh-CN: 与 Galera 不同，正常离开的节点仍然算在 corosync 的预期票数里。
+    - text:
+        en: No, it loses quorum at the second stop
+        zh-CN: 不能，第二个节点停止时票数不足
+      correct: true
+      explain:
+        en: Three votes are still expected. Two are a majority, and one is not.
+        zh-CN: 预期票数仍是三票。两票是多数，一票不是。
+    - text:
+        en: No, it loses quorum at the first stop
+        zh-CN: 不能，第一个节点停止时就票数不足
+      explain:
+        en: Two of three votes are a majority.
+        zh-CN: 三票中的两票就是多数。
+  points: 0
+
+- id: predict-freeze
+  task: minority
+  kind: choice
+  question:
+    en: >-
+      The policy is `freeze`, and fencing is off. controller3 holds the address, and is cut off. Who has the address
+      half a minute later?
+    zh-CN: 策略是 `freeze`，隔离已关闭。持有地址的 controller3 被切断。半分钟后，谁持有地址？
+  choices:
+    - text:
+        en: Only controller3
+        zh-CN: 只有 controller3
+      explain:
+        en: The policy binds only the minority. The majority starts what it misses.
+        zh-CN: 策略只约束少数派。多数派会启动它看不到的资源。
+    - text:
+        en: Only one of the other two
+        zh-CN: 只有另外两个节点中的一个
+      explain:
+        en: With `freeze`, controller3 starts nothing new, but it also stops nothing.
+        zh-CN: 使用 `freeze` 时，controller3 不启动新的资源，但也不停止任何资源。
+    - text:
+        en: controller3, and one of the other two
+        zh-CN: controller3，以及另外两个节点中的一个
+      correct: true
+      explain:
+        en: The minority keeps it, and the majority starts it, too.
+        zh-CN: 少数派保留着地址，多数派也启动了它。
+  points: 0
+
+- id: predict-hang
+  task: first-resource
+  kind: choice
+  question:
+    en: >-
+      Fencing is on. corosync and Pacemaker hang on the holder of the address, but its kernel runs. What does the
+      witness show?
+    zh-CN: 隔离已打开。地址持有者上的 corosync 和 Pacemaker 卡死，但内核还在运行。见证者会显示什么？
+  choices:
+    - text:
+        en: The old holder, then nobody, then a new holder
+        zh-CN: 先是原持有者，然后没有，最后是新持有者
+      correct: true
+      explain:
+        en: The cluster starts the address only after it has switched the old holder off.
+        zh-CN: 集群先关掉原持有者，然后才启动地址。
+    - text:
+        en: The old holder, then two holders, then the new one
+        zh-CN: 先是原持有者，然后有两个，最后是新持有者
+      explain:
+        en: That can happen without fencing. With it, the cluster waits until the old holder is off.
+        zh-CN: 没有隔离时可能如此。有了隔离，集群会等到原持有者关机。
+    - text:
+        en: Always the old holder, because it cannot release the address
+        zh-CN: 始终是原持有者，因为它无法释放地址
+      explain:
+        en: The BMC switches it off, which needs no help from its programs.
+        zh-CN: BMC 会关掉它，不需要它上面的程序配合。
+  points: 0
+
+- id: predict-second-copy
+  task: once
+  kind: choice
+  question:
+    en: >-
+      Pacemaker runs a service on one controller. A colleague also starts its unit on another one. What does the cluster
+      do?
+    zh-CN: Pacemaker 在一个控制节点上运行某个服务。一位同事在另一个节点上也启动了这个单元。集群会怎么做？
+  choices:
+    - text:
+        en: It stops the second copy within ten seconds
+        zh-CN: 十秒之内停掉第二份
+      explain:
+        en: The monitor runs only where the cluster has started the service.
+        zh-CN: 监视操作只在集群启动了服务的节点上运行。
+    - text:
+        en: It fences the second controller
+        zh-CN: 隔离第二个节点
+      explain:
+        en: That controller is a healthy member, and none of its actions has failed.
+        zh-CN: 那个节点是健康的成员，也没有任何操作失败。
+    - text:
+        en: Nothing
+        zh-CN: 什么也不做
+      correct: true
+      explain:
+        en: It does not look at the other controllers, so it does not know of the second copy.
+        zh-CN: 集群不查看其他节点，所以不知道有第二份。
+  points: 0

@@ -73,3 +73,91 @@
         en: The strip is asked only after the BMC's device has failed.
         zh-CN: 只有 BMC 设备失败之后，才会轮到插排。
   points: 1
+
+- id: predict-dead-bmc
+  task: cut
+  kind: choice
+  question:
+    en: >-
+      controller3 has the VIP, and loses its power together with its BMC. The other two have quorum. When does the VIP
+      answer again?
+    zh-CN: 持有虚拟 IP 的 controller3 和它的 BMC 一起断电。另外两个节点达到法定票数。虚拟 IP 什么时候恢复？
+  choices:
+    - text:
+        en: After about ten seconds, as usual
+        zh-CN: 和平时一样，大约十秒之后
+      explain:
+        en: Quorum allows the cluster to fence. To take over, the fencing has to succeed.
+        zh-CN: 达到法定票数，集群才可以隔离；而要接管资源，隔离必须成功。
+    - text:
+        en: After the time limit of the fencing
+        zh-CN: 隔离超时之后
+      explain:
+        en: A time-out is a failed fencing. It does not show that the machine is off.
+        zh-CN: 超时就是隔离失败，不能说明机器已经关机。
+    - text:
+        en: Not by itself
+        zh-CN: 不会自己恢复
+      correct: true
+      explain:
+        en: No device can tell the cluster that controller3 is off.
+        zh-CN: 没有设备能告诉集群 controller3 已经关机。
+  points: 0
+
+- id: predict-false-confirm
+  task: confirm
+  kind: choice
+  question:
+    en: Corosync hangs on controller3, which runs and has the VIP. You confirm its fencing. Who has the VIP then?
+    zh-CN: controller3 还在运行并持有虚拟 IP，但它的 Corosync 卡死了。你确认了对它的隔离。之后谁持有虚拟 IP？
+  choices:
+    - text:
+        en: Only another controller
+        zh-CN: 只有另一个控制节点
+      explain:
+        en: Nothing has removed the address from controller3.
+        zh-CN: 没有谁把地址从 controller3 上去掉。
+    - text:
+        en: controller3 and another controller
+        zh-CN: controller3 和另一个控制节点
+      correct: true
+      explain:
+        en: The cluster starts the VIP elsewhere, and the kernel of controller3 keeps it.
+        zh-CN: 集群在别处启动虚拟 IP，而 controller3 的内核仍然保留着它。
+    - text:
+        en: Only controller3, because the agent finds the address in use
+        zh-CN: 只有 controller3，因为资源代理会发现地址已被占用
+      explain:
+        en: The agent looks only at the interfaces of its own controller.
+        zh-CN: 资源代理只查看本节点的网卡。
+  points: 0
+
+- id: predict-levels
+  task: levels
+  kind: choice
+  question:
+    en: >-
+      The levels are set. You switch off the outlet of controller3, which has the VIP, and do nothing else. What do you
+      find two minutes later?
+    zh-CN: 级别已经设好。你关闭持有虚拟 IP 的 controller3 的插座，此外什么也不做。两分钟后是什么情况？
+  choices:
+    - text:
+        en: The VIP has moved, and controller3 runs again
+        zh-CN: 虚拟 IP 已经漂移，controller3 又在运行了
+      correct: true
+      explain:
+        en: Fencing is a reboot by default, so the strip switches the outlet off and then on.
+        zh-CN: 隔离默认是重启，所以插排先关闭插座，再把它打开。
+    - text:
+        en: The VIP has moved, and controller3 is still off
+        zh-CN: 虚拟 IP 已经漂移，controller3 仍然关着
+      explain:
+        en: Fencing is a reboot by default, and that ends with the outlet on.
+        zh-CN: 隔离默认是重启，结束时插座是打开的。
+    - text:
+        en: The VIP is still gone, because level 1 has failed
+        zh-CN: 虚拟 IP 仍然不通，因为第 1 级失败了
+      explain:
+        en: One level that succeeds is enough.
+        zh-CN: 有一个级别成功就够了。
+  points: 0
