@@ -510,7 +510,7 @@
         zh-CN: 服务器的端口仍然开着，也仍然接受登录。
     - text:
         en: A connection and `SELECT 1`, but no query of a table
-        zh-CN: 连接和 `SELECT 1` 成功，查询表不成功
+        zh-CN: 端口能通，`SELECT 1` 成功，查询表不成功
       correct: true
       explain:
         en: It refuses only what needs its data. So a simple health check sees no fault.

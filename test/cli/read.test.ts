@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { run } from '../../src/cli/commands/read.ts'
 import type { CliContext } from '../../src/cli/context.ts'
+import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
@@ -18,6 +19,7 @@ const read = async (lab: string, options: { readonly json: boolean; readonly loc
   const printed: unknown[] = []
   const context = {
     ...options,
+    messages: await loadMessages(options.locale),
     home: homeOf({ QUORATE_HOME: folder }),
     courseFolder,
     columns: 80,
