@@ -75,11 +75,12 @@ it.each(['docs/teaching.md', 'docs/teaching.zh-CN.md'])(
     const course = await loadCourse(
       folderWith({ 'course.yaml': /extends: built-in\nid: ha-term[^`]+/.exec(text)?.[0] ?? '' })
     )
-    const [drills, takeover, ...lessons] = gradedParts(course, { locale: 'en', messages: en })
+    const [challenges, drills, takeover, ...lessons] = gradedParts(course, { locale: 'en', messages: en })
       .map(({ points }) => points)
       .reverse()
     expect(text.match(/\d+(?= \| \d+%)/g)?.map(Number)).toEqual([
       lessons.reduce((sum, points) => sum + points),
+      challenges,
       drills,
       takeover
     ])
