@@ -33,6 +33,12 @@ describe('during a challenge', () => {
     expect((await json('challenge')).challenge.help).toBe(2)
   })
 
+  it('a hint in a repair is for the task that the mistake has broken', async () => {
+    const { home, json } = await learnerOf()
+    await enterChallenge(home, 'memcached', 'repair', ['default-memory'])
+    expect(await json('hint')).toMatchObject({ task: 'size', rung: 1 })
+  })
+
   it('there is no solution, no other lab, and no hand-in', async () => {
     const { home, errorOf } = await learnerOf()
     await enterChallenge(home, 'memcached', 'build')
@@ -69,13 +75,23 @@ describe('an exam with a challenge', () => {
     const { home, run, errorOf } = await learnerOf(grading)
     await appendJournal(home, { event: 'exam-begun', exam: 'midterm' })
     expect((await run('read', 'memcached')).stdout).toContain('### The servers')
-    expect([await errorOf('read', 'memcached', '--lesson'), await errorOf('hint', 'memcached')]).toEqual(['exam-no-help', 'exam-no-help'])
+    expect([await errorOf('read', 'memcached', '--lesson'), await errorOf('hint', 'memcached')]).toEqual([
+      'exam-no-help',
+      'exam-no-help'
+    ])
   })
 
   it('takes its lesson off the desks, and leaves that of its other lab', async () => {
-    const course = await loadCourse(courseWith(grading.replace('{', '{ challenges: { points: { memcached.repair: 5 } },'), copyFirstLabs))
+    const course = await loadCourse(
+      courseWith(grading.replace('{', '{ challenges: { points: { memcached.repair: 5 } },'), copyFirstLabs)
+    )
     const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course, 'midterm')
-    const files = ['04-memcached/lesson.en.md', '04-memcached/lesson.zh-CN.md', '04-memcached/sheet.en.md', '03-ntp/lesson.en.md']
+    const files = [
+      '04-memcached/lesson.en.md',
+      '04-memcached/lesson.zh-CN.md',
+      '04-memcached/sheet.en.md',
+      '03-ntp/lesson.en.md'
+    ]
     expect(files.map((file) => existsSync(join(folder, file)))).toEqual([false, false, true, true])
     expect((await loadCourse(folder)).file.grading?.exams).toMatchObject([{ labs: ['ntp', 'memcached'] }])
   })
@@ -99,10 +115,16 @@ describe('the results of challenges', () => {
 
   it('stand in the list of labs, the gradebook and the class page, and give no points by default', async () => {
     const { run, json, folder } = await handIn('{}', 'concepts')
-    expect((await run('labs')).stdout).toMatch(/memcached .*\n +Build: passed alone on .* · Repair: passed on .*, help used once/)
+    expect((await run('labs')).stdout).toMatch(
+      /memcached .*\n +Build: passed alone on .* · Repair: passed on .*, help used once/
+    )
     const [csv, html] = [join(folder, '../book.csv'), join(folder, '../book.html')]
-    expect((await run('gradebook', folder, '--out', csv, '--html', html)).stdout).toMatch(/s1 +Build of memcached +passed alone/)
-    expect(readFileSync(csv, 'utf8')).toMatch(/,galera.build,memcached.build,memcached.repair\r?\n.*,not passed,alone,help 1\r?\n/)
+    expect((await run('gradebook', folder, '--out', csv, '--html', html)).stdout).toMatch(
+      /s1 +Build of memcached +passed alone/
+    )
+    expect(readFileSync(csv, 'utf8')).toMatch(
+      /,galera.build,memcached.build,memcached.repair\r?\n.*,not passed,alone,help 1\r?\n/
+    )
     expect(readFileSync(html, 'utf8')).toMatch(/<h2>Challenges<\/h2>.*not passed.*passed alone.*help used once/s)
     const [student] = (await json('gradebook', folder)).students
     expect(student.labs.map(({ id }: { id: string }) => id)).not.toContain('challenges')

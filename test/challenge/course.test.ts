@@ -56,9 +56,9 @@ describe('a challenge', () => {
     ['an exam', openExam('', 'challenges: [concepts]')],
     ['points', '{ challenges: { points: { memcached.biuld: 5 } } }']
   ])('that does not exist cannot get %s', async (_, grading) => {
-    await expect(loadCourse(courseWith(grading, copyFirstLabs))).rejects.toMatchObject({
-      params: { problems: [{ code: 'unknown', of: 'challenge' }] }
-    })
+    const folder = courseWith(grading, copyFirstLabs)
+    await expect(loadCourse(folder)).rejects.toMatchObject({ code: 'course-broken' })
+    expect(await lintCourse(folder)).toContainEqual(expect.objectContaining({ code: 'unknown', of: 'challenge' }))
   })
 })
 
@@ -68,7 +68,8 @@ describe('the mistakes of a repair', () => {
 
   it('come again only after all others', () => {
     const earlier: { mistakes: string[] }[] = []
-    for (const _ of memcached.repairs ?? []) earlier.push({ mistakes: (draw(earlier)[0] ?? []).map(({ name }) => name) })
+    for (const _ of memcached.repairs ?? [])
+      earlier.push({ mistakes: (draw(earlier)[0] ?? []).map(({ name }) => name) })
     expect(earlier.flatMap(({ mistakes }) => mistakes).sort()).toEqual(memcached.repairs?.toSorted())
   })
 
@@ -96,7 +97,9 @@ describe('lint', () => {
   const without = (file: string, text: string) => writeFileSync(file, readFileSync(file, 'utf8').replaceAll(text, ''))
 
   it('refuses a sheet that lacks a variable of its checks', async () => {
-    const problems = await problemsAfter((folder) => without(join(folder, '04-memcached/sheet.zh-CN.md'), '{{deadRetry}}'))
+    const problems = await problemsAfter((folder) =>
+      without(join(folder, '04-memcached/sheet.zh-CN.md'), '{{deadRetry}}')
+    )
     expect(problems).toMatchObject([{ code: 'sheet-lacks', name: 'deadRetry', check: 'fails-fast' }])
   })
 

@@ -13,7 +13,8 @@ import { help, passed, wholeRun } from './runs.ts'
 const journalOf = (...events: JournalEvent[]) => currentView(events.map((event, minute) => line(minute, event)))
 
 describe('the help of a challenge', () => {
-  const helpIn = (...events: JournalEvent[]) => listChallengeRuns(journalOf(...wholeRun('a', 'ring', 'build', ...events)))[0]?.help
+  const helpIn = (...events: JournalEvent[]) =>
+    listChallengeRuns(journalOf(...wholeRun('a', 'ring', 'build', ...events)))[0]?.help
 
   it('counts each hint and each look at the causes, and the lesson once', () => {
     expect(helpIn(help('causes'), help('lesson'), help('hint'), help('lesson'), help('causes'))).toBe(4)
@@ -25,7 +26,10 @@ describe('the help of a challenge', () => {
 })
 
 describe('a challenge lowers nothing', () => {
-  const homework = [checkedLine(0, 'running', 'enabled', 'joined'), { event: 'snapshot-saved', name: examPoint }] as const
+  const homework = [
+    checkedLine(0, 'running', 'enabled', 'joined'),
+    { event: 'snapshot-saved', name: examPoint }
+  ] as const
   const inside: JournalEvent[] = [checkedLine(0), { event: 'hint', lab: 'ring', task: 'join', rung: 3 }, help('hint')]
   const [away, back] = ['untouched', examPoint].map((name): JournalEvent => ({ event: 'snapshot-restored', name }))
 
@@ -57,7 +61,9 @@ describe('a challenge lowers nothing', () => {
 it('a challenge that is passed after the deadline counts less', () => {
   const late = { due: '2026-02-28T12:00:00Z', labs: {}, perDay: 10, most: 100 }
   const grading = { hintCost: 0, late, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
-  expect(gradeChallenges({ grading, journal: journalOf(...wholeRun('a', 'ring', 'build', passed)) })).toMatchObject([{ credit: 36 }])
+  expect(gradeChallenges({ grading, journal: journalOf(...wholeRun('a', 'ring', 'build', passed)) })).toMatchObject([
+    { credit: 36 }
+  ])
 })
 
 describe('a result without help', () => {
@@ -68,7 +74,9 @@ describe('a result without help', () => {
   }
 
   it('has the outcomes of a build, and nothing else', () => {
-    expect(concealLab(asChallenge(lab, 'build'), resultWith({ joined: 'fail' }))).toEqual(reportWith({ joined: 'fail' }).labs[0])
+    expect(concealLab(asChallenge(lab, 'build'), resultWith({ joined: 'fail' }))).toEqual(
+      reportWith({ joined: 'fail' }).labs[0]
+    )
   })
 
   it('has no check of a repair while one of them does not pass', () => {

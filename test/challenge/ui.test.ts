@@ -13,10 +13,14 @@ const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
 const allPass = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
 
 const openWithFailure = async (kind: ChallengeKind) => {
-  const prepare = (home: Window['home']) => enterChallenge(home, 'memcached', kind, kind === 'repair' ? ['loopback'] : [])
+  const prepare = (home: Window['home']) =>
+    enterChallenge(home, 'memcached', kind, kind === 'repair' ? ['loopback'] : [])
   const window = await Window.open({ lab: 'memcached', course: 'shipped', prepare })
   window.machines.outcomes = { ...allPass, 'management-address': 'fail' }
-  window.machines.more = { observed: 'only loopback', diagnoses: [{ code: 'memcached.loopback', message: 'The true cause.' }] }
+  window.machines.more = {
+    observed: 'only loopback',
+    diagnoses: [{ code: 'memcached.loopback', message: 'The true cause.' }]
+  }
   return window
 }
 

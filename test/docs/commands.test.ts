@@ -28,7 +28,8 @@ const findUnknown = (code: string): string[] => {
   if (program === undefined && command === undefined && !call.startsWith('--')) return []
   if (command === undefined && isName(first)) return [first]
   const subcommand = find(second, command?.subcommands)
-  if (command?.subcommands && subcommand === undefined && isName(second)) return [second]
+  const needsSubcommand = command?.subcommands && !command.syntax.includes('[lab]')
+  if (needsSubcommand && subcommand === undefined && isName(second)) return [second]
   const meant = command ? [subcommand ?? command] : withSubcommands(commands)
   const known = [...globalOptions, ...meant.flatMap(({ options = [] }) => options)].flatMap(({ flags }) =>
     optionsIn(flags)

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
@@ -35,7 +36,7 @@ const expectHomework = async () => {
 beforeAll(async () => {
   await upUntouched()
   await on('all', 'touch /root/homework')
-  homework = await homeworkNow()
+  await quorate(['check', 'memcached'])
 })
 
 // The other files share this lab.
@@ -43,7 +44,11 @@ afterAll(() => quorate(['challenge', 'end', '--yes']))
 
 describe('a challenge on real controllers', () => {
   it('is built from fresh controllers with new values, and is passed only with its experiments', async () => {
+    const watching = begin(['check', 'memcached', '--watch'])
+    await once(watching.child.stdout!, 'data')
+    homework = await homeworkNow()
     await json(['challenge', 'memcached'])
+    expect(await watching.done).toMatchObject({ code: 3, stderr: expect.stringContaining('other values now') })
     await on('all', 'test ! -e /root/homework')
     expect((await studyNow()).values['memcachedMemory']).not.toBe(homework.values['memcachedMemory'])
     await build()
@@ -64,7 +69,10 @@ describe('a challenge on real controllers', () => {
     await json(['reset', '--yes'])
     expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
     // Whichever mistake was drawn, a new installation has none.
-    await on('all', 'apt-get purge -y -qq memcached; rm -rf /etc/nova /etc/memcached.conf /etc/systemd/system/memcached.service*')
+    await on(
+      'all',
+      'apt-get purge -y -qq memcached; rm -rf /etc/nova /etc/memcached.conf /etc/systemd/system/memcached.service*'
+    )
     await on('all', 'systemctl daemon-reload')
     await build()
     expect((await json(['check', '--behaviour'])).challenge).toMatchObject({

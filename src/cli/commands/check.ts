@@ -3,7 +3,7 @@ import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
 import type { CheckRun } from '../../check/run.ts'
-import { callError } from '../../common/errors.ts'
+import { callError, environmentError } from '../../common/errors.ts'
 import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
@@ -16,7 +16,7 @@ import { type Checker, forLearner, openChecker } from '../../lab/study/checker.t
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
 import { requireRunning } from '../../lab/study/require-running.ts'
-import { isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
+import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { takeSecondLook } from '../../lab/study/second-look.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
@@ -309,6 +309,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   for (;;) {
     const began = Date.now()
     const whole = await checker.check(labs, { settle: false, signal })
+    if (await hasSittingChanged(context.home, session.study)) throw environmentError('sitting-changed', {})
     const report = narrow(session, whole)
     const checks = report.labs.flatMap((lab) => lab.checks)
     const changed = checks.filter(({ id, outcome }) => before?.get(id) !== outcome)

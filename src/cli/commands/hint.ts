@@ -17,7 +17,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   const lab = labToWorkOn(study, labId ?? study.current.id)
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   const at = study.progress.get(lab.id)
-  const task = requireTask(lab, taskId ?? firstOpen(lab, at))
+  const task = requireTask(lab, taskId ?? firstOpen(lab, at, study.challenge?.mistakes))
   const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, await readLesson(lab, locale), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
   await askForHelp(context.home, study, lab, 'hint')
@@ -36,11 +36,14 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   return 0
 }
 
-/** The first task that is not done; if all are, the first one. */
-const firstOpen = (lab: CourseLab, at: LabProgress | undefined): string => {
-  const open = isOfQuestions(lab)
-    ? lab.quiz.filter(({ id }) => at?.understood.includes(id) !== true)
-    : lab.checks.filter(({ id }) => at?.checks[id] !== 'pass')
+/** The first task that is not done; if all are, the first one. @param mistakes of a repair, whose tasks come first */
+const firstOpen = (lab: CourseLab, at: LabProgress | undefined, mistakes: readonly string[] = []): string => {
+  const notPassed = lab.checks.filter(({ id }) => at?.checks[id] !== 'pass')
+  const broken = notPassed.filter(({ id }) =>
+    lab.mistakes.some(({ name, fails }) => mistakes.includes(name) && fails.includes(id))
+  )
+  const checks = broken.length > 0 ? broken : notPassed
+  const open = isOfQuestions(lab) ? lab.quiz.filter(({ id }) => at?.understood.includes(id) !== true) : checks
   const task = lab.tasks.find(({ id }) => open.some((one) => one.task === id)) ?? lab.tasks[0]
   return task?.id ?? ''
 }

@@ -21,9 +21,9 @@ import type { CourseFile } from '../schema/course.ts'
 import { mistakeScript, scriptFolders, taskOfScript } from '../scripts.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
-import { lintSheet } from './lint-sheet.ts'
 import { lintGaps } from './lint-gaps.ts'
 import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
+import { lintSheet } from './lint-sheet.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */

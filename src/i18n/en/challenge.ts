@@ -92,6 +92,10 @@ export const challengeErrors = {
     message: `The controllers are not those of the challenge of ${p.lab}. Its start or its end was interrupted, or they were replaced.`,
     fix: 'Go back to your own work: quorate challenge end'
   }),
+  'sitting-changed': (_: object) => ({
+    message: 'Another command has begun or ended a challenge or an exam, so the controllers have other values now.',
+    fix: 'Run this command again when that one has finished.'
+  }),
   'challenge-none-running': (_: object) => ({
     message: 'You are not in a challenge.',
     fix: 'See the challenges: quorate challenge'

@@ -88,6 +88,10 @@ export const challengeErrors = {
     message: `当前的控制节点不属于 ${p.lab} 的挑战。挑战在开始或结束时被中断，或者控制节点已被替换。`,
     fix: '回到你自己的工作：quorate challenge end'
   }),
+  'sitting-changed': (_: object) => ({
+    message: '另一条命令开始或结束了挑战或考试，控制节点上的各项取值已经改变。',
+    fix: '等那条命令结束之后，再运行本命令。'
+  }),
   'challenge-none-running': (_: object) => ({ message: '你不在挑战中。', fix: '查看所有挑战：quorate challenge' }),
   'import-in-challenge': (p: { lab: string }) => ({
     message: `${p.lab} 的挑战在这台电脑上或在文件中尚未结束。没有做任何更改。`,

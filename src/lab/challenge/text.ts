@@ -72,6 +72,6 @@ export const describeMistakes = (mistakes: readonly RevealedMistake[], { message
       `**${messages.challenge.whatItWas(messages.check.list(on))}**`,
       ...(script === '' ? [] : [`~~~~sh\n${script}\n~~~~`]),
       messages.challenge.broke,
-      ...checks.map(({ title, why }) => `- **${title}**\n\n  ${why.replaceAll(/\s+/g, " ")}`)
+      ...checks.map(({ title, why }) => `- **${title}**\n\n  ${why.replaceAll(/\s+/g, ' ')}`)
     ])
     .join('\n\n')

@@ -3,10 +3,12 @@ import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
+import { examPoint, runningAttempt } from '../store/attempts.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, type JournalEvent, readJournal } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
+import { readRecord } from '../store/record.ts'
 import { experimentsOwed } from './progress.ts'
 import { scanWork } from './scan.ts'
 import { requireCourseLab, type Study } from './study.ts'
@@ -93,3 +95,8 @@ export const isOutdated = async (home: Home, began: number): Promise<boolean> =>
   const at = Date.parse(restored?.at ?? '')
   return (began < at && at <= Date.now()) || (await findHolder(home.gradeLock)) !== undefined
 }
+
+/** Whether another command has begun or ended an exam or a challenge. The study then has the values of other controllers. */
+export const hasSittingChanged = async (home: Home, { journal }: Study): Promise<boolean> =>
+  (await readRecord(home))?.snapshots.some(({ name }) => name === examPoint) === true ||
+  runningAttempt(await readJournal(home))?.exam !== runningAttempt(journal)?.exam

@@ -74,9 +74,11 @@ export const readSetups = async (
   return Promise.all(setups)
 }
 
-/** In the exam of a class, a desk has no lesson of a challenge. */
-export const readWholeLesson = async (lab: CourseLab): Promise<string> =>
-  (await readLesson(lab, 'en').catch(() => [])).map(({ markdown }) => markdown).join('\n')
+export const readWholeLesson = async (lab: CourseLab): Promise<string> => {
+  const reading = readLesson(lab, 'en')
+  // In the exam of a class, a desk has no lesson of a challenge.
+  return (await (lab.challenge ? reading.catch(() => []) : reading)).map(({ markdown }) => markdown).join('\n')
+}
 
 const ofLesson = (lesson: string): RightSetups => ({
   setups: [],
