@@ -151,7 +151,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       notice={notice}
       foot={[
         quiz.given === undefined ? 'answer' : { command: 'answer', words: messages.tui.foot.goOn },
-        choices > 0 ? 'mark' : 'question',
+        ...(choices > 0 ? (['mark'] as const) : quiz.isPrediction ? [] : (['question'] as const)),
         'back'
       ]}
     >
