@@ -123,3 +123,48 @@ routes:
     title:
       en: Files with Windows line endings, comments after options, and lists in quotes
       zh-CN: 文件使用 Windows 换行符，选项后面带注释，列表加引号
+
+# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
+repairs:
+  - missing-user
+  - copied-configuration
+  - not-at-boot
+  - everywhere
+  - udp
+  - loopback
+  - ignored-options
+  - cluster-network
+  - default-memory
+  - default-connections
+  - wrong-port
+  - unreadable-file
+  - byte-order-mark
+  - secret-key-missing
+  - cache-off
+  - in-process
+  - misspelt-host
+  - local-only
+  - comment-behind-value
+  - missing-host
+  - space-separated
+  - client-port
+  - option-name
+  - other-order
+  - default-timeouts
+  - zero-timeout
+  - crossed-timeouts
+  - no-token-list
+  - token-spaces
+  - token-port
+  - token-two-hosts
+  - token-order
+  - cache-comment
+  - no-cache-list
+  - cache-on-localhost
+  - cache-misspelt
+  - pool-names-in-cache
+  - no-backend
+  - pymemcache
+  - timeout-with-unit
+  - own-command-line
+  - small-unit

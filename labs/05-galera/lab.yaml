@@ -233,3 +233,45 @@ routes:
         State transfer with mariabackup, another file, other spellings of the options, and an additional listener on the
         loopback address
       zh-CN: 用 mariabackup 做状态传输，换一个文件、换一种写法，并额外监听回环地址
+
+# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
+repairs:
+  - nobody-bootstrapped
+  - other-name
+  - copied-configuration
+  - statement-format
+  - semicolon-behind-quote
+  - second-provider-options
+  - overridden-address
+  - everywhere
+  - wsrep-off
+  - wrong-group
+  - open-group
+  - same-name
+  - not-at-boot
+  - one-member
+  - other-engine
+  - not-durable
+  - no-health-account
+  - unreadable-password
+  - health-check-from-windows
+  - health-stopped
+  - health-not-at-boot
+  - local-account
+  - other-password
+  - data-of-root
+  - fourth-member
+  - name-of-a-guide
+  - server-option-for-clients
+  - loopback
+  - clients-on-cluster-network
+  - wrong-suffix
+  - provider-of-red-hat
+  - members-by-name
+  - node-on-management
+  - no-database
+  - health-everywhere
+  - health-on-loopback
+  - all-crashed
+  - durable-until-restart
+  - table-from-a-dump

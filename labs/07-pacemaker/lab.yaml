@@ -248,3 +248,45 @@ routes:
     title:
       en: pcs instead of crmsh and hand-written files, different names for links and devices, and another policy
       zh-CN: 用 pcs 代替 crmsh 和手写的文件，设备换了名称，并采用另一种策略
+
+# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
+repairs:
+  - missing-key
+  - not-at-boot
+  - one-network
+  - other-token
+  - other-key
+  - readable-key
+  - five-votes
+  - standby
+  - starts-in-standby
+  - default-history
+  - quorum-ignored
+  - default-load
+  - crossed-fencing
+  - missing-device
+  - no-host-list
+  - fencing-off
+  - wrong-bmc-password
+  - opt-in
+  - other-network
+  - wrong-interface
+  - no-monitor
+  - leftover-move
+  - wrong-ping-host
+  - one-ping
+  - rule-forgotten
+  - volume-stopped
+  - volume-everywhere
+  - no-crypto
+  - weak-reach
+  - tied-address
+  - corosync-not-at-boot
+  - cluster-network-only
+  - key-of-hacluster
+  - long-token
+  - other-resource-name
+  - volume-by-systemctl
+  - host-list-with-domain
+  - second-defaults
+  - level-misspelt
