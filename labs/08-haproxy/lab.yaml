@@ -218,6 +218,7 @@ repairs:
   - one-unchecked
   - no-time-outs
   - no-connect-time-out
+  - no-socket
   - weak-colocation
   - statistics-everywhere
   - no-statistics
