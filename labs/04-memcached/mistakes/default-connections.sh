@@ -1,5 +1,5 @@
 #!/bin/bash
-# Limits were thought of as memory only.
+# Only the memory was set. The limit for connections has its default.
 set -euo pipefail
 
 sed -i '/^-c/d' /etc/memcached.conf

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The running server was corrected with SET GLOBAL, and its file was not.
+# The file has the unsafe value. A running server keeps the safe one only until its next start.
 set -euo pipefail
 
 sed -i '/^innodb_flush_log_at_trx_commit/d' /etc/mysql/mariadb.conf.d/99-openstack.cnf

@@ -1,5 +1,5 @@
 #!/bin/bash
-# What most guides write first.
+# Fencing is switched off, as most guides do first.
 set -euo pipefail
 
 crm configure property stonith-enabled=false

@@ -2,6 +2,8 @@
 
 import type { Job, StartedAgain } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
+import { runningChallenge } from '../store/challenges.ts'
+import { readJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 
 /** What systemd says about a service that does not run. */
@@ -64,10 +66,12 @@ export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job, replac
     // In one call, so that systemd keeps their order. Members of a cluster wait for each other, so it must not block.
     const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`
     if (fresh.length > 0 && (await ask(lab, node, start)) !== undefined) {
+      // In a challenge, that a unit is not enabled is for the learner to find.
+      const isTold = job.onStartedAgain && runningChallenge(await readJournal(lab.home)) === undefined
       for (const { service, fileState } of fresh) {
         tried.add(`${node} ${service}`)
         const why = reasons[fileState]
-        if (why !== undefined) job.onStartedAgain?.({ node, service, why })
+        if (isTold && why !== undefined) job.onStartedAgain?.({ node, service, why })
       }
     }
     return left.filter((unit) => !fresh.includes(unit)).map(({ service }) => service)

@@ -4,7 +4,7 @@
 import { rename } from 'node:fs/promises'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
-import type { CourseLab } from '../../course/course.ts'
+import { type CourseLab, packageSetsOf } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { findSnapshot, isEndOfExam, untouched } from '../snapshots/snapshot-names.ts'
@@ -94,7 +94,8 @@ export const prepareControllers = async (
   if (labs.some(({ challenge }) => challenge)) await runText(fresh, 'manuals', keepManuals, nodeNames, {}, job.signal)
   for (const lab of solved) await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
   for (const lab of labs) {
-    await providePackages(fresh, lab, job)
+    // A sheet may point to the manual in an optional package.
+    for (const set of lab.challenge ? packageSetsOf(lab) : [lab]) await providePackages(fresh, set, job)
     await makeDefects(fresh, lab, values, job)
   }
   return fresh
