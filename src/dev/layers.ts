@@ -186,7 +186,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     ]
   },
   'lab/challenge': {
-    job: 'begins a challenge, counts its help, and says its result',
+    job: 'begins a challenge, counts its help and its points, and says its result',
     imports: ['lab/study', 'lab/snapshots', 'lab/store', 'course']
   },
   'lab/study': {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { asChallenge } from '../../src/course/challenge/challenge.ts'
-import { gradeChallenges } from '../../src/grade/scoring/challenges.ts'
+import { gradeChallenges } from '../../src/lab/challenge/credit.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { currentView, examPoint } from '../../src/lab/store/attempts.ts'
 import { findBestResults, listChallengeRuns } from '../../src/lab/store/challenges.ts'

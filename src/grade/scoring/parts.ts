@@ -1,7 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { challengesPart, pointsOfChallenges } from './challenges.ts'
+import { challengesPart, pointsOfChallenges } from '../../lab/challenge/credit.ts'
 import { drillsPart } from './drills.ts'
 
 /** A column of a table of grades: a lab, all drills together, or all challenges. */

@@ -1,10 +1,10 @@
 import type { CheckReport, Outcome } from '../../check/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
+import { challengesPart } from '../../lab/challenge/credit.ts'
 import { countPoints, latest } from '../../lab/study/points.ts'
 import { isRightAnswer } from '../../lab/study/recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from '../../lab/study/reductions.ts'
-import { challengesPart } from './challenges.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 
 /** The result of a question. The first answer counts. */

@@ -75,3 +75,9 @@ export const describeMistakes = (mistakes: readonly RevealedMistake[], { message
       ...checks.map(({ title, why }) => `- **${title}**\n\n  ${why.replaceAll(/\s+/g, ' ')}`)
     ])
     .join('\n\n')
+
+/** For the cell of a table. */
+export const describeBriefly = (
+  { help, passedAt }: ChallengeResult,
+  { challenge: { short } }: Language['messages']
+): string => (passedAt === undefined ? short.open : help === 0 ? short.alone : short.helped(help))

@@ -1,7 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/grading/exam.ts'
 import { countedRun, listRuns } from '../../drill/judge/runs.ts'
-import { gradeChallenges } from '../../grade/scoring/challenges.ts'
+import { gradeChallenges } from '../../lab/challenge/credit.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 

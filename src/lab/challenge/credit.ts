@@ -1,8 +1,9 @@
+// The points of challenges, for grades and for the learner's screens.
+
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { Course } from '../../course/course.ts'
-import type { Language } from '../../i18n/messages.ts'
-import { type ChallengeResult, listChallengeRuns } from '../../lab/store/challenges.ts'
-import { type CreditRules, creditOf, type Reduction, reductionsOf } from '../../lab/study/reductions.ts'
+import { listChallengeRuns } from '../store/challenges.ts'
+import { type CreditRules, creditOf, type Reduction, reductionsOf } from '../study/reductions.ts'
 
 /** The grade of one challenge. */
 interface GradedChallenge {
@@ -48,9 +49,3 @@ export const gradeChallenges = (rules: CreditRules): readonly GradedChallenge[] 
     return best ?? { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
   })
 }
-
-/** For the cell of a table. */
-export const describeBriefly = (
-  { help, passedAt }: ChallengeResult,
-  { challenge: { short } }: Language['messages']
-): string => (passedAt === undefined ? short.open : help === 0 ? short.alone : short.helped(help))

@@ -1,12 +1,12 @@
-import type { LabResult, Remark } from '../../check/outcome.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { secondLookRows } from '../../failure/remark-rows.ts'
-import type { Language } from '../../i18n/messages.ts'
-import { describeResult } from '../../lab/challenge/text.ts'
-import type { ChallengeRun } from '../../lab/store/challenges.ts'
-import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
-import { wrapText } from '../../terminal/wrap.ts'
-import { outcomeIcons } from '../frame/theme.ts'
+import type { LabResult, Remark } from '../../../check/outcome.ts'
+import type { CourseLab } from '../../../course/course.ts'
+import { secondLookRows } from '../../../failure/remark-rows.ts'
+import type { Language } from '../../../i18n/messages.ts'
+import { describeResult } from '../../../lab/challenge/text.ts'
+import type { ChallengeRun } from '../../../lab/store/challenges.ts'
+import { type MarkdownPage, renderMarkdown } from '../../../markdown/render.ts'
+import { wrapText } from '../../../terminal/wrap.ts'
+import { outcomeIcons } from '../../frame/theme.ts'
 
 type Page = Pick<MarkdownPage, 'columns' | 'paint'>
 

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from 'react'
-import { concealCheck, concealLab, hasHiddenMistake } from '../../check/conceal.ts'
-import type { CheckResult } from '../../check/outcome.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { describeMistakes, revealMistakes } from '../../lab/challenge/text.ts'
-import { useUi } from '../frame/ui.ts'
-import type { CheckState } from '../lab/useChecks.ts'
+import { concealCheck, concealLab, hasHiddenMistake } from '../../../check/conceal.ts'
+import type { CheckResult } from '../../../check/outcome.ts'
+import type { CourseLab } from '../../../course/course.ts'
+import { describeMistakes, revealMistakes } from '../../../lab/challenge/text.ts'
+import { useUi } from '../../frame/ui.ts'
+import type { CheckState } from '../useChecks.ts'
 
 /** What the learner may see of a challenge now. */
 export interface ChallengeView {

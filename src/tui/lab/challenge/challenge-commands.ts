@@ -1,16 +1,16 @@
 // The keys for help in a challenge.
 
-import { callError } from '../../common/errors.ts'
-import type { HelpKind } from '../../course/challenge/kinds.ts'
-import { isInExam } from '../../course/grading/exam.ts'
-import { askForHelp } from '../../lab/challenge/help.ts'
-import { appendJournal } from '../../lab/store/journal.ts'
-import type { Foot } from '../frame/Frame.tsx'
-import type { CommandHandlers } from '../frame/keys.ts'
-import type { Ui } from '../frame/ui.ts'
-import type { Confirmation } from '../frame/useConfirmation.ts'
-import type { LabAction } from '../lab/lab-state.ts'
-import type { LabModel } from '../lab/useLabModel.ts'
+import { callError } from '../../../common/errors.ts'
+import type { HelpKind } from '../../../course/challenge/kinds.ts'
+import { isInExam } from '../../../course/grading/exam.ts'
+import { askForHelp } from '../../../lab/challenge/help.ts'
+import { appendJournal } from '../../../lab/store/journal.ts'
+import type { Foot } from '../../frame/Frame.tsx'
+import type { CommandHandlers } from '../../frame/keys.ts'
+import type { Ui } from '../../frame/ui.ts'
+import type { Confirmation } from '../../frame/useConfirmation.ts'
+import type { LabAction } from '../lab-state.ts'
+import type { LabModel } from '../useLabModel.ts'
 
 export const challengeCommands = (
   model: LabModel,
