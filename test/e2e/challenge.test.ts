@@ -1,12 +1,23 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
+import { rewriteYaml } from '../../src/course/load/copy.ts'
 import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import { copyFirstLabs } from '../course/first-labs.ts'
+import { courseWith } from '../course/with-grading.ts'
 import { begin, environment, json, on, quorate, upUntouched } from '../dev/program.ts'
+
+/** The reference solution repairs each mistake of this course, so the tests do not depend on the draw. */
+const repairCall = async () => {
+  const course = courseWith('{}', copyFirstLabs)
+  await rewriteYaml(join(course, '04-memcached', 'lab.yaml'), { repairs: ['loopback', 'default-memory'] })
+  return ['--course', course, 'challenge', 'memcached', '--repair']
+}
 
 const studyNow = () => openStudy(homeOf(environment), 'labs')
 
@@ -63,17 +74,11 @@ describe('a challenge on real controllers', () => {
   })
 
   it('is repaired with counted help, and then says what the mistake was', async () => {
-    await json(['challenge', 'memcached', '--repair'])
+    await json(await repairCall())
     for (const options of [[], ['--only', 'running'], ['--behaviour']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
     await json(['reset', '--yes'])
     expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
-    // Whichever mistake was drawn, a new installation has none.
-    await on(
-      'all',
-      'apt-get purge -y -qq memcached; rm -rf /etc/nova /etc/memcached.conf /etc/systemd/system/memcached.service*'
-    )
-    await on('all', 'systemctl daemon-reload')
     await build()
     expect((await json(['check', '--behaviour'])).challenge).toMatchObject({
       help: 1,
@@ -83,14 +88,14 @@ describe('a challenge on real controllers', () => {
   })
 
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
-    const next = await quorate(['challenge', 'memcached', '--repair'])
+    const next = await quorate(await repairCall())
     expect(next).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Solving') })
     await json(['challenge', 'end', '--yes'])
     await expectHomework()
   })
 
   it('loses nothing when its start is killed', async () => {
-    const starting = begin(['challenge', 'memcached', '--repair'])
+    const starting = begin(await repairCall())
     await starting.saw('Breaking something')
     starting.child.kill('SIGKILL')
     await starting.done

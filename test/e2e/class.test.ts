@@ -174,19 +174,6 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await instructor.run('gradebook', out)).stdout).toMatch(/ada +graded +2 of 6/)
   })
 
-  it('is graded on the homework during a challenge, which goes on meanwhile', async () => {
-    expect(await desk('quorate challenge first')).toMatchObject({ code: 0 })
-    expect(await desk('quorate check first')).toMatchObject({ code: 1 })
-    expect((await instructor.json('class')).learners).toMatchObject([{ lab: 'first', challenge: 'build' }])
-    const out = join(instructor.folder, 'submissions')
-    expect((await instructor.succeed('class', 'grade', '--lab', 'first', '--out', out)).stderr).toMatch(/ada: 2 of 3/)
-    expect((await instructor.json('gradebook', out)).students).toMatchObject([
-      { standing: 'graded', challenges: [{ lab: 'first', kind: 'build', help: 0 }] }
-    ])
-    expect((await desk(`${installMemcached}; quorate check first --behaviour`)).stdout).toContain('passed alone')
-    expect(await desk('quorate challenge end && quorate check first')).toMatchObject({ code: 0 })
-  })
-
   it('gets a new desk with the same progress and controllers after wiping the old one', async () => {
     const hostKey = async () => (await instructor.json('class', 'list')).learners[0].hostKey
     const before = await hostKey()
@@ -199,6 +186,19 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await desk('quorate labs; quorate snapshot list')).stdout).toMatch(/first .* passed.*good/s)
     expect(await desk('quorate check first')).toMatchObject({ code: 0 })
     expect(await hostKey()).toBe(before)
+  })
+
+  it('is graded on the homework during a challenge, which goes on meanwhile', async () => {
+    expect(await desk('quorate challenge first')).toMatchObject({ code: 0 })
+    expect(await desk('quorate check first')).toMatchObject({ code: 1 })
+    expect((await instructor.json('class')).learners).toMatchObject([{ lab: 'first', challenge: 'build' }])
+    const out = join(instructor.folder, 'submissions')
+    expect((await instructor.succeed('class', 'grade', '--lab', 'first', '--out', out)).stderr).toMatch(/ada: 2 of 3/)
+    expect((await instructor.json('gradebook', out)).students).toMatchObject([
+      { standing: 'graded', challenges: [{ lab: 'first', kind: 'build', help: 0 }] }
+    ])
+    expect((await desk(`${installMemcached}; quorate check first --behaviour`)).stdout).toContain('passed alone')
+    expect(await desk('quorate challenge end && quorate check first')).toMatchObject({ code: 0 })
   })
 
   it('takes an exam on that lab without its solution, and is graded as it ran at the end, whatever happens then', async () => {

@@ -34,7 +34,7 @@ export const challenge = {
     build: (lab: string) =>
       `The challenge has begun. Build ${lab} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
     repair: (lab: string) =>
-      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state, with new values.`
+      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster.`
   },
   next: (lab: string) =>
     `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Your own cluster:  quorate challenge end`,
@@ -48,7 +48,7 @@ export const challenge = {
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
   howToEnd: 'Get your own cluster back: quorate challenge end',
   whatItWas: (nodes: string) => `This was done on ${nodes}:`,
-  broke: 'It made these checks fail:',
+  broke: 'It made these checks fail. Below each one, you read why it matters.',
   destroy: 'Warning: you are in a challenge. This also removes your own cluster, which was saved at its start.',
   endsForExam: 'The challenge that you are in ends now, and your work in it is not kept.',
   inUi: {

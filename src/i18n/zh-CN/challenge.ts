@@ -30,7 +30,7 @@ export const challenge = {
     build: (lab: string) =>
       `挑战已开始。请按任务单搭建 ${lab}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
     repair: (lab: string) =>
-      `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，各项取值已经换了。`
+      `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。`
   },
   next: (lab: string) =>
     `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  恢复自己的集群：quorate challenge end`,
@@ -44,7 +44,7 @@ export const challenge = {
   nextRepair: (lab: string) => `修复一个新的错误：quorate challenge ${lab} --repair`,
   howToEnd: '恢复你自己的集群：quorate challenge end',
   whatItWas: (nodes: string) => `在 ${nodes} 上做过以下改动`,
-  broke: '这项改动使以下检查失败：',
+  broke: '这项改动使以下检查失败。每项检查下面说明了它为什么重要。',
   destroy: '警告：你正在挑战中。此操作还会删除挑战开始时保存的你自己的集群。',
   endsForExam: '你正在进行的挑战将立即结束，挑战中的操作不会保留。',
   inUi: {
