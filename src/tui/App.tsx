@@ -142,7 +142,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }
   const beginChallenge = (kind: ChallengeKind): void => {
     const refusal = refuseChallenge(study, chosenLab, kind)
-    if (refusal === undefined) leaveWith({ request: { lab: chosenLab.id, kind } })
+    if (refusal === undefined) leaveWith({ request: { lab: chosenLab.id, kind }, locale: language.locale })
     else sayProblem(refusal)
   }
   const sharedCommands: CommandHandlers = {
@@ -165,7 +165,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     messages: () => void (isInDesk() && setOverlay('messages')),
     exam: () => {
       if (exam?.kind === 'open' || exam?.kind === 'running') leaveWith(toExam)
-      else if (study.challenge) leaveWith({ request: 'end' })
+      else if (study.challenge) leaveWith({ request: 'end', locale: language.locale })
       else say(messages.challenge.inUi.nothingToEnd)
     },
     build: () => beginChallenge('build'),

@@ -73,7 +73,7 @@ it('the lesson counts once, and its page is not kept as the place of the homewor
   window.press('L')
   await window.shows('After this lab, you can')
   window.press('E')
-  expect(await window.exited).toEqual({ request: 'end' })
+  expect(await window.exited).toEqual({ request: 'end', locale: 'en' })
   expect([await helpOf(window), (await readPlaces(window.home)).lessons]).toEqual([1, {}])
 })
 
@@ -81,5 +81,5 @@ it('B leaves the UI to begin the build of the open lab', async () => {
   const window = await Window.open({ lab: 'memcached', course: 'shipped' })
   await window.shows('After this lab, you can')
   window.press('B')
-  expect(await window.exited).toEqual({ request: { lab: 'memcached', kind: 'build' } })
+  expect(await window.exited).toEqual({ request: { lab: 'memcached', kind: 'build' }, locale: 'en' })
 })

@@ -22,6 +22,6 @@ export const concludeCheck = async (context: CliContext, { current }: Study, rep
   await printMistakes(context, mistakes)
   const hasRepairs = challengesOf(current).some(({ kind }) => kind === 'repair')
   if (isPassed) print(paint('accent', [...(hasRepairs ? [words.nextRepair(run.lab)] : []), words.howToEnd].join('\n')))
-  else print(paint('accent', report.outcome === 'pass' ? words.experimentsLeft : words.help))
+  else print(paint('accent', report.outcome === 'pass' ? words.experimentsLeft : `${words.patience}\n${words.help}`))
   return {}
 }

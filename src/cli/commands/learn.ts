@@ -1,4 +1,5 @@
 import { QuorateError } from '../../common/errors.ts'
+import { loadMessages } from '../../i18n/locale.ts'
 import { wasRestarted } from '../../lab/host-services/interruptions.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
@@ -28,12 +29,15 @@ interface Opening {
 }
 
 /** Opens the terminal UI. It is left and opened again at the start and at the end of an exam or a challenge. */
-export const showUi = async (context: CliContext, first: Opening): Promise<number> => {
+export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
+  let context = called
   const lock = await acquireUi(context.home.uiLock, context.lab.command)
   try {
     for (let opening = first; ; ) {
       const end = await showOnce(context, opening)
       if (typeof end === 'number' && end !== toExam) return end
+      if (typeof end !== 'number')
+        context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
       const lab =
         typeof end === 'number'
           ? await (await import('./exam.ts')).betweenUis(context)
@@ -61,7 +65,7 @@ const showOnce = async (
   ])
   const { color, unicode, links } = context.paint
   // The checks must not run on controllers that are not those of the challenge.
-  if (study.challenge?.isReady === false) return { request: 'end' }
+  if (study.challenge?.isReady === false) return { request: 'end', locale }
   const wanted = labId ?? (study.challenge && !study.closed.has(study.challenge.lab) ? study.challenge.lab : undefined)
   const lab = wanted === undefined ? undefined : labToWorkOn(study, wanted).id
   const setup = beginsWithSetup ? (context.yes ? 'agreed' : 'ask') : undefined

@@ -34,7 +34,7 @@ export const challenge = {
     build: (lab: string) =>
       `The challenge has begun. Build ${lab} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
     repair: (lab: string) =>
-      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster.`
+      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
   },
   next: (lab: string) =>
     `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Your own cluster:  quorate challenge end`,
@@ -43,6 +43,7 @@ export const challenge = {
   somethingWrong: 'Something is wrong: not all checks pass.',
   noAnswer: 'Not all checks got an answer from the controllers.',
   waiting: 'The checks run again, because a system is still changing.',
+  patience: 'After a change, some checks need up to a minute to pass.',
   help: 'Help is counted. The causes: quorate check --explain\nA hint: quorate hint. The lesson: quorate read --lesson',
   experimentsLeft: 'The experiments have to pass, too: quorate check --behaviour',
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
@@ -62,7 +63,7 @@ export const challenge = {
     allPass: 'All checks pass, and there are no remarks.',
     liveHidden: 'The live view would give the mistake away. It shows while you have help (i).',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
-    passed: (result: string) => `The challenge is ${result}. Press w to read more.`,
+    readMore: 'Press w to read more.',
     only: 'This key works only in a challenge. B begins one.',
     offer: 'Can you do it alone? In a few days, press B to build this lab without its lesson.',
     offerRepair: 'P gives you a new mistake to find and repair.',

@@ -30,7 +30,7 @@ export const challenge = {
     build: (lab: string) =>
       `挑战已开始。请按任务单搭建 ${lab}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
     repair: (lab: string) =>
-      `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。`
+      `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
   },
   next: (lab: string) =>
     `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  恢复自己的集群：quorate challenge end`,
@@ -39,6 +39,7 @@ export const challenge = {
   somethingWrong: '有地方出了问题：还有检查没有通过。',
   noAnswer: '有的检查没有得到控制节点的应答。',
   waiting: '有系统还在变化，检查将再次运行。',
+  patience: '改动之后，有的检查最多需要一分钟才会通过。',
   help: '求助会计入次数。查看原因：quorate check --explain\n提示：quorate hint。讲义：quorate read --lesson',
   experimentsLeft: '演练也必须通过：quorate check --behaviour',
   nextRepair: (lab: string) => `修复一个新的错误：quorate challenge ${lab} --repair`,
@@ -58,7 +59,7 @@ export const challenge = {
     allPass: '所有检查都已通过，复查也没有发现什么。',
     liveHidden: '实时视图会暴露错误所在。求助（i）之后才会显示。',
     experimentsLater: '修复错误之后才能运行演练。',
-    passed: (result: string) => `挑战${result}。按 w 查看详情。`,
+    readMore: '按 w 查看详情。',
     only: '这个键只在挑战中有效。按 B 开始挑战。',
     offer: '你能独立完成吗？过几天按 B，不看讲义搭建这个实验。',
     offerRepair: '按 P 找出并修复一个新的错误。',

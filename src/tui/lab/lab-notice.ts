@@ -65,7 +65,9 @@ const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const owed = experimentsOwed(lab, progress).length
   if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
   if (study.challenge) {
-    const text = language.messages.challenge.inUi.passed(describeResult(study.challenge, language))
+    const { challenge: words, cli } = language.messages
+    const state = words.state({ ...study.challenge, result: describeResult(study.challenge, language) })
+    const text = cli.sentences([state, words.inUi.readMore])
     return { text: study.challenge.passedAt ? text : '', tone: 'good' }
   }
   if (progress?.state !== 'passed') return { text: language.messages.tui.lab.recording(lab.id), tone: 'good' }
