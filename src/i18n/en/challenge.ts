@@ -89,6 +89,10 @@ export const challengeErrors = {
     message: 'A challenge has no reference solution: it shows what you can do yourself.',
     fix: 'Ask for the causes, which counts as help: quorate check --explain'
   }),
+  'challenge-no-questions': (_: object) => ({
+    message: 'A challenge has no questions: only its checks count.',
+    fix: 'Read its sheet: quorate read'
+  }),
   'challenge-interrupted': (p: { lab: string }) => ({
     message: `The controllers are not those of the challenge of ${p.lab}. Its start or its end was interrupted, or they were replaced.`,
     fix: 'Go back to your own work: quorate challenge end'

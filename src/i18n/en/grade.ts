@@ -318,8 +318,8 @@ const adjustmentMistakes: Record<
 
 export const gradeErrors = {
   'exam-no-help': (p: { lab: string }) => ({
-    message: `${p.lab} is part of an exam: it has no hints and no reference solution.`,
-    fix: 'Read the lesson, and see what the checks report: quorate check'
+    message: `${p.lab} is part of an exam, so there is no help and no reference solution.`,
+    fix: 'Read what is asked, and see what the checks report: quorate check'
   }),
   'lab-ungraded': (p: { lab: string }) => ({
     message: `The lab ${p.lab} does not count for the grade of this course.`,

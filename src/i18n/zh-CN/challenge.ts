@@ -85,6 +85,10 @@ export const challengeErrors = {
     message: '挑战检验的是你自己能做到什么，所以不提供参考解答。',
     fix: '查看原因（计为一次求助）：quorate check --explain'
   }),
+  'challenge-no-questions': (_: object) => ({
+    message: '挑战没有题目，只看检查的结果。',
+    fix: '阅读任务单：quorate read'
+  }),
   'challenge-interrupted': (p: { lab: string }) => ({
     message: `当前的控制节点不属于 ${p.lab} 的挑战。挑战在开始或结束时被中断，或者控制节点已被替换。`,
     fix: '回到你自己的工作：quorate challenge end'

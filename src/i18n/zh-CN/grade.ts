@@ -291,8 +291,8 @@ const adjustmentMistakes: Record<
 
 export const gradeErrors = {
   'exam-no-help': (p: { lab: string }) => ({
-    message: `${p.lab} 是考试的一部分：没有提示，也不能用参考解答代劳。`,
-    fix: '请阅读讲义，并看看检查的结果：quorate check'
+    message: `${p.lab} 是考试的一部分，所以不提供帮助，也没有参考解答。`,
+    fix: '请阅读要求，并查看检查的结果：quorate check'
   }),
   'lab-ungraded': (p: { lab: string }) => ({
     message: `实验 ${p.lab} 不计入这门课程的成绩。`,
