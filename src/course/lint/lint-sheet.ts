@@ -20,7 +20,7 @@ const variablesIn = (value: unknown): readonly string[] => {
   )
 }
 
-/** Nobody can guess a drawn value, so a sheet has to name each one that a check uses. */
+/** A drawn value cannot be guessed, so a sheet has to name each one that a check uses. */
 export const lintSheet = (
   { checks }: Pick<CourseLab, 'checks'>,
   definitions: CourseFile['variables'],
