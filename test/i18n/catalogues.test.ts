@@ -53,6 +53,7 @@ const isSoftware = (path: string, text: string): boolean =>
 /** For errors that choose their words by a parameter. */
 const chosenParameters: Readonly<Record<string, object>> = {
   'adjustment-form': { why: 'missing' },
+  'lab-busy': { pid: 1, command: 'quorate up', since: 'today' },
   'shell-ends': { damage: [] }
 }
 

@@ -67,21 +67,22 @@ export const labErrors = {
     message: `${p.path} is not what Quorate wrote: it was edited or damaged.`,
     fix: 'Restore an intact copy of the file. Without one, move it away and start again with: quorate up'
   }),
-  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean; isGrade?: boolean }) =>
-    p.isGrade === true
-      ? {
-          message: `A grade is running (process ${p.pid}). Shells and checks are locked, because its rollback would undo your changes.`,
-          fix: 'Wait until it is done.'
-        }
-      : p.isUi === true
-        ? {
-            message: `Quorate is already open in another terminal (process ${p.pid}).`,
-            fix: `Go on in that terminal, or leave Quorate there with q. If you cannot find it, run: kill ${p.pid}`
-          }
-        : {
-            message: `Another Quorate is working on this lab: «${p.command}», process ${p.pid}, since ${p.since}.`,
-            fix: 'Wait until it is done, or end that process; what it leaves unfinished is finished by the next command.'
-          },
+  'lab-busy': (p: { pid: number; command: string; since: string; holder?: 'grade' | 'ui' | 'this-process' }) =>
+    ({
+      grade: {
+        message: `A grade is running (process ${p.pid}). Shells and checks are locked, because its rollback would undo your changes.`,
+        fix: 'Wait until it is done.'
+      },
+      ui: {
+        message: `Quorate is already open in another terminal (process ${p.pid}).`,
+        fix: `Go on in that terminal, or leave Quorate there with q. If you cannot find it, run: kill ${p.pid}`
+      },
+      'this-process': { message: 'Quorate is still busy with the lab.', fix: 'Wait until it is done, then try again.' },
+      other: {
+        message: `Another Quorate is working on this lab: «${p.command}», process ${p.pid}, since ${p.since}.`,
+        fix: 'Wait until it is done, or end that process; what it leaves unfinished is finished by the next command.'
+      }
+    })[p.holder ?? 'other'],
   'lab-absent': (_: object) => ({ message: 'There is no lab yet.', fix: 'Run: quorate up' }),
   'lab-broken-off': (p: { name: string }) => ({
     message: `The removal of the lab was interrupted: parts of lab ${p.name} still exist.`,

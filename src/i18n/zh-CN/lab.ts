@@ -58,21 +58,22 @@ export const labErrors = {
     message: `${p.path} 的内容不是 Quorate 写入的样子：它被编辑过或已损坏。`,
     fix: '请放回完好的副本。如果没有副本，请把它移走，然后重新开始：quorate up'
   }),
-  'lab-busy': (p: { pid: number; command: string; since: string; isUi?: boolean; isGrade?: boolean }) =>
-    p.isGrade === true
-      ? {
-          message: `正在评分（进程号 ${p.pid}）。评分结束时会回滚，你的改动会丢失，所以 shell 和检查暂时锁定。`,
-          fix: '请等评分完成。'
-        }
-      : p.isUi === true
-        ? {
-            message: `Quorate 已经在另一个终端中打开（进程号 ${p.pid}）。`,
-            fix: `请在那个终端中继续，或者在那里按 q 退出。如果找不到那个终端，请运行：kill ${p.pid}`
-          }
-        : {
-            message: `另一个 Quorate 正在操作这个实验环境：“${p.command}”，进程号 ${p.pid}，开始于 ${p.since}。`,
-            fix: '请等它完成，或者结束该进程；它没有做完的事会由下一条命令处理。'
-          },
+  'lab-busy': (p: { pid: number; command: string; since: string; holder?: 'grade' | 'ui' | 'this-process' }) =>
+    ({
+      grade: {
+        message: `正在评分（进程号 ${p.pid}）。评分结束时会回滚，你的改动会丢失，所以 shell 和检查暂时锁定。`,
+        fix: '请等评分完成。'
+      },
+      ui: {
+        message: `Quorate 已经在另一个终端中打开（进程号 ${p.pid}）。`,
+        fix: `请在那个终端中继续，或者在那里按 q 退出。如果找不到那个终端，请运行：kill ${p.pid}`
+      },
+      'this-process': { message: 'Quorate 还在操作实验环境。', fix: '请等它完成后再试。' },
+      other: {
+        message: `另一个 Quorate 正在操作这个实验环境：“${p.command}”，进程号 ${p.pid}，开始于 ${p.since}。`,
+        fix: '请等它完成，或者结束该进程；它没有做完的事会由下一条命令处理。'
+      }
+    })[p.holder ?? 'other'],
   'lab-absent': (_: object) => ({ message: '实验环境还没有创建。', fix: '请运行：quorate up' }),
   'lab-broken-off': (p: { name: string }) => ({
     message: `删除实验环境时被中断，还剩下 ${p.name}。`,

@@ -9,7 +9,7 @@ import { findHolder } from './lock.ts'
 /** @throws environment error `lab-busy` that says that a grade runs */
 export const refuseDuringGrade = async (home: Home): Promise<void> => {
   const holder = await findHolder(home.gradeLock)
-  if (holder !== undefined) throw environmentError('lab-busy', { ...holder, isGrade: true })
+  if (holder !== undefined) throw environmentError('lab-busy', { ...holder, holder: 'grade' })
 }
 
 /** Milliseconds between two looks for a grade. A grade takes longer than that to save the controllers. */

@@ -118,8 +118,9 @@ const keepTrying = async (path: string, command: string, whenHeld: (by: Holder) 
   }
 }
 
-const busy = ({ pid, command, since }: Holder, more: { readonly isUi?: true } = {}): QuorateError =>
-  environmentError('lab-busy', { pid, command, since, ...more })
+/** The UI does several things at once, so the holder can be this process. */
+const busy = ({ pid, command, since }: Holder, more: { readonly holder?: 'ui' } = {}): QuorateError =>
+  environmentError('lab-busy', { pid, command, since, ...(pid === process.pid && { holder: 'this-process' }), ...more })
 
 /** The longest wait for an automatic snapshot, in milliseconds. */
 const automaticLimit = 120_000
@@ -141,7 +142,7 @@ export const acquireAutomatic = async (path: string, command: string): Promise<L
 
 /** Takes the lock of the terminal UI. @throws environment error `lab-busy` that says that a UI is open */
 export const acquireUi = (path: string, command: string): Promise<Lock> =>
-  keepTrying(path, command, (holder) => Promise.reject(busy(holder, { isUi: true })))
+  keepTrying(path, command, (holder) => Promise.reject(busy(holder, { holder: 'ui' })))
 
 /** `onWait` is called once, with the command that holds the lock. */
 export interface Waiting {

@@ -58,6 +58,24 @@ describe('a lock', () => {
     await lock.release()
   })
 
+  it('that this process holds itself does not name another Quorate, or a process to end', async () => {
+    const lock = await acquire(path, 'quorate learn')
+    const refused = (await acquire(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
+    expect(refused.code).toBe('lab-busy')
+    expect(refused.render(await loadMessages('en'))).toMatchObject({
+      message: 'Quorate is still busy with the lab.',
+      fix: 'Wait until it is done, then try again.'
+    })
+    await lock.release()
+  })
+
+  it('that another process holds names that process', async () => {
+    const { child } = await startHolder()
+    const refused = (await acquire(path, 'second').catch((error: unknown) => error)) as QuorateError
+    await kill(child)
+    expect(refused.render(await loadMessages('en')).message).toContain(`«holder», process ${child.pid}`)
+  })
+
   it('is taken over at once from a killed process', async () => {
     const { child, said } = await startHolder()
     expect(said).toBe('held')
