@@ -33,6 +33,13 @@ describe('during a challenge', () => {
     expect((await json('challenge')).challenge.help).toBe(2)
   })
 
+  it('a page that the lesson does not have counts as no help', async () => {
+    const { home, run, json } = await learnerOf()
+    await enterChallenge(home, 'memcached', 'build')
+    expect((await run('read', '--lesson', '--page', '99')).stderr).toContain('has no page')
+    expect((await json('challenge')).challenge.help).toBe(0)
+  })
+
   it('a hint in a repair is for the task that the mistake has broken', async () => {
     const { home, json } = await learnerOf()
     await enterChallenge(home, 'memcached', 'repair', ['default-memory'])

@@ -87,8 +87,19 @@ describe('a challenge on real controllers', () => {
     })
   })
 
+  it('counts no help while the controllers are stopped', async () => {
+    await json(await repairCall())
+    await json(['down'])
+    expect(await quorate(['check', '--explain'])).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('Not running')
+    })
+    await json(['up', '--yes'])
+    expect((await json(['challenge'])).challenge.help).toBe(0)
+  })
+
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
-    const next = await quorate(await repairCall())
+    const next = await quorate([...(await repairCall()), '--yes'])
     expect(next).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Solving') })
     await json(['challenge', 'end', '--yes'])
     await expectHomework()

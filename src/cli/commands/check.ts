@@ -15,7 +15,7 @@ import { checkForLearner } from '../../lab/study/after-experiments.ts'
 import { type Checker, forLearner, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
-import { requireRunning } from '../../lab/study/require-running.ts'
+import { requireAnyRunning, requireRunning } from '../../lab/study/require-running.ts'
 import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { takeSecondLook } from '../../lab/study/second-look.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
@@ -81,7 +81,11 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     // Opening the lab may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
     const challenges = labs.filter(({ challenge }) => challenge)
-    for (const lab of options.explain ? challenges : []) await askForHelp(context.home, present, lab, 'causes')
+    for (const lab of options.explain ? challenges : []) {
+      // Help that cannot be given must not be counted.
+      await requireAnyRunning(open)
+      await askForHelp(context.home, present, lab, 'causes')
+    }
     const concealed = options.explain ? [] : challenges
     const checker = openChecker(open, present, context.locale)
     const session: CheckSession = {

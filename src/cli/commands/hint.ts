@@ -1,10 +1,9 @@
 import { callError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
-import { askForHelp } from '../../lab/challenge/help.ts'
+import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
@@ -15,7 +14,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   const { messages, locale, paint, columns } = context
   const study = await openStudy(context.home, context.courseFolder)
   const lab = labToWorkOn(study, labId ?? study.current.id)
-  if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+  refuseHelpInExam(study, lab)
   const at = study.progress.get(lab.id)
   const task = requireTask(lab, taskId ?? firstOpen(lab, at, study.challenge?.mistakes))
   const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, await readLesson(lab, locale), locale)

@@ -8,7 +8,7 @@ import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
-import { askForHelp } from '../../lab/challenge/help.ts'
+import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
 import { labToWorkOn, requireCourseLab } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -43,8 +43,10 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
-  if (lab.challenge !== undefined && !isSheet) await askForHelp(context.home, study, lab, 'lesson')
+  const isHelp = lab.challenge !== undefined && !isSheet
+  if (isHelp) refuseHelpInExam(study, lab)
   const written = onPage(await (isSheet ? readSheet : readLesson)(lab, locale), page, lab.id)
+  if (isHelp) await askForHelp(context.home, study, lab, 'lesson')
   const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,

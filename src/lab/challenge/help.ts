@@ -6,13 +6,18 @@ import type { Home } from '../store/home.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { Study } from '../study/study.ts'
 
-/** Comes before the help is shown. In a challenge, it is counted. @throws call error `exam-no-help` */
+/** @throws call error `exam-no-help` */
+export const refuseHelpInExam = ({ course }: Pick<Study, 'course'>, lab: CourseLab): void => {
+  if (isInExam(course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
+}
+
+/** Comes right before the help is shown. In a challenge, it is counted. @throws call error `exam-no-help` */
 export const askForHelp = async (
   home: Home,
-  { course, challenge }: Pick<Study, 'course' | 'challenge'>,
+  study: Pick<Study, 'course' | 'challenge'>,
   lab: CourseLab,
   kind: HelpKind
 ): Promise<void> => {
-  if (isInExam(course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
-  if (challenge !== undefined) await appendJournal(home, { event: 'challenge-help', kind })
+  refuseHelpInExam(study, lab)
+  if (study.challenge !== undefined) await appendJournal(home, { event: 'challenge-help', kind })
 }
