@@ -84,7 +84,7 @@ export const buildDocument = ({
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
     const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
     if (lab === undefined && graded.id === challengesPart && drills)
-      return [challengesIn(graded, course, drills.messages)]
+      return [withChallengeTitles(graded, course, drills.messages)]
     if (lab === undefined)
       return graded.id === drillsPart && drills !== undefined ? [drillsOf(graded, drills, locale)] : []
     const results = report.labs.find(({ id }) => id === lab.id)?.checks ?? []
@@ -128,7 +128,7 @@ const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Local
   return { ...graded, title: words.title, items }
 }
 
-const challengesIn = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
+const withChallengeTitles = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
   const titles = new Map(
     labs.flatMap(challengesOf).map((challenge) => [nameOfChallenge(challenge), words.name(challenge)])
   )

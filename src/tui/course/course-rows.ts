@@ -22,7 +22,7 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   ]
 }
 
-const challengesOf = (lab: CourseLab, study: Study, language: Language): string =>
+const describeChallenges = (lab: CourseLab, study: Study, language: Language): string =>
   describeResults(study.challenge ? [study.challenge] : resultsOf(study, lab.id), language)
 
 /** The exams that count in the total, as labs. They follow the graded labs, and cannot be chosen. */
@@ -98,7 +98,7 @@ export const labRows = (study: Study, language: Language, columns: number, chose
     const { sign, tone } = labIcons[showState(lab, study.progress.get(lab.id))]
     const title = fitExactly(lab.title[locale], room)
     const [cursor, shown] = index === chosen ? [cursorSign, paint('strong', title)] : [' ', title]
-    const results = challengesOf(lab, study, language)
+    const results = describeChallenges(lab, study, language)
     return [
       `${paint('accent', cursor)} ${paint(tone, sign)} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`,
       ...(results === ''
@@ -125,7 +125,7 @@ export const spokenLabs = (study: Study, { locale, messages }: Language, columns
     text: messages.tui.spoken.list([
       lab.title[locale],
       ...factsOf(lab, study, { locale, messages }),
-      ...[challengesOf(lab, study, { locale, messages })].filter(Boolean)
+      ...[describeChallenges(lab, study, { locale, messages })].filter(Boolean)
     ]),
     isChosen: index === chosen
   }))

@@ -1,7 +1,7 @@
 import type { Course } from '../../course/course.ts'
 import { gradedDrills, gradedLabs, pointsOfDrill } from '../../course/grading/exam.ts'
 import { countedRun, listRuns } from '../../drill/judge/runs.ts'
-import { gradeChallenges } from '../../lab/challenge/credit.ts'
+import { challengesPart, gradeChallenges } from '../../lab/challenge/credit.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 
@@ -26,7 +26,7 @@ export const sumPoints = (
       points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
       possible: ofDrill
     })),
-    ...(excused.includes('challenges') ? [] : gradeChallenges({ grading: course.file.grading, journal })).map(
+    ...(excused.includes(challengesPart) ? [] : gradeChallenges({ grading: course.file.grading, journal })).map(
       ({ credit, possible }) => ({ points: credit, possible })
     )
   ]

@@ -142,7 +142,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   )
   const pattern = state.search?.pattern
   const { challenge: run } = study
-  const offersChallenge = refuseChallenge(study, lab, 'build') === undefined
+  const offersChallenge = useMemo(() => refuseChallenge(study, lab, 'build') === undefined, [study, lab])
   const review = challenge?.review ?? ''
   const concealedNote = challenge?.isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
   const rows = useMemo((): readonly string[] => {
