@@ -95,7 +95,7 @@ describe('a challenge on real controllers', () => {
       stderr: expect.stringContaining('Not running')
     })
     await json(['up', '--yes'])
-    expect((await json(['challenge'])).challenge.help).toBe(0)
+    expect((await json(['challenge'])).challenge).toMatchObject({ help: 0 })
   })
 
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
