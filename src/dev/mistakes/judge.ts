@@ -1,6 +1,7 @@
 // Judges a screen by the places that it names.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { en } from '../../i18n/en/index.ts'
 import { type Mistake, mistakeKinds, type Named } from './draw.ts'
 import type { HarmlessEdit } from './harmless.ts'
 import type { Change } from './inventory.ts'
@@ -79,10 +80,13 @@ const isInnocent = (first: string, touched: Touched, harmless: readonly Harmless
  * - `unchanged`: the mistakes have left no trace, so the run does not count
  * - `green`: they have, but the checks pass
  * - `points`: the screen names a file, word, unit, resource, packet filter or network card that they have touched
- * - `vague`: it names none
+ * - `vague`: it names none, or says itself that it has found no cause
  * - `innocent`: its first evidence names a harmless edit, or only files or controllers that they have not touched
  */
 export type Verdict = 'unchanged' | 'green' | 'points' | 'vague' | 'innocent'
+
+/** The command behind `look` names the service of the check, whatever is wrong. A long one has a row of its own. */
+const withoutCommands = (screen: string): string => screen.replace(/^ *look(?:\n| {2}).*/gm, '')
 
 /** @param screen without the titles of the lab and of its checks, which name the services in any case */
 export const judgeScreen = (
@@ -91,8 +95,10 @@ export const judgeScreen = (
   harmless: readonly HarmlessEdit[]
 ): Verdict => {
   if (isInnocent(first, touched, harmless)) return 'innocent'
+  if (screen.includes(en.check.report.noCause)) return 'vague'
+  const evidence = withoutCommands(screen)
   const kinds = [namesFile, namesWord, namesUnit, namesResource, namesNetwork]
-  return kinds.some((names) => names(screen, touched)) ? 'points' : 'vague'
+  return kinds.some((names) => names(evidence, touched)) ? 'points' : 'vague'
 }
 
 /** A table in Markdown. A run counts in the row of each of its mistakes. */

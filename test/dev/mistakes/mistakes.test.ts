@@ -84,6 +84,14 @@ describe('a screen', () => {
     expect(judgeScreen({ first, screen: first }, touched, harmless)).toBe(verdict)
   )
 
+  it.each([
+    'found   RabbitMQ on controller2 has one member\nnote    Quorate has found no cause.',
+    'found   members: 1 (controller2)\nlook    journalctl -u rabbitmq-server',
+    'found   members: 1 (controller2)\nlook\ncat /etc/rabbitmq/rabbitmq.conf'
+  ])('is vague if it has no cause, or names the place only in its command: %j', (screen) =>
+    expect(judgeScreen({ first: '', screen }, touched, harmless)).toBe('vague')
+  )
+
   it('points to a restart that was left out, although it names a file that is right', () => {
     const mistakes = [{ kind: 'skip', line: 7, nodes: ['controller2'] }] as const
     const block = { kind: 'run', line: 7, nodes: ['controller2'], text: 'systemctl restart memcached' } as const
