@@ -191,7 +191,17 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/study': {
     job: 'follows what a learner does',
-    imports: ['lab/snapshots', 'lab/inspect', 'lab/store', 'check', 'compare', 'course', 'probe', 'engine']
+    imports: [
+      'lab/snapshots',
+      'lab/inspect',
+      'lab/store',
+      'check',
+      'compare',
+      'course',
+      'probe',
+      'engine',
+      'terminal/command-reader.ts'
+    ]
   },
   'lab/live': {
     job: 'watches the cluster',

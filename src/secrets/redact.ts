@@ -83,6 +83,30 @@ export const redact = redactBy([keyed, spaced, attribute, address, login], isHar
 /** The same for a typed command. Only the secret itself goes: the rest may be the learner's evidence in a drill. */
 export const redactCommand = redactBy(inCommands, (before, value) => /^"?\$/.test(value) || isHarmless(before, value))
 
+const maskPrivateKeys = (text: string): string =>
+  text.replace(/(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END |$)/gs, `$1\n${redacted}\n`)
+
 /** For a file or an output whose format is not known. */
-export const maskAnyText = (text: string): string =>
-  redact(text.replace(/(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END |$)/gs, `$1\n${redacted}\n`), {}, {})
+export const maskAnyText = (text: string): string => redact(maskPrivateKeys(text), {}, {})
+
+/** A command with its output. An error often quotes the arguments, in words that no pattern knows. */
+export const redactRun = (
+  { command, output }: { readonly command: string; readonly output: string },
+  variables: Variables,
+  values: Values
+): { readonly command: string; readonly output: string } => {
+  const joined = command.replace(/[ \t]*\\\n[ \t]*/g, ' ')
+  // Quoted text and further lines may be those of a file.
+  const masked = maskPrivateKeys(redactCommand(joined, variables, values)).replace(
+    /(?<=\n).+|(?<=')[^'\n]+(?=')|(?<=")[^"\n]+(?=")/g,
+    (text) => redact(text, {}, {})
+  )
+  const wordsIn = (text: string): readonly string[] => text.match(/[^\s"'=:@,]{3,}/g) ?? []
+  const kept = new Set(wordsIn(masked))
+  const named = maskAnyText(redactCommand(output, variables, values))
+  const secrets = wordsIn(joined).flatMap((word) => (kept.has(word) ? [] : word.replace(/^-p(?=.{3})/, '')))
+  return {
+    command: masked,
+    output: secrets.reduce((left, secret) => left.replaceAll(secret, redacted), named)
+  }
+}

@@ -20,6 +20,8 @@ export interface CodeBlock {
   /** The controllers that it is typed on, where the lesson names them. */
   readonly machines: readonly NodeName[]
   readonly keepsGoing?: true
+  /** Identifies a block for a controller in its lesson. */
+  readonly id?: string
 }
 
 export type StyledRow = readonly Span[]

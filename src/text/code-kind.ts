@@ -20,6 +20,8 @@ export interface CodeInfo {
   readonly keepsGoing?: true
   /** The word `hint`: the block is left out until the learner takes the last hint of its task. */
   readonly isHint?: true
+  /** The word that `withBlockIds` adds, without its `#`. */
+  readonly id?: string
 }
 
 /** Stands in a block where the learner has to fill something in. */
@@ -34,10 +36,15 @@ export const hasGap = (text: string): boolean => splitAtGaps(text).length > 1
 export const parseCodeInfo = (info: string): CodeInfo | undefined => {
   const [word = '', ...others] = info.trim().split(/ +/)
   const kind = codeKinds.find((known) => known === word)
-  const places = others.filter((one) => one !== 'hint' && one !== 'keep-going')
+  const id = /^#([\da-f]{8})$/.exec(others.at(-1) ?? '')?.[1]
+  const places = others.filter((other) => !['hint', 'keep-going', `#${id}`].includes(other))
   const keepsGoing = others.includes('keep-going')
   if (kind === undefined || ((places.length > 0 || keepsGoing) && kind !== 'sh')) return undefined
-  const options = { ...(keepsGoing && { keepsGoing }), ...(others.includes('hint') && { isHint: true as const }) }
+  const options = {
+    ...(keepsGoing && { keepsGoing }),
+    ...(others.includes('hint') && { isHint: true as const }),
+    ...(id && { id })
+  }
   if (places.join() === 'each') return { kind, machines: nodeNames, ...options }
   return places.every(isNodeName) ? { kind, machines: places.filter(isNodeName), ...options } : undefined
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import type { CheckReport, CheckResult, Outcome, Remark } from '../../src/check/outcome.ts'
 import { Interrupted } from '../../src/common/errors.ts'
 import { factChecksOf } from '../../src/course/course.ts'
+import type { ShellRecord } from '../../src/course/lesson/shell-runs.ts'
 import type { BehaviourCheck } from '../../src/course/schema/check.ts'
 import { fill } from '../../src/course/variables.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
@@ -142,6 +143,8 @@ export class PreparedMachines implements LabConnection {
     this.noted += 1
   }
 
+  readonly shellRecord = new PreparedShellRecord()
+
   async openShell(node: string): Promise<AttachableShell> {
     const shell = new PreparedShell(node)
     this.shells.push(shell)
@@ -150,6 +153,24 @@ export class PreparedMachines implements LabConnection {
 
   async close(): Promise<void> {
     this.isClosed = true
+  }
+}
+
+/** What the shells have seen, as a test sets it. */
+class PreparedShellRecord {
+  readonly #listeners = new Set<() => void>()
+  #record: ShellRecord = {}
+
+  set(record: ShellRecord): void {
+    this.#record = record
+    for (const listener of this.#listeners) listener()
+  }
+
+  readonly note = (): void => undefined
+  readonly getSnapshot = (): ShellRecord => this.#record
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
   }
 }
 

@@ -53,6 +53,6 @@ export const listAnswers = (markdown: string): string =>
       const lines = text.split('\n').filter((line) => isHint(info) || fillGaps(line) !== line)
       return lines.length === 0
         ? []
-        : [`${fence}${info.replace(/ +(?:hint|keep-going)\b/g, '')}`, ...lines.map(fillGaps), `${fence}\n`]
+        : [`${fence}${info.replace(/ +(?:hint|keep-going|#\w+)\b/g, '')}`, ...lines.map(fillGaps), `${fence}\n`]
     })
     .join('\n')

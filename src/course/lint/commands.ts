@@ -3,6 +3,8 @@ import { parseScript, type ShellScript, type SimpleCommand } from './shell.ts'
 /** A command that a script runs, directly or through another one such as `sudo`. */
 export interface Invocation {
   readonly name: string
+  /** The name and its arguments. */
+  readonly words: readonly string[]
   /** In the script, from 0. */
   readonly line: number
 }
@@ -54,7 +56,7 @@ const invoked = (words: readonly string[], line: number, depth: number): readonl
   const inner = (carried: readonly string[]): readonly Invocation[] => invoked(carried, line, depth + 1)
   const script = (text: string): readonly Invocation[] =>
     invocationsIn(parseScript(text), depth + 1).map((one) => ({ ...one, line }))
-  const self: Invocation = { name, line }
+  const self: Invocation = { name, words, line }
 
   // quorate exec controller1 -- hostname
   if (name === 'quorate') return rest.includes('--') ? [self, ...inner(rest.slice(rest.indexOf('--') + 1))] : [self]
@@ -62,7 +64,7 @@ const invoked = (words: readonly string[], line: number, depth: number): readonl
     const option = rest.findIndex((word) => /^-[a-z]*c$/.test(word))
     if (option >= 0) return shells.includes(name) ? [self, ...script(rest[option + 1] ?? '')] : [self]
     const file = rest.find((word) => !word.startsWith('-'))
-    return file?.includes('/') ? [self, { name: file, line }] : [self]
+    return file?.includes('/') ? [self, { name: file, words: [file], line }] : [self]
   }
   const wrapper = Object.hasOwn(wrappers, name) ? wrappers[name] : undefined
   if (wrapper === undefined) return [self]

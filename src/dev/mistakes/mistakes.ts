@@ -25,12 +25,12 @@ const usualLabs = ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'hapro
 const command = new Command('npm run mistakes --')
   .argument('[labs...]', 'the labs', usualLabs)
   .requiredOption('--seed <word>', 'decides the mistakes; a second call with it goes on where the first has stopped')
-  .option('--runs <count>', 'the runs that count, for each lab', '12')
+  .option('--runs <count>', 'the runs that count, for each lab; 0 only prepares the pages', '12')
   .option('--keep', 'keep the controllers with the snapshots of the pages, for the next call', false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse()
 const { seed, runs, keep } = command.opts<{ seed: string; runs: string; keep: boolean }>()
-if (!/^\w+$/.test(seed) || !/^[1-9]\d*$/.test(runs)) command.error('The seed has to be a word, and the runs a number.')
+if (!/^\w+$/.test(seed) || !/^\d+$/.test(runs)) command.error('The seed has to be a word, and the runs a number.')
 const [labIds] = command.processedArgs as [readonly string[]]
 
 const environment = environmentOf('mistakes')
@@ -47,7 +47,7 @@ const job = { report: () => undefined, signal: interruption.signal }
 const measure = async (run: LessonRun, id: string): Promise<void> => {
   const own = (): readonly Trial[] => trials.filter(({ lab }) => lab === id)
   const isDone = (): boolean => own().filter(({ verdict }) => verdict !== 'unchanged').length >= Number(runs)
-  if (isDone()) return
+  if (isDone() && Number(runs) > 0) return
   const lab = requireCourseLab(run.study.course, id)
   const pages = await findPages(run, lab)
   while (!isDone()) {

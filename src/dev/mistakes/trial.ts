@@ -57,9 +57,9 @@ const doPage = async (
   steps: readonly Step[],
   pace: Pace
 ): Promise<{ readonly report: CheckReport; readonly inventory: Inventory }> => {
-  const learner = new Learner(run.context, run.study.values, run.job, pace)
+  const learner = new Learner(run.context, run.study, run.job, pace)
   try {
-    for (const step of steps) await learner.take(step)
+    for (const step of steps) await learner.take(step, { lab: lab.id, task: done.at(-1)?.task })
     await learner.finish()
     const open = await learner.connect()
     // After mistakes, the checks wait only as long as they do for a learner.

@@ -26,6 +26,7 @@ import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
 import { isOutdated, noteResults } from '../study/results.ts'
 import { takeSecondLook } from '../study/second-look.ts'
+import { openShellRecorder, type ShellRecorder } from '../study/shell-record.ts'
 import { noteOpened, openStudy } from '../study/study.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
@@ -58,6 +59,8 @@ export interface LabConnection {
     environment?: Readonly<Record<string, string>>,
     switchesOn?: boolean
   ): Promise<AttachableShell>
+  /** What the shells have seen. It is read anew with each run of the checks. */
+  readonly shellRecord: Pick<ShellRecorder, 'note' | 'subscribe' | 'getSnapshot'>
   /** The state of the cluster, updated every second. */
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows'>
   /** Closes the connection, after a running experiment has restored the cluster. */
@@ -73,6 +76,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   const { controllers, record } = open
   const study = await openStudy(home, courseFolder)
   const differences = openDifferenceFinder(open, study)
+  const shellRecord = openShellRecorder(open, study)
   const checkers = new Map<Locale, Checker>()
   const checkerIn = (locale: Locale): Checker => {
     const checker = checkers.get(locale) ?? openChecker(open, study, locale)
@@ -116,6 +120,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   void live.run(closing.signal)
   return {
     live,
+    shellRecord,
     begin: async (lab, onSaving, report = silent.report) => {
       const current = await openStudy(home, courseFolder)
       await noteOpened(home, current, lab)
@@ -129,7 +134,11 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     },
     check: async (lab, locale, signal) => {
       await refuseDuringDrill(home)
-      const report = await inTurn(() => checkerIn(locale).check([lab], { settle: false, signal }))
+      const report = await inTurn(async () => {
+        const checked = await checkerIn(locale).check([lab], { settle: false, signal })
+        await shellRecord.read(checkerIn(locale))
+        return checked
+      })
       live.damage.request()
       await requireRunning(open, report)
       return differences.explain(report)
@@ -159,6 +168,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     close: async () => {
       closing.abort()
       await experiment
+      await shellRecord.written()
       for (const checker of checkers.values()) checker.close()
       await open.close()
     }

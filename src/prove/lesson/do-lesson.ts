@@ -80,7 +80,7 @@ export const doLesson = async (
   onFault: (fault: LessonFault) => void
 ): Promise<(Observed & { readonly open: OpenLab }) | undefined> => {
   await reachStart(run, lab, neededFor(run.study.course, lab))
-  const learner = new Learner(run.context, run.study.values, run.job)
+  const learner = new Learner(run.context, run.study, run.job)
   const faults: LessonFault[] = []
   const note = (found: readonly LessonFault[]): void => {
     faults.push(...found)
@@ -93,7 +93,10 @@ export const doLesson = async (
       run.onPart(lab, { kind: 'page', name: `${index + 1} ${page.heading}`.trim() })
       const earlierLines = (await readJournal(run.context.home)).length
       for (const step of page.steps) {
-        const problems = [...(await learner.take(step)), ...(step === last ? await learner.finish() : [])]
+        const problems = [
+          ...(await learner.take(step, { lab: lab.id, task: page.task })),
+          ...(step === last ? await learner.finish() : [])
+        ]
         note(problems.map((problem) => ({ ...problem, line: step.line })))
       }
       const done = pages.slice(0, index + 1)

@@ -3,10 +3,13 @@ import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { BlockStep, Step } from '../../course/lesson/lesson-steps.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fill } from '../../course/variables.ts'
 import { type LabContext, type LabHandle, openLab } from '../../lab/machines/session.ts'
 import { slownessOf } from '../../lab/store/open-lab.ts'
+import { openShellRecorder, type ShellRecorder } from '../../lab/study/shell-record.ts'
+import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
+import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
 import { stripControl } from '../../text/control.ts'
 import type { StepProblem } from './fault.ts'
 import { listCalls, runCalls } from './host-block.ts'
@@ -52,7 +55,7 @@ export const judgeEnd = (
 /** Takes the steps of a lesson in one shell on each controller. It holds no lock, as the UI holds none. */
 export class Learner {
   readonly #context: LabContext
-  readonly #values: Values
+  readonly #study: Pick<Study, 'course' | 'values'>
   readonly #job: Job
   readonly #pace: Pace
   readonly #shells = new Map<NodeName, LessonShell>()
@@ -61,10 +64,12 @@ export class Learner {
   /** Earlier connections stay open for their shells. */
   readonly #connections: LabHandle[] = []
   #lab: LabHandle | undefined
+  #recorder: ShellRecorder | undefined
+  #inHand: InHand | undefined
 
-  constructor(context: LabContext, values: Values, job: Job, pace: Pace = usualPace) {
+  constructor(context: LabContext, study: Pick<Study, 'course' | 'values'>, job: Job, pace: Pace = usualPace) {
     this.#context = context
-    this.#values = values
+    this.#study = study
     this.#job = job
     this.#pace = pace
   }
@@ -73,15 +78,18 @@ export class Learner {
     if (this.#lab !== undefined) return this.#lab
     this.#lab = await openLab(this.#context, 'to-read', this.#job)
     this.#connections.push(this.#lab)
+    this.#recorder = openShellRecorder(this.#lab, this.#study)
     return this.#lab
   }
 
   async close(): Promise<void> {
     for (const shell of this.#shells.values()) shell.close()
+    await this.#recorder?.written()
     for (const connection of this.#connections) await connection.close()
   }
 
-  async take(step: Step): Promise<readonly StepProblem[]> {
+  async take(step: Step, inHand?: InHand): Promise<readonly StepProblem[]> {
+    this.#inHand = inHand
     if (step.kind === 'skip') return []
     const text = this.#fill(step.text)
     if (step.kind === 'host') return this.#runOnHost(text, step.fails)
@@ -101,11 +109,17 @@ export class Learner {
 
   /** Waits for the blocks in the background. */
   async finish(): Promise<readonly StepProblem[]> {
-    return (await Promise.all(nodeNames.map((node) => this.#awaitEnd(node)))).flat()
+    const problems = await Promise.all(nodeNames.map((node) => this.#awaitEnd(node)))
+    await this.#recorder?.written()
+    return problems.flat()
+  }
+
+  #note(node: NodeName, command: SeenCommand): void {
+    this.#recorder?.note(node, command, this.#inHand)
   }
 
   #fill(text: string): string {
-    return fill(fillGaps(text), this.#values)
+    return fill(fillGaps(text), this.#study.values)
   }
 
   /** @returns whether the condition came true in time */
@@ -144,6 +158,8 @@ export class Learner {
       output = result.output
       return result.ok
     })
+    // The script stands for work by hand, such as that in an editor. So a learner would not see its errors.
+    if (kind === 'run') this.#note(node, { text: script })
     return hasSucceeded ? [] : [problem(kind === 'wait' ? 'did-not-end' : 'failed', output, node)]
   }
 
@@ -165,7 +181,10 @@ export class Learner {
       const shell = this.#shells.get(node)
       if (shell?.isClosed === false) return shell.exitCode !== undefined
       if ((await this.#exec(node, 'true')).ok)
-        this.#shells.set(node, await LessonShell.open(await this.connect(), node))
+        this.#shells.set(
+          node,
+          await LessonShell.open(await this.connect(), node, (command) => this.#note(node, command))
+        )
       return false
     })
     return isReady ? this.#shells.get(node) : undefined
@@ -176,7 +195,7 @@ export class Learner {
     await pause(this.#pace.betweenBlocks, this.#job.signal)
     const shell = await this.#openShell(node)
     if (shell === undefined) return [...earlier, problem('shell-closed', '', node)]
-    shell.enter(text, step.keepsGoing)
+    shell.enter(text, step.keepsGoing, step.id && this.#inHand ? { lab: this.#inHand.lab, id: step.id } : undefined)
     this.#running.set(node, step)
     return step.background ? earlier : [...earlier, ...(await this.#awaitEnd(node))]
   }
@@ -229,6 +248,7 @@ export class Learner {
   async #runOnHost(text: string, fails: string | undefined): Promise<readonly StepProblem[]> {
     const calls = listCalls(text)
     if (calls === undefined) return [problem('not-allowed', text)]
+    await this.#recorder?.written()
     const end = await runCalls(this.#context, calls, this.#job.signal)
     // A rollback or a rebuild may have replaced machines.
     this.#lab = undefined

@@ -4,6 +4,7 @@ import { openLearnerShell } from '../../lab/machines/shell.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { AttachableShell } from '../../process/terminal.ts'
 import { keysOfBlock } from '../../terminal/block-keys.ts'
+import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal/command-reader.ts'
 import { shellEnvironment } from '../../terminal/shell-integration.ts'
 import { stripControl } from '../../text/control.ts'
 
@@ -23,15 +24,18 @@ const prompt = /\u001b\]133;D;(?<exitCode>\d+)\u0007.*\u001b\[\?2004h/s
 /** A learner's shell that is set up as in the UI. It tells when a command has ended, and what it printed. */
 export class LessonShell {
   readonly #shell: AttachableShell
+  readonly #reader: CommandReader
   /** Since the last command was typed. */
   #received = ''
   #hasTyped = false
   isClosed = false
 
-  constructor(shell: AttachableShell) {
+  constructor(shell: AttachableShell, onSeen: (command: SeenCommand) => void = () => undefined) {
     this.#shell = shell
+    this.#reader = new CommandReader(onSeen)
     const decoder = new StringDecoder()
     shell.onOutput((chunk) => {
+      this.#reader.read(chunk)
       const all = this.#received + decoder.write(chunk)
       this.#received = all.length > keptCharacters ? beginMark + all.slice(-keptCharacters / 2) : all
     })
@@ -41,10 +45,10 @@ export class LessonShell {
     shell.exited.then(onEnd, onEnd)
   }
 
-  static async open(lab: OpenLab, node: NodeName): Promise<LessonShell> {
+  static async open(lab: OpenLab, node: NodeName, onSeen: (command: SeenCommand) => void): Promise<LessonShell> {
     // A learner leaves a pager with q, which no lesson has to say.
     const environment = { ...shellEnvironment(stoppedMessage), PAGER: 'cat', SYSTEMD_PAGER: 'cat' }
-    return new LessonShell(await openLearnerShell(lab, node, { ...size, term: 'xterm-256color' }, environment))
+    return new LessonShell(await openLearnerShell(lab, node, { ...size, term: 'xterm-256color' }, environment), onSeen)
   }
 
   /** Without the echo of what was typed. */
@@ -65,7 +69,8 @@ export class LessonShell {
   }
 
   /** Types a block as the key `t` does, and presses Enter. */
-  enter(text: string, keepsGoing: boolean): void {
+  enter(text: string, keepsGoing: boolean, block?: Pick<TypedBlock, 'lab' | 'id'>): void {
+    this.#reader.expect(block && { ...block, text, keepsGoing })
     this.#received = ''
     this.#hasTyped = true
     this.send(`${keysOfBlock(text, { size, isBracketed: true, stops: !keepsGoing })}\r`)

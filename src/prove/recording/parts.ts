@@ -58,11 +58,11 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[
   ]
 }
 
-/** Without the prose and the numbers of lines. A comment in a block counts, because it is typed. */
+/** Without the prose, the numbers of lines and the ids of blocks. A comment in a block counts, because it is typed. */
 const stampOfPages = (pages: readonly Page[]): string =>
   digest(
     pages.flatMap(({ task, steps, later }) => [
-      ...steps.flatMap(({ line, ...step }) => (step.kind === 'skip' ? [] : step)),
+      ...steps.flatMap(({ line, ...step }) => (step.kind === 'skip' ? [] : { ...step, id: undefined })),
       ...(task === undefined ? [] : [{ task, later }])
     ])
   )

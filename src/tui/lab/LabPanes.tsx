@@ -1,4 +1,4 @@
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, useEffect, useState } from 'react'
 import type { MouseAct } from '../../terminal/mouse.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
@@ -47,6 +47,13 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const confirmation = useConfirmation()
   const progress = ui.study.progress.get(lab.id)
   useReachedTasks(model, progress?.state === 'passed', dispatch)
+  const task = model.task?.id
+  useEffect(() => {
+    shells.inHand = isVisible ? { lab: lab.id, task } : undefined
+    return () => {
+      shells.inHand = undefined
+    }
+  }, [shells, isVisible, lab.id, task])
   const [isSearching, setIsSearching] = useState(false)
   const commands: CommandHandlers = {
     ...labCommands(model, ui, dispatch, confirmation),

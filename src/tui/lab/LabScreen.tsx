@@ -22,6 +22,7 @@ import { useLabRows } from './useLabRows.ts'
 import { useLesson } from './useLesson.ts'
 import { useOpening } from './useOpening.ts'
 import { useRemarks } from './useRemarks.ts'
+import { useShellRecord } from './useShellRecord.ts'
 
 export interface LabScreenProps {
   readonly lab: CourseLab
@@ -63,6 +64,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   useHeldKeys(lesson.kind === 'loading')
   const remarks = useRemarks(checks)
   const live = useLive(ui)
+  const shellRecord = useShellRecord()
   useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
 
@@ -101,7 +103,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
       />
     )
   }
-  const data: LabData = { lab, state, lesson, checks, remarks, experiments, live, opened, node, challenge }
+  const data: LabData = { lab, state, lesson, checks, remarks, experiments, live, shellRecord, opened, node, challenge }
   // Leaving ends the experiment first, so that it restores the cluster.
   const stay = (): void => say(ui.language.messages.tui.experiment.first)
   const whileRunning: CommandHandlers = {

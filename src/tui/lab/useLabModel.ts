@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
+import { listRunOn, type ShellRecord } from '../../course/lesson/shell-runs.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
@@ -33,6 +34,7 @@ export interface LabData {
   readonly remarks: Remarks
   readonly experiments: Experiments
   readonly live: LiveSnapshot
+  readonly shellRecord: ShellRecord
   /** The shells that were opened so far. */
   readonly opened: Shells
   /** The controller whose shell shows. */
@@ -68,6 +70,8 @@ export interface LabModel extends LabData {
   readonly page: MarkdownPage
   /** The code of this part of the lesson. */
   readonly code: readonly PlacedCode[]
+  /** For each block of `code`, the controllers on which it has run. */
+  readonly runOn: readonly (readonly NodeName[])[]
 }
 
 const noLesson: Lesson = []
@@ -209,6 +213,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     height,
     heightBesideShell: lessonArea(layoutWith(true, { ...state.panes, focus: 'shell' }))?.rows ?? height,
     page,
-    code: text.code
+    code: text.code,
+    runOn: text.code.map(({ id }) => listRunOn(data.shellRecord, lab.id, id))
   }
 }

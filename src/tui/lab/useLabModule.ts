@@ -48,7 +48,8 @@ export const useLabModule = (
               switchesOn
             ),
           capabilities,
-          onCommandEnd: () => recheck.fire()
+          onCommandEnd: () => recheck.fire(),
+          onSeen: (...seen) => machines.getSnapshot()?.shellRecord.note(...seen)
         })
       },
     [module, machines, capabilities, recheck]

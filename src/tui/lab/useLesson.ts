@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
-import { readLesson } from '../../course/lesson/lesson.ts'
+import { withBlockIds } from '../../course/lesson/block-ids.ts'
+import { parseLesson, readLessonText } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
 
@@ -12,6 +13,9 @@ export type LoadedLesson =
   | { readonly kind: 'problem'; readonly error: unknown }
 
 const loading: LoadedLesson = { kind: 'loading' }
+
+const readWithIds: typeof readSheet = async (lab, locale) =>
+  parseLesson(withBlockIds(await readLessonText(lab, locale)))
 
 /** Reads the lesson of a lab, or its sheet. After a change of language, the old one stays until the new one has been read. */
 export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
@@ -24,7 +28,7 @@ export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
     const show = (loaded: LoadedLesson): void => {
       if (isWanted) setLast({ isSheet, loaded })
     }
-    const read = isSheet ? readSheet : readLesson
+    const read = isSheet ? readSheet : readWithIds
     read(lab, locale)
       .then((lesson) => lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) })))
       .then(

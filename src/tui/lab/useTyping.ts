@@ -44,7 +44,7 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
   const type = (block: KeyedBlock, node: NodeName): void => {
     focusShell(node)
     const shell = shells.get(node)
-    typeWhenWaiting(shell, block, (isTyped) => {
+    typeWhenWaiting(shell, { ...block, lab: shells.inHand?.lab }, (isTyped) => {
       if (isTyped) dispatch({ type: 'typed', on: node, block: block.key })
       if (!isTyped) say(words.severalLines)
       else if (block.text.includes('\n') && !block.keepsGoing && shell.hasInput) say(words.stops)

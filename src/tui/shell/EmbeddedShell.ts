@@ -1,6 +1,7 @@
 import { QuorateError } from '../../common/errors.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
 import { keysOfBlock, keysOfPaste } from '../../terminal/block-keys.ts'
+import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal/command-reader.ts'
 import type { Capabilities } from '../frame/capabilities.ts'
 import type { Size } from '../frame/layout.ts'
 import { ChangeNotifier } from './change-notifier.ts'
@@ -33,6 +34,7 @@ export interface EmbeddedShellOptions {
   readonly capabilities: Capabilities
   /** Called when a command may have ended: the state of the controller may have changed. */
   readonly onCommandEnd: () => void
+  readonly onSeen?: (command: SeenCommand) => void
 }
 
 /** The value of TERM in the shell. The emulator supports all of it, whatever the terminal around the UI does. */
@@ -63,6 +65,7 @@ export class EmbeddedShell {
   readonly #emulator: Emulator
   readonly #changes = new ChangeNotifier()
   readonly #commands: CommandWatch
+  #reader: CommandReader | undefined
   #size: Size
   #state: ShellState = { kind: 'opening' }
   #shell: AttachableShell | undefined
@@ -168,7 +171,8 @@ export class EmbeddedShell {
   }
 
   /** Pastes the commands of a lesson, without Enter. */
-  typeBlock(commands: string, keepsGoing = false): void {
+  typeBlock(commands: string, keepsGoing = false, block?: Pick<TypedBlock, 'lab' | 'id'>): void {
+    this.#reader?.expect(block && { ...block, text: commands, keepsGoing })
     const stops = !keepsGoing && this.#commands.hasPromptMarks
     this.#send(Buffer.from(keysOfBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })))
     this.#lastInput = 'block'
@@ -269,6 +273,7 @@ export class EmbeddedShell {
         return
       }
       this.#shell = shell
+      this.#reader = new CommandReader((command) => this.#options.onSeen?.(command))
       this.#openedAt = performance.now()
       // The pane may have been resized since the shell was requested.
       shell.resize(this.#size.columns, this.#size.rows)
@@ -314,6 +319,7 @@ export class EmbeddedShell {
       this.#shell?.pause()
     }
     this.#commands.outputReceived()
+    this.#reader?.read(chunk)
     for (let from = 0; from < chunk.length; from += pieceSize) {
       const piece = chunk.subarray(from, from + pieceSize)
       this.#emulator.terminal.write(piece, () => {

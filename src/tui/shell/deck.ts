@@ -1,5 +1,6 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
+import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
 import type { CodeBlock } from '../../terminal/wrap.ts'
 import type { Capabilities } from '../frame/capabilities.ts'
 import type { Size } from '../frame/layout.ts'
@@ -10,6 +11,7 @@ export interface ShellDeckOptions {
   readonly open: (node: NodeName, size: TerminalSize, switchesOn: boolean) => Promise<AttachableShell>
   readonly capabilities: Capabilities
   readonly onCommandEnd: () => void
+  readonly onSeen: (node: NodeName, command: SeenCommand, inHand: InHand | undefined) => void
 }
 
 /** The size of a shell until its pane is drawn. */
@@ -26,6 +28,8 @@ export class ShellDeck {
   readonly #options: ShellDeckOptions
   readonly #listeners = new Set<() => void>()
   #shells: Shells = {}
+  /** Undefined while no lab shows, as in a drill. */
+  inHand: InHand | undefined
 
   constructor(options: ShellDeckOptions) {
     this.#options = options
@@ -43,12 +47,13 @@ export class ShellDeck {
   get(node: NodeName): EmbeddedShell {
     const known = this.#shells[node]
     if (known !== undefined) return known
-    const { open, capabilities, onCommandEnd } = this.#options
+    const { open, capabilities, onCommandEnd, onSeen } = this.#options
     const shell = new EmbeddedShell({
       open: (...how) => open(node, ...how),
       size: usualSize,
       capabilities,
-      onCommandEnd
+      onCommandEnd,
+      onSeen: (command) => onSeen(node, command, this.inHand)
     })
     this.#shells = { ...this.#shells, [node]: shell }
     for (const listener of this.#listeners) listener()
@@ -78,7 +83,7 @@ export class ShellDeck {
  */
 export const typeWhenWaiting = (
   shell: EmbeddedShell,
-  { text, keepsGoing }: Pick<CodeBlock, 'text' | 'keepsGoing'>,
+  { text, keepsGoing, id, lab }: Pick<CodeBlock, 'text' | 'keepsGoing' | 'id'> & { readonly lab?: string | undefined },
   onEnd: (isTyped: boolean) => void
 ): void => {
   const hasLines = text.includes('\n')
@@ -94,7 +99,7 @@ export const typeWhenWaiting = (
     }
     end()
     const isTyped = state.kind === 'open' && (takesLines || !hasLines)
-    if (isTyped) shell.typeBlock(text, keepsGoing)
+    if (isTyped) shell.typeBlock(text, keepsGoing, id && lab ? { lab, id } : undefined)
     release()
     if (state.kind === 'open') onEnd(isTyped)
   }

@@ -51,6 +51,7 @@ const watch = async (
     openShell: () => Promise.reject(new Error('no shell')),
     close: async () => say('close'),
     live: noLive,
+    shellRecord: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) },
     ...machines
   }
   await watchLab({

@@ -1,6 +1,7 @@
 import pty from '@lydell/node-pty'
 import { onTestFinished, vi } from 'vitest'
 import type { AttachableShell, TerminalSize } from '../../../src/process/terminal.ts'
+import type { SeenCommand } from '../../../src/terminal/command-reader.ts'
 import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
 import type { Capabilities } from '../../../src/tui/frame/capabilities.ts'
 import type { Size } from '../../../src/tui/frame/layout.ts'
@@ -65,14 +66,16 @@ export interface LocalShellOptions {
 export const openLocalShell = (options: LocalShellOptions = {}) => {
   const { size = { columns: 80, rows: 24 }, capabilities = colorful } = options
   const onCommandEnd = vi.fn<() => void>()
+  const seen: SeenCommand[] = []
   const shell = new EmbeddedShell({
     open: async (terminal) => localShell(terminal, options.command, options.environment),
     size,
     capabilities,
-    onCommandEnd
+    onCommandEnd,
+    onSeen: (command) => seen.push(command)
   })
   onTestFinished(() => shell.close())
-  return { shell, onCommandEnd }
+  return { shell, onCommandEnd, seen }
 }
 
 /** The visible text, without colours. */

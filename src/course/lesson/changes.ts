@@ -1,0 +1,34 @@
+// Tells commands that change a controller from those that only look. A program that is not known here counts as a look.
+
+import { invocationsIn } from '../lint/commands.ts'
+import { parseScript, type SimpleCommand } from '../lint/shell.ts'
+
+const changingCommands = [
+  /^(?:cp|mv|rm|ln|mkdir|touch|tee|install|chmod|chown|chgrp|scp|rsync|nano|vim?|editor)\b/,
+  /^(?:useradd|usermod|groupadd|chpasswd|update-ca-certificates|galera_new_cluster|corosync-keygen)\b/,
+  /^(?:sed|perl) (?:.* )?(?:-\w*i|--in-place)/,
+  /^(?:apt|apt-get) (?:.* )?(?:install|reinstall|remove|purge)\b/,
+  /^systemctl (?:.* )?(?:start|stop|restart|reload|enable|disable|mask|unmask|edit|daemon-reload)\b/,
+  /^sysctl .*(?:-p|--system|=)/,
+  /^nft (?!(?:-\S+ )*list)/,
+  /^crm (?:-\S+ )*(?:conf\w* (?!show|verify|get|help)|(?:resource|node) (?!status|show|list|locate|help))/,
+  /^pcs (?!.*\b(?:status|config|show|list|describe|help)\b)\w+ \w/,
+  /^crm_resource .*--(?:move|clear|ban|cleanup|set-parameter)\b/,
+  /^corosync-cfgtool -R/,
+  /^rabbitmq(?:ctl|-queues|-plugins) (?:.* )?(?:add|set|delete|clear|change|join|forget|stop|start|reset|grow|shrink|enable)/,
+  /^(?:mariadb|mysql) .*(?<!show )\b(?:create|alter|drop|grant|revoke|set global)\b/is,
+  /^(?:openstack|etcdctl) .*\b(?:create|set|unset|add|delete|remove)\b/,
+  /^\w+-manage .*(?:sync|setup|bootstrap|rotate)/,
+  /^ovn-[ns]bctl .*\b(?:set|add|del)\b/
+]
+
+const isChange = (command: SimpleCommand): boolean =>
+  command.writes.some((file) => !file.startsWith('/dev/')) ||
+  invocationsIn({ commands: [command], functions: [] }).some(
+    ({ words }) => !words.includes('--help') && changingCommands.some((pattern) => pattern.test(words.join(' ')))
+  )
+
+export const changesSomething = (script: string): boolean => parseScript(script).commands.some(isChange)
+
+/** The exit code of a script is that of its last command. */
+export const endsWithChange = (script: string): boolean => parseScript(script).commands.slice(-1).some(isChange)

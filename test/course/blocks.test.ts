@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest'
+import { topologyOf } from '../../src/common/topology.ts'
+import { withBlockIds } from '../../src/course/lesson/block-ids.ts'
+import { readBlocks } from '../../src/course/lesson/blocks.ts'
+import { asShown } from '../../src/course/lesson/gaps.ts'
+import { parseLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
+import { readPages } from '../../src/course/lesson/lesson-steps.ts'
+import { drawValues, fill } from '../../src/course/variables.ts'
+import { renderDocument } from '../../src/markdown/render.ts'
+import { paintFor } from '../../src/terminal/paint.ts'
+import { original } from '../prove/copy.ts'
+
+const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
+
+describe.each(original.labs)('a block of $id', (lab) => {
+  it('has one id: in both languages, with and without the hints, and in the steps', async () => {
+    const blocks = await readBlocks(lab, values)
+    const ids = blocks.map(({ id }) => id)
+    const shown = async (locale: 'en' | 'zh-CN', hints: number) =>
+      parseLesson(withBlockIds(await readLessonText(lab, locale))).flatMap((section) => {
+        const { markdown } = asShown(section, lab.tasks, { [section.task ?? '']: hints })
+        const { code } = renderDocument(fill(markdown, values), { columns: 80, paint: paintFor(false, true) })
+        return code.flatMap(({ kind, id }) => (kind === 'sh' ? [id] : []))
+      })
+    const steps = (await readPages(lab)).flatMap((page) => page.steps)
+    expect(new Set(ids).size).toBe(ids.length)
+    expect(await shown('zh-CN', 9)).toEqual(ids)
+    expect(await shown('en', 0)).toEqual(blocks.flatMap(({ id, isHint }) => (isHint ? [] : id)))
+    expect(steps.flatMap((step) => (step.kind === 'block' ? step.id : []))).toEqual(
+      blocks.flatMap(({ id, isOptional }) => (isOptional ? [] : id))
+    )
+  })
+})
