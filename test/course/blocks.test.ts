@@ -14,7 +14,7 @@ const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
 
 describe.each(original.labs)('a block of $id', (lab) => {
   it('has one id: in both languages, with and without the hints, and in the steps', async () => {
-    const blocks = await readBlocks(lab, values)
+    const blocks = await readBlocks(lab, { course: original, values })
     const ids = blocks.map(({ id }) => id)
     const shown = async (locale: 'en' | 'zh-CN', hints: number) =>
       parseLesson(withBlockIds(await readLessonText(lab, locale))).flatMap((section) => {

@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { listBlocks } from '../../src/course/lesson/blocks.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const longLine = `listen = ${'10.77.0.11,'.repeat(9)}end`
@@ -69,7 +70,30 @@ const open = async (options: WindowOptions = {}) => {
   return { window, received }
 }
 
+const runOf = (index: number) => ({ at: 1, lab: 'quorum', block: listBlocks(lesson, {})[index]?.id })
+const failure = { command: 'install a', errorOutput: ['refused'] }
+
 describe('a block of the lesson', () => {
+  it('is marked where it has failed, and is typed there again without a question', async () => {
+    const { window, received } = await open()
+    window.machines.shellRecord.set({ controller2: [runOf(0)], controller3: [{ ...runOf(0), failure }] })
+    await window.shows('controller2, controller3 ✖ failed on 3 ─')
+    window.press('t', 'a', key.enter, 'b', key.enter)
+    await window.waitFor(() => received('controller3') === 'install a --to b now')
+  })
+
+  it('is no longer typed when the record has lost it, as after a restore', async () => {
+    const { window, received } = await open()
+    window.press('c', 'c', 't')
+    await window.waitFor(() => received('controller3') === 'bootstrap')
+    window.press(key.leaveShell)
+    await window.shows('(typed on 3)')
+    window.machines.shellRecord.set({ controller3: [{ ...runOf(1), failure }] })
+    await window.shows('failed on 3')
+    window.machines.shellRecord.set({ controller3: [] })
+    await window.shows('── controller3 ← ─')
+  })
+
   it('is typed only when each gap has an answer, and offers the answers on the next controller', async () => {
     const { window, received } = await open()
     window.press('T', key.enter, ' ', key.enter)

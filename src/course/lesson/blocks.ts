@@ -1,22 +1,29 @@
 // The blocks of a lesson that are typed on controllers, as the record of the shells refers to them.
 
 import type { NodeName } from '../../common/topology.ts'
-import { parseCodeInfo } from '../../text/code-kind.ts'
-import type { CourseLab } from '../course.ts'
-import { fill, type Values } from '../variables.ts'
+import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
+import type { Course, CourseLab } from '../course.ts'
+import { fill, type Values, withPlaceholders } from '../variables.ts'
 import { withBlockIds } from './block-ids.ts'
-import { fillGaps } from './gaps.ts'
+import { changesController, changesSomething } from './changes.ts'
+import { fillGaps, gap } from './gaps.ts'
 import { findCodeBlocks, readLessonText } from './lesson.ts'
 import { parseSteps } from './lesson-steps.ts'
+import { digestWords } from './shell-runs.ts'
 
 export interface LessonBlock {
   readonly id: string
-  /** The task of its page. */
+  /** The number of its page, from 1, and the task of that page. */
+  readonly page: number
   readonly task: string | undefined
   /** None where the learner chooses one. */
   readonly nodes: readonly NodeName[]
-  /** With the learner's values, and the answers in its gaps. */
+  /** With empty gaps. */
   readonly text: string
+  /** `digestWords` of its text with the answers. */
+  readonly words: readonly string[]
+  /** With `cluster`, it has the same effect on any controller. */
+  readonly changes: 'nothing' | 'cluster' | 'controller'
   /** The lesson's own run leaves it out, such as another way to the same end. */
   readonly isOptional: boolean
   /** It shows only after the last hint. */
@@ -25,24 +32,36 @@ export interface LessonBlock {
   readonly fails: boolean
 }
 
-const listBlocks = (markdown: string, values: Values): readonly LessonBlock[] => {
-  const steps = parseSteps(markdown).pages.flatMap(({ task, steps }) => steps.map((step) => ({ step, task })))
-  return findCodeBlocks(withBlockIds(markdown)).flatMap(({ info, text, line }) => {
-    const { id, machines = [], isHint = false } = parseCodeInfo(info) ?? {}
-    const { step, task } = steps.find((other) => other.step.line === line) ?? {}
-    if (id === undefined) return []
-    const fails = step?.kind === 'block' && step.fails !== undefined
-    return {
-      id,
-      task,
-      nodes: machines,
-      text: fill(fillGaps(text), values),
-      isOptional: step?.kind === 'skip',
-      isHint,
-      fails
-    }
+export const listBlocks = (markdown: string, values: Values): readonly LessonBlock[] => {
+  const steps = parseSteps(markdown).pages.flatMap(({ task, steps }, at) =>
+    steps.map((step) => ({ step, task, page: at + 1 }))
+  )
+  return findCodeBlocks(withBlockIds(markdown)).flatMap(({ info, text, line }): readonly LessonBlock[] => {
+    const { id, machines: nodes = [], isHint = false } = parseCodeInfo(info) ?? {}
+    const found = steps.find(({ step }) => step.line === line)
+    if (id === undefined || found === undefined) return []
+    const { step, task, page } = found
+    const whole = fill(fillGaps(text), values)
+    return [
+      {
+        id,
+        page,
+        task,
+        nodes,
+        text: fill(text.replace(gap, gapMark), values),
+        words: digestWords(whole),
+        changes: changesController(whole) ? 'controller' : changesSomething(whole) ? 'cluster' : 'nothing',
+        isOptional: step.kind === 'skip',
+        isHint,
+        fails: step.kind === 'block' && step.fails !== undefined
+      }
+    ]
   })
 }
 
-export const readBlocks = async (lab: CourseLab, values: Values): Promise<readonly LessonBlock[]> =>
-  listBlocks(await readLessonText(lab, 'en'), values)
+/** The passwords in them are replaced by their names, as they are in the record. */
+export const readBlocks = async (
+  lab: CourseLab,
+  { course, values }: { readonly course: Course; readonly values: Values }
+): Promise<readonly LessonBlock[]> =>
+  listBlocks(await readLessonText(lab, 'en'), withPlaceholders(values, course.file.variables, 'secrets'))

@@ -1,17 +1,18 @@
 // What the UI's shells have seen on a controller.
 
 import { hash } from 'node:crypto'
-import { type NodeName, nodeNames } from '../../common/topology.ts'
+import type { NodeName } from '../../common/topology.ts'
 
-/** A block of a lesson, or a command that was typed by hand and changes something. */
+/** A block of a lesson, a command that was typed by hand and changes something, or the reference solution of a task. */
 export interface ShellRun {
   /** By the lab host's clock, in milliseconds. */
   readonly at: number
   readonly lab: string
   /** The id of the block. */
   readonly block?: string | undefined
-  /** For a command that was typed by hand: the task in hand. */
+  /** Without a block: the task in hand. */
   readonly task?: string | undefined
+  readonly isSolution?: true | undefined
   /** `digestWords` of the failed command, or of one that was typed by hand. */
   readonly words?: readonly string[] | undefined
   readonly failure?: { readonly command: string; readonly errorOutput: readonly string[] } | undefined
@@ -24,7 +25,3 @@ export type ShellRecord = Readonly<Partial<Record<NodeName, readonly ShellRun[]>
 export const digestWords = (command: string): readonly string[] => [
   ...new Set(command.match(/[\w./-]+/g)?.map((word) => hash('sha256', word).slice(0, 4)))
 ]
-
-/** The controllers on which a block has run, whether it has failed or not. */
-export const listRunOn = (record: ShellRecord, lab: string, block: string | undefined): readonly NodeName[] =>
-  nodeNames.filter((node) => block !== undefined && record[node]?.some((run) => run.lab === lab && run.block === block))

@@ -307,6 +307,7 @@ export const tui = {
     stops: 'Enter runs it. stop_on_error ends the block at its first failing command.',
     /** Above the block, with the numbers of the controllers. */
     typedOn: (numbers: readonly number[]) => `(typed on ${numbers.join(', ')})`,
+    failedOn: (numbers: readonly number[]) => `failed on ${numbers.join(', ')}`,
     again: (node: string, missing?: string) =>
       `This block was already typed on ${node}. y types it again, ${missing ? `T types it on ${missing}` : 'c chooses the next one'}.`,
     skipped: (nodes: string) => `The block before was not typed on ${nodes}. C goes back to it, and T types it there.`,

@@ -290,6 +290,7 @@ export const tui = {
     emptyGap: '空缺还没有填写。需要提示时，请按 Esc，再按 h。',
     stops: '按 Enter 执行。stop_on_error 让这段代码在第一条失败的命令处停止。',
     typedOn: (numbers: readonly number[]) => `（已填入 ${numbers.join('、')}）`,
+    failedOn: (numbers: readonly number[]) => `在 ${numbers.join('、')} 上失败`,
     again: (node: string, missing?: string) =>
       `这段代码已经在 ${node} 上填入过。按 y 再填一次，${missing ? `按 T 填入 ${missing}` : '按 c 选择下一段'}。`,
     skipped: (nodes: string) => `上一段代码还没有填入 ${nodes}。按 C 回到那一段，再按 T 填入。`,

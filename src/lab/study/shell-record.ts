@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
-import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { changesSomething, endsWithChange } from '../../course/lesson/changes.ts'
 import { digestWords, type ShellRecord, type ShellRun } from '../../course/lesson/shell-runs.ts'
 import { redactRun } from '../../secrets/redact.ts'
@@ -35,6 +35,7 @@ const runSchema = z.object({
   lab: name,
   block: name.optional(),
   task: name.optional(),
+  isSolution: z.literal(true).optional(),
   words: z.array(name).max(limits.words).optional(),
   failure: z
     .object({ command: line(limits.command), errorOutput: z.array(line(limits.line)).max(limits.lines) })
@@ -84,14 +85,19 @@ const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = '
 
 /** A controller that is off or full loses the run. That only makes a later explanation poorer. */
 const writeRun = async (lab: OpenLab, node: NodeName, run: ShellRun): Promise<void> => {
-  const file = run.block === undefined ? 'typed' : 'blocks'
+  const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
   const script = `mkdir -p ${folder} && cd ${folder} && umask 077 &&
     { tail -n ${keptLines[file]} ${file}; cat; } >new.$$ && sync new.$$ && mv new.$$ ${file}`
   await runScript(lab, node, script, `${JSON.stringify(run)}\n`)
 }
 
+/** After the reference solution of a task, its blocks are neither missing nor failed. */
+export const noteSolution = async (lab: OpenLab, place: InHand): Promise<void> => {
+  await forEachNode((node) => writeRun(lab, node, { at: Date.now(), ...place, isSolution: true }))
+}
+
 /** @param checker lends its open channels */
-const readShellRecord = async (lab: OpenLab, checker?: Pick<Checker, 'askOpen'>): Promise<ShellRecord> => {
+export const readShellRecord = async (lab: OpenLab, checker?: Pick<Checker, 'askOpen'>): Promise<ShellRecord> => {
   const script = `cd ${folder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
   const ask = async (node: NodeName): Promise<string | undefined> => {
     const milliseconds = limits.milliseconds * slownessOf(lab)

@@ -14,6 +14,7 @@ import { ensureRebuilt } from '../snapshots/rebuild.ts'
 import { appendJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { providePackages } from './packages.ts'
+import { noteSolution } from './shell-record.ts'
 import { requireTask } from './study.ts'
 
 /** Called before a task of a lab is solved, to show progress. */
@@ -117,6 +118,7 @@ export const applySolution = async (
     const node = lab.tasks.find(({ id }) => id === task)?.rebuilds
     if (node !== undefined) await ensureRebuilt(open, node, job)
     await runScript(open, file, nodeNames, values, job.signal)
+    await noteSolution(open, { lab: lab.id, task })
     done.push(task)
   }
   return done

@@ -1,4 +1,4 @@
-import { type ReactElement, useEffect, useState } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { MouseAct } from '../../terminal/mouse.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
@@ -19,6 +19,7 @@ import { paneAt } from './pane-layout.ts'
 import { SearchScreen } from './SearchScreen.tsx'
 import { type LabData, useLabModel } from './useLabModel.ts'
 import { useReachedTasks } from './useReachedTasks.ts'
+import { useRecording } from './useRecording.ts'
 import { useTyping } from './useTyping.ts'
 
 export interface LabPanesProps {
@@ -47,13 +48,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const confirmation = useConfirmation()
   const progress = ui.study.progress.get(lab.id)
   useReachedTasks(model, progress?.state === 'passed', dispatch)
-  const task = model.task?.id
-  useEffect(() => {
-    shells.inHand = isVisible ? { lab: lab.id, task } : undefined
-    return () => {
-      shells.inHand = undefined
-    }
-  }, [shells, isVisible, lab.id, task])
+  useRecording(model, shells, isVisible, dispatch)
   const [isSearching, setIsSearching] = useState(false)
   const commands: CommandHandlers = {
     ...labCommands(model, ui, dispatch, confirmation),

@@ -8,13 +8,12 @@ import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
 import type { LabAction } from './lab-state.ts'
-import { blockKey, nextCode } from './lesson-code.ts'
+import { type BlockState, blockKey, nextCode } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Typing } from './useTyping.ts'
 
-interface Chosen {
+interface Chosen extends Omit<BlockState, 'runOn'> {
   readonly block: PlacedCode
-  readonly typedOn: readonly NodeName[]
   readonly typeOn: (node: NodeName | undefined) => void
 }
 
@@ -31,9 +30,9 @@ export const blockCommands = (
   /** The controllers that a block still has to be typed on, once it was typed on another one. */
   const listMissing = (index: number | undefined): readonly NodeName[] => {
     const block = model.code[index ?? -1]
-    const typedOn =
-      index === undefined || block === undefined ? undefined : state.typedOn[blockKey(state.section, index, block)]
-    return block?.machines.filter((node) => typedOn?.includes(node) === false) ?? []
+    const { typedOn = [], runOn = [] } = model.blockStates[index ?? -1] ?? {}
+    const begun = [...typedOn, ...runOn]
+    return block?.machines.filter((node) => begun.length > 0 && !begun.includes(node)) ?? []
   }
 
   /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
@@ -48,7 +47,13 @@ export const blockCommands = (
     const skipped = code > (state.code ?? code) ? listMissing(state.code) : []
     if (skipped.length > 0) ui.say(words.skipped(ui.language.messages.check.list(skipped)))
     const key = blockKey(state.section, code, block)
-    return { block, typedOn: state.typedOn[key] ?? [], typeOn: (node) => typing.begin({ ...block, key }, node) }
+    const { typedOn = [], failedOn = [] } = model.blockStates[code] ?? {}
+    return {
+      block,
+      typedOn,
+      failedOn,
+      typeOn: (node) => typing.begin({ ...block, key }, node)
+    }
   }
   const withBlock = (use: (chosen: Chosen) => void) => (): void => {
     const chosen = choose(0)
@@ -60,8 +65,10 @@ export const blockCommands = (
     )
 
   const typeCommands: CommandHandlers = {
-    type: withCommands(({ block: { machines }, typedOn, typeOn }) => {
-      const node = machines.includes(model.node) ? model.node : machines[0]
+    type: withCommands(({ block: { machines }, typedOn, failedOn, typeOn }) => {
+      const failed = machines.filter((name) => failedOn.includes(name))
+      const wanted = failed.length > 0 ? failed : machines
+      const node = wanted.includes(model.node) ? model.node : wanted[0]
       const missing = machines.find((name) => !typedOn.includes(name))
       // The block stays chosen after it has run, and some blocks do harm the second time.
       if (node !== undefined && typedOn.includes(node)) confirmation.ask(words.again(node, missing), () => typeOn(node))

@@ -3,7 +3,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
 import { outcomeOf } from './checklist.ts'
-import { blockKey, nextCode } from './lesson-code.ts'
+import { nextCode } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** More would not be read. */
@@ -55,23 +55,29 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
 }
 
 /** In the shell into which a block was typed: the way to the next controller that needs it. */
-export const describeNextNode = ({ code, state, node }: LabModel, { tui }: Messages): string | undefined => {
+export const describeNextNode = (
+  { code, blockStates, state, node }: LabModel,
+  { tui }: Messages
+): string | undefined => {
   const block = code[state.code ?? -1]
   if (state.panes.focus !== 'shell' || state.code === undefined || block === undefined) return undefined
-  const typedOn = state.typedOn[blockKey(state.section, state.code, block)] ?? []
+  const typedOn = blockStates[state.code]?.typedOn ?? []
   const next = block.machines.find((name) => !typedOn.includes(name))
   return next && typedOn.includes(node) ? tui.foot.nextNode(next) : undefined
 }
 
 /** The keys that type or copy the block in view, and the one for the next block once a block is chosen. */
-const codeKeys = ({ code, state, scroll, height, rows }: LabModel, words: Messages['tui']['foot']): Foot => {
+const codeKeys = (
+  { code, blockStates, state, scroll, height, rows }: LabModel,
+  words: Messages['tui']['foot']
+): Foot => {
   const index = nextCode(code, state.code, 0, { scroll, rows: height })
   const block = code[index ?? -1]
   if (index === undefined || block === undefined) return []
   const next: Foot =
     state.code !== undefined && index < code.length - 1 ? [{ command: 'code', words: words.nextCode }] : []
   if (block.kind !== 'sh') return ['copy', ...next]
-  const typedOn = state.typedOn[blockKey(state.section, index, block)] ?? []
+  const typedOn = blockStates[index]?.typedOn ?? []
   if (typedOn.length > 0 && block.machines.every((node) => typedOn.includes(node))) return next
   const node = typedOn.length > 0 ? block.machines.find((name) => !typedOn.includes(name)) : undefined
   const type =

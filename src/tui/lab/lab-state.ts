@@ -25,7 +25,7 @@ export interface LabState {
   readonly check: number
   /** The index of the chosen block of code in this part of the lesson. */
   readonly code: number | undefined
-  /** The controllers on which each block was typed, by its `blockKey`. */
+  /** The controllers on which each block was typed, by its `blockKey`, until the record of the shells has that. */
   readonly typedOn: Readonly<Record<string, readonly NodeName[]>>
   /** The questions that were opened last, as they were left. */
   readonly quiz: QuizState | undefined
@@ -63,6 +63,7 @@ export type LabAction =
       readonly rows: number
     }
   | { readonly type: 'typed'; readonly block: string; readonly on: NodeName }
+  | { readonly type: 'recorded'; readonly block: string; readonly on: NodeName }
   | { readonly type: 'show'; readonly page: Exclude<LabPage, 'quiz'> }
   /** From a check back to the list of checks, from hints to the lesson. */
   | { readonly type: 'close-page' }
@@ -156,6 +157,10 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
     case 'typed': {
       const nodes = new Set(lab.typedOn[action.block]).add(action.on)
       return { ...lab, typedOn: { ...lab.typedOn, [action.block]: [...nodes] } }
+    }
+    case 'recorded': {
+      const nodes = lab.typedOn[action.block]?.filter((node) => node !== action.on) ?? []
+      return { ...lab, typedOn: { ...lab.typedOn, [action.block]: nodes } }
     }
     case 'show':
       return {

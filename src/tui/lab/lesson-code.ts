@@ -1,9 +1,10 @@
-import { nodeNames } from '../../common/topology.ts'
+import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { listFailures, type PlacedRun } from '../../course/lesson/failures.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
-import { codeSign, horizontal } from '../frame/theme.ts'
+import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
 import type { LabState } from './lab-state.ts'
 
 /** Markdown as rows, and its code that can be typed or copied. */
@@ -26,6 +27,32 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
 
 /** Identifies a block in a lesson. Its index is not enough, because the last hint adds blocks. */
 export const blockKey = (section: number, index: number, { text }: PlacedCode): string => `${section} ${index} ${text}`
+
+/** The controllers on which something has happened with a block. */
+export interface BlockState {
+  /** It has run there, by the record of the shells, whether it has failed or not. */
+  readonly runOn: readonly NodeName[]
+  readonly failedOn: readonly NodeName[]
+  /** It need not be typed there again: it has run without a failure, or the record does not have it yet. */
+  readonly typedOn: readonly NodeName[]
+}
+
+export const listBlockStates = (
+  code: readonly PlacedCode[],
+  runs: readonly PlacedRun[],
+  state: Pick<LabState, 'section' | 'typedOn'>
+): readonly BlockState[] => {
+  const failures = listFailures(runs)
+  return code.map((block, index) => {
+    const nodesOf = (all: readonly PlacedRun[]): readonly NodeName[] =>
+      nodeNames.filter((node) =>
+        all.some((run) => run.node === node && run.block !== undefined && run.block.id === block.id)
+      )
+    const [runOn, failedOn] = [nodesOf(runs), nodesOf(failures)]
+    const typed = [...runOn, ...(state.typedOn[blockKey(state.section, index, block)] ?? [])]
+    return { runOn, failedOn, typedOn: nodeNames.filter((node) => typed.includes(node) && !failedOn.includes(node)) }
+  })
+}
 
 /** The longest line above and below code. */
 const maxLineLength = 88
@@ -58,29 +85,48 @@ const drawFrame = (
   if (isFree(rows[last + 1])) rows[last + 1] = paint(tone, horizontal.repeat(width))
 }
 
+const numbersOf = (nodes: readonly NodeName[]): readonly number[] => nodes.map((node) => nodeNames.indexOf(node) + 1)
+
 /**
  * The rows with the chosen block of code in bold between bright lines. The upper line has a sign, and says on which controllers the
- * block was typed. A tick would look like a check that has passed.
+ * block was typed. A tick would look like a check that has passed. The line above any block says where it has failed.
  */
 export const withChosenCode = (
   { rows, code }: RowsWithCode,
-  state: Pick<LabState, 'section' | 'code' | 'typedOn'>,
+  chosen: number | undefined,
+  states: readonly BlockState[],
   page: MarkdownPage,
   words: Words
 ): readonly string[] => {
-  const block = code[state.code ?? -1]
-  if (state.code === undefined || block === undefined) return rows
-  const typedOn = state.typedOn[blockKey(state.section, state.code, block)] ?? []
-  const shown = rows.map((row, index) => (index < block.first || index > block.last ? row : page.paint('strong', row)))
-  // The quiet lines give way to bright ones, except the one that names the controllers of the next block.
-  const isOfNext = code.some(
-    (next) => next.first === block.last + 2 && next.kind !== 'file' && placeOf(next, words) !== ''
-  )
-  for (const line of [block.first - 1, ...(isOfNext ? [] : [block.last + 1])])
-    if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
-  const typed = typedOn.length === 0 ? [] : [words.typedOn(typedOn.map((node) => nodeNames.indexOf(node) + 1).sort())]
-  const name = fit([placeOf(block, words), ...typed].join(' '), Math.min(page.columns, maxLineLength) - 8)
-  drawFrame(shown, block, `${name} ${codeSign}`.trim(), 'accent', page)
+  const { first = 0, last = -1 } = code[chosen ?? -1] ?? {}
+  const shown = rows.map((row, index) => (index < first || index > last ? row : page.paint('strong', row)))
+  // Two blocks may share a line, which the second one gets.
+  for (const [index, block] of code.entries()) {
+    const { typedOn = [], failedOn = [] } = states[index] ?? {}
+    const isChosen = index === chosen
+    if (!isChosen && failedOn.length === 0) continue
+    const failed = failedOn.length === 0 ? '' : `${outcomeIcons.fail.sign} ${words.failedOn(numbersOf(failedOn))}`
+    // A screen reader has no lines, but a row that announces the block.
+    if (page.paint.spoken && failedOn.length > 0) shown[block.first - 1] += ` ${words.failedOn(numbersOf(failedOn))}`
+    // The quiet lines give way to bright ones, except the one that names the controllers of the next block.
+    const isOfNext = code.some(
+      (next) => next.first === block.last + 2 && next.kind !== 'file' && placeOf(next, words) !== ''
+    )
+    for (const line of [block.first - 1, ...(isOfNext ? [] : [block.last + 1])])
+      if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
+    const typed = isChosen && typedOn.length > 0 ? words.typedOn(numbersOf(typedOn)) : ''
+    const name = fit(
+      [placeOf(block, words), failed, typed].filter(Boolean).join(' '),
+      Math.min(page.columns, maxLineLength) - 8
+    )
+    drawFrame(
+      shown,
+      block,
+      isChosen ? `${name} ${codeSign}`.trim() : name,
+      failedOn.length > 0 ? 'bad' : 'accent',
+      page
+    )
+  }
   return shown
 }
 

@@ -1,8 +1,9 @@
 import { useMemo } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
+import { placeRuns } from '../../course/lesson/failures.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
-import { listRunOn, type ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
@@ -16,7 +17,7 @@ import { type Entry, entriesOf, type Group, groupChecks, knownFrom } from './che
 import { checkRows, hintRows, markdownPage } from './details.ts'
 import { endRows, isComplete } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
-import { renderWithCode, withChosenCode } from './lesson-code.ts'
+import { type BlockState, listBlockStates, renderWithCode, withChosenCode } from './lesson-code.ts'
 import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
 import { findOpenPrediction, withPredictions } from './predictions.ts'
 import { withMatches } from './search.ts'
@@ -70,15 +71,15 @@ export interface LabModel extends LabData {
   readonly page: MarkdownPage
   /** The code of this part of the lesson. */
   readonly code: readonly PlacedCode[]
-  /** For each block of `code`, the controllers on which it has run. */
-  readonly runOn: readonly (readonly NodeName[])[]
+  /** One for each block of `code`. */
+  readonly blockStates: readonly BlockState[]
 }
 
 const noLesson: Lesson = []
 
 /** Works out what the panes show from what is known of the lab. */
 export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
-  const { lab, state, lesson, checks, remarks, experiments, opened, challenge } = data
+  const { lab, state, lesson, checks, remarks, experiments, opened, challenge, shellRecord } = data
   const { paint, language, size, study, highlight } = useUi()
   const { locale, messages } = language
   const { values } = study
@@ -140,6 +141,10 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
 
   const markdown = section?.markdown ?? ''
   const text = useMemo(() => renderWithCode(markdown, page, messages.tui.code), [markdown, page, messages])
+  const blockStates = useMemo(() => {
+    const runs = placeRuns(shellRecord, lab.id, lesson.kind === 'lesson' ? lesson.blocks : [])
+    return listBlockStates(text.code, runs, { section: state.section, typedOn: state.typedOn })
+  }, [shellRecord, lab, lesson, text, state.section, state.typedOn])
   const { labs } = study.course
   const next = [...labs.slice(labs.indexOf(lab) + 1), ...labs.slice(0, labs.indexOf(lab))].find(
     ({ id }) => study.progress.get(id)?.state === 'open'
@@ -162,19 +167,13 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
       return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
     if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
-    return withChosenCode(
-      text,
-      { section: state.section, code: state.code, typedOn: state.typedOn },
-      page,
-      messages.tui.code
-    )
+    return withChosenCode(text, state.code, blockStates, page, messages.tui.code)
   }, [
     groups,
     state.check,
     state.page,
-    state.section,
     state.code,
-    state.typedOn,
+    blockStates,
     pattern,
     lab,
     task,
@@ -214,6 +213,6 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     heightBesideShell: lessonArea(layoutWith(true, { ...state.panes, focus: 'shell' }))?.rows ?? height,
     page,
     code: text.code,
-    runOn: text.code.map(({ id }) => listRunOn(data.shellRecord, lab.id, id))
+    blockStates
   }
 }

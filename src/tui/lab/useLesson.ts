@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { withBlockIds } from '../../course/lesson/block-ids.ts'
+import { type LessonBlock, readBlocks } from '../../course/lesson/blocks.ts'
 import { parseLesson, readLessonText } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
@@ -9,7 +10,7 @@ import { useUi } from '../frame/ui.ts'
 /** A lesson with the learner's values in it, or why it cannot be read. */
 export type LoadedLesson =
   | { readonly kind: 'loading' }
-  | { readonly kind: 'lesson'; readonly lesson: Lesson }
+  | { readonly kind: 'lesson'; readonly lesson: Lesson; readonly blocks: readonly LessonBlock[] }
   | { readonly kind: 'problem'; readonly error: unknown }
 
 const loading: LoadedLesson = { kind: 'loading' }
@@ -21,7 +22,7 @@ const readWithIds: typeof readSheet = async (lab, locale) =>
 export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
   const { language, study } = useUi()
   const { locale } = language
-  const { values } = study
+  const { course, values } = study
   const [last, setLast] = useState<{ readonly isSheet: boolean; readonly loaded: LoadedLesson }>()
   useEffect(() => {
     let isWanted = true
@@ -29,15 +30,16 @@ export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
       if (isWanted) setLast({ isSheet, loaded })
     }
     const read = isSheet ? readSheet : readWithIds
-    read(lab, locale)
-      .then((lesson) => lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) })))
-      .then(
-        (lesson) => show({ kind: 'lesson', lesson }),
-        (error: unknown) => show({ kind: 'problem', error })
-      )
+    const filled = read(lab, locale).then((lesson) =>
+      lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
+    )
+    Promise.all([filled, isSheet ? [] : readBlocks(lab, { course, values })]).then(
+      ([lesson, blocks]) => show({ kind: 'lesson', lesson, blocks }),
+      (error: unknown) => show({ kind: 'problem', error })
+    )
     return () => {
       isWanted = false
     }
-  }, [lab, locale, values, isSheet])
+  }, [lab, locale, course, values, isSheet])
   return last?.isSheet === isSheet ? last.loaded : loading
 }

@@ -14,7 +14,8 @@ it('says above the chosen block on which controllers it was typed', () => {
   }
   const [above] = withChosenCode(
     lesson,
-    { section: 0, code: 0, typedOn: { '0 0 uptime': ['controller3', 'controller1'] } },
+    0,
+    [{ runOn: [], failedOn: [], typedOn: ['controller1', 'controller3'] }],
     page,
     en.tui.code
   )
@@ -29,6 +30,6 @@ it('keeps the controller above the block that follows the chosen one', () => {
     page,
     en.tui.code
   )
-  const rows = withChosenCode(lesson, { section: 0, code: 0, typedOn: {} }, page, en.tui.code)
+  const rows = withChosenCode(lesson, 0, [], page, en.tui.code)
   expect(stripVTControlCharacters(rows.join('\n'))).toMatch(/controller2 ←.*\njoin\n── controller3 ─+\njoin/)
 })

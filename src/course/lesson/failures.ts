@@ -1,0 +1,44 @@
+// The failures in the record of the shells that still count.
+
+import { type NodeName, nodeNames } from '../../common/topology.ts'
+import type { LessonBlock } from './blocks.ts'
+import { changesController } from './changes.ts'
+import type { ShellRecord, ShellRun } from './shell-runs.ts'
+
+export interface PlacedRun extends Omit<ShellRun, 'block'> {
+  readonly node: NodeName
+  readonly block: LessonBlock | undefined
+}
+
+/** The runs in a lab on all controllers, oldest first, and each with its task. Those of blocks that are gone are left out. */
+export const placeRuns = (record: ShellRecord, lab: string, blocks: readonly LessonBlock[]): readonly PlacedRun[] =>
+  nodeNames
+    .flatMap((node) =>
+      (record[node] ?? []).flatMap((run) => {
+        const block = blocks.find(({ id }) => id === run.block)
+        return run.lab === lab && run.block === block?.id ? { ...run, node, block, task: run.task ?? block?.task } : []
+      })
+    )
+    .toSorted((first, second) => first.at - second.at)
+
+/** The share of some words that others have, too. */
+export const shareOf = (words: readonly string[], others: readonly string[]): number =>
+  words.filter((word) => others.includes(word)).length / Math.max(1, words.length)
+
+const replaces = (later: PlacedRun, { node, block, task, words = [], failure }: PlacedRun): boolean => {
+  if (later.isSolution) return later.task === task
+  // A block stays failed until something succeeds. Of tries by hand, the last one counts.
+  if (later.failure !== undefined && block !== undefined) return false
+  if (block !== undefined && later.block === block) return !block.nodes.includes(node) || block.changes === 'cluster'
+  if (later.node !== node && changesController(failure?.command ?? '')) return false
+  // Other blocks of a page often differ from the failed command in a few words only.
+  if (later.block !== undefined) return shareOf(words, later.block.words) >= (block ? 1 : 2 / 3)
+  return Math.max(shareOf(words, later.words ?? []), shareOf(later.words ?? [], words)) >= 2 / 3
+}
+
+/** Without those that the lesson expects, and those that a later run has replaced. */
+export const listFailures = (runs: readonly PlacedRun[]): readonly PlacedRun[] =>
+  runs.filter(
+    (run, at) =>
+      run.failure !== undefined && !run.block?.fails && !runs.slice(at + 1).some((later) => replaces(later, run))
+  )

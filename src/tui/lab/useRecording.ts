@@ -1,0 +1,27 @@
+import { useEffect } from 'react'
+import type { ShellDeck } from '../shell/deck.ts'
+import type { LabAction } from './lab-state.ts'
+import { blockKey } from './lesson-code.ts'
+import type { LabModel } from './useLabModel.ts'
+
+/** Tells the shells which task is in hand, and leaves it to their record to remember the blocks that have run. */
+export const useRecording = (
+  { lab, task, state: { section, typedOn }, code, blockStates }: LabModel,
+  shells: ShellDeck,
+  isVisible: boolean,
+  dispatch: (action: LabAction) => void
+): void => {
+  useEffect(() => {
+    shells.inHand = isVisible ? { lab: lab.id, task: task?.id } : undefined
+    return () => {
+      shells.inHand = undefined
+    }
+  }, [shells, isVisible, lab, task])
+  // Only the record notices a restore in another terminal.
+  useEffect(() => {
+    for (const [index, { runOn }] of blockStates.entries()) {
+      const block = code[index] && blockKey(section, index, code[index])
+      for (const on of runOn) if (block && typedOn[block]?.includes(on)) dispatch({ type: 'recorded', block, on })
+    }
+  }, [code, blockStates, section, typedOn, dispatch])
+}
