@@ -150,6 +150,9 @@ vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
       }
       return { facts, explained: async () => facts, recorded: { sections: [], nodes: {} } }
     }
+    async askOpen() {
+      return { kind: 'output', text: '' }
+    }
     close() {}
   }
 }))
