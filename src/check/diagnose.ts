@@ -34,7 +34,7 @@ export const diagnose = (
     .map((definition): Fit => ({ definition, nodes: fittingNodes(withOutput(definition), facts, values) }))
     .filter(({ nodes }) => nodes.length > 0)
     .sort((one, other) => likelier(one.definition, other.definition))
-  const ownWords = collectErrorOutput(judgements, facts)
+  const errorOutput = collectErrorOutput(judgements, facts)
   const shown = new Set<Fit>()
   const found = new Map<Judgement, readonly Cause[]>()
   for (const failure of failures) {
@@ -43,7 +43,7 @@ export const diagnose = (
     )
     const explainedOn = [
       ...explaining.flatMap(({ definition, nodes }) => (definition.fallback ? [] : nodes)),
-      ...(ownWords.get(failure.judgement) ?? []).map(({ node }) => node)
+      ...(errorOutput.get(failure.judgement) ?? []).flatMap(({ nodes }) => nodes)
     ]
     const givesWay = ({ definition, nodes }: Fit): boolean =>
       definition.fallback === true && nodes.every((node) => explainedOn.includes(node))

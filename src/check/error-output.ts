@@ -1,7 +1,7 @@
 import type { FactValue } from '../probe/probe.ts'
 import { probeOf, probesOf } from '../probe/registry.ts'
 import { type ClusterFacts, type Judgement, lookUpEvidence, lookUpFact } from './evaluate.ts'
-import type { ErrorOutput } from './outcome.ts'
+import type { Finding } from './finding.ts'
 import { makeExcerpt } from './text.ts'
 
 const textOf = (value: FactValue): string =>
@@ -17,26 +17,28 @@ const bounds = { lines: 12, columns: 400 }
 export const collectErrorOutput = (
   judgements: readonly Judgement[],
   facts: ClusterFacts
-): ReadonlyMap<Judgement, readonly ErrorOutput[]> => {
+): ReadonlyMap<Judgement, readonly Finding[]> => {
   const shown = new Set<string>()
   const isNew = (line: string): boolean => !shown.has(line) && shown.add(line).has(line)
-  const wordsFor = ({ outcome, nodes }: Judgement): readonly ErrorOutput[] =>
+  const outputFor = ({ outcome, nodes }: Judgement): readonly Finding[] =>
     nodes.flatMap(({ node, facts: judged }) => {
       const concerned = judged.flatMap(({ fact, outcome: one }) => (one === outcome ? [fact] : []))
       return (outcome === 'not-yet' ? [] : probesOf(concerned)).flatMap((id) =>
-        (probeOf(id).errorOutput ?? []).flatMap(({ fact, explains, always = false }) => {
+        (probeOf(id).errorOutput ?? []).flatMap(({ fact, explains, always = false }): readonly Finding[] => {
           if (outcome === 'pass' && !always) return []
           if (!explains.some((name) => concerned.includes(`${id}.${name}`))) return []
           const key = `${id}.${fact}`
           const state = lookUpFact(key, facts[node])
           const text = state.kind === 'value' ? makeExcerpt(textOf(state.value), bounds) : ''
           const lines = text.split('\n').filter((line) => line !== '' && isNew(`${node} ${line}`))
-          return lines.length === 0 ? [] : [{ node, command: lookUpEvidence(key, facts[node])?.command ?? '', lines }]
+          if (lines.length === 0) return []
+          const place = lookUpEvidence(key, facts[node])?.command ?? ''
+          return [{ source: 'error-output', nodes: [node], place, lines: lines.map((text) => ({ text })), facts: [] }]
         })
       )
     })
   const passedLast = judgements.toSorted(
     (one, other) => Number(one.outcome === 'pass') - Number(other.outcome === 'pass')
   )
-  return new Map(passedLast.map((judgement) => [judgement, wordsFor(judgement)]))
+  return new Map(passedLast.map((judgement) => [judgement, outputFor(judgement)]))
 }

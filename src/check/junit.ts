@@ -1,4 +1,5 @@
 import { stripControl } from '../text/control.ts'
+import { errorOutputOf } from './json.ts'
 import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
 
 /**
@@ -48,7 +49,9 @@ const details = (check: CheckResult): string =>
     check.expected,
     check.observed,
     ...(check.diagnoses ?? []).map(({ code, message }) => `${code}: ${message}`),
-    ...(check.ownWords ?? []).map(({ node, command, lines }) => `${node}$ ${command}\n${lines.join('\n')}`),
+    ...errorOutputOf(check.findings ?? []).map(
+      ({ node, command, lines }) => `${node}$ ${command}\n${lines.join('\n')}`
+    ),
     ...(check.evidence ?? []).map(({ node, command, excerpt }) => `${node}$ ${command}\n${excerpt}`)
   ]
     .filter((part) => part !== undefined)

@@ -2,29 +2,28 @@ import type { NodeName } from '../common/topology.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, CheckDefinition, ExperimentStep } from '../course/schema/check.ts'
-import { fill } from '../course/variables.ts'
+import { fill, findPlaceholders } from '../course/variables.ts'
 import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
 import { type Cause, outputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
 import { type BehaviourJudgement, describeStep, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
+import type { Diagnosis, Finding } from './finding.ts'
 import { expected, factsToShow, listMismatches, observed, type ShownFact } from './mismatches.ts'
 import { findNearMiss } from './near-miss.ts'
-import type { CheckReport, CheckResult, Diagnosis, ErrorOutput, Evidence, LabResult, Outcome } from './outcome.ts'
+import type { CheckReport, CheckResult, Evidence, LabResult, Outcome } from './outcome.ts'
 import type { Progress } from './progress.ts'
 import { withScriptWords } from './script-words.ts'
 import { makeExcerpt, makeFocusedExcerpt, oneLine } from './text.ts'
-import type { UnusualFact } from './unusual.ts'
 
 /** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
   readonly judgement: Judgement
   readonly durationMs: number
   readonly progress?: Progress | undefined
-  readonly unusual?: readonly UnusualFact[]
   readonly causes: readonly Cause[]
-  readonly ownWords: readonly ErrorOutput[]
+  readonly errorOutput: readonly Finding[]
 }
 
 export interface JudgedBehaviour {
@@ -156,7 +155,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
 
 const reportCheck = (
   lab: CourseLab,
-  { judgement, durationMs, progress, unusual = [], causes, ownWords }: JudgedCheck,
+  { judgement, durationMs, progress, causes, errorOutput }: JudgedCheck,
   localization: Localization
 ): CheckResult => {
   const format = factFormatter(localization.messages, localization.locale, localization.values)
@@ -184,15 +183,7 @@ const reportCheck = (
       : {}),
     ...(isHalfDone ? { missingOn } : {}),
     ...(diagnoses.length === 0 ? {} : { diagnoses }),
-    ...(ownWords.length === 0 ? {} : { ownWords }),
-    ...(unusual.length > 0 && {
-      unusual: unusual.map(({ node, fact, value }) => ({
-        node,
-        fact,
-        text:
-          value === true ? format.name(fact) : words.fact({ fact: format.name(fact), value: format.value(fact, value) })
-      }))
-    }),
+    ...(errorOutput.length === 0 ? {} : { findings: errorOutput }),
     ...(progress && { underWay: { kind: progress.kind, message: describeProgress(progress, judgement, localization) } })
   }
 }
@@ -253,6 +244,7 @@ const diagnosisOf = (
   return {
     code: definition.code,
     message: [message, ...outputFacts(definition).map((fact) => facts[fact])].join(' '),
+    ...(findPlaceholders(definition.message.en).includes('node') && { nodes }),
     ...(look === undefined ? {} : { look }),
     ...((definition.fallback || definition.unspecific) && { fallback: true }),
     ...(definition.symptom && { symptom: true })

@@ -1,5 +1,4 @@
 import { type Course, type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
-import { isInExam } from '../course/grading/exam.ts'
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
@@ -12,7 +11,6 @@ import type { CheckReport, LabResult } from './outcome.ts'
 import type { CheckedLabs } from './plan/plan.ts'
 import { type JudgedCheck, reportLab, reportLabs } from './report.ts'
 import { type Clock, type SettleOptions, settle } from './retry.ts'
-import { findUnusual } from './unusual.ts'
 import type { Settled } from './waiting.ts'
 
 export interface CheckRun {
@@ -41,17 +39,15 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const wanted = { ...wantedFor(course, labs), fillIn: (text: string) => fill(text, localization.values) }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
     labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values))
-  const inExam = labs.filter(({ id }) => isInExam(course, id)).flatMap(factChecksOf)
   const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
     const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
-    const ownWords = collectErrorOutput(judgements, facts)
+    const errorOutput = collectErrorOutput(judgements, facts)
     return judgements.map((judgement, index) => ({
       judgement,
       durationMs: knownAfter[index] ?? 0,
       progress: progress[index],
-      unusual: inExam.includes(judgement.check) ? [] : findUnusual(judgement, facts),
       causes: causes.get(judgement) ?? [],
-      ownWords: ownWords.get(judgement) ?? []
+      errorOutput: errorOutput.get(judgement) ?? []
     }))
   }
   const reportOf = (settled: Settled): CheckReport => {
@@ -67,7 +63,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const tellLab = (lab: CourseLab, facts: ClusterFacts): void => {
     const judgements = evaluate(factChecksOf(lab), facts, localization.values)
     if (judgements.some(({ outcome }) => outcome === 'fail' || outcome === 'error')) return
-    const judged = judgements.map((judgement) => ({ judgement, durationMs: 0, causes: [], ownWords: [] }))
+    const judged = judgements.map((judgement) => ({ judgement, durationMs: 0, causes: [], errorOutput: [] }))
     onLab?.(reportLab(lab, judged, localization))
   }
   const collect = (checks: 'all' | readonly FactCheck[]): Promise<ProbeRun> => {

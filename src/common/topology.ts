@@ -83,3 +83,11 @@ export const forEachNode = async <T>(call: (node: NodeName) => Promise<T>): Prom
   ])
   return { controller1, controller2, controller3 }
 }
+
+export type ByNode<T> = Readonly<Record<NodeName, T>>
+
+export const mapNodes = <T>(make: (node: NodeName) => T): ByNode<T> => ({
+  controller1: make('controller1'),
+  controller2: make('controller2'),
+  controller3: make('controller3')
+})

@@ -118,7 +118,8 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
 export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
     raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
-      if (word === 'file') return [[first, [`(${about})`, ...linesIn(first, withoutSecrets(content))]]]
+      if (word === 'file')
+        return [[first, [...(about ? [`(${about})`] : []), ...linesIn(first, withoutSecrets(content))]]]
       const state = isState(word) ? readState(word, first) : undefined
       if (state !== undefined)
         return [[word, state.map((line) => withUnseen(withoutSecrets(line)).slice(0, maxStateLine))]]

@@ -1,4 +1,4 @@
-import type { Difference } from '../check/outcome.ts'
+import type { Finding, FoundLine } from '../check/finding.ts'
 import { type NodeName, nodeNames, type Topology } from '../common/topology.ts'
 import { probeIds, probeOf } from '../probe/registry.ts'
 import { isState } from '../probe/setup/state.ts'
@@ -9,27 +9,34 @@ import { pairLines } from './pairs.ts'
 /** Most lines of a kind that one difference shows. */
 const maxLines = 4
 
-type Kind = Pick<Difference, 'from' | 'node' | 'since'>
+/** The lines that only this controller has (`here`), and those that it lacks (`there`). */
+interface Difference {
+  readonly place: string
+  readonly here: readonly string[]
+  readonly there: readonly string[]
+}
 
 /** The name of a section needs no line of its own where it stands before a setting. */
 const withoutHeadings = (lines: readonly string[]): readonly string[] =>
   lines.filter((line, at) => !(line.endsWith(']') && lines[at + 1]?.startsWith(`${line} `)))
 
-/** A difference at one place, or none where nothing differs. A port that nobody uses is a consequence, and no cause. */
-const difference = (
-  kind: Kind,
-  place: string,
-  lines: { readonly here: readonly string[]; readonly there: readonly string[] }
-): readonly Difference[] => {
-  const [own, others] = [withoutHeadings(lines.here), place === 'sockets' ? [] : withoutHeadings(lines.there)]
-  const here = own.slice(0, maxLines)
-  // A line without the one that has replaced it would look as if it had been removed.
+/** Nothing where nothing differs. A line without the one that it has replaced would look as if it had been added. */
+export const toFinding = (
+  origin: { readonly source: 'others' } | { readonly source: 'earlier' | 'start'; readonly since: string },
+  node: NodeName,
+  { place, here, there }: Difference
+): readonly Finding[] => {
+  // A port that nobody uses is a consequence, and no cause.
+  const [own, others] = [withoutHeadings(here), place === 'sockets' ? [] : withoutHeadings(there)]
   const pairs = pairLines(own, others)
-  const replaced = here.flatMap((line) => pairs.get(line) ?? [])
-  const removed = others.filter((line) => ![...pairs.values()].includes(line)).slice(0, maxLines - replaced.length)
-  const there = others.filter((line) => replaced.includes(line) || removed.includes(line))
-  const omitted = own.length + others.length - here.length - there.length
-  return here.length + there.length === 0 ? [] : [{ ...kind, place, here, there, ...(omitted > 0 && { omitted }) }]
+  const present = own.slice(0, maxLines).map((text): FoundLine => ({ text, replaces: pairs.get(text) }))
+  const replaced = present.filter(({ replaces }) => replaces !== undefined).length
+  const removed = others.filter((line) => ![...pairs.values()].includes(line)).slice(0, maxLines - replaced)
+  const lines = [...present, ...removed.map((text): FoundLine => ({ text, isMissing: true }))]
+  const omitted = own.length + others.length - lines.length - replaced
+  return lines.length === 0
+    ? []
+    : [{ ...origin, nodes: [node], place, lines, facts: [], ...(omitted > 0 && { omitted }) }]
 }
 
 /** Whether a controller has said what it has at a place. One that answered too late does not lack what it left out. */
@@ -119,7 +126,7 @@ export const compareWithOthers = (
   all: Readonly<Record<NodeName, Description>>,
   isConcerned: (place: string) => boolean,
   topology: Topology
-): readonly Pick<Difference, 'place' | 'here' | 'there'>[] => {
+): readonly Difference[] => {
   const [first, second] = nodeNames.filter((name) => name !== node)
   if (first === undefined || second === undefined) return []
   const places = listPlaces([all[node], all[first], all[second]]).filter(isConcerned)
@@ -146,16 +153,8 @@ export const compareWithOthers = (
 }
 
 /** The same with only as many lines as a screen has room for. */
-export const fromOthers = (...compared: Parameters<typeof compareWithOthers>): readonly Difference[] =>
-  compareWithOthers(...compared).flatMap(({ place, ...lines }) =>
-    difference({ from: 'others', node: compared[0] }, place, lines)
-  )
-
-/** Whether another difference already has the lines that are new on the controller at that place. */
-const isTold =
-  ({ node, place, here }: Difference) =>
-  (other: Difference): boolean =>
-    other.node === node && other.place === place && here.every((line) => other.here.includes(line))
+export const fromOthers = (...compared: Parameters<typeof compareWithOthers>): readonly Finding[] =>
+  compareWithOthers(...compared).flatMap((difference) => toFinding({ source: 'others' }, compared[0], difference))
 
 /** Changes on a controller since an earlier time. */
 export const fromEarlier = (
@@ -163,7 +162,7 @@ export const fromEarlier = (
   now: Description,
   before: { readonly at: string; readonly description: Description },
   isConcerned: (place: string) => boolean
-): readonly Difference[] => {
+): readonly Finding[] => {
   const places = listPlaces([now, before.description]).filter(isConcerned)
   return places
     .filter((place) => isDescribed(now, place) && isDescribed(before.description, place))
@@ -171,18 +170,10 @@ export const fromEarlier = (
       const [here, there] = [now[place] ?? [], before.description[place] ?? []]
       // Earlier versions of Quorate have stored Pacemaker's configuration as XML, in which every line would differ.
       if (place.endsWith('.xml') && there.some((line) => line.startsWith('<'))) return []
-      return difference({ from: 'earlier', node, since: before.at }, place, {
+      return toFinding({ source: 'earlier', since: before.at }, node, {
+        place,
         here: here.filter((line) => !there.includes(line)),
         there: there.filter((line) => !here.includes(line))
       })
     })
-}
-
-/**
- * All differences of a controller, those in files first. A change since an earlier time is left out where the other
- * controllers show it, too.
- */
-export const together = (others: readonly Difference[], earlier: readonly Difference[]): readonly Difference[] => {
-  const all = [...others, ...earlier.filter((one) => !others.some(isTold(one)))]
-  return [...all.filter(({ place }) => !isPlace(place)), ...all.filter(({ place }) => isPlace(place))]
 }

@@ -1,5 +1,6 @@
 // Tells what belongs to a failure: the services that the check or its failed step uses, those that they need, and the host.
 
+import { listErrorOutput, listPresent } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { type CourseLab, factChecksOf, isBehaviour } from '../course/course.ts'
@@ -15,6 +16,9 @@ import { concerns, type Description, isPlace } from './description.ts'
 import { listUnits } from './relevance.ts'
 
 export interface Link {
+  readonly lab: CourseLab
+  /** Only a file or a package is missing, which no setting explains. */
+  readonly lacksInstallation: boolean
   /** The controllers on which the cause is looked for. */
   readonly nodes: readonly NodeName[]
   /** The systems whose files may be the cause. */
@@ -62,21 +66,12 @@ const isLocal = (fact: string): boolean => /^(?:file|content|package|user|group)
 /** Lists in which a line of an unknown program says nothing, unless the check or an error names it. */
 const inventories = ['units', 'packages', 'sockets']
 
-/** Undefined for a check that has not failed. */
+/** Undefined for a check that the labs do not have. */
 export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
-  const {
-    id,
-    outcome,
-    failedOn = [],
-    failedFacts = [],
-    observed = '',
-    ownWords = [],
-    stepsPassed,
-    untested = []
-  } = result
+  const { id, failedOn = [], failedFacts = [], observed = '', stepsPassed, untested = [] } = result
   const lab = labs.find((one) => id.startsWith(`${one.id}.`))
   const check = lab?.checks.find((one) => `${lab.id}.${one.id}` === id)
-  if (lab === undefined || check === undefined || outcome !== 'fail') return undefined
+  if (lab === undefined || check === undefined) return undefined
   const hasRun = ({ waitsFor }: ExperimentStep): boolean => !untested.some(({ until }) => until === waitsFor?.check)
   const isExperiment = isBehaviour(check)
   const scripts = isExperiment
@@ -93,7 +88,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     const named = findSystems(text)
     return named.length > 0 && !named.some((one) => used.includes(one))
   }
-  const said = [script, ...(lab.files ?? []), observed, ...ownWords.flatMap(({ lines }) => lines)].join('\n')
+  const said = [script, ...(lab.files ?? []), observed, ...listErrorOutput(result).flatMap(listPresent)].join('\n')
   const words = new Set(said.match(/\w+/g))
   // The first word of a unit or a package, or the port of a socket. The three controllers have mostly the same lines.
   const isListed = remember(
@@ -106,6 +101,8 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
   const usesNetwork = isExperiment || !failedFacts.every(isLocal) || failedFacts.length === 0
   const units = [...listUnits(isExperiment ? [] : factsOf(check)), ...listServices(used).map(({ unit }) => unit)]
   return {
+    lab,
+    lacksInstallation: failedFacts.length > 0 && failedFacts.every((fact) => /\.(?:exists|installed)$/.test(fact)),
     nodes: isExperiment ? nodeNames : failedOn,
     systems,
     disabled,

@@ -1,13 +1,13 @@
 // Finds the lines of configuration files that decide a fact. That helps where all three controllers have the same mistake.
 
 import { distance } from 'fastest-levenshtein'
-import type { OptionLines } from '../check/outcome.ts'
+import type { Finding } from '../check/finding.ts'
 import type { NodeName } from '../common/topology.ts'
 import type { OptionGroup } from '../probe/probe.ts'
 import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
-import { withUnseen } from '../text/unseen.ts'
 import { dropsPackets, filterCommand, isFileOf } from './description.ts'
+import { readNumberedLines } from './lines.ts'
 
 /** Most lines that are shown of one file. */
 const maxLines = 8
@@ -18,21 +18,17 @@ interface Line {
   readonly text: string
   /** The last `[section]` above it, or an empty text. */
   readonly section: string
-  /** The lines of its block: one that is not indented, and the indented ones below it. */
+  /** The lines of its block: its heading, and the indented ones below it. */
   readonly block: readonly string[]
 }
 
 const readLines = ({ path: file, text: content }: ConfigurationFile): readonly Line[] => {
-  let section = ''
+  const lines = readNumberedLines(content).filter(({ text }) => !text.startsWith('['))
   let block: string[] = []
-  return content.split('\n').flatMap((written, at) => {
-    const text = written.trim()
-    if (text === '' || /^[#;]/.test(text)) return []
-    if (/^\S/.test(written)) block = []
-    block.push(written)
-    if (!text.startsWith('[')) return [{ file, number: at + 1, text, section, block }]
-    section = text
-    return []
+  return lines.map(({ heading, ...line }) => {
+    if (heading === '') block = []
+    block.push(line.text)
+    return { ...line, file, block }
   })
 }
 
@@ -63,13 +59,15 @@ const isSimilar = (name: string, line: Line): boolean => {
   return typos <= Math.min(5, Math.floor(key.length / 5))
 }
 
-const groupByFile = (node: NodeName, lines: readonly Line[], absent?: string): readonly OptionLines[] =>
-  [...Map.groupBy(lines, ({ file }) => file)].map(([file, own]) => ({
-    node,
-    file,
+const groupByFile = (node: NodeName, lines: readonly Line[], absent?: string): readonly Finding[] =>
+  [...Map.groupBy(lines, ({ file }) => file)].map(([place, own]) => ({
+    source: 'options',
+    nodes: [node],
+    place,
     lines: own
       .slice(-maxLines)
-      .map(({ number, section, text }) => withUnseen(`${number}: ${section && `${section} `}${text}`).slice(0, 200)),
+      .map(({ number, section, text }) => ({ number, context: section || undefined, text: text.slice(0, 200) })),
+    facts: [],
     ...(absent === undefined ? {} : { absent })
   }))
 
@@ -77,9 +75,10 @@ const groupsDeciding = (id: ProbeId, facts: readonly string[]): readonly OptionG
   (probeOf(id).options ?? []).filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
 
 /** Whether a line of a difference, which begins with its headings, sets an option that decides one of some facts. */
-export const decidesFact = (line: string, facts: readonly string[]): boolean =>
+export const decidesFact = (line: string, facts: readonly string[], inBlock?: readonly string[]): boolean =>
   probesOf(facts)
     .flatMap((id) => groupsDeciding(id, facts))
+    .filter(({ block }) => inBlock?.some((other) => block?.test(other) ?? true) ?? true)
     .flatMap(({ names }) => names)
     .some((name) => ` ${normalize(line)}`.includes(` ${splitName(name).key}`))
 
@@ -102,7 +101,7 @@ export const findOptionLines = (
   node: NodeName,
   facts: readonly string[],
   files: readonly ConfigurationFile[]
-): readonly OptionLines[] =>
+): readonly Finding[] =>
   probesOf(facts).flatMap((id) => {
     const all: readonly OptionGroup[] = probeOf(id).options ?? []
     const groups = groupsDeciding(id, facts)
@@ -131,7 +130,7 @@ export const findNamedLines = (
   node: NodeName,
   errors: string,
   files: readonly ConfigurationFile[]
-): readonly OptionLines[] => {
+): readonly Finding[] => {
   const named = [
     ...errors.matchAll(/(?<file>\/[\w./-]{1,200})(?::|,? (?:at )?line:? )(?<number>\d+)/g),
     ...errors.matchAll(/line (?<number>\d+) (?:in|of) (?:file )?(?<file>\/[\w./-]*\w)/g)
@@ -148,7 +147,7 @@ export const findFilterRules = (
   node: NodeName,
   files: readonly ConfigurationFile[],
   isLinked: (rule: string) => boolean
-): readonly OptionLines[] => {
+): readonly Finding[] => {
   const rules = files.filter(({ path }) => path === filterCommand).flatMap(readLines)
   return groupByFile(
     node,

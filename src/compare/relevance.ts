@@ -1,11 +1,22 @@
 // Tells whether lines of a controller's setup have to do with a failure.
 
-import type { CheckResult, Unusual } from '../check/outcome.ts'
+import { type Finding, type FoundLine, listErrorOutput, listPresent, withContext } from '../check/finding.ts'
+import type { CheckResult } from '../check/outcome.ts'
 import { isGeneralId } from '../probe/general/general.ts'
 import { probesOf } from '../probe/registry.ts'
 import { systemsOf } from '../probe/setup/names.ts'
 import { listManagers, listServices } from '../probe/setup/services.ts'
 import { decidesFact } from './option-lines.ts'
+
+/** What is known of a failed check. */
+export type Failed = Pick<CheckResult, 'observed' | 'failedFacts' | 'diagnoses' | 'findings'>
+
+export const hasCause = ({ diagnoses = [] }: Failed): boolean => diagnoses.some(({ fallback }) => !fallback)
+
+export const describeCauses = ({ diagnoses = [] }: Failed): string =>
+  diagnoses.flatMap(({ message, fallback }) => (fallback ? [] : message)).join('\n')
+
+export const namesPath = (text: string, path: string): boolean => text.match(/\/[\w./@-]*\w/g)?.includes(path) === true
 
 /** The words that tell one line from another: names of options, paths and values, but no plain English. */
 const findNames = (text: string): readonly string[] =>
@@ -21,24 +32,13 @@ export const sharesName = (lines: readonly string[], text: string): boolean => {
   return lines.flatMap(findNames).some((name) => names.has(name))
 }
 
-/** Whether a line sets an option that decides a failed fact, or shares a name with what was observed, logged or found unusual. */
-export const isConfirmed = (
-  lines: readonly string[],
-  {
-    failedFacts = [],
-    observed = '',
-    ownWords = [],
-    unusual = []
-  }: Pick<CheckResult, 'failedFacts' | 'observed' | 'ownWords' | 'unusual'>
-): boolean =>
-  lines.some((line) => decidesFact(line, failedFacts)) ||
-  sharesName(lines, [observed, ...ownWords.flatMap((one) => one.lines), ...unusual.map(({ text }) => text)].join('\n'))
+/** What the check has observed, and what the services have logged. */
+export const describeSymptoms = (check: Failed): string =>
+  [check.observed, ...listErrorOutput(check).flatMap(listPresent)].join('\n')
 
-/** Such a fact only says that a file is newer than its process, which a comment makes it, too. Corosync's compares settings. */
-export const isAboutFileTime = ({ fact }: Unusual): boolean =>
-  /(?<!corosync)\.(?:restartNeeded|fileChanged|notLoaded)$/.test(fact)
-
-type Failure = Pick<CheckResult, 'failedFacts'>
+/** Whether a line sets an option that decides a failed fact, or shares a name with a symptom. */
+export const isConfirmed = (line: string, check: Failed): boolean =>
+  decidesFact(line, check.failedFacts ?? []) || sharesName([line], describeSymptoms(check))
 
 /** The units that some facts are about, without `.service`. */
 export const listUnits = (facts: readonly string[]): readonly string[] =>
@@ -46,26 +46,41 @@ export const listUnits = (facts: readonly string[]): readonly string[] =>
     (id) => /^unit\(([\w@.-]+?)(?:\.service)?\)$/.exec(id)?.[1] ?? listServices(systemsOf(id)).map(({ unit }) => unit)
   )
 
-/** Whether a line of the list of units says that a service of a failed fact is masked, so that nothing can start it. */
-export const masksService = (line: string, { failedFacts = [] }: Failure): boolean =>
-  listUnits(failedFacts).some((unit) => line === `${unit}.service masked`)
-
-/** Whether a line of the list of units enables a service that does not start at boot. */
-export const enablesService = (line: string, { failedFacts = [] }: Failure): boolean =>
-  listUnits(failedFacts.filter((fact) => fact.endsWith('.enabled'))).some((unit) => line === `${unit}.service enabled`)
-
-/** Whether a line of Pacemaker's configuration decides on which controllers a service runs that is not active. */
-export const placesService = (line: string, { failedFacts = [] }: Failure): boolean => {
-  const inactive = failedFacts.filter((fact) => fact.endsWith('.active') && listManagers(probesOf([fact])).length > 0)
-  return (
-    /^<?(?:clone|rsc_location|rsc_colocation) |target-role.*Stopped/.test(line) &&
-    listUnits(inactive).some((unit) => line.includes(unit))
-  )
-}
+/** Whether a line of Pacemaker's configuration decides on which controllers the service of a fact is active. */
+export const placesService = (line: string, fact: string): boolean =>
+  fact.endsWith('.active') &&
+  listManagers(probesOf([fact])).length > 0 &&
+  /^<?(?:clone|rsc_location|rsc_colocation) |target-role.*Stopped/.test(line) &&
+  listUnits([fact]).some((unit) => line.includes(unit))
 
 /** Whether a line of the journal says that somebody has stopped a unit that the failed system needs. */
-export const stopsDependency = (line: string, { failedFacts = [] }: Failure): boolean => {
+const stopsDependency = (line: string, facts: readonly string[]): boolean => {
   const unit = /^Stopped (\S+)\.service/.exec(line)?.[1]
   // Nothing tells what a script needs: a lab may have asked to stop the unit.
-  return unit !== undefined && !probesOf(failedFacts).some(isGeneralId) && !listUnits(failedFacts).includes(unit)
+  return unit !== undefined && !probesOf(facts).some(isGeneralId) && !listUnits(facts).includes(unit)
+}
+
+/** @param setup the lines that the controller has at the place of the finding */
+const bearsOn = ({ place, lines }: Finding, line: FoundLine, fact: string, setup: readonly string[]): boolean => {
+  const texts = [withContext(line), line.replaces ?? '']
+  if (place === 'units') {
+    const wrong = line.isMissing ? fact.endsWith('.enabled') && 'enabled' : 'masked'
+    return listUnits([fact]).some((unit) => line.text === `${unit}.service ${wrong}`)
+  }
+  // An option such as `server` decides a fact only in one block of HAProxy's file.
+  const [heading = ''] = withContext(line).split(': ')
+  const block = [...setup, ...lines.map(withContext)].filter((other) => other.startsWith(`${heading}: `))
+  const inBlock = [heading, ...block.map((other) => other.slice(heading.length + 2))]
+  return texts.some((text) => decidesFact(text, [fact], inBlock) || placesService(text, fact))
+}
+
+export const withFacts = (finding: Finding, { failedFacts = [] }: Failed, setup: readonly string[] = []): Finding => {
+  const factsOf = (line: FoundLine): readonly string[] =>
+    failedFacts.filter((fact) =>
+      finding.source === 'error-output' ? stopsDependency(line.text, failedFacts) : bearsOn(finding, line, fact, setup)
+    )
+  const lines = finding.lines.map(
+    (line): FoundLine => (factsOf(line).length > 0 ? { ...line, isDeciding: true } : line)
+  )
+  return { ...finding, lines, facts: [...new Set(finding.lines.flatMap(factsOf))] }
 }

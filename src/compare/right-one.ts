@@ -1,28 +1,32 @@
-// If two controllers have the same mistake, the third differs from them. It must not be shown as the wrong one.
+// A controller also differs from the two others if both have the same mistake, or if the learner has done a step only on this
+// one so far. It must not be shown as the wrong one.
 
-import type { Difference, OtherSettings } from '../check/outcome.ts'
+import { type Finding, listAbsent, listPresent } from '../check/finding.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { pairLines } from './pairs.ts'
 
-/** @param deviationsOn how a controller differs from a setup that has passed: a right one, or its own earlier one */
+/**
+ * @param deviationsOn how a controller differs from a setup that has passed: a right one, or its own earlier one
+ * @param isExpected whether that setup has the file, too
+ */
 export const isOfRightOne = (
-  { from, node, place, here, there }: Difference,
-  deviationsOn: (node: NodeName) => readonly OtherSettings[]
+  node: NodeName,
+  difference: Finding,
+  deviationsOn: (node: NodeName) => readonly Finding[],
+  isExpected: boolean
 ): boolean => {
-  if (from !== 'others' || !place.startsWith('/')) return false
-  const at = (name: NodeName): Pick<OtherSettings, 'lines' | 'missing'> => {
+  if (!difference.place.startsWith('/')) return false
+  const deviationOn = (name: NodeName): { readonly wrong: readonly string[]; readonly missing: number } => {
     // The settings of a missing file are listed under its folder.
-    const all = deviationsOn(name).filter((one) => place.startsWith(one.place))
-    return { lines: all.flatMap(({ lines }) => lines), missing: all.flatMap(({ missing }) => missing) }
+    const lines = deviationsOn(name).flatMap((found) => (difference.place.startsWith(found.place) ? found.lines : []))
+    return { wrong: listPresent({ lines }), missing: listAbsent({ lines }).length }
   }
-  const own = at(node)
-  if (here.some((line) => own.lines.includes(line))) return false
-  const isWorse = ({ lines, missing }: typeof own): boolean =>
-    missing.length > own.missing.length ||
-    (missing.length === own.missing.length &&
-      pairLines(
-        lines.filter((line) => !own.lines.includes(line)),
-        there
-      ).size > 0)
-  return nodeNames.every((name) => name === node || isWorse(at(name)))
+  const own = deviationOn(node)
+  if (listPresent(difference).some((line) => own.wrong.includes(line))) return false
+  if (isExpected && own.wrong.length + listAbsent(difference).length === 0) return true
+  const isWorse = ({ wrong, missing }: typeof own): boolean => {
+    const further = wrong.filter((line) => !own.wrong.includes(line))
+    return missing > own.missing || (missing === own.missing && pairLines(further, listAbsent(difference)).size > 0)
+  }
+  return nodeNames.every((name) => name === node || isWorse(deviationOn(name)))
 }

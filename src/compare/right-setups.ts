@@ -1,14 +1,13 @@
 // Compares a learner's settings with those of the solution and of the other ways. That helps where all three controllers have the
 // same mistake, and the check has never passed.
 
-import type { OtherSettings } from '../check/outcome.ts'
+import type { Finding, FoundLine } from '../check/finding.ts'
 import type { NodeName } from '../common/topology.ts'
 import type { Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
-import type { UnloadedFile } from './lesson-lines.ts'
 import { lineText } from './lines.ts'
 import type { Setting } from './settings.ts'
-import { type Entry, entryOf, isHeading, lessonHas, type RightSetup, Way } from './way.ts'
+import { type Entry, entryOf, isHeading, isKnown, lessonHas, type RightSetup, Way } from './way.ts'
 import { splitWords, type Words } from './words.ts'
 
 export interface RightSetups {
@@ -18,23 +17,16 @@ export interface RightSetups {
   readonly others?: readonly RightSetup[]
   /** What the lesson tells the learner to write on a controller, with placeholders. These lines are allowed, too. */
   readonly lessonLines?: (node: NodeName) => readonly string[]
-  /** Whether the lesson asks for a change of a file without a restart. */
-  readonly staysUnloaded?: (file: UnloadedFile) => boolean
   /** Whether the lesson leaves it to the learner to find a word. */
   readonly isToFind: (word: string) => boolean
 }
 
 /** The learner's lines that no right setup has. A setting in which the right setups differ is left to the learner. */
 const findUnknown = (own: readonly Entry[], ways: readonly Way[]): readonly Entry[] => {
-  const isKnownBlock = (block: string): boolean => ways.some((way) => way.in(block).length > 0)
   return own.filter((entry) => {
     // A system may not have answered when the right setups were recorded.
-    if (isState(entry.setting.place) && !isKnownBlock(entry.block)) return false
-    const inScope = (way: Way): readonly Entry[] =>
-      way.entries.filter((one) => one.setting.scope === entry.setting.scope)
-    // The learner may have given the block another name.
-    const near = (way: Way): readonly Entry[] => (isKnownBlock(entry.block) ? way.in(entry.block) : inScope(way))
-    if (ways.some((way) => near(way).some((right) => way.isEqual(right, entry)))) return false
+    if (isState(entry.setting.place) && ways.every((way) => way.in(entry.block).length === 0)) return false
+    if (isKnown(entry, ways)) return false
     const [first, ...others] = ways.flatMap((way) => {
       const right = way.in(entry.block).find((one) => way.isNamedAlike(one, entry))
       return right === undefined ? [] : [{ way, right }]
@@ -119,7 +111,7 @@ export const fromRightSetups = (
   { settings, values }: { readonly settings: readonly Setting[]; readonly values: Values },
   { setups, others = [], lessonLines, isToFind }: RightSetups,
   isConcerned: (place: string) => boolean
-): readonly OtherSettings[] => {
+): readonly Finding[] => {
   const concerning = (all: readonly Setting[]): readonly Setting[] => all.filter(({ place }) => isConcerned(place))
   const wayOf = (setup: RightSetup): Way =>
     new Way({ ...setup, nodes: { ...setup.nodes, [node]: concerning(setup.nodes[node]) } }, node, values)
@@ -142,9 +134,13 @@ export const fromRightSetups = (
     )
   ]
   return [...new Set([...unknown, ...missing].map(({ place }) => place))].map((place) => ({
-    node,
+    source: 'right-setups',
+    nodes: [node],
     place,
-    lines: linesAt(place, unknown),
-    missing: linesAt(place, missing)
+    lines: [
+      ...linesAt(place, unknown).map((text) => ({ text })),
+      ...linesAt(place, missing).map((text): FoundLine => ({ text, isMissing: true }))
+    ],
+    facts: []
   }))
 }

@@ -1,19 +1,19 @@
 // Explains a failed check by the services that it depends on: the errors of their units, and files that have no effect.
 
-import type { CheckReport, CheckResult, ErrorOutput, FileProblem } from '../check/outcome.ts'
+import { type Finding, listErrorOutput } from '../check/finding.ts'
+import type { CheckResult } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
-import { type NodeName, nodeNames } from '../common/topology.ts'
+import type { NodeName } from '../common/topology.ts'
 import { isContainerNoise } from '../probe/debian/journal.ts'
 import { splitLines } from '../probe/probe.ts'
 import { findSystems } from '../probe/setup/names.ts'
-import { listReadPatterns, listServices } from '../probe/setup/services.ts'
+import { listReadPatterns, listServices, reloadsItself } from '../probe/setup/services.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
-import { mapChecks } from './explain.ts'
 import type { Link } from './link.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
-/** Most lines of one unit's errors, and most files at one check. */
-const [maxLines, maxFiles] = [3, 18]
+/** Most lines of one unit's errors, and most files of one controller. */
+const [maxLines, maxFiles] = [3, 6]
 
 const soundsLikeError =
   /error|fatal|\balert\b|emerg|denied|cannot|can't|could not|unable|invalid|fail|not found|no such/i
@@ -68,81 +68,45 @@ const findResource = (unit: string, raw: RawSetup): string | undefined => {
   return /^primitive (\w[\w.-]*):$/.exec(line?.heading ?? '')?.[1]
 }
 
-const readProblems = (node: NodeName, raw: RawSetup): readonly FileProblem[] =>
-  raw.flatMap(([kind, name = '', about = '', listing = '']): readonly FileProblem[] => {
-    const file = { node, path: oneLine(name, 200) }
-    if (kind === 'ignored') return isSetAside(name) ? [] : [{ ...file, kind, pattern: about }]
-    if (kind === 'misplaced') return [{ ...file, kind, unit: about, pattern: oneLine(listing, 300) }]
-    if (kind === 'unreadable' || kind === 'unwritable')
-      return [{ ...file, kind, unit: about, modes: pickModes(listing) }]
-    const resource = kind === 'untried' ? findResource(about, raw) : undefined
-    if (resource !== undefined) return [{ ...file, kind: 'untried', unit: about, resource }]
-    return kind === 'newer' || kind === 'untried' ? [{ ...file, kind, unit: about }] : []
-  })
+const fileProblems = ['unreadable', 'unwritable', 'newer', 'untried', 'ignored', 'misplaced'] as const
 
-export interface UnitErrors extends ErrorOutput {
-  readonly unit: string
-}
-
-/** The unit errors and file problems of all controllers. */
-export interface ServiceFindings {
-  readonly errors: readonly UnitErrors[]
-  readonly files: readonly FileProblem[]
-}
-
-/** Reads the output of `buildServicesScript`. Other lines are skipped. */
-export const readServices = (
-  raw: Readonly<Record<NodeName, RawSetup>>,
-  withoutSecrets: (text: string) => string
-): ServiceFindings => ({
-  files: nodeNames.flatMap((node) => readProblems(node, raw[node])),
-  errors: nodeNames.flatMap((node) =>
-    raw[node].flatMap(([word, unit = '', journal = '']) => {
-      // The name becomes part of a command that the learner pastes.
-      if ((word !== 'journal' && word !== 'stopped') || !/^\w[\w@.:-]*$/.test(unit)) return []
-      const lines = (word === 'stopped' ? pickStop : pickErrors)(unit, journal).map((line) =>
-        oneLine(withoutSecrets(line), 400)
-      )
-      return lines.length === 0 ? [] : { node, unit, command: `journalctl -u ${unit} -n 40 --no-pager`, lines }
+/** Reads the output of `buildServicesScript`, as the next function does. Other lines are skipped. */
+export const findFileProblems = (node: NodeName, raw: RawSetup, { systems, hasUnit }: Link): readonly Finding[] =>
+  raw
+    .flatMap(([word, path = '', about = '', listing = '']): readonly Finding[] => {
+      const problem = fileProblems.find((known) => known === word)
+      if (problem === undefined) return []
+      const file = { source: 'file', problem, nodes: [node], place: oneLine(path, 200), lines: [], facts: [] } as const
+      if (problem === 'ignored')
+        return isSetAside(path) || !listReadPatterns(systems).includes(about)
+          ? []
+          : [{ ...file, units: [], pattern: about }]
+      if (!hasUnit(about) || (problem === 'newer' && reloadsItself(about))) return []
+      if (problem === 'misplaced') return [{ ...file, units: [about], pattern: oneLine(listing, 300) }]
+      const resource = problem === 'untried' ? findResource(about, raw) : undefined
+      return [
+        { ...file, units: [about], lines: pickModes(listing).map((text) => ({ text })), ...(resource && { resource }) }
+      ]
     })
-  )
-})
+    .slice(0, maxFiles)
 
-type ServiceLink = Pick<Link, 'systems' | 'hasUnit' | 'disabled'>
-
-const findLinked = (check: CheckResult, link: ServiceLink, all: ServiceFindings): ServiceFindings => {
-  const { systems, hasUnit, disabled } = link
-  const isMeant = ({ unit, lines }: UnitErrors): boolean => disabled.includes(unit) && /^Stopped /.test(lines.join())
-  // A probe that has read the log of its system knows better which lines matter.
-  const isTold = ({ node, unit }: UnitErrors): boolean =>
-    (check.ownWords ?? []).some((one) => one.node === node && one.command.includes(`-u ${unit} `))
-  return {
-    errors: all.errors.filter((one) => hasUnit(one.unit) && !isTold(one) && !isMeant(one)),
-    files: all.files.filter((one) =>
-      one.kind === 'ignored' ? listReadPatterns(systems).includes(one.pattern) : hasUnit(one.unit)
-    )
-  }
-}
-
-/** Adds each finding to the first failed check that it may explain. */
-export const withServiceFindings = (
-  report: CheckReport,
-  findingsFor: (check: CheckResult) => ServiceFindings,
-  linkOf: (check: CheckResult) => ServiceLink | undefined
-): CheckReport => {
-  const shown = new Set<UnitErrors | FileProblem>()
-  const isNew = (one: UnitErrors | FileProblem): boolean => !shown.has(one) && shown.add(one).has(one)
-  const explain = (check: CheckResult): CheckResult => {
-    const link = linkOf(check)
-    if (link === undefined) return check
-    const found = findLinked(check, link, findingsFor(check))
-    const errors = found.errors.filter(isNew).map(({ node, command, lines }) => ({ node, command, lines }))
-    const files = found.files.filter(isNew).slice(0, maxFiles)
-    return {
-      ...check,
-      ...(errors.length > 0 && { ownWords: [...(check.ownWords ?? []), ...errors] }),
-      ...(files.length > 0 && { files })
-    }
-  }
-  return mapChecks(report, explain)
-}
+export const findUnitErrors = (
+  node: NodeName,
+  raw: RawSetup,
+  check: CheckResult,
+  { hasUnit, disabled }: Link,
+  withoutSecrets: (text: string) => string
+): readonly Finding[] =>
+  raw.flatMap(([word, unit = '', journal = '']): readonly Finding[] => {
+    const isWanted = word === 'journal' || (word === 'stopped' && !disabled.includes(unit))
+    // The name becomes part of a command that the learner pastes.
+    if (!isWanted || !hasUnit(unit) || !/^\w[\w@.:-]*$/.test(unit)) return []
+    // A probe that has read the log of its system knows better which lines matter.
+    if (listErrorOutput(check).some(({ nodes, place }) => nodes.includes(node) && place.includes(`-u ${unit} `)))
+      return []
+    const lines = (word === 'stopped' ? pickStop : pickErrors)(unit, journal).map((line) => ({
+      text: oneLine(withoutSecrets(line), 400)
+    }))
+    const place = `journalctl -u ${unit} -n 40 --no-pager`
+    return lines.length === 0 ? [] : [{ source: 'error-output', nodes: [node], place, lines, facts: [] }]
+  })

@@ -92,6 +92,14 @@ export class Way {
   }
 }
 
+/** Whether a right setup has a setting. The learner may have given its block another name. */
+export const isKnown = (own: Entry, ways: readonly Way[]): boolean =>
+  ways.some((way) => way.in(own.block).length > 0)
+    ? ways.some((way) => way.has(own))
+    : ways.some((way) =>
+        way.entries.some((right) => right.setting.scope === own.setting.scope && way.isEqual(right, own))
+      )
+
 export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Entry[]): boolean =>
   all.some(({ setting }) => setting.scope === scope && setting.heading.endsWith(`${text.replace(/ *\{$/, '')}:`))
 

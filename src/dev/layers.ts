@@ -26,6 +26,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'cli/check/check-screen.ts',
       'prove',
       'lab',
+      'check/finding.ts',
       'check/outcome.ts',
       'compare',
       'failure',
@@ -237,11 +238,11 @@ export const layers: Readonly<Record<string, Layer>> = {
   process: { job: 'starts programs', imports: [] },
   failure: {
     job: 'chooses what to say about a failed check, and lays it out',
-    imports: ['check/outcome.ts', 'compare', 'probe', 'terminal']
+    imports: ['check/finding.ts', 'check/outcome.ts', 'compare', 'probe', 'terminal']
   },
   compare: {
-    job: 'compares controllers with each other, with earlier times and with right setups, and reaches none',
-    imports: ['check/outcome.ts', 'check/text.ts', 'course', 'probe']
+    job: 'finds and ranks the evidence of a failed check, and reaches no machine',
+    imports: ['check/finding.ts', 'check/outcome.ts', 'check/text.ts', 'course', 'probe']
   },
   check: { job: 'judges facts, and reaches no machine', imports: ['course', 'probe'] },
   course: { job: 'reads the course, and reaches no machine', imports: ['probe'] },

@@ -72,9 +72,7 @@ const listScripts = (endings: string): readonly string[] =>
 
 /** Without the generated list, which takes up any new fact by itself. */
 const readersOfFacts = (): readonly string[] =>
-  [...globSync('labs/**/*.yaml', { cwd: root }), ...sourceFiles()]
-    .filter((path) => path !== 'src/check/unset-when-right.ts')
-    .map(readText)
+  [...globSync('labs/**/*.yaml', { cwd: root }), ...sourceFiles()].map(readText)
 
 const parsePython = 'import ast, sys; [ast.parse(open(path).read(), path) for path in sys.argv[1:]]'
 

@@ -1,15 +1,17 @@
 // The one model of a failed check. The command line, the UI, `regrade` and the HTML pages only lay it out.
 
 import { isDeepStrictEqual } from 'node:util'
+import { listErrorOutput, listPresent, withContext } from '../check/finding.ts'
 import type { CheckResult, Mismatch } from '../check/outcome.ts'
-import { nodeNames } from '../common/topology.ts'
-import { sharesName } from '../compare/relevance.ts'
+import { isAtLeast, type Ranked } from '../compare/rank.ts'
+import type { Failed } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
 import type { Language, Messages } from '../i18n/messages.ts'
 import { splitSentences } from '../text/sentences.ts'
-import { type Candidate, type Findings, rankCandidates } from './candidates.ts'
+import { asPasted, asTyped, commandToShow } from './commands.ts'
 import { type Mentions, markMentioned, markName } from './marks.ts'
-import { areAllNodes, asTyped, nameNodes, nameSecrets, plainText, type Quotation, quoteEvidence } from './quotations.ts'
+import { areAllNodes, nameNodes, nameSecrets, type Quotation, quoteEvidence, quoteFinding } from './quotations.ts'
+import { isSetupPlace, listNamed, listRanked, select } from './selection.ts'
 
 export interface Statement {
   /** The text of `look` is a command. */
@@ -20,7 +22,7 @@ export interface Statement {
 /** A part is shown whole or not at all. */
 export type Part =
   | { readonly kind: 'cause'; readonly text: string }
-  | ({ readonly kind: 'place' | 'output' } & Pick<Quotation, 'title' | 'lines' | 'omitted'>)
+  | ({ readonly kind: 'place' | 'output' } & Quotation)
   | { readonly kind: 'statements'; readonly statements: readonly Statement[] }
 
 export interface Failure {
@@ -32,18 +34,16 @@ export interface Failure {
   readonly details: readonly Part[]
 }
 
-export type FailedCheck = Findings &
+export type FailedCheck = Failed &
   Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed' | 'logCommand'>
 
 /** The rest of a longer diagnosis becomes a note. */
 const causeSentences = 2
 
-const maxHints = 2
-
 const state = (label: Statement['label'], text: string | undefined): readonly Part[] =>
   text ? [{ kind: 'statements', statements: [{ label, text }] }] : []
 
-const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(plainText)].join('\n')
+const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(withContext)].join('\n')
 
 /** Whether a text has the beginning of a long value already. A short one would be found by chance. */
 const repeats = (text: string, value: string): boolean => {
@@ -89,146 +89,111 @@ const stateStep = ({ observed, expected }: FailedCheck): readonly Part[] => {
   return observed || expected ? [{ kind: 'statements', statements: statements.filter(({ text }) => text !== '') }] : []
 }
 
-const isPlace = ({ kind }: Candidate): boolean => kind === 'difference' || kind === 'options' || kind === 'file'
-
-const nodesIn = ({ title }: Candidate, { check }: Messages): readonly string[] =>
-  nodeNames.filter((node) => title.includes(node) || title.includes(check.allNodes))
-
-/** Below a cause stands the place that it speaks of, or else a difference on its controller. */
-const choosePlace = (
-  all: readonly Candidate[],
-  cause: Candidate | undefined,
-  mentions: Mentions,
-  messages: Messages
-): Candidate | undefined => {
-  const places = all.filter((candidate) => isPlace(candidate) && !candidate.isSideIssue)
-  if (cause === undefined || cause.isGuess || places[0] === all[0]) return places[0]
-  // What only one controller has cannot explain a cause that all three have.
-  const isOnItsNode = (place: Candidate): boolean =>
-    place.kind === 'difference' &&
-    !place.isGuess &&
-    (!areAllNodes(nodesIn(cause, messages)) || areAllNodes(nodesIn(place, messages))) &&
-    nodesIn(place, messages).some((node) => nodesIn(cause, messages).includes(node))
-  // The lines in effect are listed for every cause of a fact, so they need a sign that this cause is about them.
-  const isMeant = (place: Candidate): boolean =>
-    sharesName([textOf(place)], `${cause.title} ${cause.look}`) ||
-    (place.kind === 'options' ? withMarks(place, mentions).some(({ mark }) => mark) : place.isConfirmed)
-  return places.find(isMeant) ?? places.find(isOnItsNode)
-}
-
-/** Another mistake: the best cause or wrong line of a controller that the chosen evidence says nothing about. */
-const chooseOther = (
-  all: readonly Candidate[],
-  chosen: readonly Candidate[],
-  messages: Messages
-): Candidate | undefined => {
-  const told = chosen.filter(({ kind }) => kind !== 'error-output').flatMap((one) => nodesIn(one, messages))
-  return all.find(
-    (one) =>
-      !chosen.includes(one) &&
-      (one.kind === 'cause' ? !one.isGuess : one.isConfirmed && !one.isGuess && isPlace(one)) &&
-      nodesIn(one, messages).some((node) => !told.includes(node))
-  )
-}
-
 /** Of the lines in effect, those of an option with a mark are enough. */
-const withMarks = ({ kind, lines }: Candidate, mentions: Mentions): Quotation['lines'] => {
-  // The lines of a file that was not loaded may well be right.
-  if (kind === 'file') return lines
+const withMarks = ({ source }: Ranked, { lines }: Quotation, mentions: Mentions): Quotation['lines'] => {
+  if (source === 'file') return lines
   const marked = lines.map((line) =>
     line.mark || line.absence || line.replaces ? line : { ...line, mark: markMentioned(line.text, mentions) }
   )
   const nameOf = (text: string): string => text.slice(...(markName(text) ?? []))
   const names = marked.flatMap(({ text, mark }) => (mark ? nameOf(text) : []))
-  return kind === 'options' && names.length > 0 ? marked.filter(({ text }) => names.includes(nameOf(text))) : marked
+  return source === 'options' && names.length > 0 ? marked.filter(({ text }) => names.includes(nameOf(text))) : marked
+}
+
+/** What the check has found and needs, without what the chosen findings have said. */
+const stateFacts = (
+  check: FailedCheck,
+  best: Ranked | undefined,
+  isSaid: (mismatch: Mismatch) => boolean,
+  messages: Messages
+): { readonly fresh: readonly Part[]; readonly repeated: readonly Part[] } => {
+  const { mismatches = [], stepsPassed } = check
+  const isRepeated = (mismatch: Mismatch, at: number): boolean =>
+    isSaid(mismatch) ||
+    mismatches
+      .slice(0, at)
+      .some(({ found, needed }) => needed === mismatch.needed && isDeepStrictEqual(found, mismatch.found))
+  const fresh = mismatches.filter((mismatch, at) => !isRepeated(mismatch, at))
+  const isOnAll = areAllNodes(fresh[0]?.found[0]?.nodes ?? [])
+  const named = listNamed(best).length === 2 ? undefined : nameNodes(listNamed(best), messages)
+  const stateFresh = (mismatch: Mismatch, at: number): Part =>
+    stateMismatch(mismatch, at > 0 && isOnAll ? messages.check.allNodes : named, messages, stepsPassed !== undefined)
+  return {
+    fresh: mismatches.length === 0 ? stateStep(check) : fresh.map(stateFresh),
+    repeated: mismatches.filter(isRepeated).map((mismatch) => stateMismatch(mismatch, undefined, messages))
+  }
 }
 
 /** @param why why the check matters, from its definition */
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
-  const { mismatches = [], evidence = [], ownWords = [] } = check
-  const ranked = rankCandidates(check, language)
-  const all = ranked.filter(({ isHint }) => !isHint)
-  const hints = ranked.filter(({ isHint, isSideIssue }) => isHint && !isSideIssue).slice(0, maxHints)
-  const [best] = all
-  const cause = all.find(({ kind, isSideIssue }) => kind === 'cause' && !isSideIssue)
+  const { mismatches = [], evidence = [] } = check
+  const ranked = listRanked(check)
+  const cause = ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
+  const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
+  const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))
   const mentions: Mentions = {
-    found: [cause?.title, ...mismatches.flatMap(({ found }) => found.map(({ value }) => value))].join(' '),
+    found: [cause && quoteFinding(cause, language).title, ...found].join(' '),
     needed: check.expected ?? '',
-    errors: ownWords.flatMap(({ lines }) => lines).join('\n')
+    errors: listErrorOutput(check).flatMap(listPresent).join('\n')
   }
-  const place = choosePlace(all, cause, mentions, messages)
-  const error = all.find(({ kind }) => kind === 'error-output')
-  const main = [...new Set([best, cause, place, error])].filter((candidate) => candidate !== undefined)
-  const other = chooseOther(all, main, messages)
-  const chosen = other === undefined ? main : [...main, other]
-  const isExplained = cause !== undefined && !cause.isGuess
-
-  const [, firstNode, nextNode] = /(controller\d)(\W{1,2}(?:and )?controller)?/.exec(best?.title ?? '') ?? []
-  const namesAll = best?.title.includes(messages.check.allNodes) === true
-  const named = namesAll ? messages.check.allNodes : nextNode ? undefined : firstNode
-  const sentences = splitSentences(
-    cause?.title.replace(namesAll && cause !== best ? messages.check.on(messages.check.allNodes) : '', '') ?? ''
-  )
-  const toPart = (candidate: Candidate): Part => {
-    const { kind, title, shortTitle = title, lines, omitted } = candidate
-    if (kind === 'cause')
-      return { kind, text: candidate === cause ? sentences.slice(0, causeSentences).join('').trim() : title }
-    const heading = namesAll && candidate !== best && chosen.includes(candidate) ? shortTitle : title
-    return isPlace(candidate)
-      ? { kind: 'place', title: heading, lines: withMarks(candidate, mentions), omitted }
-      : { kind: 'output', title: heading, lines }
+  const isMarked = (place: Ranked): boolean =>
+    withMarks(place, quoteFinding(place, language), mentions).some(({ mark }) => mark)
+  const { main, other, hints } = select(ranked, isMarked)
+  const chosen = [...main, ...other]
+  const [best] = main
+  const quote = (finding: Ranked): Quotation =>
+    quoteFinding(finding, language, areAllNodes(listNamed(best)) && chosen.indexOf(finding) > 0)
+  const sentences = splitSentences(cause ? quote(cause).title : '')
+  const toPart = (finding: Ranked): Part => {
+    const quotation = quote(finding)
+    if (finding === cause) return { kind: 'cause', text: sentences.slice(0, causeSentences).join('').trim() }
+    if (finding.source === 'diagnosis') return { kind: 'cause', text: quotation.title }
+    if (!isSetupPlace(finding)) return { kind: 'output', ...quotation }
+    return { kind: 'place', ...quotation, lines: withMarks(finding, quotation, mentions) }
   }
   const quoted = chosen.map(toPart)
 
   // A cause says more than "it is not running", and an error is not quoted twice.
-  const said = chosen
-    .filter((candidate) => !isPlace(candidate))
-    .map(textOf)
-    .join('\n')
-  const isSaid = ({ name, found, needed }: Mismatch, at: number): boolean =>
-    mismatches.slice(0, at).some((earlier) => earlier.needed === needed && isDeepStrictEqual(earlier.found, found)) ||
+  const said = chosen.flatMap((finding) => (isSetupPlace(finding) ? [] : textOf(quote(finding)))).join('\n')
+  const isSaid = ({ name, found, needed }: Mismatch): boolean =>
     (isExplained && name === undefined && needed === undefined) ||
     (check.stepsPassed === undefined && found.every(({ value }) => repeats(said, value)))
-  const fresh = mismatches.filter((mismatch, at) => !isSaid(mismatch, at))
-  const isOnAll = areAllNodes(fresh[0]?.found[0]?.nodes ?? [])
-  const facts =
-    mismatches.length === 0
-      ? stateStep(check)
-      : fresh.map((fact, at) =>
-          stateMismatch(
-            fact,
-            at > 0 && isOnAll ? messages.check.allNodes : named,
-            messages,
-            check.stepsPassed !== undefined
-          )
-        )
+  const { fresh, repeated } = stateFacts(check, best, isSaid, messages)
+  const [first, second, ...moreFacts] = fresh
   const noCause = best === undefined && check.logCommand !== undefined
   const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
-  const commands = [cause, error, ...all.filter(({ kind }) => kind === 'cause'), place].map(
-    (candidate) => candidate?.look
-  )
-  const command = [...commands, ...evidence.map((output) => asTyped(output.command)), check.logCommand].find(Boolean)
+  const withCommands = [
+    ...main.filter((finding) => !isSetupPlace(finding)),
+    ...ranked.filter(({ source }) => source === 'diagnosis'),
+    ...main
+  ]
+  const commands = [
+    cause && commandToShow(cause),
+    ...withCommands.map(commandToShow),
+    ...evidence.map((output) => asTyped(output.command))
+  ]
+  const command = commands.find(Boolean) ?? check.logCommand
   const look = state('look', command)
 
-  const [first, second, ...moreFacts] = facts
   const parts = [...quoted, first, second, ...note, ...look, ...hints.map(toPart)].filter((part) => part !== undefined)
   const ofOther = quoted.slice(main.length)
   const preferred = isExplained
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
     : [quoted[0], ...ofOther, first, ...(noCause ? note : []), ...look]
   const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
+  const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
   return {
     parts,
     byImportance: [...new Set([...preferred, ...parts])].filter((part) => part !== undefined),
     details: [
       ...moreFacts,
-      ...mismatches.filter(isSaid).map((fact) => stateMismatch(fact, undefined, messages)),
+      ...repeated,
       ...state('why', why),
-      ...ranked.flatMap((one) => ([...chosen, ...hints].includes(one) ? [] : [toPart(one), ...stateLook(one.look)])),
-      ...quoteEvidence(evidence, messages).flatMap(({ title, lines, look: probe }): readonly Part[] => [
-        { kind: 'output', title, lines },
-        ...stateLook(probe)
+      ...rest.flatMap((finding) => [toPart(finding), ...stateLook(commandToShow(finding))]),
+      ...quoteEvidence(evidence, messages).flatMap(({ command: probe, ...output }): readonly Part[] => [
+        { kind: 'output', ...output },
+        ...stateLook(asPasted(probe))
       ])
     ]
   }

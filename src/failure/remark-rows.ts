@@ -3,7 +3,7 @@
 import type { Remark } from '../check/outcome.ts'
 import { fit } from '../terminal/cells.ts'
 import { wrapText } from '../terminal/wrap.ts'
-import { nameNodes, namePlace, quoteLine } from './quotations.ts'
+import { nameNodes, namePlace, quoteText } from './quotations.ts'
 import type { FailurePage } from './rows.ts'
 
 export const listShown = (remarks: readonly Remark[] = []): readonly Remark[] =>
@@ -19,7 +19,7 @@ const remarkRows = (
   isBrief = false
 ): readonly string[] => {
   // In `regrade`, every text comes from a student's file.
-  const plain = (text = ''): string => quoteLine(text, messages).text
+  const plain = (text = ''): string => quoteText(text, messages)
   const where = [plain(namePlace(place, messages)), number].filter(Boolean).join(':')
   const title = messages.remarks.kinds[kind]({ place: where, nodes: nameNodes(nodes, messages) })
   const text = [plain(context), plain(line)].filter(Boolean).join(' ')

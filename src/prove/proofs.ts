@@ -1,5 +1,6 @@
 // Decides what the results of a lab's checks prove. It is the same for live runs and for recordings.
 
+import { listAbsent, listPresent } from '../check/finding.ts'
 import type { CheckResult, LabResult, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
@@ -75,10 +76,8 @@ const judgeRed = (result: LabResult): Proof =>
 const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome === 'pass')
 
 /** The lines that a failed check shows beside its causes: the error output of the system, differences, and lines of files. */
-export const listShownLines = ({ ownWords = [], differences = [], options = [] }: CheckResult): readonly string[] => [
-  ...[...ownWords, ...options].flatMap(({ lines }) => lines),
-  ...differences.flatMap(({ here, there }) => [...here, ...there])
-]
+export const listShownLines = ({ findings = [] }: CheckResult): readonly string[] =>
+  findings.flatMap((finding) => [...listPresent(finding), ...listAbsent(finding)])
 
 /** Each mistake of a group has to fail exactly the checks that it names, with the right diagnosis first. */
 export const judgeMistakes = (

@@ -8,3 +8,12 @@ export const remember = <From, To>(make: (from: From) => To, keyOf: (from: From)
     return made
   }
 }
+
+/** Makes a value when it is first needed. */
+export const once = <T>(make: () => T): (() => T) => {
+  let made: { readonly value: T } | undefined
+  return () => {
+    made ??= { value: make() }
+    return made.value
+  }
+}

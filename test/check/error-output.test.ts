@@ -23,10 +23,9 @@ describe('what a system itself says', () => {
     })
     const checks = [check('file', { 'oslo.wellFormed': true }), check('cache', { 'oslo.wellFormed': true })]
     const shown = [...collectErrorOutput(evaluate(checks, failing, {}), failing).values()]
-    expect(shown.map((words) => words.map(({ node, lines }) => [node, ...lines]))).toEqual([
-      [['controller2', 'nova.conf:3: No section header']],
-      []
-    ])
+    expect(shown.map((words) => words.map(({ nodes, lines }) => [...nodes, ...lines.map(({ text }) => text)]))).toEqual(
+      [[['controller2', 'nova.conf:3: No section header']], []]
+    )
   })
 
   it('is not shown for checks that pass', () => {

@@ -23,12 +23,12 @@ export const reportOn = (facts: ClusterFacts, localization = english): CheckRepo
   if (lab === undefined) throw new Error('fixture')
   const judgements = evaluate(factChecksOf(lab), facts, values)
   const causes = diagnose(judgements, course.diagnoses, facts, values)
-  const ownWords = collectErrorOutput(judgements, facts)
+  const errorOutput = collectErrorOutput(judgements, facts)
   const judged = judgements.map((judgement) => ({
     judgement,
     durationMs: 12.3,
     causes: causes.get(judgement) ?? [],
-    ownWords: ownWords.get(judgement) ?? []
+    errorOutput: errorOutput.get(judgement) ?? []
   }))
   return reportLabs([reportLab(lab, judged, localization)], 99.6)
 }

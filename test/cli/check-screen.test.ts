@@ -11,6 +11,7 @@ import { loadMessages } from '../../src/i18n/locale.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
 import { remember } from '../../src/runtime/remember.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
+import { deviates, differs, logs } from '../failure/plain.ts'
 
 const course = await loadCourse('labs')
 const columns = 80
@@ -45,10 +46,10 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
 
   it('also counts the difference from the right setups as an explanation', () => {
     const failed = { task: 'listen', outcome: 'fail', points: 0, possible: 1, durationMs: 0 } as const
-    const settings = [{ node: 'controller1', place: '/etc/memcached.conf', lines: ['-p 11212'], missing: [] }] as const
+    const findings = [deviates('controller1', '/etc/memcached.conf', ['-p 11212'])]
     const checks = [
       { ...failed, id: 'memcached.consequence', title: 'A consequence' },
-      { ...failed, id: 'memcached.port', title: 'The port', settings }
+      { ...failed, id: 'memcached.port', title: 'The port', findings }
     ]
     const report = asReport({ ...failed, id: 'memcached', checks })
     const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
@@ -60,10 +61,10 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const options = [
       { node: 'controller1', file: '/etc/rabbitmq/rabbitmq.conf', lines: ['1: log.level = info'] }
     ] as const
-    const ownWords = [{ node: 'controller3', command: 'journalctl', lines: ['Stopped pacemaker.service'] }] as const
+    const findings = [logs('controller3', 'Stopped pacemaker.service')]
     const checks = [
       { ...failed, id: 'grow.brokers', title: 'The brokers', options },
-      { ...failed, id: 'grow.nodes', title: 'The nodes', ownWords }
+      { ...failed, id: 'grow.nodes', title: 'The nodes', findings }
     ]
     const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
     const screen = formatScreen(context, asReport({ ...failed, id: 'grow', checks }), course.labs, values)
@@ -73,9 +74,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
   it('begins with a package that one controller lacks, and keeps the titles of the later failures', () => {
     const common = { points: 0, possible: 1, durationMs: 0 } as const
     const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller3'] }] }] as const
-    const settings = [
-      { node: 'controller1', place: '/etc/nova/nova.conf', lines: [], missing: ['transport_url'] }
-    ] as const
+    const findings = [deviates('controller3', '/etc/nova/nova.conf', [], ['[DEFAULT] transport_url'])]
     const open = {
       ...common,
       id: 'rabbitmq.running',
@@ -90,7 +89,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
       task: 'access',
       title: 'All brokers',
       outcome: 'fail',
-      settings
+      findings
     } as const
     const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
     const screenOf = (...checks: CheckResult[]) =>
@@ -115,12 +114,9 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     const failed = red?.result.checks.find(({ outcome }) => outcome === 'fail')
     if (red === undefined || failed === undefined) throw new Error('the recordings lack a failure')
-    const differences = ['a', 'b', 'c', 'd'].map(
-      (name) =>
-        ({ from: 'others', node: 'controller3', place: `/etc/${name}`, here: ['a new line'], there: [] }) as const
-    )
+    const findings = ['a', 'b', 'c', 'd'].map((name) => differs('controller3', `/etc/${name}`, ['a new line']))
     const { id, task, title, outcome, points, possible, durationMs } = failed
-    const checks = [{ id, task, title, outcome, points, possible, durationMs, differences }]
+    const checks = [{ id, task, title, outcome, points, possible, durationMs, findings }]
     const count = (verbose: boolean) =>
       checkText({ ...context, verbose }, asReport({ ...red.result, checks }), course.labs, red.values).match(
         /a new line/g
@@ -132,9 +128,9 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const red = (await replay('memcached')).find(({ result }) => result.outcome === 'fail')
     if (red === undefined) throw new Error('the recordings lack a failure')
     const nodes = ['controller1', 'controller2', 'controller3'] as const
-    const ownWords = nodes.map((node) => ({ node, command: 'journalctl', lines: ['failed to listen'] }))
+    const findings = nodes.map((node) => logs(node, 'failed to listen'))
     const failed = red.result.checks.filter(({ outcome }) => outcome === 'fail').slice(0, 1)
-    const report = asReport({ ...red.result, checks: failed.map((check) => ({ ...check, ownWords })) })
+    const report = asReport({ ...red.result, checks: failed.map((check) => ({ ...check, findings })) })
     expect(checkText(context, report, course.labs, red.values).match(/failed to listen/g)).toHaveLength(1)
   })
 })
@@ -150,7 +146,7 @@ describe('the closing line', () => {
     durationMs: 0
   } as const
   const underWay = { kind: 'change', message: 'a service has changed a moment ago' } as const
-  const differences = [{ from: 'others', node: 'controller1', place: '/etc/a', here: ['a = 1'], there: [] }] as const
+  const findings = [differs('controller1', '/etc/a', ['a = 1'])]
   const closing = (check: LabResult['checks'][number], isOverloaded: boolean) =>
     formatClosing(context, asReport({ ...failed, id: 'memcached', checks: [check] }), {
       labs: course.labs,
@@ -159,11 +155,11 @@ describe('the closing line', () => {
 
   it('advises waiting only while no mistake is known', () => {
     expect(closing({ ...failed, underWay }, false)).toContain('--watch')
-    expect(closing({ ...failed, underWay, differences }, false)).toContain('--verbose')
+    expect(closing({ ...failed, underWay, findings }, false)).toContain('--verbose')
   })
 
   it('blames an overloaded machine only while no mistake is known', () => {
     expect(closing({ ...failed, outcome: 'error' }, true)).toContain('overloaded')
-    expect(closing({ ...failed, differences }, true)).toContain('--verbose')
+    expect(closing({ ...failed, findings }, true)).toContain('--verbose')
   })
 })

@@ -1,10 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { differencesOf } from '../../src/check/json.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
 import { concerns, type Description, readDescription } from '../../src/compare/description.ts'
-import { fromEarlier, fromOthers, together } from '../../src/compare/differences.ts'
+import { fromEarlier, fromOthers } from '../../src/compare/differences.ts'
 import { normalizeLines } from '../../src/compare/lines.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
+
+const fromOthersOf = (...given: Parameters<typeof fromOthers>) => differencesOf(fromOthers(...given))
+const fromEarlierOf = (...given: Parameters<typeof fromEarlier>) => differencesOf(fromEarlier(...given))
 
 const topology = topologyOf('10.77')
 const file = '/etc/haproxy/haproxy.cfg'
@@ -18,7 +22,7 @@ const cluster = (...texts: readonly [string, string, string]): Record<NodeName, 
 })
 
 const oddOne = (node: NodeName, ...texts: readonly [string, string, string]) =>
-  fromOthers(node, cluster(...texts), everything, topology).map(({ here, there }) => ({ here, there }))
+  fromOthersOf(node, cluster(...texts), everything, topology).map(({ here, there }) => ({ here, there }))
 
 describe('the lines of a configuration file', () => {
   it('stand under their section, block or heading, without comments', () => {
@@ -109,20 +113,20 @@ describe('what changed since a check passed last', () => {
 
   it('is told with its time, at the places that the check is about', () => {
     const now = { [file]: ['a', 'c'], packages: ['x 1'], '/etc/other': ['new'] }
-    expect(fromEarlier('controller1', now, before, concerns(['haproxy']))).toEqual([
+    expect(fromEarlierOf('controller1', now, before, concerns(['haproxy']))).toEqual([
       { from: 'earlier', node: 'controller1', since: before.at, place: file, here: ['c'], there: ['b'] }
     ])
   })
 
   it('is nothing that was not kept then', () => {
     const now = { ...before.description, units: ['chrony.service enabled'] }
-    expect(fromEarlier('controller1', now, before, everything)).toEqual([])
+    expect(fromEarlierOf('controller1', now, before, everything)).toEqual([])
   })
 
   it('leaves room for four settings of a new section', () => {
     const settings = ['a=1', 'b=2', 'c=3', 'd=4']
     const now = { [file]: normalizeLines(['[Service]', ...settings].join('\n')) }
-    expect(fromEarlier('controller1', now, before, everything)[0]?.here).toEqual(
+    expect(fromEarlierOf('controller1', now, before, everything)[0]?.here).toEqual(
       settings.map((line) => `[Service] ${line}`)
     )
   })
@@ -138,27 +142,15 @@ describe('what changed since a check passed last', () => {
 
     it('names the resource and the setting, without XML', () => {
       const description = describeCib(vip(''))
-      expect(fromEarlier('controller1', now, { ...before, description }, everything)).toMatchObject([
+      expect(fromEarlierOf('controller1', now, { ...before, description }, everything)).toMatchObject([
         { here: ['primitive vip: is-managed=false'], there: [] }
       ])
     })
 
     it('is nothing where an earlier version has stored XML', () => {
       const description = { [cib]: ['(600)', ...normalizeLines(vip(''))] }
-      expect(fromEarlier('controller1', now, { ...before, description }, everything)).toEqual([])
+      expect(fromEarlierOf('controller1', now, { ...before, description }, everything)).toEqual([])
     })
-  })
-
-  it('is told once if the other controllers show it, too', () => {
-    const others = fromOthers('controller1', cluster('c', 'b', 'b'), everything, topology)
-    const earlier = fromEarlier(
-      'controller1',
-      { [file]: ['c'] },
-      { ...before, description: { [file]: ['b'] } },
-      everything
-    )
-    expect(together(others, earlier)).toEqual(others)
-    expect(together([], earlier)).toEqual(earlier)
   })
 })
 
@@ -194,7 +186,7 @@ it('takes it for no difference that the third controller has no Prometheus', () 
     packages: ['prometheus 2.53', 'promtool 2.53', 'rsync 3.4']
   }
   const all = { controller1: monitor, controller2: monitor, controller3: { packages: [] } }
-  expect(fromOthers('controller3', all, () => true, topology)).toMatchObject([
+  expect(fromOthersOf('controller3', all, () => true, topology)).toMatchObject([
     { place: 'packages', there: ['rsync 3.4'] }
   ])
 })

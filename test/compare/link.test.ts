@@ -86,12 +86,6 @@ describe('in grow', () => {
     ['newer', database, 'mariadb']
   ]
 
-  it('a change that the lesson asks for without a restart gets no note', async () => {
-    const { all } = await explain('grow.balancers', {}, newer)
-    expect(all).not.toContain('/etc/default/clustercheck')
-    expect(all).toContain(`${database} on controller2, controller3 has changed`)
-  })
-
   it('the only controller that has disabled the broker is not shown as the wrong one', async () => {
     const { all } = await explain(
       'grow.broker-managed',
@@ -105,7 +99,7 @@ describe('in grow', () => {
   })
 
   it('a failure of the brokers shows both mistakes, and nothing of the next page', async () => {
-    const diagnoses = [{ code: 'a', message: 'The broker on controller2 is stopped.' }]
+    const diagnoses = [{ code: 'a', message: 'The broker on controller2 is stopped.', nodes: ['controller2'] }] as const
     const { screen, all } = await explain(
       'grow.brokers',
       { diagnoses, failedFacts: ['rabbitmq.partitionHandling'] },
@@ -123,7 +117,11 @@ describe('in grow', () => {
 })
 
 it('two controllers with different causes both get theirs', async () => {
-  const diagnoses = ['controller1', 'controller3'].map((code) => ({ code, message: `${code} is wrong.` }))
+  const diagnoses = (['controller1', 'controller3'] as const).map((code) => ({
+    code,
+    message: `${code} is wrong.`,
+    nodes: [code]
+  }))
   const { screen } = await explain('memcached.running', { diagnoses }, (raw) => raw)
   expect(screen).toMatch(/^controller1 is wrong.\n\ncontroller3 is wrong./)
 })

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { withContext } from '../../src/check/finding.ts'
 import { findNamedLines, findOptionLines } from '../../src/compare/option-lines.ts'
 
 const find = (fact: string, path: string, ...lines: readonly string[]) =>
-  findOptionLines('controller1', [fact], [{ path, text: lines.join('\n') }]).map(({ absent, lines: found }) => [
-    absent,
-    ...found
+  findOptionLines('controller1', [fact], [{ path, text: lines.join('\n') }]).map(({ lines: found, ...finding }) => [
+    'absent' in finding ? finding.absent : undefined,
+    ...found.map((line) => `${line.number}: ${withContext(line)}`)
   ])
 
 describe('the lines that decide a fact', () => {
@@ -67,5 +68,5 @@ it.each([
   ['/etc/a.cfg:20 and /etc/b.cfg:2', []]
 ])('the error %j points to the lines %j', (error, lines) => {
   const found = findNamedLines('controller1', error, [{ path: '/etc/a.cfg', text: 'one\ntwo\nthree' }])
-  expect(found.flatMap((one) => one.lines)).toEqual(lines)
+  expect(found.flatMap((finding) => finding.lines.map(({ number, text }) => `${number}: ${text}`))).toEqual(lines)
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { differencesOf } from '../../src/check/json.ts'
 import type { CheckResult } from '../../src/check/outcome.ts'
 import { readRightSetups } from '../../src/lab/study/right-setups.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
@@ -26,7 +27,9 @@ const blamed = (change: (text: string) => string) => {
   const check: CheckResult = { ...score, id: 'keystone.database', task: 'three', title: '', durationMs: 0, failedOn }
   const result = { ...score, id: lab.id, checks: [check] }
   const [explained] = addDifferences(settingOf(original, recording, 'en'), lab, result, raw, right).checks
-  return (explained?.differences ?? []).filter(({ node }) => node === 'controller1').map(({ place }) => place)
+  return differencesOf(explained?.findings ?? [])
+    .filter(({ node }) => node === 'controller1')
+    .map(({ place }) => place)
 }
 
 it('a controller that has right files before the two others is not blamed for them', () =>

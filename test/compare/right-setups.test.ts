@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { listAbsent, listPresent } from '../../src/check/finding.ts'
 import { fromRightSetups } from '../../src/compare/right-setups.ts'
 import { listSettings } from '../../src/compare/settings.ts'
 
@@ -20,7 +21,7 @@ const compare = (own: Files, ways: Files[], isToFind = (_word: string) => false)
     return { values: theirs, nodes: { controller1: settings, controller2: settings, controller3: settings } }
   })
   return fromRightSetups('controller1', { settings: settingsOf(own), values }, { setups, isToFind }, () => true).map(
-    ({ lines, missing }) => ({ lines, missing })
+    (found) => ({ lines: listPresent(found), missing: listAbsent(found) })
   )
 }
 
@@ -47,7 +48,7 @@ describe('the difference from right setups', () => {
     })
     const own = { settings: settingsOf(mysql('expire_logs_days = 90')), values }
     expect(fromRightSetups('controller1', own, { setups, isToFind: () => false }, () => true)).toMatchObject([
-      { lines: ['[mysqld] expire_logs_days = 90'] }
+      { lines: [{ text: '[mysqld] expire_logs_days = 90' }] }
     ])
   })
 

@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../src/check/outcome.ts'
-import { linkOf } from '../../src/compare/link.ts'
-import { pickErrors, readServices, withServiceFindings } from '../../src/compare/services.ts'
+import { topologyOf } from '../../src/common/topology.ts'
+import { explainerOf } from '../../src/compare/explainer.ts'
+import { pickErrors } from '../../src/compare/services.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { describeProbe, type ProbeId } from '../../src/probe/registry.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
@@ -20,9 +21,6 @@ const explain = (raw: RawSetup, probesByCheck: Record<string, ProbeId[]>, more: 
     title: id,
     ...more
   }))
-  const findings = readServices({ controller1: [], controller2: raw, controller3: [] }, (line) =>
-    line.replace('hunter2', '***')
-  )
   const report = { ...score, labs: [{ ...score, id: 'lab', checks }] }
   const common = { task: 'task', tier: 'service', on: 'each', needs: [], points: 1, title: text, why: text } as const
   const definitions = Object.entries(probesByCheck).map(([id, probes]) => ({
@@ -32,11 +30,10 @@ const explain = (raw: RawSetup, probesByCheck: Record<string, ProbeId[]>, more: 
     expect: Object.fromEntries(probes.map((probe) => [describeProbe(probe)[0]?.key ?? '', true]))
   }))
   const labs = [{ ...template!, id: 'lab', checks: definitions }]
-  return withServiceFindings(
-    report,
-    () => findings,
-    (check) => linkOf(labs, check)
-  ).labs.flatMap((lab) => lab.checks)
+  const setups = { controller1: [], controller2: raw, controller3: [] }
+  const withoutSecrets = (line: string) => line.replace('hunter2', '***')
+  const explainer = explainerOf({ labs, topology: topologyOf('10.77'), values: {}, raw: setups, withoutSecrets })
+  return explainer(report).labs.flatMap((lab) => lab.checks)
 }
 
 const shown = (check: CheckResult | undefined) =>
@@ -147,7 +144,7 @@ describe('a failed check', () => {
 
   it('of the general kind shows the errors of an unknown unit, and not those of a system that it does not name', () => {
     const [check] = explain([failed('db-backup'), failed('memcached')], { a: ['command(mariadb -e status)'] })
-    expect(check?.ownWords).toMatchObject([{ node: 'controller2', lines: ['error: no key'] }])
+    expect(check?.findings).toMatchObject([{ nodes: ['controller2'], place: expect.stringContaining('-u db-backup ') }])
   })
 
   it('shows no secret, no control character, and no command with a name that a shell would read', () => {
@@ -158,7 +155,7 @@ describe('a failed check', () => {
     ]
     const [check] = explain(raw, { a: ['command(haproxy -c)'] })
     expect(JSON.stringify(check)).not.toMatch(/hunter2|u001b|reboot/)
-    expect(shown(check)).toHaveLength(2)
+    expect(check?.findings).toHaveLength(2)
   })
 
   it('names a file that is not read before the cause that describes its effect', () => {
@@ -185,7 +182,7 @@ describe('a failed check', () => {
     'notes.txt'
   ])('says nothing about %s, which is not meant to be read', (name) => {
     const [check] = explain([['ignored', `/etc/sysctl.d/${name}`, '/etc/sysctl.d/*.conf']], { a: ['haproxy'] })
-    expect(check).not.toHaveProperty('files')
+    expect(check?.findings).toEqual([])
   })
 
   it('shows the mode of an unreadable file, and of the folders above it that are closed', () => {
@@ -207,6 +204,11 @@ describe('a failed check', () => {
         '\n'
       )
     ])
+  })
+
+  it('says nothing about a newer corosync.conf, which Corosync may have reloaded by itself', () => {
+    const [check] = explain([['newer', '/etc/corosync/corosync.conf', 'corosync']], { a: ['corosync'] })
+    expect(check?.findings).toEqual([])
   })
 
   it('names a file that is newer than its process only where no cause is known', () => {

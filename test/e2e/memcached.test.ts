@@ -55,7 +55,9 @@ describe('a learner of the lab memcached', () => {
       'controller2',
       `touch -d '2 seconds' /etc/memcached.conf; mkdir ${folder}; touch ${folder}/listen ${folder}/old.bak`
     )
-    const files = [...(await check(1)).values()].flatMap(({ files = [] }) => files)
+    const files = [...(await check(1)).values()].flatMap(
+      (result) => (result as { files?: { node: string }[] }).files ?? []
+    )
     await on('controller2', `rm -r ${folder}; touch /etc/memcached.conf`)
     expect(files.filter(({ node }) => node === 'controller2')).toMatchObject([
       { kind: 'ignored', path: `${folder}/listen` },

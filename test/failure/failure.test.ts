@@ -13,28 +13,26 @@ import { loadMessages } from '../../src/i18n/locale.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { splitSentences } from '../../src/text/sentences.ts'
+import { deviates, differs, hasNoEffect, inEffect, linked } from './plain.ts'
 
 const language = { messages: en, locale: 'en' } as const
 const node = 'controller2'
 const seeded = { seed: 78, numRuns: 60 }
 const show = (check: FailedCheck, rows = 100, columns = 76) => {
   const page = { messages: en, columns, paint: paintFor(false, true), isPane: true }
-  return failureRows(fitFailure(describeFailure(check, language), rows, page), page).join('\n')
+  return failureRows(fitFailure(describeFailure(linked(check), language), rows, page), page).join('\n')
 }
-const differs = (here: string[], there: string[]) =>
-  ({ differences: [{ from: 'others', node, place: '/etc/a.conf', here, there }] }) as const
+const changed = (here: string[], there: string[]) => ({
+  findings: [differs(node, '/etc/a.conf', here, there)].filter(Boolean)
+})
 
 describe('a failure', () => {
   it('has the cause, the marked line, the values and one command, and names all three controllers once', () => {
     const message = `It listens on 127.0.0.1 on ${en.check.concerned(nodeNames)}. Nobody reaches it. That is the default.`
     expect(
       show({
-        diagnoses: [{ code: 'a.b', message, look: 'ss -ltn' }],
-        options: nodeNames.map((name) => ({
-          node: name,
-          file: '/etc/a.conf',
-          lines: ['9: -p 80', '49: -l 127.0.0.1']
-        })),
+        diagnoses: [{ code: 'a.b', message, nodes: nodeNames, look: 'ss -ltn' }],
+        findings: nodeNames.map((name) => inEffect(name, '/etc/a.conf', { 9: '-p 80', 49: '-l 127.0.0.1' })),
         mismatches: [{ name: 'address', found: [{ value: 'loopback', nodes: nodeNames }], needed: 'management' }],
         evidence: [{ node, command: 'probe', excerpt: 'raw output' }]
       }).split('\n')
@@ -53,39 +51,35 @@ describe('a failure', () => {
   })
 
   it('shows a hidden password as one, and not as a template', () => {
-    expect(show(differs(['url = a:{{dbPassword}}@host {{end}}'], []))).toContain('a:***(dbPassword)@host {{end}}')
+    expect(show(changed(['url = a:{{dbPassword}}@host {{end}}'], []))).toContain('a:***(dbPassword)@host {{end}}')
   })
 
   it('has the line that explains a symptom before that symptom', () => {
-    const settings = [
-      { node, place: '/etc/rabbitmq/rabbitmq-env.conf', lines: ['USE_LONGNAME=true'], missing: [] }
-    ] as const
+    const findings = [deviates(node, '/etc/rabbitmq/rabbitmq-env.conf', ['USE_LONGNAME=true'])]
     const diagnoses = [{ code: 'a.b', message: 'It is a cluster of one.', symptom: true }] as const
-    expect(show({ settings, diagnoses })).toMatch(/USE_LONGNAME.*cluster of one/s)
+    expect(show({ findings, diagnoses })).toMatch(/USE_LONGNAME.*cluster of one/s)
   })
 
   it('has even a symptom before the lines in effect, which may all be right', () => {
-    const options = [{ node, file: '/etc/a.conf', lines: ['3: check inter 2s'] }] as const
+    const findings = [inEffect(node, '/etc/a.conf', { 3: 'check inter 2s' })]
     const diagnoses = [{ code: 'a.b', message: 'A server is down.', fallback: true }] as const
-    expect(show({ options, diagnoses })).toMatch(/^A server is down.*inter 2s/s)
+    expect(show({ findings, diagnoses })).toMatch(/^A server is down.*inter 2s/s)
   })
 
   it('does not explain a cause of all three controllers by a line of one', () => {
     const diagnoses = [{ code: 'a.b', message: `The user is missing on ${en.check.concerned(nodeNames)}.` }] as const
-    expect(show({ ...differs(['ticks = 11'], ['ticks = 10']), diagnoses })).not.toContain('ticks')
+    expect(show({ ...changed(['ticks = 11'], ['ticks = 10']), diagnoses })).not.toContain('ticks')
   })
 
   it('leaves out what the controllers of a split cluster have not replicated', () => {
-    const differences = [{ from: 'others', node, place: 'grants', here: [], there: ['GRANT ALL TO nova'] }] as const
+    const findings = [differs(node, 'grants', [], ['GRANT ALL TO nova'])]
     const diagnoses = [{ code: 'a.b', message: `${node} is a cluster of one.` }] as const
-    expect(show({ differences, diagnoses })).not.toContain('GRANT')
+    expect(show({ findings, diagnoses })).not.toContain('GRANT')
   })
 
   it('begins with a file that nothing reads', () => {
-    const files = [
-      { node, kind: 'misplaced', path: '/etc/chrony.conf', unit: 'chrony', pattern: '/etc/chrony/*' }
-    ] as const
-    expect(show({ files, diagnoses: [{ code: 'a.b', message: 'It uses the pool.' }] })).toMatch(
+    const findings = [hasNoEffect(node, '/etc/chrony.conf', 'misplaced')]
+    expect(show({ findings, diagnoses: [{ code: 'a.b', message: 'It uses the pool.' }] })).toMatch(
       /^\/etc\/chrony.conf on controller2 is not read/
     )
   })
@@ -94,9 +88,9 @@ describe('a failure', () => {
     const names = ['keystone', 'placement', 'cinder', 'glance', 'nova', 'neutron']
     const describeAt = (port: number, order: string[]) => ({ identity: order.map((name) => `${name} = ${port}`) })
     const before = { at: '2027-01-02T00:00:00Z', description: describeAt(1, names.toReversed()) }
-    const differences = fromEarlier(node, describeAt(2, names), before, () => true)
+    const findings = fromEarlier(node, describeAt(2, names), before, () => true)
     for (let rows = 1; rows < 20; rows += 1) {
-      const text = show({ differences }, rows)
+      const text = show({ findings }, rows)
       const [now = [], earlier] = [2, 1].map((port) => names.filter((name) => text.includes(`${name} = ${port}`)))
       expect(now.length).toBeGreaterThan(0)
       expect(earlier).toEqual(now)
@@ -108,7 +102,7 @@ describe('a failure', () => {
     const line = fc.string({ unit: fc.constantFrom(...'ab =,\t\n\u001b\u0007中'), maxLength: 150, size: 'max' })
     fc.assert(
       fc.property(line, line, (here, there) => {
-        for (const row of show(differs([here], [there]), 100, 40).split('\n')) {
+        for (const row of show(changed([here], [there]), 100, 40).split('\n')) {
           expect(widthOf(row)).toBeLessThanOrEqual(40)
           expect(row).not.toMatch(/\p{Cc}/u)
         }
@@ -118,7 +112,7 @@ describe('a failure', () => {
   })
 
   it('makes no command from the name of a file that a shell would interpret', () => {
-    expect(show({ options: [{ node, file: '/etc/a;reboot', lines: ['1: a'] }] })).not.toContain('look')
+    expect(show({ findings: [inEffect(node, '/etc/a;reboot', { 1: 'a' })] })).not.toContain('look')
   })
 })
 

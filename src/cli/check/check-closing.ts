@@ -1,8 +1,8 @@
 // The last line of `check`: the one next step that helps.
 
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
+import { isAtLeast, rankFindings } from '../../compare/rank.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { rankCandidates } from '../../failure/candidates.ts'
 import { findStanding } from '../../lab/study/standing.ts'
 import { hasFailed } from './check-rows.ts'
 import { findShownCheck } from './check-screen.ts'
@@ -47,7 +47,7 @@ export const formatClosing = (
   if (shown && hasFailed(shown)) {
     const { underWay } = shown
     // Neither time nor a quiet machine mends a wrong line.
-    const hasMistake = rankCandidates(shown, context).some(({ isGuess }) => !isGuess)
+    const hasMistake = rankFindings(shown).some((finding) => isAtLeast(finding, 'difference'))
     if (isOverloaded && shown.outcome === 'error') return ofLab.overloaded
     if (underWay && !hasMistake) {
       const why = underWay.kind === 'time-left' ? underWay.message : words.progress.still(underWay.message)

@@ -1,6 +1,7 @@
 // The result of one check as rows for a terminal.
 
 import { stepsOfResult } from '../../check/experiment.ts'
+import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
@@ -69,10 +70,10 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   const title = formatOutcome(check, page)
   // A screen shows one check in full. A learner who has skipped a step of the lesson has to see what is missing.
   const isDescribed = hasFailed(check) || (check.outcome === 'not-yet' && rows !== undefined)
-  if (!isDescribed && check.ownWords === undefined) return title
+  if (!isDescribed && listErrorOutput(check).length === 0) return title
   const definition = lab.checks.find(({ id }) => `${lab.id}.${id}` === check.id)
   const why = definition && check.outcome === 'fail' ? localization.text(definition.why) : undefined
-  const failure = describeFailure(isDescribed ? check : { ownWords: check.ownWords ?? [] }, localization, why)
+  const failure = describeFailure(isDescribed ? check : { findings: listErrorOutput(check) }, localization, why)
   const before = isDescribed ? [] : [paint('warning', messages.check.report.keepsLogging)]
   const steps = definition && isBehaviour(definition) ? stepsOfResult(definition, check).experiment.length : 0
   const after =

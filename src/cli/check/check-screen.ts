@@ -1,9 +1,10 @@
 // A report that fits on one screen: the first check that needs the learner, or else a line for each task.
 
+import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
+import { findExplained } from '../../compare/rank.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { hasEvidence } from '../../failure/candidates.ts'
 import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
 import { heightOf } from '../../failure/rows.ts'
 import {
@@ -33,17 +34,6 @@ const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
 const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
-/**
- * A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. The
- * lines in effect are listed for a consequence, too, so they count last.
- */
-const findExplained = (checks: readonly CheckResult[]): CheckResult | undefined => {
-  const failed = checks.filter(({ outcome }) => outcome === 'fail')
-  const hasMoreThanLines = ({ options = [], ...rest }: CheckResult): boolean =>
-    hasEvidence(rest) || options.some(({ absent }) => absent !== undefined)
-  return failed.find(hasMoreThanLines) ?? failed.find(hasEvidence)
-}
-
 /** The later tasks are red until the learner reaches them, so a step that was left out on one controller comes first. */
 const findHalfDone = (checks: readonly CheckResult[]): CheckResult | undefined => {
   const first = checks.find((check) => hasFailed(check) || check.missingOn !== undefined)
@@ -53,9 +43,9 @@ const findHalfDone = (checks: readonly CheckResult[]): CheckResult | undefined =
 /** The one check that the report in a terminal shows in full. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
   findHalfDone(checks) ??
-  findExplained(checks) ??
+  findExplained(checks.filter(({ outcome }) => outcome === 'fail')) ??
   findUrgent(checks) ??
-  checks.find(({ ownWords }) => ownWords !== undefined)
+  checks.find((check) => listErrorOutput(check).length > 0)
 
 const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page): readonly string[] =>
   lab.tasks.flatMap((task) => {

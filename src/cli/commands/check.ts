@@ -1,4 +1,6 @@
 import { concealReport, hasHiddenMistake } from '../../check/conceal.ts'
+import { listErrorOutput } from '../../check/finding.ts'
+import { toJson } from '../../check/json.ts'
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
@@ -62,7 +64,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     const report = withQuestions(chosenLabs, study, checked)
     if (options.junit !== undefined) await writeOut(options.junit, toJunit(report))
     const ofChallenge = study.challenge && (await concludeCheck(context, study, report))
-    if (context.json) context.printJson({ ...report, ...ofChallenge })
+    if (context.json) context.printJson({ ...toJson(report), ...ofChallenge })
     return report.outcome === 'pass' ? 0 : 1
   }
   const [only] = chosenLabs
@@ -231,7 +233,9 @@ const formatReport = (session: CheckSession, report: CheckReport): string => {
 
 const listOutcomes = ({ labs }: CheckReport): string =>
   JSON.stringify(
-    labs.flatMap(({ checks }) => checks.map((check) => [check.outcome, check.diagnoses?.[0]?.code, !check.ownWords]))
+    labs.flatMap(({ checks }) =>
+      checks.map((check) => [check.outcome, check.diagnoses?.[0]?.code, listErrorOutput(check).length > 0])
+    )
   )
 
 /** Outside a terminal, the line is progress on standard error, because the report has the whole lab. */

@@ -2,18 +2,16 @@
 
 import { hash } from 'node:crypto'
 import { type Remark, remarkKinds } from '../../check/outcome.ts'
-import { type NodeName, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import type { ConfigurationFile } from '../../probe/setup/setup.ts'
 import { isState } from '../../probe/setup/state.ts'
 import { stripControl } from '../../text/control.ts'
 import { compareWithOthers, withoutSelf } from '../differences.ts'
-import { lineText, readNumberedLines } from '../lines.ts'
+import { lineText, locatorFor } from '../lines.ts'
 import { decidesFact } from '../option-lines.ts'
 import type { Setting } from '../settings.ts'
-import { type Entry, entryOf, isHeading, lessonHas, type RightSetup, Way } from '../way.ts'
+import { type Entry, entryOf, isHeading, isKnown, lessonHas, type RightSetup, Way } from '../way.ts'
 import { isMode } from './reviewed.ts'
-
-type ByNode<T> = Readonly<Record<NodeName, readonly T[]>>
 
 /** The right setups, lesson lines and package defaults that cause no remark. */
 export interface Accepted {
@@ -26,7 +24,7 @@ export interface Accepted {
 
 export interface Review {
   readonly setup: RightSetup
-  readonly files: ByNode<ConfigurationFile>
+  readonly files: ByNode<readonly ConfigurationFile[]>
   /** The facts that the checks of the lab expect. */
   readonly facts: readonly string[]
 }
@@ -49,11 +47,7 @@ const findUnequal = (setup: RightSetup): readonly Finding[] => {
   const { nodes } = setup
   const describe = (node: NodeName): Record<string, string[]> =>
     Object.fromEntries([...Map.groupBy(nodes[node], ({ place }) => place)].map(([at, all]) => [at, all.map(lineText)]))
-  const all = {
-    controller1: describe('controller1'),
-    controller2: describe('controller2'),
-    controller3: describe('controller3')
-  }
+  const all = mapNodes(describe)
   // All controllers read the same database.
   const isOwn = (place: string): boolean => !isState(place) && !place.endsWith('.xml')
   // A filter without rules has no lines, but is described.
@@ -105,25 +99,12 @@ const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): 
     const { setting, block } = entry
     // Nothing says what is usual for a new file, or for a system that had not answered when the right setups were recorded.
     if ((isMode(setting) || isState(setting.place)) && !places.has(setting.place)) return []
-    // The learner may have given a block another name.
-    const isKnownBlock = ways.some((way) => way.in(block).length > 0)
-    const near = (way: Way): readonly Entry[] =>
-      isKnownBlock ? way.in(block) : way.entries.filter((right) => right.setting.scope === setting.scope)
-    if (ways.some((way) => near(way).some((right) => way.isEqual(right, entry)))) return []
-    if (isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
+    if (isKnown(entry, ways) || isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
     if (isHeading(entry, own) || isJudged(entry, facts)) return []
     const isChanged =
       isMode(setting) || ways.some((way) => way.in(block).some((right) => way.isNamedAlike(right, entry)))
     return [{ kind: isChanged ? 'changed' : 'added', node, setting }]
   })
-}
-
-/** The line number of a setting. Settings of Pacemaker have none, because learners change them with commands. */
-const findNumber = ({ kind, node, setting }: Finding, files: Review['files']): number | undefined => {
-  const file = files[node].find(({ path }) => path === setting.place && !path.endsWith('.xml'))
-  if (file === undefined || kind === 'lacks') return undefined
-  return readNumberedLines(file.text.replaceAll('\r\n', '\n')).findLast((line) => lineText(line) === lineText(setting))
-    ?.number
 }
 
 /** The longest line that is shown, such as a grant with many privileges. */
@@ -152,11 +133,13 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
       JSON.stringify([kind === 'lacks', setting.place, isPersonal ? line : lineText(setting)])
     ).slice(0, 5)
   }
+  const findNumber = ({ kind, node, setting }: Finding): number | undefined =>
+    kind === 'lacks' ? undefined : locatorFor(setting.place, review.files[node])({ text: lineText(setting) }).number
   const remarks = [...Map.groupBy(all, idOf)].flatMap(([id, same]): readonly Remark[] => {
     const [first] = same
     if (first === undefined) return []
     const { kind, setting } = first
-    const [number, ...otherNumbers] = new Set(same.map((one) => findNumber(one, review.files)))
+    const [number, ...otherNumbers] = new Set(same.map((one) => findNumber(one)))
     const context = stripControl([setting.section, setting.heading].join(' ').trim()).slice(0, maxLength)
     return [
       {

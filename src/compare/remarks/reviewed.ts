@@ -6,8 +6,8 @@ import { buildSetupScript, listPatterns, type RawSetup } from '../../probe/setup
 import { buildCommandsScript, commandsOf, listStates } from '../../probe/setup/state.ts'
 import { script, sentText } from '../../probe/shell.ts'
 import { dropsPackets, matchesPattern, readDescription } from '../description.ts'
-import { comparedProbes } from '../explain.ts'
 import { comparedStates, listSettings, type Setting } from '../settings.ts'
+import { comparedProbes } from '../subject.ts'
 
 /** The shell patterns of a lab's files, and the names of what its services store. */
 export interface Reviewed {

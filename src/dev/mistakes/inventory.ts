@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { readDescription } from '../../compare/description.ts'
-import { subjectOf } from '../../compare/explain.ts'
+import { subjectOf } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { describeNode } from '../../lab/study/differences.ts'

@@ -2,12 +2,12 @@
 
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { withContext } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, Remark } from '../../check/outcome.ts'
 import { findShownCheck, formatScreen } from '../../cli/check/check-screen.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { type Page, readPages, type Step } from '../../course/lesson/lesson-steps.ts'
 import { describeFailure } from '../../failure/failure.ts'
-import { plainText } from '../../failure/quotations.ts'
 import { en } from '../../i18n/en/index.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
@@ -123,7 +123,7 @@ const firstEvidence = ({ labs }: CheckReport): string => {
   const [part] = shown === undefined ? [] : describeFailure(shown, terminal).parts
   if (part === undefined || part.kind === 'cause') return part?.text ?? ''
   if (part.kind === 'statements') return part.statements[0]?.text ?? ''
-  return [part.title, ...part.lines.map(plainText)].join('\n')
+  return [part.title, ...part.lines.map(withContext)].join('\n')
 }
 
 /** The controllers after a restore of a page's snapshot. They are the same each time. */

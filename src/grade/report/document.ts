@@ -1,3 +1,4 @@
+import { withKeysOfFindings } from '../../check/json.ts'
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
@@ -156,6 +157,6 @@ const detailsOf = (result: CheckResult | undefined): Partial<GradedItem> => {
     possible: _possible,
     underWay: _underWay,
     ...details
-  } = result
+  } = withKeysOfFindings(result)
   return details
 }

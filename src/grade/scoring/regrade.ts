@@ -2,14 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import type { CheckReport } from '../../check/outcome.ts'
-import { type NodeName, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
-import type { Description } from '../../compare/description.ts'
-import { fromOthers } from '../../compare/differences.ts'
-import { withDifferences, withOptionLines } from '../../compare/explain.ts'
-import { normalizeLines } from '../../compare/lines.ts'
-import { linkOf } from '../../compare/link.ts'
-import { withPositions } from '../../compare/positions.ts'
+import { explainerOf } from '../../compare/explainer.ts'
 import { type CourseLab, factsOfCheck, isBehaviour, writtenPointsOf } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
@@ -119,19 +114,9 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const { values, facts, experiments, open, report: judged } = evidence
   findings.push(...evidence.findings)
   const machines = machinesIn(facts)
-  const files = descriptionsOf(submission)
-  const compared = withDifferences(judged, (check) => {
-    const link = linkOf(submitted, check)
-    return link === undefined
-      ? []
-      : (check.failedOn ?? []).flatMap((node) => fromOthers(node, files, link.hasPlace, topology))
-  })
-  const report = withPositions(
-    withOptionLines(withWitnesses(compared, submission.witnesses), submission.files, (check) =>
-      linkOf(submitted, check)
-    ),
-    submission.files
-  )
+  const raw = mapNodes((node) => submission.files[node].map(({ path, text }) => ['file', path, '', text]))
+  const explain = explainerOf({ labs: submitted, topology, values, raw, withoutSecrets: String })
+  const report = explain(withWitnesses(judged, submission.witnesses))
   const startedAt = findStart(submission, chained.lines)
   const at = startedAt ?? submission.looks.at(-1)?.at ?? submission.createdAt
   const drillsOf = (of: ScheduledExam | undefined) => {
@@ -232,13 +217,6 @@ const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[]
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
   if (check === undefined || isBehaviour(check)) return experiments.some((one) => one.check === id)
   return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
-}
-
-/** The configuration files that were handed in. */
-const descriptionsOf = ({ files }: Submission): Readonly<Record<NodeName, Description>> => {
-  const read = (node: NodeName): Description =>
-    Object.fromEntries(files[node].map(({ path, text }) => [path, normalizeLines(text)]))
-  return { controller1: read('controller1'), controller2: read('controller2'), controller3: read('controller3') }
 }
 
 const journalOf = ({ journal }: Submission, findings: Finding[]): SubmittedJournal => {

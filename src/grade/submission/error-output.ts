@@ -1,5 +1,8 @@
-import type { CheckReport } from '../../check/outcome.ts'
+import type { Finding } from '../../check/finding.ts'
+import { differencesOf, errorOutputOf } from '../../check/json.ts'
+import { type CheckReport, mapChecks } from '../../check/outcome.ts'
 import { oneLine } from '../../check/text.ts'
+import { toFinding } from '../../compare/differences.ts'
 import { maxErrorEntries, type Submission } from './submission.ts'
 
 type ErrorEntry = NonNullable<Submission['witnesses']>
@@ -12,14 +15,13 @@ export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text
   const lines = (all: readonly string[]): string[] => all.slice(0, maxErrorEntries).map(line)
   return labs
     .flatMap(({ checks }) => checks)
-    .filter(({ outcome, ownWords, differences }) => outcome === 'fail' && (ownWords ?? differences) !== undefined)
-    .slice(0, maxErrorEntries)
-    .map(({ id, ownWords = [], differences = [] }) => ({
+    .filter(({ outcome }) => outcome === 'fail')
+    .map(({ id, findings = [] }) => ({
       check: id,
-      ownWords: ownWords
+      ownWords: errorOutputOf(findings)
         .slice(0, maxErrorEntries)
         .map((one) => ({ ...one, command: clean(one.command), lines: lines(one.lines) })),
-      differences: differences
+      differences: differencesOf(findings)
         .slice(0, maxErrorEntries)
         // Released programs refuse a submission with a key that they do not know.
         .map(({ omitted: _, ...one }) => ({
@@ -29,23 +31,30 @@ export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text
           there: lines(one.there)
         }))
     }))
+    .filter(({ ownWords, differences }) => ownWords.length + differences.length > 0)
+    .slice(0, maxErrorEntries)
 }
 
-/** Adds the witnesses of a submission to the checks that fail. They are shown, and decide nothing. */
-export const withWitnesses = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport => ({
-  ...report,
-  labs: report.labs.map((lab) => ({
-    ...lab,
-    checks: lab.checks.map((check) => {
-      const given = check.outcome === 'fail' ? witnesses.find((one) => one.check === check.id) : undefined
-      if (given === undefined) return check
-      const ownWords = given.ownWords.map((one) => ({
-        ...one,
-        command: clean(one.command),
-        lines: one.lines.map(clean)
-      }))
-      const { differences } = given
-      return { ...check, ...(ownWords.length > 0 && { ownWords }), ...(differences.length > 0 && { differences }) }
+const findingsOf = ({ ownWords, differences }: ErrorEntry[number]): readonly Finding[] => [
+  ...ownWords.map(
+    ({ node, command, lines }): Finding => ({
+      source: 'error-output',
+      nodes: [node],
+      place: clean(command),
+      lines: lines.map((line) => ({ text: clean(line) })),
+      facts: []
     })
-  }))
-})
+  ),
+  ...differences.flatMap(({ from: source, node, since = '', ...difference }) =>
+    toFinding(source === 'others' ? { source } : { source, since }, node, difference)
+  )
+]
+
+/** Adds the witnesses of a submission to the checks that fail. They are shown, and decide nothing. */
+export const withWitnesses = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport =>
+  mapChecks(report, (check) => {
+    const given = check.outcome === 'fail' ? witnesses.find((entry) => entry.check === check.id) : undefined
+    if (given === undefined) return check
+    // The learner's machine has seen the same error output, and that of the units besides.
+    return { ...check, findings: [...findingsOf(given), ...(given.ownWords.length > 0 ? [] : (check.findings ?? []))] }
+  })

@@ -138,7 +138,6 @@ export const check = {
       `Changed in ${p.place}${p.on} since this check last passed (${p.since}):`,
     start: (p: { on: string; place: string; since: string }) =>
       `Changed in ${p.place}${p.on} since this check first ran (${p.since}):`,
-    unusual: (on: string) => `Unlike in a working setup${on && `,${on}`}:`,
     settings: (p: { on: string; place: string }) => `In ${p.place}${p.on}, this differs from a working setup:`,
     additions: (p: { on: string; place: string }) => `This was added to ${p.place}${p.on}. It may be harmless:`,
     places: {

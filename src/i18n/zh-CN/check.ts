@@ -119,7 +119,6 @@ export const check = {
       `自这项检查上次通过（${p.since}）以来有改动：${p.place}${p.on}`,
     start: (p: { on: string; place: string; since: string }) =>
       `自这项检查首次运行（${p.since}）以来有改动：${p.place}${p.on}`,
-    unusual: (on: string) => `与正常的配置不同${on}：`,
     settings: (p: { on: string; place: string }) => `与正常的配置不同：${p.place}${p.on}`,
     additions: (p: { on: string; place: string }) => `${p.place} 中多了以下内容${p.on}，它可能与故障无关：`,
     places: {

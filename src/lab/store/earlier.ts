@@ -22,7 +22,6 @@ const schema = z.object({
       at: z.string(),
       /** The checks that passed then. */
       passed: z.array(z.string()),
-      begun: z.array(z.string()).default([]),
       nodes: z.object({ controller1: places, controller2: places, controller3: places })
     })
   )
@@ -33,8 +32,6 @@ type Stored = z.infer<typeof schema>
 export interface Earlier {
   readonly at: string
   readonly passed: readonly string[]
-  /** The checks that were judged for the first time, and did not pass. */
-  readonly begun: readonly string[]
   readonly nodes: Readonly<Record<(typeof nodeNames)[number], Description>>
 }
 
@@ -44,10 +41,9 @@ export const readEarlier = async (home: Home, lab: string): Promise<readonly Ear
   if (stored?.lab !== lab) return []
   const read = (of: Record<string, string>): Description =>
     Object.fromEntries(Object.entries(of).map(([place, hash]) => [place, stored.lines[hash] ?? []]))
-  return stored.times.map(({ at, passed, begun, nodes }) => ({
+  return stored.times.map(({ at, passed, nodes }) => ({
     at,
     passed,
-    begun,
     nodes: {
       controller1: read(nodes.controller1),
       controller2: read(nodes.controller2),
@@ -59,11 +55,11 @@ export const readEarlier = async (home: Home, lab: string): Promise<readonly Ear
 /** For a restore: what differs from a setup before it is no change that the learner has made. */
 export const forgetEarlier = (home: Home): Promise<void> => removeFile(home.earlier)
 
-/** The times at which some check passed last, or began without having passed since. */
+/** The times at which some check passed last. */
 const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
   times
-    .filter(({ passed, begun }, index) =>
-      [...passed, ...begun].some((check) => !times.slice(index + 1).some((later) => later.passed.includes(check)))
+    .filter(({ passed }, index) =>
+      passed.some((check) => !times.slice(index + 1).some((later) => later.passed.includes(check)))
     )
     .slice(-maxTimes)
 
@@ -83,10 +79,9 @@ export const writeEarlier = async (home: Home, lab: string, times: readonly Earl
     version: 1,
     lab,
     lines,
-    times: kept.map(({ at, passed, begun, nodes }) => ({
+    times: kept.map(({ at, passed, nodes }) => ({
       at,
       passed: [...passed],
-      begun: [...begun],
       nodes: {
         controller1: write(nodes.controller1),
         controller2: write(nodes.controller2),

@@ -1,4 +1,4 @@
-import type { CheckReport } from '../../check/outcome.ts'
+import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { forEachNode } from '../../common/topology.ts'
 import {
@@ -9,15 +9,16 @@ import {
   type Subject,
   systemsScript
 } from '../../compare/description.ts'
-import { needsUnits, subjectOf } from '../../compare/explain.ts'
 import { explainerOf } from '../../compare/explainer.ts'
+import { hasCause } from '../../compare/relevance.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
+import { subjectOf } from '../../compare/subject.ts'
 import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
 import { redact } from '../../secrets/redact.ts'
 import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Checker } from './checker.ts'
-import { readRightSetups, readWithoutSetups } from './right-setups.ts'
+import { readRightSetups } from './right-setups.ts'
 import type { Study } from './study.ts'
 
 /** Time limit for the description of a controller, ms, times the machine's slowness. */
@@ -82,6 +83,10 @@ export const describeNode = async (
   return (await Promise.all(parts)).flat()
 }
 
+/** Whether the lists of units and packages may add something to a failure. A service that does not run may be masked. */
+const needsUnits = (check: CheckResult): boolean =>
+  !hasCause(check) || (check.failedFacts ?? []).some((fact) => /\.(?:active|enabled)/.test(fact))
+
 /** @param checker lends its open channels. It must not probe while a report is explained. */
 export const openDifferenceFinder = (
   lab: OpenLab,
@@ -97,17 +102,10 @@ export const openDifferenceFinder = (
 
   const right = new Map<string, RightSetups>()
 
-  const withSetups = new Set<string>()
-
-  /** @param compared the failed checks that need the right setups */
-  const readRight = async (failed: readonly string[], compared: readonly string[]): Promise<void> => {
-    for (const one of course.labs) {
-      const isOwn = (id: string): boolean => id.startsWith(`${one.id}.`)
-      if (compared.some(isOwn) && !withSetups.has(one.id)) {
-        right.set(one.id, await readRightSetups(course, one, record.release))
-        withSetups.add(one.id)
-      } else if (failed.some(isOwn) && !right.has(one.id)) right.set(one.id, await readWithoutSetups(one))
-    }
+  const readRight = async (checks: readonly string[]): Promise<void> => {
+    for (const lab of course.labs)
+      if (!right.has(lab.id) && checks.some((id) => id.startsWith(`${lab.id}.`)))
+        right.set(lab.id, await readRightSetups(course, lab, record.release))
   }
 
   return {
@@ -119,15 +117,7 @@ export const openDifferenceFinder = (
       const last = earlier.at(-1)
       const isOld = last === undefined || Date.now() - Date.parse(last.at) > freshFor
       const known = passedBefore ?? last?.passed ?? []
-      const judgedBefore = earlier.flatMap((time) => [...time.passed, ...time.begun])
-      // Before the first check of a lab passes, its packages are missing, and all their files would count as changes.
-      const begun = report.labs
-        .filter((lab) => lab.checks.some(({ outcome }) => outcome === 'pass'))
-        .flatMap((lab) => lab.checks)
-        .flatMap(({ id, outcome }) =>
-          (outcome === 'fail' || outcome === 'not-yet') && !judgedBefore.includes(id) ? [id] : []
-        )
-      const isNews = passed.length > 0 && (isOld || begun.length > 0 || passed.some((id) => !known.includes(id)))
+      const isNews = passed.length > 0 && (isOld || passed.some((id) => !known.includes(id)))
       passedBefore = passed
       const failures = JSON.stringify(failed.map(({ id, observed }) => [id, observed]))
       const isKnown = seen?.failures === failures && Date.now() - seen.at < validFor
@@ -140,7 +130,7 @@ export const openDifferenceFinder = (
       const [raw] = await Promise.all([
         forEachNode((node) => describeNode(lab, node, subject, failed.length > 0, { isQuick, checker })),
         // The right setups also tell which of a lab's own files are meant to differ.
-        readRight(ids, subject.files.length > 0 ? ids : neverPassed)
+        readRight(subject.files.length > 0 ? ids : neverPassed)
       ])
       const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
       const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, earlier: times, right }
@@ -150,7 +140,7 @@ export const openDifferenceFinder = (
         // Without it only a later explanation is poorer: that must not spoil the result of the checks.
         earlier = await writeEarlier(home, record.id, [
           ...times,
-          { at: new Date().toISOString(), passed, begun, nodes }
+          { at: new Date().toISOString(), passed, nodes }
         ]).catch(() => times)
       }
       return seen?.explain(shown) ?? shown

@@ -7,7 +7,7 @@ import type { Release } from '../../common/release.ts'
 import { forEachNode, type NodeName, nodeNames, topologyOf } from '../../common/topology.ts'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
 import { fromOthers } from '../../compare/differences.ts'
-import { leavesUnloaded, listLessonLines, type UnloadedFile } from '../../compare/lesson-lines.ts'
+import { listLessonLines } from '../../compare/lesson-lines.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { listSettings } from '../../compare/settings.ts'
 import type { RightSetup } from '../../compare/way.ts'
@@ -80,23 +80,14 @@ export const readWholeLesson = async (lab: CourseLab): Promise<string> => {
   return (await (lab.challenge ? reading.catch(() => []) : reading)).map(({ markdown }) => markdown).join('\n')
 }
 
-const ofLesson = (lesson: string): RightSetups => ({
-  setups: [],
-  isToFind: () => false,
-  staysUnloaded: remember((file: UnloadedFile) => leavesUnloaded(lesson, file), JSON.stringify)
-})
-
-/** Only what the lesson says. It takes much less time than the recordings. */
-export const readWithoutSetups = async (lab: CourseLab): Promise<RightSetups> => ofLesson(await readWholeLesson(lab))
-
 /** Not in an exam, or where the learner has to find defects. A standalone lab leaves the design open, unless it names `files`. */
 export const isCompared = (course: Course, lab: CourseLab): boolean =>
   !isInExam(course, lab.id) && (!isStandalone(course, lab) || (lab.files !== undefined && lab.defects === undefined))
 
 export const readRightSetups = async (course: Course, lab: CourseLab, release: Release): Promise<RightSetups> => {
   const setups = isCompared(course, lab) ? await readSetups(course, lab, release) : []
+  if (setups.length === 0) return { setups, isToFind: () => false }
   const lesson = await readWholeLesson(lab)
-  if (setups.length === 0) return ofLesson(lesson)
   // A recording has only the labs that its lab needs. A learner has done others, too.
   const recorded = [lab, ...neededFor(course, lab)]
   const mayBeDone = (one: CourseLab): boolean =>
@@ -105,5 +96,5 @@ export const readRightSetups = async (course: Course, lab: CourseLab, release: R
   const others = (await Promise.all(otherLabs.map((one) => readSetups(course, one, release, { most: 1 })))).flat()
   const [all, shown] = [wordsIn(lesson), wordsIn(hideAnswers(lesson))]
   const lessonLines = remember((node: NodeName) => listLessonLines(lesson, node), String)
-  return { ...ofLesson(lesson), setups, others, lessonLines, isToFind: (word) => all.has(word) && !shown.has(word) }
+  return { setups, others, lessonLines, isToFind: (word) => all.has(word) && !shown.has(word) }
 }

@@ -8,12 +8,12 @@ import type { Release } from '../../common/release.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { listFiles } from '../../compare/description.ts'
-import { comparedProbes } from '../../compare/explain.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import { belongsTo, listOwnUnits, remarkOnUnits } from '../../compare/remarks/own-units.ts'
 import { type Accepted, findRemarks, type Review } from '../../compare/remarks/remarks.ts'
 import { hasPlace, listReviewed, type Reviewed, reviewedIn, reviewScript } from '../../compare/remarks/reviewed.ts'
 import { isReplicated, listSettings } from '../../compare/settings.ts'
+import { comparedProbes } from '../../compare/subject.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
@@ -68,7 +68,7 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   const mask = remember((text: string) => redact(text, course.file.variables, values), String)
   const review: Review = {
     setup: { values, nodes: await forEachNode(async (node) => read(raw[node], mask)) },
-    files: await forEachNode(async (node) => listFiles(raw[node], mask)),
+    files: await forEachNode(async (node) => listFiles(raw[node], (text) => mask(text.replaceAll('\r\n', '\n')))),
     facts: expectedFacts([lab])
   }
   if (findRemarks(review, ofLab).length === 0) return []

@@ -14,6 +14,8 @@ export interface Service {
   readonly data?: readonly string[]
   /** The user that reads the files. The default is root. */
   readonly user?: string
+  /** It has its own command to reload its files, which systemd does not see. */
+  readonly hasOwnReload?: true
 }
 
 interface System {
@@ -48,7 +50,11 @@ const systems: Partial<Record<BuiltInId, System>> = {
     ],
     needs: ['galera']
   },
-  corosync: { services: [{ unit: 'corosync', reads: ['/etc/corosync/corosync.conf', '/etc/corosync/authkey'] }] },
+  corosync: {
+    services: [
+      { unit: 'corosync', reads: ['/etc/corosync/corosync.conf', '/etc/corosync/authkey'], hasOwnReload: true }
+    ]
+  },
   galera: {
     services: [
       {
@@ -163,3 +169,6 @@ export const buildServiceDetailsScript = (ids: readonly BuiltInId[]): string => 
     .map((read) => `timeout 4 ${sentText(read)} 2>/dev/null </dev/null\n`)
     .join('')
 }
+
+export const reloadsItself = (unit: string): boolean =>
+  listServices(probeIds).some((service) => service.unit === unit && service.hasOwnReload === true)

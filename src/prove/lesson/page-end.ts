@@ -1,5 +1,6 @@
 // Judges the checks at the end of a page of the lesson.
 
+import { listAbsent, listPresent } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
 import { withoutSpace } from '../../compare/words.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
@@ -15,17 +16,15 @@ import type { CheckProblem } from './fault.ts'
  * page corrects it.
  * @param typed all that was typed so far
  */
-const listBlamed = ({ files = [], settings = [], differences = [] }: CheckResult, typed: string): readonly string[] => [
-  ...files.map(({ node, path, kind }) => `${node} ${path}: ${kind}`),
-  ...settings.flatMap(({ node, place, lines }) =>
-    lines.flatMap((line) =>
-      withoutSpace(typed).includes(withoutSpace(line.replace(/^\[.*?\] /, ''))) ? `${node} ${place}: ${line}` : []
-    )
-  ),
-  ...differences.flatMap(({ from, node, place, here, there }) =>
-    from === 'others' ? `${node} ${place}: ${[...here, ...there].join('; ')}` : []
-  )
-]
+const listBlamed = (check: CheckResult, typed: string): readonly string[] =>
+  (check.findings ?? []).flatMap((finding) => {
+    const where = `${finding.nodes} ${finding.place}`
+    if (finding.source === 'file') return finding.problem === 'newer' ? [] : `${where}: ${finding.problem}`
+    if (finding.source === 'others') return `${where}: ${[...listPresent(finding), ...listAbsent(finding)].join('; ')}`
+    if (finding.source !== 'right-setups') return []
+    const isTyped = (line: string): boolean => withoutSpace(typed).includes(withoutSpace(line.replace(/^\[.*?\] /, '')))
+    return listPresent(finding).flatMap((line) => (isTyped(line) ? `${where}: ${line}` : []))
+  })
 
 const textOf = (pages: readonly Page[], values: Values): string =>
   fill(

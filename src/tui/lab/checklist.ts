@@ -102,8 +102,7 @@ export const groupChecks = (
 const isBegun = ({ tasks }: CourseLab, task: TaskDefinition, result: CheckResult | undefined, known: Known): boolean =>
   tasks.indexOf(task) <= tasks.findIndex(({ id }) => id === known.task) ||
   known.reached?.includes(task.id) === true ||
-  result?.ownWords !== undefined ||
-  result?.differences?.some(({ from }) => from === 'others') === true
+  result?.findings?.some(({ source }) => source === 'error-output' || source === 'others') === true
 
 /** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
 export const knownFrom = (lab: CourseLab, { passedAt, passing, understood, answers }: LabProgress): Known => {

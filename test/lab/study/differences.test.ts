@@ -2,7 +2,8 @@ import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { CheckReport, Difference, Outcome } from '../../../src/check/outcome.ts'
+import { differencesOf, toJson } from '../../../src/check/json.ts'
+import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
@@ -63,8 +64,7 @@ const reportOf = (outcome: Outcome, failedOn: readonly NodeName[] = []): CheckRe
 
 const finder = async () => {
   const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-  return async (report: CheckReport): Promise<readonly Difference[]> =>
-    (await explain(report)).labs[0]?.checks[0]?.differences ?? []
+  return async (report: CheckReport) => differencesOf((await explain(report)).labs[0]?.checks[0]?.findings ?? [])
 }
 
 describe('the differences that may explain a failed check', () => {
@@ -76,8 +76,8 @@ describe('the differences that may explain a failed check', () => {
     const checks = [reportOf('pass').labs[0]!.checks[0]!, { ...result.checks[0]!, id: 'memcached.loses-a-third' }]
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
     const [passed, experiment] = (await explain({ ...report, labs: [{ ...result, checks }] })).labs[0]!.checks
-    expect(passed?.differences).toBeUndefined()
-    expect(experiment?.differences).toEqual([
+    expect(passed?.findings).toBeUndefined()
+    expect(differencesOf(experiment?.findings ?? [])).toEqual([
       { from: 'others', node: 'controller2', place: path, here: ['a = 2'], there: ['a = 1'] }
     ])
   })
@@ -106,7 +106,8 @@ describe('the differences that may explain a failed check', () => {
   it('come with what is wrong with the services that the check depends on, and with no other', async () => {
     systems = `newer ${hex('/etc/memcached.conf')} ${hex('memcached')}\nnewer ${hex('/etc/chrony/chrony.conf')} ${hex('chrony')}\n`
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-    expect((await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]?.files).toEqual(
+    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty(
+      'files',
       nodeNames.map((node) => ({ node, kind: 'newer', path: '/etc/memcached.conf', unit: 'memcached' }))
     )
   })
@@ -117,8 +118,8 @@ describe('the differences that may explain a failed check', () => {
         ? ({ kind: 'silent', reason: 'closed' } as const)
         : ({ kind: 'output', text: `file ${hex(path)} ${hex('640 root:nova')} ${hex('a = 7')}\n` } as const)
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'), { askOpen })
-    expect((await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]?.differences).toMatchObject([
-      { node: 'controller1', here: ['a = 1'], there: ['a = 7'] }
+    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty('differences', [
+      { from: 'others', node: 'controller1', place: path, here: ['a = 1'], there: ['a = 7'] }
     ])
     expect(asked).toBe(1)
   })
@@ -141,7 +142,7 @@ describe('the differences that may explain a failed check', () => {
   it('give way to the rule itself where all three controllers drop the same packets', async () => {
     for (const node of nodeNames) rules[node] = 'tcp dport 22 accept\ntcp dport 11211 counter packets 3 bytes 9 drop'
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-    expect((await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]?.options).toEqual([
+    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty('options', [
       { node: 'controller1', file: 'nft list ruleset', lines: ['2: tcp dport 11211 counter drop'] }
     ])
   })
@@ -168,21 +169,6 @@ describe('the differences that may explain a failed check', () => {
     await rm(home.earlier)
     await mkdir(home.earlier)
     expect(await explain(reportOf('pass'))).toEqual([])
-  })
-
-  it('count from the first look at a check that has never passed', async () => {
-    const begun = (report: CheckReport): CheckReport => ({
-      ...report,
-      labs: report.labs.map((one) => ({
-        ...one,
-        checks: one.checks.flatMap((first) => [first, { ...first, id: 'memcached.running', outcome: 'pass' as const }])
-      }))
-    })
-    await (await finder())(begun(reportOf('not-yet')))
-    for (const node of nodeNames) files[node] = 'a = 2'
-    expect(await (await finder())(begun(reportOf('fail', ['controller1'])))).toMatchObject([
-      { from: 'start', here: ['a = 2'], there: ['a = 1'] }
-    ])
   })
 
   it('follow a file that changes while the check fails in the same way', async () => {

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { listPresent } from '../../../src/check/finding.ts'
+import { differencesOf } from '../../../src/check/json.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
 import { fromRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
@@ -43,7 +45,7 @@ describe('the recorded right setups', () => {
     }))
     const values = { ...solution.values, projectName: 'another' }
     const found = fromRightSetups('controller1', { settings, values }, { ...all, setups: [solution] }, () => true)
-    expect(found.flatMap(({ lines, missing }) => [...lines, ...missing])).toEqual(['project test'])
+    expect(found.flatMap(({ lines }) => lines.map(({ text }) => text))).toEqual(['project test'])
   })
 
   it.each([
@@ -65,7 +67,7 @@ describe('the recorded right setups', () => {
         { setups: [solution], isToFind: all.isToFind },
         (place) => place.endsWith('haproxy.cfg')
       )
-      expect(found.flatMap(({ lines }) => lines).join('\n')).toContain(wrong)
+      expect(found.flatMap(listPresent).join('\n')).toContain(wrong)
     }
   })
 
@@ -77,7 +79,7 @@ describe('the recorded right setups', () => {
         ...setting,
         text: setting.text.replace(/(?<=--db-nb-cluster-remote-addr=).*/, address)
       }))
-      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(({ lines }) => lines)
+      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(listPresent)
     }
     expect(blamedWith('')).toEqual([])
     expect(blamedWith('192.0.2.1')).toEqual(['OVN_CTL_OPTS: --db-nb-cluster-remote-addr=192.0.2.1'])
@@ -99,7 +101,7 @@ describe('the recorded right setups', () => {
     const right = await readRightSetups(course, requireCourseLab(course, id), 13)
     const compare = (known: typeof right) =>
       fromRightSetups('controller1', { settings: nodes.controller1, values }, known, (place) => place === '/etc/hosts')
-    expect(compare({ ...right, others: [] })).toMatchObject([{ lines: [`${values['vip']} api`] }])
+    expect(compare({ ...right, others: [] })).toMatchObject([{ lines: [{ text: `${values['vip']} api` }] }])
     expect(compare(right)).toEqual([])
   })
 
@@ -109,7 +111,7 @@ describe('the recorded right setups', () => {
     const result = (await replayRecording(course, ovn, recording, 'en')).comparedWith(
       await readRightSetups(course, ovn, 13)
     )
-    expect(result.checks.flatMap(({ differences = [] }) => differences)).toMatchObject([
+    expect(result.checks.flatMap(({ findings = [] }) => differencesOf(findings))).toMatchObject([
       { node: 'controller2', place: '/etc/ovn/ovn-northd-db-params.conf' }
     ])
   })

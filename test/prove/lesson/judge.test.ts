@@ -8,6 +8,7 @@ import type { JournalLine } from '../../../src/lab/store/journal-line.ts'
 import { listCalls } from '../../../src/prove/lesson/host-block.ts'
 import { judgeExperiments, judgePageEnd } from '../../../src/prove/lesson/page-end.ts'
 import { recordedTargets } from '../../../src/prove/targets.ts'
+import { deviates } from '../../failure/plain.ts'
 import { copyOf, editFile, replay } from '../copy.ts'
 
 describe('a block for the lab host', () => {
@@ -68,7 +69,7 @@ describe('the end of a page', () => {
   })
 
   it('lets a check of a later task blame the line of a package, but not one of the lesson', () => {
-    const blaming = (line: string) => ({ settings: [{ node: 'controller1', place: '/etc/a.conf', lines: [line] }] })
+    const blaming = (line: string) => ({ findings: [deviates('controller1', '/etc/a.conf', [line])] })
     expect(judge([first], 'size', 'second', 'fail', blaming('size = 64'))).toEqual([])
     expect(judge([first], 'size', 'second', 'fail', blaming('port=81'))).toEqual(['complaint'])
   })

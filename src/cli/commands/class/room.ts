@@ -1,3 +1,4 @@
+import { toJson } from '../../../check/json.ts'
 import type { CheckReport } from '../../../check/outcome.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
 import { byUrgency, roomLines } from '../../../class/room/rows.ts'
@@ -72,7 +73,7 @@ const watchLab = (
 export const look: CommandHandler<[string]> = (context, name) =>
   lookingAtClass(context, async (work) => {
     await watchLab(context, work, learnerNamed(work, name), (text, report) => {
-      if (context.json) context.printJson(report ?? { labs: [] })
+      if (context.json) context.printJson(report ? toJson(report) : { labs: [] })
       else context.print(text)
       return false
     })

@@ -1,0 +1,183 @@
+// Ranks the pairs of a finding and a failed check. This one order decides which check gets a finding, and what is shown first.
+
+import { type Diagnosis, type Finding, type FoundLine, listAbsent, listPresent } from '../check/finding.ts'
+import type { CheckResult } from '../check/outcome.ts'
+import { nodeNames } from '../common/topology.ts'
+import { dropsPackets, filterCommand, isPlace } from './description.ts'
+import { describeCauses, describeSymptoms, type Failed, namesPath, placesService, sharesName } from './relevance.ts'
+import { isReplicated } from './settings.ts'
+
+/**
+ * From the best to the worst. Add a rank or a rule only if a screen in `test/prove/first-evidence` gets worse without it.
+ * - `exact-cause`: a diagnosis that names the wrong line or file, and that file
+ * - `mistake`: a single line, a file or a stopped unit that the failure points to
+ * - `cause`: another diagnosis
+ * - `related`: several lines that the failure points to, or an error that names a file
+ * - `difference`: lines that nothing points to, which may be harmless
+ * - `symptom`: another error, or a diagnosis that only says what the check has found
+ * - `guess`: a missing setting, or a diagnosis that lists possible causes
+ * - `in-effect`: the lines that decide the failed fact, which may all be right
+ * - `hint`: something that a harmless edit causes, too
+ */
+const ranks = [
+  'exact-cause',
+  'mistake',
+  'cause',
+  'related',
+  'difference',
+  'symptom',
+  'guess',
+  'in-effect',
+  'hint'
+] as const
+export type Rank = (typeof ranks)[number]
+
+export type Ranked = Finding & { readonly rank: Rank }
+
+export const isAtLeast = ({ rank }: Ranked, least: Rank): boolean => ranks.indexOf(rank) <= ranks.indexOf(least)
+
+export const listWords = (finding: Finding): readonly string[] => [
+  finding.place,
+  ...listPresent(finding),
+  ...listAbsent(finding)
+]
+
+const namesFile = (text: string): boolean => /(?:^|[\s'"[(：])\/(?:etc|var|usr)\/\w|\bline \d/i.test(text)
+
+const rankDifference = (finding: Finding, check: Failed): Rank => {
+  const { source, place, lines, facts, omitted = 0 } = finding
+  const [present, symptoms] = [listPresent(finding), describeSymptoms(check)]
+  if (place === 'firewall') return present.some(dropsPackets) ? 'mistake' : 'difference'
+  // An error may say that a port is taken, but not by which program.
+  if (place === 'sockets' && sharesName(present, describeSymptoms({ ...check, observed: '' }))) return 'related'
+  if (isPlace(place) && facts.length === 0) return 'hint'
+  if (facts.length === 0 && !sharesName(listWords(finding), symptoms) && !namesPath(describeCauses(check), place)) {
+    // Controllers differ in what a service replicates when their cluster is split. That is a consequence, not the cause.
+    if (source === 'others' && isReplicated(place)) return 'hint'
+    return source === 'right-setups' && present.length === 0 ? 'guess' : 'difference'
+  }
+  // A service that complains of one of its files was started, so Pacemaker has not kept it from running.
+  if (present.some((line) => facts.some((fact) => placesService(line, fact))))
+    return namesFile(symptoms) ? 'difference' : 'mistake'
+  // The comparison with right setups has left out all lines that may be right.
+  const isExact = (line: FoundLine): boolean =>
+    source === 'right-setups'
+      ? line.isDeciding || sharesName([line.text], check.observed ?? '')
+      : lines.length + omitted === 1
+  return lines.some((line) => !line.isMissing && isExact(line)) ? 'mistake' : 'related'
+}
+
+const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
+  const { findings = [], diagnoses = [] } = check
+  // The same cause on another controller, with that controller's values.
+  if (diagnoses.find(({ code }) => code === diagnosis.code) !== diagnosis) return 'hint'
+  if (diagnosis.fallback) return 'guess'
+  const places = findings.filter(({ source }) => source !== 'error-output' && source !== 'options')
+  const confirmed = places.filter((place) => ranks.indexOf(rankPair(place, check)) <= ranks.indexOf('related'))
+  if (sharesName(confirmed.flatMap(listWords), diagnosis.message)) return 'exact-cause'
+  const hasOtherLine = places.some((place) => place.place.startsWith('/') && listPresent(place).length > 0)
+  return diagnosis.symptom && hasOtherLine ? 'symptom' : 'cause'
+}
+
+const rankFile = ({ problem, place, nodes }: Extract<Finding, { source: 'file' }>, check: Failed): Rank => {
+  const ofFile = (check.findings ?? []).filter((other) => other.place === place && other.nodes[0] === nodes[0])
+  // A new start does not help while the file has a wrong line.
+  const hasWrongLine = ofFile.some(({ source, facts }) => source !== 'options' && facts.length > 0)
+  if (hasWrongLine && (problem === 'newer' || problem === 'untried')) return 'hint'
+  // A comment makes a file newer, too.
+  if (problem === 'newer') return ofFile.some(({ source }) => source === 'options') ? 'in-effect' : 'hint'
+  return namesPath(describeCauses(check), place) ? 'exact-cause' : 'mistake'
+}
+
+const rankPair = (finding: Finding, check: Failed): Rank => {
+  switch (finding.source) {
+    case 'diagnosis':
+      return rankDiagnosis(finding.diagnosis, check)
+    case 'error-output':
+      if (finding.facts.length > 0) return 'mistake'
+      return listPresent(finding).some(namesFile) ? 'related' : 'symptom'
+    case 'file':
+      return rankFile(finding, check)
+    case 'options':
+      return finding.absent !== undefined || finding.place === filterCommand ? 'difference' : 'in-effect'
+    case 'addition':
+    case 'start':
+      return 'hint'
+    default:
+      return rankDifference(finding, check)
+  }
+}
+
+/** The diagnoses and the other findings of a check, the best first. Of equal ones, those with lines to look at come first. */
+export const rankFindings = (check: Failed): readonly Ranked[] => {
+  const { diagnoses = [], findings = [], failedFacts: facts = [] } = check
+  const causes = diagnoses.map(
+    (diagnosis): Finding => ({
+      source: 'diagnosis',
+      diagnosis,
+      nodes: diagnosis.nodes ?? nodeNames,
+      place: '',
+      lines: [],
+      facts
+    })
+  )
+  const order = ({ rank, source, lines }: Ranked): number =>
+    2 * ranks.indexOf(rank) +
+    Number(
+      source === 'error-output' ||
+        (source !== 'diagnosis' && rank !== 'mistake' && lines.every(({ isMissing }) => isMissing))
+    )
+  return [...causes, ...findings]
+    .map((finding) => ({ ...finding, rank: rankPair(finding, check) }))
+    .toSorted((first, second) => order(first) - order(second))
+}
+
+/** Two checks may see other lines of one finding. */
+export const keyOf = ({ source, nodes, place }: Finding): string => `${source} ${nodes} ${place}`
+
+interface Pair {
+  readonly check: CheckResult
+  readonly finding: Finding
+}
+
+/** A line belongs to the first check whose facts it decides, so that two wrong lines of one file go to two checks. */
+const withOwnLines = ({ check, finding }: Pair, all: readonly Pair[]): readonly Pair[] => {
+  const ownerOf = ({ text }: FoundLine): CheckResult | undefined =>
+    all.find((pair) => pair.finding.lines.some((line) => line.text === text && line.isDeciding))?.check
+  const lines = finding.lines.filter(
+    (line) => (ownerOf(line) ?? check) === check || sharesName([line.text], describeCauses(check))
+  )
+  const omitted = finding.lines.length - lines.length
+  // If lines were left out before, so many differ by one mistake, such as a wrong section.
+  if (finding.omitted || omitted === 0) return [{ check, finding }]
+  const facts = lines.some(({ isDeciding }) => isDeciding) ? finding.facts : []
+  return lines.length === 0 ? [] : [{ check, finding: { ...finding, lines, omitted, facts } }]
+}
+
+/**
+ * Shows each finding once, at the check with which it ranks best, and each of its lines at the check that it decides. The lines
+ * in effect stay at every check.
+ * @param checks in the order of the screen, because the first of equal checks gets the finding
+ */
+export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly CheckResult[] => {
+  const all = checks.flatMap((check) => (check.findings ?? []).map((finding) => ({ check, finding })))
+  const orderOf = ({ check, finding }: Pair): number => ranks.indexOf(rankPair(finding, check))
+  const keep = (pair: Pair): readonly Finding[] => {
+    if (pair.finding.source === 'options') return [pair.finding]
+    const same = all.filter(({ finding }) => keyOf(finding) === keyOf(pair.finding))
+    const [best] = same
+      .flatMap((other) => withOwnLines(other, same))
+      .toSorted((first, second) => orderOf(first) - orderOf(second))
+    return withOwnLines(pair, same).flatMap(({ check, finding }) =>
+      check === best?.check || finding.facts.length > 0 ? finding : []
+    )
+  }
+  return checks.map((check) => ({ ...check, findings: all.filter((pair) => pair.check === check).flatMap(keep) }))
+}
+
+/** A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. */
+export const findExplained = (failed: readonly CheckResult[]): CheckResult | undefined => {
+  const findWith = (least: Rank): CheckResult | undefined =>
+    failed.find((check) => rankFindings(check).some((finding) => isAtLeast(finding, least)))
+  return findWith('guess') ?? findWith('in-effect')
+}

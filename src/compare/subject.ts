@@ -1,0 +1,14 @@
+// The systems and files that are described when a check of a lab fails.
+
+import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
+import { type ProbeId, probesOf } from '../probe/registry.ts'
+import type { Subject } from './description.ts'
+
+export const comparedProbes = (lab: CourseLab): readonly ProbeId[] => [
+  ...new Set(factChecksOf(lab).flatMap((check) => probesOf(factsOfCheck(check))))
+]
+
+export const subjectOf = (labs: readonly CourseLab[]): Subject => ({
+  probes: [...new Set(labs.flatMap(comparedProbes))],
+  files: labs.flatMap(({ files = [] }) => files)
+})

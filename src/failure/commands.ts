@@ -1,0 +1,50 @@
+// The command that shows more of a failure. The learner pastes it, so text from a controller becomes part of it only if it is plain.
+
+import type { Finding } from '../check/finding.ts'
+import { filterCommand } from '../compare/description.ts'
+import { stripControl } from '../text/control.ts'
+
+/** Not the name of a section, and no call of a script that only Quorate has. */
+const canBePasted = (command: string): boolean =>
+  !/^(?:#|$)|\b(?:sh|perl|python3) [\w-]+\.(?:sh|pl|py)\b|\$\(cat [\w. ]+\.(?:sql|erl)\)/.test(command)
+
+/** A probe's whole command. It runs in a subshell where needed, so that `exit` ends no login. */
+export const asPasted = (probe: string): string | undefined => {
+  if (!canBePasted(probe)) return undefined
+  if (probe.includes('\n')) return `(\n${probe}\n)`
+  return /\bexit\b/.test(probe) ? `(${probe})` : probe
+}
+
+/** A longer command is one that no person would type. */
+const maxLength = 66
+
+/** A probe's command as a learner would type it: without its time limit and its filters. */
+export const asTyped = (probe: string): string | undefined => {
+  const unit = /^(?:timeout \d+ )?(journalctl) .*?-u ([\w@.-]+)|^systemctl show ([\w@.][\w@.-]*)/.exec(probe)
+  if (unit) return unit[1] ? `journalctl -u ${unit[2]} -n 40 --no-pager` : `systemctl status ${unit[3]}`
+  const command = probe.replace(/^timeout \d+ /, '').replace(/ \| (?:grep|sh|cut|head|tail) .*/s, '')
+  return canBePasted(command) && command.length <= maxLength && !/[\n$<>]|^head |\bexit\b/.test(command)
+    ? stripControl(command)
+    : undefined
+}
+
+const commandsOfPlaces: Readonly<Record<string, string>> = {
+  '/var/lib/pacemaker/cib/cib.xml': 'crm configure show',
+  [filterCommand]: filterCommand,
+  firewall: filterCommand,
+  units: 'systemctl list-unit-files',
+  sockets: 'ss -ltnp',
+  network: 'ip address; ip route',
+  arp: 'ip neighbour',
+  timers: 'systemctl list-timers'
+}
+
+export const commandToShow = (finding: Finding): string | undefined => {
+  const { place } = finding
+  if (finding.source === 'diagnosis') return finding.diagnosis.look
+  if (finding.source === 'error-output') return asTyped(place)
+  if (Object.hasOwn(commandsOfPlaces, place)) return commandsOfPlaces[place]
+  if (finding.source === 'file' || !/^\/[\w./@-]+$/.test(place)) return undefined
+  // A setting that no file has is missing in a folder, such as /etc/mysql. grep reads a file with such a name, too.
+  return /^\/etc\/[^/.]+$|\.d$/.test(place) ? `grep -rn '^[^#]' ${place}` : `cat -n ${place}`
+}
