@@ -40,7 +40,19 @@ export interface FoundLine {
  */
 export type FileProblem = 'unreadable' | 'unwritable' | 'newer' | 'untried' | 'ignored' | 'misplaced'
 
+/** What the UI's shells have seen. */
+interface OfShell {
+  readonly task: string | undefined
+  /** Missing for a command that was typed by hand. Pages count from 1. */
+  readonly block?: { readonly id: string; readonly page: number }
+  readonly isOfOtherTask?: true
+}
+
 export type Source =
+  /** The place is the command, and the lines are the end of its output. */
+  | (OfShell & { readonly source: 'refused-command' })
+  /** The lines are the beginning of the block. */
+  | (OfShell & { readonly source: 'missing-block'; readonly ranOn: readonly NodeName[] })
   | { readonly source: 'diagnosis'; readonly diagnosis: Diagnosis }
   /** A service's own messages. The place is the command that shows them. */
   | { readonly source: 'error-output' }
@@ -85,3 +97,8 @@ export const listAbsent = ({ lines }: Pick<Finding, 'lines'>): readonly string[]
 
 export const listErrorOutput = ({ findings = [] }: { readonly findings?: readonly Finding[] }): readonly Finding[] =>
   findings.filter(({ source }) => source === 'error-output')
+
+export type ShellFinding = Finding & OfShell
+
+export const isOfShell = <Found extends Finding>(finding: Found): finding is Found & OfShell =>
+  finding.source === 'refused-command' || finding.source === 'missing-block'

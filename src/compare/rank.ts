@@ -1,6 +1,6 @@
 // Ranks the pairs of a finding and a failed check. This one order decides which check gets a finding, and what is shown first.
 
-import { type Diagnosis, type Finding, type FoundLine, listAbsent, listPresent } from '../check/finding.ts'
+import { type Diagnosis, type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { nodeNames } from '../common/topology.ts'
 import { dropsPackets, filterCommand, isPlace } from './description.ts'
@@ -9,6 +9,7 @@ import { isReplicated } from './settings.ts'
 
 /**
  * From the best to the worst. Add a rank or a rule only if a screen in `test/prove/first-evidence` gets worse without it.
+ * - `seen`: a command of the check's task that was refused, or a block of it that was left out
  * - `exact-cause`: a diagnosis that names the wrong line or file, and that file
  * - `mistake`: a single line, a file or a stopped unit that the failure points to
  * - `cause`: another diagnosis
@@ -20,6 +21,7 @@ import { isReplicated } from './settings.ts'
  * - `hint`: something that a harmless edit causes, too
  */
 const ranks = [
+  'seen',
   'exact-cause',
   'mistake',
   'cause',
@@ -72,7 +74,9 @@ const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
   // The same cause on another controller, with that controller's values.
   if (diagnoses.find(({ code }) => code === diagnosis.code) !== diagnosis) return 'hint'
   if (diagnosis.fallback) return 'guess'
-  const places = findings.filter(({ source }) => source !== 'error-output' && source !== 'options')
+  const places = findings.filter(
+    (found) => found.source !== 'error-output' && found.source !== 'options' && !isOfShell(found)
+  )
   const confirmed = places.filter((place) => ranks.indexOf(rankPair(place, check)) <= ranks.indexOf('related'))
   if (sharesName(confirmed.flatMap(listWords), diagnosis.message)) return 'exact-cause'
   const hasOtherLine = places.some((place) => place.place.startsWith('/') && listPresent(place).length > 0)
@@ -91,6 +95,9 @@ const rankFile = ({ problem, place, nodes }: Extract<Finding, { source: 'file' }
 
 const rankPair = (finding: Finding, check: Failed): Rank => {
   switch (finding.source) {
+    case 'refused-command':
+    case 'missing-block':
+      return finding.isOfOtherTask ? 'mistake' : 'seen'
     case 'diagnosis':
       return rankDiagnosis(finding.diagnosis, check)
     case 'error-output':
@@ -125,7 +132,7 @@ export const rankFindings = (check: Failed): readonly Ranked[] => {
     2 * ranks.indexOf(rank) +
     Number(
       source === 'error-output' ||
-        (source !== 'diagnosis' && rank !== 'mistake' && lines.every(({ isMissing }) => isMissing))
+        (source !== 'diagnosis' && rank !== 'mistake' && rank !== 'seen' && lines.every(({ isMissing }) => isMissing))
     )
   return [...causes, ...findings]
     .map((finding) => ({ ...finding, rank: rankPair(finding, check) }))

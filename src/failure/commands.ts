@@ -1,6 +1,6 @@
 // The command that shows more of a failure. The learner pastes it, so text from a controller becomes part of it only if it is plain.
 
-import type { Finding } from '../check/finding.ts'
+import { type Finding, isOfShell } from '../check/finding.ts'
 import { filterCommand } from '../compare/description.ts'
 import { stripControl } from '../text/control.ts'
 
@@ -44,7 +44,7 @@ export const commandToShow = (finding: Finding): string | undefined => {
   if (finding.source === 'diagnosis') return finding.diagnosis.look
   if (finding.source === 'error-output') return asTyped(place)
   if (Object.hasOwn(commandsOfPlaces, place)) return commandsOfPlaces[place]
-  if (finding.source === 'file' || !/^\/[\w./@-]+$/.test(place)) return undefined
+  if (finding.source === 'file' || isOfShell(finding) || !/^\/[\w./@-]+$/.test(place)) return undefined
   // A setting that no file has is missing in a folder, such as /etc/mysql. grep reads a file with such a name, too.
   return /^\/etc\/[^/.]+$|\.d$/.test(place) ? `grep -rn '^[^#]' ${place}` : `cat -n ${place}`
 }

@@ -1,7 +1,7 @@
 // The one model of a failed check. The command line, the UI, `regrade` and the HTML pages only lay it out.
 
 import { isDeepStrictEqual } from 'node:util'
-import { listErrorOutput, listPresent, withContext } from '../check/finding.ts'
+import { type Finding, isOfShell, listErrorOutput, listPresent, withContext } from '../check/finding.ts'
 import type { CheckResult, Mismatch } from '../check/outcome.ts'
 import { isAtLeast, type Ranked } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
@@ -128,7 +128,8 @@ const stateFacts = (
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
   const { mismatches = [], evidence = [] } = check
-  const ranked = listRanked(check)
+  const all = listRanked(check)
+  const [seen, ranked] = [all.find(isOfShell), all.filter((finding: Finding): boolean => !isOfShell(finding))]
   const cause = ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))
@@ -161,7 +162,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     (check.stepsPassed === undefined && found.every(({ value }) => repeats(said, value)))
   const { fresh, repeated } = stateFacts(check, best, isSaid, messages)
   const [first, second, ...moreFacts] = fresh
-  const noCause = best === undefined && check.logCommand !== undefined
+  const noCause = (best ?? seen) === undefined && check.logCommand !== undefined
   const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
   const withCommands = [
     ...main.filter((finding) => !isSetupPlace(finding)),
@@ -182,10 +183,13 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
     : [quoted[0], ...ofOther, first, ...(noCause ? note : []), ...look]
   const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
-  const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
+  const rest = all.filter((finding) => ![seen, ...chosen, ...hints].includes(finding))
+  const ofShell = seen ? [toPart(seen)] : []
+  const withSeen = <Other>(others: readonly Other[]) =>
+    seen === all[0] ? [...ofShell, ...others] : [...others.slice(0, 1), ...ofShell, ...others.slice(1)]
   return {
-    parts,
-    byImportance: [...new Set([...preferred, ...parts])].filter((part) => part !== undefined),
+    parts: withSeen(parts),
+    byImportance: withSeen([...new Set([...preferred, ...parts])]).filter((part) => part !== undefined),
     details: [
       ...moreFacts,
       ...repeated,

@@ -71,7 +71,7 @@ const isWholeFile = (finding: Finding): boolean =>
 
 /** @param on names the controllers, or is empty for a reader who knows them already */
 const titleOf = (finding: Finding, on: string, { messages, locale }: Language): string => {
-  const { differences: words, options, files, report, list } = messages.check
+  const { differences: words, options, files, report, shell, list } = messages.check
   const where = { on, node: nameNodes(finding.nodes, messages), place: namePlace(finding.place, messages) }
   switch (finding.source) {
     case 'diagnosis': {
@@ -81,6 +81,10 @@ const titleOf = (finding: Finding, on: string, { messages, locale }: Language): 
       })
       return nameSecrets(on === '' ? text.replace(messages.check.on(messages.check.allNodes), '') : text)
     }
+    case 'refused-command':
+      return shell.refused({ ...where, page: finding.block?.page })
+    case 'missing-block':
+      return shell.missing({ ...where, page: finding.block?.page, ranOn: list(finding.ranOn) })
     case 'error-output':
       return report.reported(on)
     case 'others':
@@ -109,9 +113,10 @@ export const quoteFinding = (finding: Finding, language: Language, areNodesKnown
   const { messages } = language
   const on = areNodesKnown && areAllNodes(finding.nodes) ? '' : messages.check.on(nameNodes(finding.nodes, messages))
   const lines = finding.lines.filter(({ text }) => !(isWholeFile(finding) && fileMode.test(text)))
+  const command = finding.source === 'refused-command' ? [{ text: `# ${finding.place}` }] : []
   return {
     title: stripControl(titleOf(finding, on, language)),
-    lines: lines.map((line) => quoteLine(line, finding, messages)),
+    lines: [...command, ...lines].map((line) => quoteLine(line, finding, messages)),
     omitted: finding.omitted
   }
 }

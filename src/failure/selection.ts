@@ -1,6 +1,6 @@
 // Chooses the findings that a failure shows. Nothing is told twice.
 
-import { type Finding, type FoundLine, listAbsent, listPresent } from '../check/finding.ts'
+import { type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
 import { isAtLeast, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
 import { describeCauses, type Failed, namesPath, sharesName } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
@@ -65,7 +65,8 @@ export const listRanked = (check: Failed): readonly Ranked[] =>
 export const listNamed = (finding: Finding | undefined): readonly string[] =>
   (finding?.source === 'diagnosis' ? finding.diagnosis.nodes : finding?.nodes) ?? []
 
-export const isSetupPlace = ({ source }: Finding): boolean => source !== 'diagnosis' && source !== 'error-output'
+export const isSetupPlace = (found: Finding): boolean =>
+  found.source !== 'diagnosis' && found.source !== 'error-output' && !isOfShell(found)
 
 /** Below a cause stands the place that it speaks of, or else a difference on its controller. */
 const choosePlace = (

@@ -2,7 +2,7 @@
 
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
-import { findExplained } from '../../compare/rank.ts'
+import { findExplained, rankFindings } from '../../compare/rank.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
@@ -40,8 +40,15 @@ const findHalfDone = (checks: readonly CheckResult[]): CheckResult | undefined =
   return first?.missingOn && first
 }
 
+/** The first check of a task in which a command was refused, or a block was left out. */
+const findSeen = (checks: readonly CheckResult[]): CheckResult | undefined => {
+  const seen = checks.filter((check) => rankFindings(check)[0]?.rank === 'seen')
+  return findUrgent(seen.filter(({ task }) => task === seen[0]?.task))
+}
+
 /** The one check that the report in a terminal shows in full. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
+  findSeen(checks) ??
   findHalfDone(checks) ??
   findExplained(checks.filter(({ outcome }) => outcome === 'fail')) ??
   findUrgent(checks) ??

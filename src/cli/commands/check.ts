@@ -20,6 +20,8 @@ import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-sta
 import { requireAnyRunning, requireRunning } from '../../lab/study/require-running.ts'
 import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { takeSecondLook } from '../../lab/study/second-look.ts'
+import { shellExplainerOf } from '../../lab/study/shell-evidence.ts'
+import { readShellRecord } from '../../lab/study/shell-record.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -260,11 +262,13 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     isMistakeHidden(session, await checker.check(labs, { settle: forLearner, signal: context.job.signal }))
   const experiments = mustWait ? undefined : asked
   const finder = openDifferenceFinder(open, study, checker)
+  const withShell = shellExplainerOf(study)
   const explain = async (report: CheckReport): Promise<CheckReport> => {
     const shown = narrow(session, report)
-    return session.concealed.length === labs.length
-      ? shown
-      : concealReport(session.concealed, await finder.explain(report, shown))
+    if (session.concealed.length === labs.length) return shown
+    const explained = await finder.explain(report, shown)
+    const record = shown.outcome === 'pass' ? {} : await readShellRecord(open, checker)
+    return concealReport(session.concealed, await withShell(explained, record))
   }
   /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
   let shown: CheckReport | undefined

@@ -58,7 +58,7 @@ const measure = async (run: LessonRun, id: string): Promise<void> => {
     trials.push(trial)
     await appendFile(resultsFile, `${JSON.stringify(trial)}\n`)
     console.log(
-      `${ofRun}: ${trial.verdict} (${trial.mistakes.map(({ kind, line }) => `${kind} at line ${line}`).join(', ')})`
+      `${ofRun}: ${trial.verdict}, without the record ${trial.withoutRecord.verdict} (${trial.mistakes.map(({ kind, line }) => `${kind} at line ${line}`).join(', ')})`
     )
   }
 }
@@ -82,5 +82,7 @@ try {
   if (!interruption.signal.aborted) throw error
   process.exitCode = 130
 } finally {
-  console.log(`\n${summarize(trials)}\n\nThe screens are in ${resultsFile}.`)
+  console.log(`\nWith the record of the shells:\n\n${summarize(trials)}`)
+  console.log(`\nWithout it:\n\n${summarize(trials.map((trial) => ({ ...trial, ...trial.withoutRecord })))}`)
+  console.log(`\nThe screens are in ${resultsFile}.`)
 }

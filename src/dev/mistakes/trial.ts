@@ -7,12 +7,15 @@ import type { CheckReport, CheckResult, Remark } from '../../check/outcome.ts'
 import { findShownCheck, formatScreen } from '../../cli/check/check-screen.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { type Page, readPages, type Step } from '../../course/lesson/lesson-steps.ts'
+import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { en } from '../../i18n/en/index.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { forLearner } from '../../lab/study/checker.ts'
+import { shellExplainerOf } from '../../lab/study/shell-evidence.ts'
+import { readShellRecord } from '../../lab/study/shell-record.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
@@ -31,18 +34,24 @@ export interface PreparedPage extends BeforeAndAfter {
   readonly earlier: string | undefined
 }
 
-export interface Trial {
+interface Judged {
+  readonly verdict: Verdict
+  readonly screen: string
+}
+
+/** It is judged with the record of the shells, and once more as for a learner who works in another terminal. */
+export interface Trial extends Judged {
   readonly lab: string
   readonly page: string
   readonly seed: string
   readonly mistakes: readonly Mistake[]
   readonly harmless: readonly HarmlessEdit[]
   readonly touched: Touched
-  readonly verdict: Verdict
-  readonly screen: string
+  readonly withoutRecord: Judged
   /** With all their evidence, of which the screen has only the beginning. */
   readonly failed: readonly CheckResult[]
   readonly remarks: readonly Remark[]
+  readonly record: ShellRecord
 }
 
 /** After a mistake, many waits cannot end. */
@@ -56,7 +65,7 @@ const doPage = async (
   done: readonly Page[],
   steps: readonly Step[],
   pace: Pace
-): Promise<{ readonly report: CheckReport; readonly inventory: Inventory }> => {
+): Promise<{ readonly report: CheckReport; readonly record: ShellRecord; readonly inventory: Inventory }> => {
   const learner = new Learner(run.context, run.study, run.job, pace)
   try {
     for (const step of steps) await learner.take(step, { lab: lab.id, task: done.at(-1)?.task })
@@ -64,7 +73,7 @@ const doPage = async (
     const open = await learner.connect()
     // After mistakes, the checks wait only as long as they do for a learner.
     const report = await checkAfter(run, open, lab, done, pace === impatient ? forLearner : {})
-    return { report, inventory: await takeInventory(open, lab) }
+    return { report, record: await readShellRecord(open), inventory: await takeInventory(open, lab) }
   } finally {
     await learner.close()
   }
@@ -150,16 +159,31 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
       line: 0
     })
   )
-  const { report, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
+  const { report: plain, record, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
   const changes = findChanges(page, { before, after: inventory })
   const touched = listTouched(mistakes, listNamed(right, mistakes), changes)
-  const screen = formatScreen(terminal, report, [lab], study.values)
-  const titles = report.labs.flatMap(({ checks }) => checks.map(({ title }) => title.slice(0, 30)))
-  const evidence = screen.split('\n').filter((row, at) => at > 0 && !titles.some((title) => row.includes(title)))
-  const shown = { first: firstEvidence(report), screen: evidence.join('\n') }
-  const unnoticed = changes.length > 0 ? 'green' : 'unchanged'
-  const verdict = hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed
+  const judge = (report: CheckReport): Judged => {
+    const screen = formatScreen(terminal, report, [lab], study.values)
+    const titles = report.labs.flatMap(({ checks }) => checks.map(({ title }) => title.slice(0, 30)))
+    const evidence = screen.split('\n').filter((row, at) => at > 0 && !titles.some((title) => row.includes(title)))
+    const shown = { first: firstEvidence(report), screen: evidence.join('\n') }
+    const unnoticed = changes.length > 0 ? 'green' : 'unchanged'
+    return { screen, verdict: hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed }
+  }
+  const report = await shellExplainerOf(study)(plain, record)
   const failed = report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail'))
   const remarks = report.labs.flatMap((result) => result.remarks ?? [])
-  return { lab: lab.id, page: heading, seed, mistakes, harmless, touched, verdict, screen, failed, remarks }
+  return {
+    lab: lab.id,
+    page: heading,
+    seed,
+    mistakes,
+    harmless,
+    touched,
+    ...judge(report),
+    withoutRecord: judge(plain),
+    failed,
+    remarks,
+    record
+  }
 }

@@ -130,6 +130,13 @@ export const check = {
     'not-understood': 'could not look: the answer was not understood'
   },
   outcomes: { pass: 'passed', fail: 'FAILED', 'not-yet': 'not yet', blocked: 'waiting', error: 'ERROR' },
+  shell: {
+    /** Without a page, it was typed by hand. */
+    refused: (p: { node: string; page: number | undefined }) =>
+      `Your command failed on ${p.node}${p.page === undefined ? '' : `, in a block of page ${p.page}`}:`,
+    missing: (p: { node: string; page: number | undefined; ranOn: string }) =>
+      `This block of page ${p.page} was ${p.ranOn ? `run on ${p.ranOn}, but not` : 'left out'} on ${p.node}:`
+  },
   differences: {
     others: (p: { node: string; place: string }) => `${p.node} differs from the two others in ${p.place}:`,
     lacksFile: (p: { node: string; place: string }) => `${p.node} lacks ${p.place}, which the two others have.`,

@@ -111,6 +111,12 @@ export const check = {
     'not-understood': '无法查看：看不懂返回的内容'
   },
   outcomes: { pass: '通过', fail: '未通过', 'not-yet': '未开始', blocked: '等待', error: '出错' },
+  shell: {
+    refused: (p: { node: string; page: number | undefined }) =>
+      `你的命令执行失败（${p.node}${p.page === undefined ? '' : `，第 ${p.page} 页的一段代码`}）：`,
+    missing: (p: { node: string; page: number | undefined; ranOn: string }) =>
+      `第 ${p.page} 页的这段代码${p.ranOn ? `在 ${p.ranOn} 上执行过，但没有在 ${p.node} 上执行` : `被跳过了（${p.node}）`}：`
+  },
   differences: {
     others: (p: { node: string; place: string }) => `${p.node} 与另外两台不同：${p.place}`,
     lacksFile: (p: { node: string; place: string }) => `${p.node} 缺少 ${p.place}，而另外两台都有。`,

@@ -26,6 +26,7 @@ import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
 import { isOutdated, noteResults } from '../study/results.ts'
 import { takeSecondLook } from '../study/second-look.ts'
+import { shellExplainerOf } from '../study/shell-evidence.ts'
 import { openShellRecorder, type ShellRecorder } from '../study/shell-record.ts'
 import { noteOpened, openStudy } from '../study/study.ts'
 
@@ -77,6 +78,9 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   const study = await openStudy(home, courseFolder)
   const differences = openDifferenceFinder(open, study)
   const shellRecord = openShellRecorder(open, study)
+  const withShell = shellExplainerOf(study)
+  const explain = async (report: CheckReport): Promise<CheckReport> =>
+    withShell(await differences.explain(report), shellRecord.getSnapshot())
   const checkers = new Map<Locale, Checker>()
   const checkerIn = (locale: Locale): Checker => {
     const checker = checkers.get(locale) ?? openChecker(open, study, locale)
@@ -141,7 +145,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       })
       live.damage.request()
       await requireRunning(open, report)
-      return differences.explain(report)
+      return explain(report)
     },
     experiment: async (lab, asked, locale, signal, onEvent, passed = []) => {
       await refuseDuringDrill(home)
@@ -151,7 +155,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         (await runExperiments(open, checked, options)).report
       const running = inTurn(() => checkForLearner(home, checkerIn(locale), [lab], { signal, experiments }))
       experiment = running.catch(() => undefined)
-      return differences.explain(await running)
+      return explain(await running)
     },
     review: (lab, report) => takeSecondLook(open, study, [lab], report),
     note: async (report) => {
