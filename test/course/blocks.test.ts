@@ -23,6 +23,8 @@ describe.each(original.labs)('a block of $id', (lab) => {
         return code.flatMap(({ kind, id }) => (kind === 'sh' ? [id] : []))
       })
     const steps = (await readPages(lab)).flatMap((page) => page.steps)
+    const pages = parseLesson(withBlockIds(await readLessonText(lab, 'zh-CN')))
+    expect(blocks.filter(({ id, page }) => !pages[page - 1]?.markdown.includes(id))).toEqual([])
     expect(new Set(ids).size).toBe(ids.length)
     expect(await shown('zh-CN', 9)).toEqual(ids)
     expect(await shown('en', 0)).toEqual(blocks.flatMap(({ id, isHint }) => (isHint ? [] : id)))

@@ -57,6 +57,8 @@ export const tui = {
     typeInTurn: 'type it on each',
     typeOn: (node: string) => `type it on ${node}`,
     nextNode: (node: string) => `When it has run here: Ctrl-], then T types it on ${node}.`,
+    toBlock: 'go to that block',
+    toShell: (node: string) => `shell on ${node}`,
     nextCode: 'next block',
     questions: 'questions',
     goOn: 'go on',

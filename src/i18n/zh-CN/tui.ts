@@ -55,6 +55,8 @@ export const tui = {
     typeOn: (node: string) => `填入 ${node}`,
     nextNode: (node: string) => `在这里运行完之后：按 Ctrl-]，再按 T 填入 ${node}。`,
     typeInTurn: '逐个节点输入',
+    toBlock: '转到那段代码',
+    toShell: (node: string) => `${node} 的 shell`,
     nextCode: '下一段代码',
     questions: '答题',
     goOn: '继续',

@@ -1,5 +1,6 @@
 // The keys for the blocks of code in a lesson: choose, type, copy.
 
+import type { ShellFinding } from '../../check/finding.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import type { PlacedCode } from '../../markdown/render.ts'
@@ -7,8 +8,10 @@ import { hasGap } from '../../text/code-kind.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
+import { firstOpenCheck } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
-import { type BlockState, blockKey, nextCode } from './lesson-code.ts'
+import { type BlockState, blockKey, nextCode, renderWithCode } from './lesson-code.ts'
+import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Typing } from './useTyping.ts'
 
@@ -35,15 +38,17 @@ export const blockCommands = (
     return block?.machines.filter((node) => begun.length > 0 && !begun.includes(node)) ?? []
   }
 
+  /** The row above a block names its controllers. Typing may open the first shell, which takes rows of the lesson. */
+  const showBlock = (code: number, { first, last }: PlacedCode): void =>
+    dispatch({ type: 'choose-code', code, first: Math.max(0, first - 1), last, rows: model.heightBesideShell })
+
   /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
   const choose = (by: number): Chosen | undefined => {
     const scroll = state.page === 'lesson' ? model.scroll : state.lessonScroll
     const code = nextCode(model.code, state.code, by, { scroll, rows: model.height })
     const block = code === undefined ? undefined : model.code[code]
     if (code === undefined || block === undefined) return void ui.say(words.none)
-    // The row above a block names its controllers. Typing may open the first shell, which takes rows of the lesson.
-    const first = Math.max(0, block.first - 1)
-    dispatch({ type: 'choose-code', code, first, last: block.last, rows: model.heightBesideShell })
+    showBlock(code, block)
     const skipped = code > (state.code ?? code) ? listMissing(state.code) : []
     if (skipped.length > 0) ui.say(words.skipped(ui.language.messages.check.list(skipped)))
     const key = blockKey(state.section, code, block)
@@ -80,9 +85,23 @@ export const blockCommands = (
       else typeOn(next)
     })
   }
+  /** Goes to the block of a finding, or to the shell in which a command was typed by hand. */
+  const follow = ({ block: wanted, nodes: [node = model.node] }: ShellFinding): void => {
+    // With a screen reader, this opens a shell that has the whole terminal.
+    if (wanted === undefined || !ui.paint.spoken) ui.keyTarget.current.shared.shell?.(nodeNames.indexOf(node))
+    if (wanted === undefined) return
+    const section = Math.min(wanted.page, model.sections.length) - 1
+    const { markdown = '', task } = model.sections[section] ?? {}
+    const blocks = renderWithCode(markdown, model.page, words).code
+    const code = blocks.findIndex(({ id }) => id === wanted.id)
+    dispatch({ type: 'go-to-section', section, check: firstOpenCheck(model.groups, task) })
+    // It may be hidden until a prediction is answered.
+    if (blocks[code] !== undefined) showBlock(code, blocks[code])
+  }
+  const lead = findLead(model)
   const showPlain = (text: string): void => ui.showText(`\n${text}\n\n${ui.paint('quiet', words.select)}\n`)
   return {
-    code: (by) => void choose(by),
+    code: (by) => (lead === undefined ? void choose(by) : follow(lead)),
     copy: withBlock(({ block: { text } }) => {
       if (ui.copy === undefined) return showPlain(text)
       ui.copy(text)

@@ -4,6 +4,7 @@ import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
 import { outcomeOf } from './checklist.ts'
 import { nextCode } from './lesson-code.ts'
+import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** More would not be read. */
@@ -26,7 +27,9 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   const chosen = entries[state.check]
   if (state.page === 'check') {
     const isExperiment = chosen !== undefined && isBehaviour(chosen.definition)
+    const { block, nodes: [node] = [] } = findLead(model) ?? {}
     return [
+      ...(node ? [{ command: 'code', words: block ? words.toBlock : words.toShell(node) } as const] : []),
       ...(model.challenge?.isConcealed ? (['explain'] as const) : []),
       isExperiment ? { command: 'experiment', words: chosen.outcome === 'pass' ? words.runAgain : words.run } : 'hint',
       { command: 'section', words: words.nextCheck },
