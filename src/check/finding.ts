@@ -38,7 +38,7 @@ export interface FoundLine {
  * - `ignored`: its name does not match the `pattern` of the files that are read in its folder
  * - `misplaced`: it has the path of another distribution, and `pattern` names the files that the unit reads
  */
-export type FileProblem = 'unreadable' | 'unwritable' | 'newer' | 'untried' | 'ignored' | 'misplaced'
+export const fileProblems = ['unreadable', 'unwritable', 'newer', 'untried', 'ignored', 'misplaced'] as const
 
 /** What the UI's shells have seen. */
 interface OfShell {
@@ -66,7 +66,7 @@ export type Source =
   | { readonly source: 'options'; readonly absent?: string }
   | {
       readonly source: 'file'
-      readonly problem: FileProblem
+      readonly problem: (typeof fileProblems)[number]
       readonly units: readonly string[]
       readonly pattern?: string
       /** The resource with which Pacemaker starts the unit. */

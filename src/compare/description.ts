@@ -43,7 +43,7 @@ export const descriptionScript = (subject: Subject): string => buildSetupScript(
 /** The same without units and packages. Listing the units keeps systemd busy for half a second. */
 export const quickDescriptionScript = (subject: Subject): string =>
   buildSetupScript(patternsOf(subject), 'files') +
-  buildCommandsScript({ firewall: filterCommand, sockets: 'ss -Hltnp' }, 5)
+  buildCommandsScript({ firewall: 'nft list ruleset', sockets: 'ss -Hltnp' }, 5)
 
 /**
  * Shell text that asks the systems which these probes depend on. It is apart from `descriptionScript`, so that a system that
@@ -62,7 +62,7 @@ export const systemsScript = (probes: readonly ProbeId[], hasFailed: boolean, sl
 export const detailsScript = (subject: Subject, hasFailed: boolean, slowness = 1): string => {
   const own = listSystems(subject.probes)
   // The files of `site` are results of exercises.
-  const others = listPatterns(own.filter((id) => id !== 'site')).filter((one) => !patternsOf(subject).includes(one))
+  const others = listPatterns(own.filter((id) => id !== 'site')).filter((path) => !patternsOf(subject).includes(path))
   return [
     others.length === 0 ? '' : buildSetupScript(others, 'files'),
     hasFailed ? buildServiceDetailsScript(withNeeded(own)) : '',
@@ -79,11 +79,11 @@ const packagesIn = (text: string): readonly string[] =>
 
 export const dropsPackets = (rule: string): boolean => /\b(?:drop|reject)\b/i.test(rule)
 
-const withoutCounters = (rules: string): string => rules.replace(/ packets \d+ bytes \d+/g, '')
-
 /** Without the lines that only begin or end a table or a chain: they would fill a difference before its first rule. */
 const rulesIn = (text: string): readonly string[] =>
-  normalizeLines(withoutCounters(text)).filter((line) => !/(?:^|: )\}$|\{$| policy accept;$/.test(line))
+  normalizeLines(text.replace(/ packets \d+ bytes \d+/g, '')).filter(
+    (line) => !/(?:^|: )\}$|\{$| policy accept;$/.test(line)
+  )
 
 const unitsIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => /^\S+\.\S+ +\S+/.exec(line)?.[0].replace(/ +/, ' ') ?? [])
@@ -147,12 +147,6 @@ export const concerns =
         matchesPattern(filesOfLab, place) ||
         isFileOf([...systems, ...listManagers(systems), ...ofMachine], place)
 
-/** Stands in place of a path for the rules of the packet filter. */
-export const filterCommand = 'nft list ruleset'
-
-/** The files and the rules of the packet filter in the output of `descriptionScript`. */
+/** The files in the output of `descriptionScript`. */
 export const listFiles = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly ConfigurationFile[] =>
-  raw.flatMap(([word, first = '', , text = '']) => {
-    if (word === 'firewall') return [{ path: filterCommand, text: withoutCounters(first) }]
-    return word === 'file' ? [{ path: first, text: withoutSecrets(text) }] : []
-  })
+  raw.flatMap(([word, path = '', , text = '']) => (word === 'file' ? { path, text: withoutSecrets(text) } : []))

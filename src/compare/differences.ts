@@ -1,5 +1,5 @@
 import type { Finding, FoundLine } from '../check/finding.ts'
-import { type NodeName, nodeNames, type Topology } from '../common/topology.ts'
+import { type ByNode, type NodeName, nodeNames, type Topology } from '../common/topology.ts'
 import { probeIds, probeOf } from '../probe/registry.ts'
 import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
@@ -41,13 +41,11 @@ export const toFinding = (
 
 /** Whether a controller has said what it has at a place. One that answered too late does not lack what it left out. */
 const isDescribed = (description: Description, place: string): boolean =>
-  place.startsWith('/') ? Object.keys(description).some((one) => !isState(one)) : description[place] !== undefined
+  place.startsWith('/') ? Object.keys(description).some((other) => !isState(other)) : description[place] !== undefined
 
-/** The places of some descriptions: first those that are causes more often than effects. */
-const listPlaces = (descriptions: readonly Description[]): readonly string[] =>
-  [...new Set(descriptions.flatMap(Object.keys))].toSorted(
-    (one, other) => Number(isPlace(one)) - Number(isPlace(other))
-  )
+const listPlaces = (descriptions: readonly Description[]): readonly string[] => [
+  ...new Set(descriptions.flatMap(Object.keys))
+]
 
 /** The beginning of a line, up to its value: lines that begin alike set the same thing. */
 const settingOf = (line: string): string => /^(?:\[[^\]]*\] )?(?:.*: )?[^\s=:]+/.exec(line)?.[0] ?? line
@@ -66,44 +64,17 @@ const wordOf = remember((word: string): RegExp => new RegExp(`\\b${word.replaceA
 export const withoutSelf = (line: string, node: NodeName, topology: Topology): string =>
   selfOf(node, topology).reduce((left, [own, general]) => left.replace(wordOf(own), general), line)
 
-/** Lines of a file on one controller, as they stand there and without its own name and addresses. */
-class Lines {
+/** The lines of a place on one controller. */
+interface Lines {
+  readonly node: NodeName
   readonly lines: readonly string[]
-  readonly #node: NodeName
-  readonly #topology: Topology
-  readonly #self: ReturnType<typeof selfOf>
-  readonly #has: ReadonlySet<string>
+  /** Whether it has a line of another controller, as it stands there or but for names and addresses. */
+  readonly has: (line: string, from: Lines) => boolean
+}
 
-  constructor(lines: readonly string[], node: NodeName, topology: Topology) {
-    this.lines = lines
-    this.#node = node
-    this.#topology = topology
-    this.#self = selfOf(node, topology)
-    this.#has = new Set([...lines, ...lines.map((line) => this.generalOf(line))])
-  }
-
-  generalOf(line: string): string {
-    return withoutSelf(line, this.#node, this.#topology)
-  }
-
-  /** A line of another controller, as it would stand on this one. */
-  translate(line: string, from: Lines): string {
-    return this.#self.reduce((left, [own, general]) => left.replaceAll(general, own), from.generalOf(line))
-  }
-
-  /** Whether a line speaks of this controller and of one other at most: its peers have it, and it has not. */
-  isAboutSelf(line: string): boolean {
-    const named = nodeNames.filter((name) => {
-      const { management, cluster } = this.#topology.nodes[name]
-      return [name, management, cluster].some((word) => line.search(wordOf(word)) >= 0)
-    })
-    return named.length === 1 && named[0] === this.#node
-  }
-
-  /** Whether this controller has a line of another one, as it stands there or but for names and addresses. */
-  has(line: string, from: Lines): boolean {
-    return this.#has.has(line) || this.#has.has(from.generalOf(line))
-  }
+const toLines = (lines: readonly string[], node: NodeName, topology: Topology): Lines => {
+  const known = new Set([...lines, ...lines.map((line) => withoutSelf(line, node, topology))])
+  return { node, lines, has: (line, from) => known.has(line) || known.has(withoutSelf(line, from.node, topology)) }
 }
 
 /** Lessons install some programs on two controllers only, such as Prometheus. */
@@ -123,32 +94,38 @@ const listShared = (description: Description, place: string): readonly string[] 
  */
 export const compareWithOthers = (
   node: NodeName,
-  all: Readonly<Record<NodeName, Description>>,
+  all: ByNode<Description>,
   isConcerned: (place: string) => boolean,
   topology: Topology
 ): readonly Difference[] => {
   const [first, second] = nodeNames.filter((name) => name !== node)
   if (first === undefined || second === undefined) return []
-  const places = listPlaces([all[node], all[first], all[second]]).filter(isConcerned)
-  return places
-    .filter((place) => nodeNames.every((name) => isDescribed(all[name], place)))
+  const asOnThisNode = (line: string): string =>
+    selfOf(node, topology).reduce(
+      (text, [own, general]) => text.replaceAll(general, own),
+      withoutSelf(line, first, topology)
+    )
+  // A controller lacks a line that names only itself, and its peers have it.
+  const isAbout = (line: string, name: NodeName): boolean =>
+    nodeNames.every((other) => (withoutSelf(line, other, topology) !== line) === (other === name))
+  return listPlaces(Object.values(all))
+    .filter((place) => isConcerned(place) && nodeNames.every((name) => isDescribed(all[name], place)))
     .flatMap((place) => {
-      const linesOn = (name: NodeName): Lines => new Lines(listShared(all[name], place), name, topology)
-      const [own, one, other] = [linesOn(node), linesOn(first), linesOn(second)]
-      const agreed = one.lines.filter((line) => other.has(line, one))
-      const missing = agreed.filter((line) => !own.has(line, one) && !own.isAboutSelf(line))
-      let here = own.lines.filter((line) => {
+      const linesOn = (name: NodeName): Lines => toLines(listShared(all[name], place), name, topology)
+      const [own, left, right] = [linesOn(node), linesOn(first), linesOn(second)]
+      const agreed = left.lines.filter((line) => right.has(line, left))
+      const missing = agreed.filter((line) => !own.has(line, left) && !isAbout(line, node))
+      const here = own.lines.filter((line) => {
         // Nearly all lines end here, before each is compared with every other line.
-        if (one.has(line, own) && other.has(line, own)) return false
+        if (left.has(line, own) && right.has(line, own)) return false
+        // Lessons ask for units that are enabled on one controller only, such as the timer that rotates keys.
+        if (place === 'units' && line.endsWith(' enabled')) return false
         const isSame = (another: string): boolean => settingOf(another) === settingOf(line)
-        if (missing.some(isSame)) return ![one, other].every((peer) => peer.has(line, own) || peer.isAboutSelf(line))
-        const isPersonal = one.lines.some(isSame) && other.lines.some(isSame) && !agreed.some(isSame)
-        return !one.has(line, own) && !other.has(line, own) && !isPersonal
+        if (missing.some(isSame)) return ![left, right].every((peer) => peer.has(line, own) || isAbout(line, peer.node))
+        const isPersonal = left.lines.some(isSame) && right.lines.some(isSame) && !agreed.some(isSame)
+        return !left.has(line, own) && !right.has(line, own) && !isPersonal
       })
-      // Lessons ask for units that are enabled on one controller only, such as the timer that rotates keys.
-      if (place === 'units') here = here.filter((line) => !line.endsWith(' enabled'))
-      const there = missing.map((line) => (other.lines.includes(line) ? line : own.translate(line, one)))
-      return { place, here, there }
+      return { place, here, there: missing.map((line) => (right.lines.includes(line) ? line : asOnThisNode(line))) }
     })
 }
 

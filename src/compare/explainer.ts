@@ -1,33 +1,25 @@
 // The one path from a report to its evidence: find it for each failed check, and leave each finding where it ranks best.
 
 import { type CheckReport, type CheckResult, mapChecks } from '../check/outcome.ts'
-import { type ByNode, mapNodes, type Topology } from '../common/topology.ts'
+import { type ByNode, mapNodes } from '../common/topology.ts'
 import type { CourseLab } from '../course/course.ts'
-import type { Values } from '../course/variables.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { once, remember } from '../runtime/remember.ts'
 import { listUnknownSettings } from './additions.ts'
-import { type Description, listFiles, readDescription } from './description.ts'
-import { findEvidence, type Setup } from './finders.ts'
+import { listFiles, readDescription } from './description.ts'
+import { type EarlierSetups, findEvidence, type Search, type Setup } from './finders.ts'
 import { linkOf } from './link.ts'
 import { keepAtBestChecks } from './rank.ts'
 import { hasCause } from './relevance.ts'
 import type { RightSetups } from './right-setups.ts'
 import { listSettings } from './settings.ts'
 
-export interface Comparison {
+export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withoutSecrets'> {
   readonly labs: readonly CourseLab[]
-  readonly topology: Topology
-  readonly values: Values
   /** The output of `descriptionScript` and `systemsScript`. */
   readonly raw: ByNode<RawSetup>
-  readonly withoutSecrets: (text: string) => string
-  /** The setups at times when checks passed, the oldest first. */
-  readonly earlier?: readonly {
-    readonly at: string
-    readonly passed: readonly string[]
-    readonly nodes: ByNode<Description>
-  }[]
+  /** The oldest first. */
+  readonly earlier?: readonly EarlierSetups[]
   /** By the id of a lab. */
   readonly right?: ReadonlyMap<string, RightSetups>
 }
@@ -56,7 +48,7 @@ const withEvidenceOfLaterCheck = (check: CheckResult, all: readonly CheckResult[
 
 /** @returns a function that adds findings to the failed checks of a report */
 export const explainerOf = (comparison: Comparison): ((report: CheckReport) => CheckReport) => {
-  const { labs, topology, values, earlier = [], right } = comparison
+  const { labs, earlier = [], right } = comparison
   // Each file is read in three forms, and most are the same on all controllers.
   const withoutSecrets = remember(comparison.withoutSecrets, String)
   const setups = once(() => readSetups(comparison, withoutSecrets))
@@ -66,15 +58,7 @@ export const explainerOf = (comparison: Comparison): ((report: CheckReport) => C
       const link = linkOf(labs, check)
       if (link === undefined) return {}
       const lastPass = earlier.findLast(({ passed }) => passed.includes(check.id))
-      const search = {
-        link,
-        setups: setups(),
-        topology,
-        values,
-        withoutSecrets,
-        lastPass,
-        right: right?.get(link.lab.id)
-      }
+      const search = { ...comparison, withoutSecrets, link, setups: setups(), lastPass, right: right?.get(link.lab.id) }
       return { findings: findEvidence(check, search), logCommand: link.logCommand }
     },
     (check) => JSON.stringify({ ...check, durationMs: 0, evidence: [] })

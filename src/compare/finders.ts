@@ -12,10 +12,10 @@ import { type Description, isPlace, matchesPattern, patternsOf } from './descrip
 import { fromEarlier, fromOthers } from './differences.ts'
 import { locatorFor } from './lines.ts'
 import { type Link, narrow } from './link.ts'
-import { findFilterRules, findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
+import { findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
 import { keyOf } from './rank.ts'
 import { describeSymptoms, hasCause, isConfirmed, withFacts } from './relevance.ts'
-import { isOfRightOne } from './right-one.ts'
+import { isOfRightController } from './right-controller.ts'
 import { fromRightSetups, type RightSetups } from './right-setups.ts'
 import { findFileProblems, findUnitErrors } from './services.ts'
 import type { Setting } from './settings.ts'
@@ -31,6 +31,13 @@ export interface Setup {
   readonly unknown: () => ReadonlyMap<string, string>
 }
 
+/** The setups at a time when some checks passed. */
+export type EarlierSetups = {
+  readonly at: string
+  readonly passed: readonly string[]
+  readonly nodes: ByNode<Description>
+}
+
 export interface Search {
   readonly link: Link
   readonly setups: ByNode<Setup>
@@ -38,7 +45,7 @@ export interface Search {
   readonly values: Values
   readonly withoutSecrets: (text: string) => string
   /** The setups at the time when the check passed last. */
-  readonly lastPass: { readonly at: string; readonly nodes: ByNode<Description> } | undefined
+  readonly lastPass: EarlierSetups | undefined
   readonly right: RightSetups | undefined
 }
 
@@ -78,83 +85,72 @@ const pickSettings = (all: readonly Finding[], check: CheckResult): readonly Fin
     .filter(({ lines }) => lines.length > 0)
 }
 
-const findDifferences = (check: CheckResult, search: Search): readonly Finding[] => {
-  const { link, setups, topology, right, lastPass } = search
-  const linked = mapNodes((node) => narrow(setups[node].description, link))
-  const unequal = right?.setups.flatMap((setup) => setup.unequal ?? []) ?? []
-  const deviationsOn = remember((node: NodeName) => findDeviations(node, search), String)
-  const findOn = (node: NodeName): readonly Finding[] => {
-    const hasFailed = link.nodes.includes(node)
-    // A controller whose packet filter shuts the others out passes, and the two others fail.
-    const mayMatter = (place: string): boolean =>
-      hasFailed || (!hasCause(check) && (place === 'firewall' || !isPlace(place)))
-    const isCompared = (place: string): boolean => link.hasPlace(place) && !unequal.includes(place) && mayMatter(place)
-    const failsElsewhere = link.nodes.some((other) => other !== node)
-    const separate = (found: Finding): readonly Finding[] => separateAdditions(found, setups[node].unknown(), check)
-    const isExpected = ({ place }: Finding): boolean =>
-      lastPass === undefined &&
-      right?.setups.some(({ nodes }) => nodes[node].some((setting) => setting.place === place)) === true
-    const differences = fromOthers(node, linked, isCompared, topology)
-      .flatMap(separate)
-      .filter(
-        (found) =>
-          !failsElsewhere || found.source !== 'others' || !isOfRightOne(node, found, deviationsOn, isExpected(found))
-      )
-    const isTold = (found: Finding): boolean =>
-      differences.some(
-        (other) =>
-          other.place === found.place &&
-          (other.source === 'addition') === (found.source === 'addition') &&
-          (lastPass === undefined || listPresent(found).every((line) => listPresent(other).includes(line)))
-      )
-    const deviations = hasFailed ? deviationsOn(node).flatMap(separate) : []
-    return [
-      ...differences,
-      ...(lastPass ? deviations : pickSettings(deviations, check)).filter((found) => !isTold(found))
-    ]
-  }
-  const all = [...new Set([...link.nodes, ...nodeNames])].flatMap(findOn)
-  return [
-    ...all.filter(({ source }) => source !== 'right-setups'),
-    ...all.filter(({ source }) => source === 'right-setups')
-  ]
-}
-
-/** The lines that an error names or that decide a failed fact. Without a known cause, also the rules that drop packets. */
-const findLinesInEffect = (node: NodeName, check: CheckResult, { link, setups }: Search): readonly Finding[] => {
-  const { failedFacts = [], findings = [], diagnoses = [] } = check
-  const { files } = setups[node]
-  const own = findings.filter(({ nodes }) => nodes.includes(node))
-  const named = findNamedLines(node, describeSymptoms({ ...check, findings: own }), files)
-  const facts = withFactsOfQuoted(failedFacts, diagnoses[0]?.message ?? '')
-  const needsRules = !hasCause(check) && !findings.some(({ place }) => place === 'firewall')
-  return [
-    ...(needsRules ? findFilterRules(node, files, (rule) => link.hasLine('firewall', rule)) : []),
-    ...(named.length > 0 ? named : findOptionLines(node, facts, files))
-  ]
-}
-
 /** Each finder reads the findings of those before it: a line counts more if an error names it. */
-const finders: readonly ((check: CheckResult, search: Search) => readonly Finding[])[] = [
-  (check, { link, setups, withoutSecrets }) =>
-    nodeNames.flatMap((node) => findUnitErrors(node, setups[node].raw, check, link, withoutSecrets)),
-  (_, { link, setups }) => nodeNames.flatMap((node) => findFileProblems(node, setups[node].raw, link)),
-  findDifferences,
-  (check, search) => (check.failedOn ?? []).flatMap((node) => findLinesInEffect(node, check, search))
+type Finder = (node: NodeName, check: CheckResult, search: Search) => readonly Finding[]
+
+const findAgainstOthers: Finder = (node, check, search) => {
+  const { link, setups, topology, right, lastPass } = search
+  const known = right?.setups ?? []
+  // A controller whose packet filter shuts the others out passes, and the two others fail.
+  const mayMatter = (place: string): boolean =>
+    link.nodes.includes(node) || (!hasCause(check) && (place === 'firewall' || !isPlace(place)))
+  const isCompared = (place: string): boolean =>
+    link.hasPlace(place) && mayMatter(place) && !known.some(({ unequal }) => unequal?.includes(place))
+  const deviationsOn = remember((name: NodeName) => findDeviations(name, search), String)
+  const isRight = (found: Finding): boolean => {
+    const isExpected = !lastPass && known.some(({ nodes }) => nodes[node].some(({ place }) => place === found.place))
+    return link.nodes.some((other) => other !== node) && isOfRightController(node, found, deviationsOn, isExpected)
+  }
+  const linked = mapNodes((name) => narrow(setups[name].description, link))
+  return fromOthers(node, linked, isCompared, topology)
+    .flatMap((found) => separateAdditions(found, setups[node].unknown(), check))
+    .filter((found) => found.source === 'addition' || !isRight(found))
+}
+
+const findAgainstPassed: Finder = (node, check, search) => {
+  if (!search.link.nodes.includes(node)) return []
+  const all = findDeviations(node, search).flatMap((found) =>
+    separateAdditions(found, search.setups[node].unknown(), check)
+  )
+  const isTold = (found: Finding): boolean => {
+    const key = keyOf(found.source === 'addition' ? found : { ...found, source: 'others' })
+    const told = check.findings?.find((other) => keyOf(other) === key)
+    return (
+      told !== undefined && (!search.lastPass || listPresent(found).every((line) => listPresent(told).includes(line)))
+    )
+  }
+  return (search.lastPass ? all : pickSettings(all, check)).filter((found) => !isTold(found))
+}
+
+/** The lines that an error names, or that decide a failed fact. */
+const findLinesInEffect: Finder = (node, check, { setups }) => {
+  const { failedOn = [], failedFacts = [], diagnoses = [] } = check
+  if (!failedOn.includes(node)) return []
+  const findings = check.findings?.filter(({ nodes }) => nodes.includes(node)) ?? []
+  const named = findNamedLines(node, describeSymptoms({ ...check, findings }), setups[node].files)
+  const facts = withFactsOfQuoted(failedFacts, diagnoses[0]?.message ?? '')
+  return named.length > 0 ? named : findOptionLines(node, facts, setups[node].files)
+}
+
+const finders: readonly Finder[] = [
+  (node, check, { link, setups, withoutSecrets }) =>
+    findUnitErrors(node, setups[node].raw, check, link, withoutSecrets),
+  (node, _, { link, setups }) => findFileProblems(node, setups[node].raw, link),
+  findAgainstOthers,
+  findAgainstPassed,
+  findLinesInEffect
 ]
 
 export const findEvidence = (check: CheckResult, search: Search): readonly Finding[] => {
-  // A submission brings the differences that the learner has seen.
-  const given = new Set(check.findings?.map(keyOf))
   const findings = [...(check.findings ?? [])]
+  // A submission brings the differences that the learner has seen.
+  const given = new Set(findings.map(keyOf))
   for (const find of finders)
-    findings.push(...find({ ...check, findings }, search).filter((found) => !given.has(keyOf(found))))
+    for (const node of new Set([...search.link.nodes, ...nodeNames]))
+      findings.push(...find(node, { ...check, findings }, search).filter((found) => !given.has(keyOf(found))))
   return findings.map((found) => {
     const { files, description } = search.setups[found.nodes[0] ?? nodeNames[0]]
-    return withFacts(
-      { ...found, lines: found.lines.map(locatorFor(found.place, files)) },
-      check,
-      description[found.place]
-    )
+    const lines = found.lines.map(locatorFor(found.place, files))
+    return withFacts({ ...found, lines }, check, description[found.place])
   })
 }

@@ -43,7 +43,9 @@ const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly 
   const own = [...(isBehaviour(check) ? [] : systemsOfFacts(factsOf(check))), ...named]
   const hasScript = isBehaviour(check) || factsOf(check).some((fact) => /^(?:command|url|connect)\(/.test(fact))
   if (!hasScript || own.some((id) => id !== 'host')) return own
-  const before = lab.checks.filter(({ id }) => check.needs.includes(id)).flatMap((one) => systemsOfCheck(lab, one, []))
+  const before = lab.checks
+    .filter(({ id }) => check.needs.includes(id))
+    .flatMap((needed) => systemsOfCheck(lab, needed, []))
   return before.length > 0 ? before : systemsOfFacts(factChecksOf(lab).flatMap(factsOf))
 }
 
@@ -69,8 +71,8 @@ const inventories = ['units', 'packages', 'sockets']
 /** Undefined for a check that the labs do not have. */
 export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
   const { id, failedOn = [], failedFacts = [], observed = '', stepsPassed, untested = [] } = result
-  const lab = labs.find((one) => id.startsWith(`${one.id}.`))
-  const check = lab?.checks.find((one) => `${lab.id}.${one.id}` === id)
+  const lab = labs.find((candidate) => id.startsWith(`${candidate.id}.`))
+  const check = lab?.checks.find((candidate) => `${lab.id}.${candidate.id}` === id)
   if (lab === undefined || check === undefined) return undefined
   const hasRun = ({ waitsFor }: ExperimentStep): boolean => !untested.some(({ until }) => until === waitsFor?.check)
   const isExperiment = isBehaviour(check)
@@ -86,7 +88,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
   const isConcerned = remember(concerns(systems, lab.files, used), String)
   const isForeign = (text: string): boolean => {
     const named = findSystems(text)
-    return named.length > 0 && !named.some((one) => used.includes(one))
+    return named.length > 0 && !named.some((system) => used.includes(system))
   }
   const said = [script, ...(lab.files ?? []), observed, ...listErrorOutput(result).flatMap(listPresent)].join('\n')
   const words = new Set(said.match(/\w+/g))
@@ -94,7 +96,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
   const isListed = remember(
     (line: string) =>
       words.has(/^[a-z]\w+|(?<=:)\d+(?= |$)/.exec(line)?.[0] ?? '') ||
-      findSystems(line).some((one) => used.includes(one)),
+      findSystems(line).some((system) => used.includes(system)),
     String
   )
   const disabled = listDisabled(lab)
@@ -117,8 +119,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
       if (!isPlace(place) && !isOfMachine(place)) return true
       if (!usesNetwork && ['firewall', 'network', 'arp', 'sockets'].includes(place)) return false
       if (disabled.some((unit) => line === `${unit}.service enabled`)) return false
-      if (!inventories.includes(place)) return !isForeign(line)
-      return isListed(line)
+      return inventories.includes(place) ? isListed(line) : !isForeign(line)
     },
     logCommand: `journalctl ${units[0] === undefined ? '-p warning' : `-u ${units[0]}`} -n 40 --no-pager`
   }

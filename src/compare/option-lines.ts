@@ -6,7 +6,7 @@ import type { NodeName } from '../common/topology.ts'
 import type { OptionGroup } from '../probe/probe.ts'
 import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
-import { dropsPackets, filterCommand, isFileOf } from './description.ts'
+import { isFileOf } from './description.ts'
 import { readNumberedLines } from './lines.ts'
 
 /** Most lines that are shown of one file. */
@@ -107,7 +107,7 @@ export const findOptionLines = (
     const groups = groupsDeciding(id, facts)
     const lines = groups.length === 0 ? [] : files.filter(({ path }) => isFileOf([id], path)).flatMap(readLines)
     const belongsTo = (line: Line, { names, block }: OptionGroup): boolean =>
-      names.some((name) => isSetBy(name, line)) && (block === undefined || line.block.some((one) => block.test(one)))
+      names.some((name) => isSetBy(name, line)) && (block === undefined || line.block.some((text) => block.test(text)))
     const unknown = lines.filter((line) => !all.some(({ names }) => names.some((name) => isSetBy(name, line))))
     const absent = groups.flatMap(({ names }) => names).filter((name) => !lines.some((line) => isSetBy(name, line)))
     return [
@@ -139,18 +139,5 @@ export const findNamedLines = (
   return groupByFile(
     node,
     lines.filter(({ file, number }) => named.includes(`${file}:${number}`))
-  )
-}
-
-/** The rules of a controller's packet filter that drop or reject packets. */
-export const findFilterRules = (
-  node: NodeName,
-  files: readonly ConfigurationFile[],
-  isLinked: (rule: string) => boolean
-): readonly Finding[] => {
-  const rules = files.filter(({ path }) => path === filterCommand).flatMap(readLines)
-  return groupByFile(
-    node,
-    rules.filter(({ text }) => dropsPackets(text) && isLinked(text))
   )
 }

@@ -24,9 +24,9 @@ const readElement = ({ name, attributes, children }: Element, heading: string): 
   if (name === 'node') return inside(`node ${uname}:`)
   if (['primitive', 'clone', 'group'].includes(name)) {
     // The name of a clone is often left to the tool.
-    const title = `${name} ${name === 'clone' ? (children.find((one) => one.name !== 'meta_attributes')?.attributes['id'] ?? id) : id}`
+    const title = `${name} ${name === 'clone' ? (children.find((child) => child.name !== 'meta_attributes')?.attributes['id'] ?? id) : id}`
     // The members of a group start in this order.
-    const members = children.flatMap((one) => (one.name === 'primitive' ? (one.attributes['id'] ?? []) : []))
+    const members = children.flatMap((child) => (child.name === 'primitive' ? (child.attributes['id'] ?? []) : []))
     const texts = name === 'group' ? [...pairs, `members=${members.join()}`] : pairs
     const own = texts.map((text) => ({ section: '', heading: `${title}:`, text: withUnseen(text) }))
     return [{ ...line(title), heading: '' }, ...own, ...inside(`${title}:`)]

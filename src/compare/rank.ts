@@ -3,7 +3,7 @@
 import { type Diagnosis, type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { nodeNames } from '../common/topology.ts'
-import { dropsPackets, filterCommand, isPlace } from './description.ts'
+import { dropsPackets, isPlace } from './description.ts'
 import { describeCauses, describeSymptoms, type Failed, namesPath, placesService, sharesName } from './relevance.ts'
 import { isReplicated } from './settings.ts'
 
@@ -37,6 +37,9 @@ export type Rank = (typeof ranks)[number]
 export type Ranked = Finding & { readonly rank: Rank }
 
 export const isAtLeast = ({ rank }: Ranked, least: Rank): boolean => ranks.indexOf(rank) <= ranks.indexOf(least)
+
+export const isSetupPlace = (found: Finding): boolean =>
+  found.source !== 'diagnosis' && found.source !== 'error-output' && !isOfShell(found)
 
 export const listWords = (finding: Finding): readonly string[] => [
   finding.place,
@@ -74,9 +77,7 @@ const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
   // The same cause on another controller, with that controller's values.
   if (diagnoses.find(({ code }) => code === diagnosis.code) !== diagnosis) return 'hint'
   if (diagnosis.fallback) return 'guess'
-  const places = findings.filter(
-    (found) => found.source !== 'error-output' && found.source !== 'options' && !isOfShell(found)
-  )
+  const places = findings.filter((found) => isSetupPlace(found) && found.source !== 'options')
   const confirmed = places.filter((place) => ranks.indexOf(rankPair(place, check)) <= ranks.indexOf('related'))
   if (sharesName(confirmed.flatMap(listWords), diagnosis.message)) return 'exact-cause'
   const hasOtherLine = places.some((place) => place.place.startsWith('/') && listPresent(place).length > 0)
@@ -106,7 +107,7 @@ const rankPair = (finding: Finding, check: Failed): Rank => {
     case 'file':
       return rankFile(finding, check)
     case 'options':
-      return finding.absent !== undefined || finding.place === filterCommand ? 'difference' : 'in-effect'
+      return finding.absent === undefined ? 'in-effect' : 'difference'
     case 'addition':
     case 'start':
       return 'hint'
@@ -128,12 +129,10 @@ export const rankFindings = (check: Failed): readonly Ranked[] => {
       facts
     })
   )
-  const order = ({ rank, source, lines }: Ranked): number =>
-    2 * ranks.indexOf(rank) +
-    Number(
-      source === 'error-output' ||
-        (source !== 'diagnosis' && rank !== 'mistake' && rank !== 'seen' && lines.every(({ isMissing }) => isMissing))
-    )
+  const hasNoOwnLine = (found: Ranked): boolean =>
+    found.source === 'error-output' ||
+    (isSetupPlace(found) && found.rank !== 'mistake' && listPresent(found).length === 0)
+  const order = (found: Ranked): number => 2 * ranks.indexOf(found.rank) + Number(hasNoOwnLine(found))
   return [...causes, ...findings]
     .map((finding) => ({ ...finding, rank: rankPair(finding, check) }))
     .toSorted((first, second) => order(first) - order(second))
@@ -186,5 +185,5 @@ export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly Check
 export const findExplained = (failed: readonly CheckResult[]): CheckResult | undefined => {
   const findWith = (least: Rank): CheckResult | undefined =>
     failed.find((check) => rankFindings(check).some((finding) => isAtLeast(finding, least)))
-  return findWith('guess') ?? findWith('in-effect')
+  return findWith('seen') ?? findWith('guess') ?? findWith('in-effect')
 }

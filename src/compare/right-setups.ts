@@ -1,4 +1,4 @@
-// Compares a learner's settings with those of the solution and of the other ways. That helps where all three controllers have the
+// Compares a learner's settings with those of the solution and of the routes. That helps where all three controllers have the
 // same mistake, and the check has never passed.
 
 import type { Finding, FoundLine } from '../check/finding.ts'
@@ -6,8 +6,8 @@ import type { NodeName } from '../common/topology.ts'
 import type { Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
 import { lineText } from './lines.ts'
+import { type Entry, entryOf, isHeading, isKnown, lessonHas, Reference, type RightSetup } from './reference.ts'
 import type { Setting } from './settings.ts'
-import { type Entry, entryOf, isHeading, isKnown, lessonHas, type RightSetup, Way } from './way.ts'
 import { splitWords, type Words } from './words.ts'
 
 export interface RightSetups {
@@ -22,16 +22,17 @@ export interface RightSetups {
 }
 
 /** The learner's lines that no right setup has. A setting in which the right setups differ is left to the learner. */
-const findUnknown = (own: readonly Entry[], ways: readonly Way[]): readonly Entry[] => {
+const findUnknown = (own: readonly Entry[], references: readonly Reference[]): readonly Entry[] => {
   return own.filter((entry) => {
     // A system may not have answered when the right setups were recorded.
-    if (isState(entry.setting.place) && ways.every((way) => way.in(entry.block).length === 0)) return false
-    if (isKnown(entry, ways)) return false
-    const [first, ...others] = ways.flatMap((way) => {
-      const right = way.in(entry.block).find((one) => way.isNamedAlike(one, entry))
-      return right === undefined ? [] : [{ way, right }]
+    if (isState(entry.setting.place) && references.every((reference) => reference.in(entry.block).length === 0))
+      return false
+    if (isKnown(entry, references)) return false
+    const [first, ...others] = references.flatMap((reference) => {
+      const right = reference.in(entry.block).find((other) => reference.isNamedAlike(other, entry))
+      return right === undefined ? [] : [{ reference, right }]
     })
-    const allAgree = others.every(({ way, right }) => first?.way.agreesWith(way, first.right, right))
+    const allAgree = others.every(({ reference, right }) => first?.reference.agreesWith(reference, first.right, right))
     return allAgree && !isHeading(entry, own)
   })
 }
@@ -45,54 +46,62 @@ const nameOf = ({ setting }: Entry, length: number): Words =>
 /** The settings of one right setup that the learner's lacks, each with its name. */
 const findLacking = (
   own: readonly Entry[],
-  way: Way,
-  ways: readonly Way[]
+  reference: Reference,
+  references: readonly Reference[]
 ): readonly (Entry & { readonly name: Words })[] => {
   const blocks = Map.groupBy(own, ({ block }) => block)
   /** Whether the learner has a block that may be this one under another name. */
   const mayBeRenamed = ({ setting: { scope }, block, words }: Entry): boolean => {
-    const hasIt = (one: Way): boolean => one.in(block).some((entry) => entry.words.join() === words.join())
-    const naming = ways.every(hasIt) ? ways : [way]
+    const hasIt = (other: Reference): boolean => other.in(block).some((entry) => entry.words.join() === words.join())
+    const naming = references.every(hasIt) ? references : [reference]
     return own.some(
       (entry) =>
         entry.setting.scope === scope &&
         entry.setting.heading !== '' &&
-        naming.every((one) => one.in(entry.block).length === 0)
+        naming.every((other) => other.in(entry.block).length === 0)
     )
   }
-  return way.entries.flatMap((right) => {
+  return reference.entries.flatMap((right) => {
     const near = blocks.get(right.block)
     // Of a missing block only the heading is named, and nothing where the system is not installed or has not answered.
-    if (near === undefined || near.some((entry) => way.isNamedAlike(right, entry))) return []
-    const length = way.isDrawn(right.words[1] ?? '') ? 1 : way.lengthOfName(right)
-    if (!isHeading(right, way.entries)) return [{ ...right, name: nameOf(right, length) }]
+    if (near === undefined || near.some((entry) => reference.isNamedAlike(right, entry))) return []
+    const length = reference.isDrawn(right.words[1] ?? '') ? 1 : reference.lengthOfName(right)
+    if (!isHeading(right, reference.entries)) return [{ ...right, name: nameOf(right, length) }]
     return mayBeRenamed(right) ? [] : [{ ...right, name: splitWords(right.setting.text.replace(/\{$/, '')) }]
   })
 }
 
 /** The settings that every right setup has and the learner's lacks, without their values. */
-const findMissing = (own: readonly Entry[], ways: readonly Way[], unknown: readonly Entry[]): readonly Setting[] => {
-  const isAlike = (one: Entry) => (other: Entry) => one.block === other.block && one.words[0] === other.words[0]
+const findMissing = (
+  own: readonly Entry[],
+  references: readonly Reference[],
+  unknown: readonly Entry[]
+): readonly Setting[] => {
+  const isAlike = (entry: Entry) => (other: Entry) => entry.block === other.block && entry.words[0] === other.words[0]
   const ownBlocks = new Set(own.map(({ block }) => block))
   /** A right setup may have the setting in a block with another name, such as a fence device. */
-  const hasElsewhere = (way: Way, { block, setting, words }: Entry): boolean =>
-    way.in(block).length === 0 &&
-    way.entries.some(
-      (one) => one.setting.scope === setting.scope && one.words[0] === words[0] && !ownBlocks.has(one.block)
+  const hasElsewhere = (reference: Reference, { block, setting, words }: Entry): boolean =>
+    reference.in(block).length === 0 &&
+    reference.entries.some(
+      (other) => other.setting.scope === setting.scope && other.words[0] === words[0] && !ownBlocks.has(other.block)
     )
   /** A right setup that uses another program says nothing about a file that the learner has. */
-  const usesOther = (way: Way, { setting: { scope, place } }: Entry): boolean =>
-    way.entries.every((one) => one.setting.scope !== scope) && own.some((one) => one.setting.place === place)
-  const lacking = ways.map((way) => findLacking(own, way, ways))
+  const usesOther = (reference: Reference, { setting: { scope, place } }: Entry): boolean =>
+    reference.entries.every((other) => other.setting.scope !== scope) &&
+    own.some((other) => other.setting.place === place)
+  const lacking = references.map((reference) => findLacking(own, reference, references))
   return (lacking[0] ?? [])
     .filter((entry) =>
-      ways.every((way, at) => lacking[at]?.some(isAlike(entry)) || hasElsewhere(way, entry) || usesOther(way, entry))
+      references.every(
+        (reference, at) =>
+          lacking[at]?.some(isAlike(entry)) || hasElsewhere(reference, entry) || usesOther(reference, entry)
+      )
     )
     .filter((entry) => entry.name.length > 1 || !unknown.some(isAlike(entry)))
     .map(({ setting, name }) => ({
       ...setting,
       text: name.join(' '),
-      place: own.some((one) => one.setting.place === setting.place) ? setting.place : setting.scope
+      place: own.some((other) => other.setting.place === setting.place) ? setting.place : setting.scope
     }))
 }
 
@@ -113,24 +122,24 @@ export const fromRightSetups = (
   isConcerned: (place: string) => boolean
 ): readonly Finding[] => {
   const concerning = (all: readonly Setting[]): readonly Setting[] => all.filter(({ place }) => isConcerned(place))
-  const wayOf = (setup: RightSetup): Way =>
-    new Way({ ...setup, nodes: { ...setup.nodes, [node]: concerning(setup.nodes[node]) } }, node, values)
-  const [ways, otherWays] = [setups.map(wayOf), others.map(wayOf)]
-  if (ways.length === 0) return []
+  const toReference = (setup: RightSetup): Reference =>
+    new Reference({ ...setup, nodes: { ...setup.nodes, [node]: concerning(setup.nodes[node]) } }, node, values)
+  const [references, ofOtherLabs] = [setups.map(toReference), others.map(toReference)]
+  if (references.length === 0) return []
   const own = concerning(settings).map(entryOf)
   const isOfLesson = lessonHas(lessonLines?.(node) ?? [], values)
-  const entries = findUnknown(own, ways).filter(
-    (entry) => !isOfLesson(entry) && !otherWays.some((way) => way.has(entry))
+  const entries = findUnknown(own, references).filter(
+    (entry) => !isOfLesson(entry) && !ofOtherLabs.some((reference) => reference.has(entry))
   )
   const unknown = entries.map(({ setting }) => setting)
   const used = [...settings, ...(setups[0]?.nodes[node] ?? [])]
-  const followed = ways.filter((_, at) => !isOtherDesign(setups[at]?.nodes[node] ?? [], used))
+  const followed = references.filter((_, at) => !isOtherDesign(setups[at]?.nodes[node] ?? [], used))
   const missing = findMissing(own, followed, entries).filter(({ text }) => !text.split(' ').some(isToFind))
   const linesAt = (place: string, all: readonly Setting[]): readonly string[] => [
     ...new Set(
       all
-        .filter((one) => one.place === place)
-        .map((one) => lineText({ ...one, heading: one.heading.replace(/::$/, ':') }).slice(0, 200))
+        .filter((setting) => setting.place === place)
+        .map((setting) => lineText({ ...setting, heading: setting.heading.replace(/::$/, ':') }).slice(0, 200))
     )
   ]
   return [...new Set([...unknown, ...missing].map(({ place }) => place))].map((place) => ({

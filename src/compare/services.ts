@@ -1,6 +1,6 @@
 // Explains a failed check by the services that it depends on: the errors of their units, and files that have no effect.
 
-import { type Finding, listErrorOutput } from '../check/finding.ts'
+import { type Finding, fileProblems, listErrorOutput } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { oneLine } from '../check/text.ts'
 import type { NodeName } from '../common/topology.ts'
@@ -27,8 +27,8 @@ export const pickErrors = (unit: string, journal: string): readonly string[] => 
   // How a process has ended is all that is known of one that was killed, or that logs into a file.
   const tellsEnd = (line: string): boolean =>
     /process exited|timed out|Failed (?:at step|to (?:locate|load))/i.test(line)
-  const tries = journal.split(/^(?=(?:Starting|Reloading) \S+\.service\b)/m).map((one) => {
-    const lines = splitLines(one).filter((line) => !isContainerNoise(line))
+  const tries = journal.split(/^(?=(?:Starting|Reloading) \S+\.service\b)/m).map((attempt) => {
+    const lines = splitLines(attempt).filter((line) => !isContainerNoise(line))
     const own = lines.filter((line) => !isOfSystemd(line) && !harmlessLevel.test(line.slice(0, 60)))
     const errors = own.filter((line) => soundsLikeError.test(line))
     if (errors.length > 0) return errors
@@ -63,12 +63,12 @@ const findResource = (unit: string, raw: RawSetup): string | undefined => {
   const [, path = '', , text = ''] = raw.find(([word, name]) => word === 'file' && name?.endsWith('/cib.xml')) ?? []
   const runsUnit = (type: string): boolean =>
     type.replace(/\.service$/, '') === unit || listServices(findSystems(type))[0]?.unit === unit
-  const line = readXmlLines(path, text)?.find((one) => one.text.startsWith('type=') && runsUnit(one.text.slice(5)))
+  const line = readXmlLines(path, text)?.find(
+    (setting) => setting.text.startsWith('type=') && runsUnit(setting.text.slice(5))
+  )
   // The name becomes part of a command that the learner pastes.
   return /^primitive (\w[\w.-]*):$/.exec(line?.heading ?? '')?.[1]
 }
-
-const fileProblems = ['unreadable', 'unwritable', 'newer', 'untried', 'ignored', 'misplaced'] as const
 
 /** Reads the output of `buildServicesScript`, as the next function does. Other lines are skipped. */
 export const findFileProblems = (node: NodeName, raw: RawSetup, { systems, hasUnit }: Link): readonly Finding[] =>

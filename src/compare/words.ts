@@ -25,17 +25,19 @@ const unitFactors = [1, 60, 1000, 1024, 3600, 86_400]
 
 /** @returns whether a normalized word of the other lab is the learner's word, but for the values that each has drawn */
 export const comparerFor = (theirs: Values, own: Values): ((right: string, word: string) => boolean) => {
-  const pairs = Object.entries(theirs).flatMap(([name, one]) => (one === own[name] ? [] : [[one, own[name]] as const]))
-  const texts = pairs.flatMap(([one, other]) =>
-    typeof one === 'string' ? [[normalize(one), normalize(String(other))] as const] : []
+  const pairs = Object.entries(theirs).flatMap(([name, drawn]) =>
+    drawn === own[name] ? [] : [[drawn, own[name]] as const]
+  )
+  const texts = pairs.flatMap(([drawn, other]) =>
+    typeof drawn === 'string' ? [[normalize(drawn), normalize(String(other))] as const] : []
   )
   const isSameNumber = (right: number, found: number): boolean =>
     pairs.some(
-      ([one, other]) =>
-        typeof one === 'number' &&
-        unitFactors.some((factor) => one * factor === right && Number(other) * factor === found)
+      ([drawn, other]) =>
+        typeof drawn === 'number' &&
+        unitFactors.some((factor) => drawn * factor === right && Number(other) * factor === found)
     )
-  const variantsOf = remember((right: string) => texts.map(([one, other]) => right.replaceAll(one, other)), String)
+  const variantsOf = remember((right: string) => texts.map(([drawn, other]) => right.replaceAll(drawn, other)), String)
   const partsOf = remember(splitAtNumbers, String)
   return (right, word) => {
     if (right === word || variantsOf(right).includes(word)) return true

@@ -1,7 +1,6 @@
 // The command that shows more of a failure. The learner pastes it, so text from a controller becomes part of it only if it is plain.
 
 import { type Finding, isOfShell } from '../check/finding.ts'
-import { filterCommand } from '../compare/description.ts'
 import { stripControl } from '../text/control.ts'
 
 /** Not the name of a section, and no call of a script that only Quorate has. */
@@ -30,8 +29,7 @@ export const asTyped = (probe: string): string | undefined => {
 
 const commandsOfPlaces: Readonly<Record<string, string>> = {
   '/var/lib/pacemaker/cib/cib.xml': 'crm configure show',
-  [filterCommand]: filterCommand,
-  firewall: filterCommand,
+  firewall: 'nft list ruleset',
   units: 'systemctl list-unit-files',
   sockets: 'ss -ltnp',
   network: 'ip address; ip route',

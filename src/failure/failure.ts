@@ -1,9 +1,9 @@
 // The one model of a failed check. The command line, the UI, `regrade` and the HTML pages only lay it out.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Finding, isOfShell, listErrorOutput, listPresent, withContext } from '../check/finding.ts'
+import { listErrorOutput, listPresent, withContext } from '../check/finding.ts'
 import type { CheckResult, Mismatch } from '../check/outcome.ts'
-import { isAtLeast, type Ranked } from '../compare/rank.ts'
+import { isAtLeast, isSetupPlace, type Ranked } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
 import type { Language, Messages } from '../i18n/messages.ts'
@@ -11,7 +11,7 @@ import { splitSentences } from '../text/sentences.ts'
 import { asPasted, asTyped, commandToShow } from './commands.ts'
 import { type Mentions, markMentioned, markName } from './marks.ts'
 import { areAllNodes, nameNodes, nameSecrets, type Quotation, quoteEvidence, quoteFinding } from './quotations.ts'
-import { isSetupPlace, listNamed, listRanked, select } from './selection.ts'
+import { findCause, listNamed, listRanked, select } from './selection.ts'
 
 export interface Statement {
   /** The text of `look` is a command. */
@@ -128,9 +128,8 @@ const stateFacts = (
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
   const { mismatches = [], evidence = [] } = check
-  const all = listRanked(check)
-  const [seen, ranked] = [all.find(isOfShell), all.filter((finding: Finding): boolean => !isOfShell(finding))]
-  const cause = ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
+  const ranked = listRanked(check)
+  const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))
   const mentions: Mentions = {
@@ -162,7 +161,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     (check.stepsPassed === undefined && found.every(({ value }) => repeats(said, value)))
   const { fresh, repeated } = stateFacts(check, best, isSaid, messages)
   const [first, second, ...moreFacts] = fresh
-  const noCause = (best ?? seen) === undefined && check.logCommand !== undefined
+  const noCause = best === undefined && check.logCommand !== undefined
   const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
   const withCommands = [
     ...main.filter((finding) => !isSetupPlace(finding)),
@@ -183,13 +182,10 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
     : [quoted[0], ...ofOther, first, ...(noCause ? note : []), ...look]
   const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
-  const rest = all.filter((finding) => ![seen, ...chosen, ...hints].includes(finding))
-  const ofShell = seen ? [toPart(seen)] : []
-  const withSeen = <Other>(others: readonly Other[]) =>
-    seen === all[0] ? [...ofShell, ...others] : [...others.slice(0, 1), ...ofShell, ...others.slice(1)]
+  const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
   return {
-    parts: withSeen(parts),
-    byImportance: withSeen([...new Set([...preferred, ...parts])]).filter((part) => part !== undefined),
+    parts,
+    byImportance: [...new Set([...preferred, ...parts])].filter((part) => part !== undefined),
     details: [
       ...moreFacts,
       ...repeated,

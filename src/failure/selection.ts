@@ -1,7 +1,7 @@
 // Chooses the findings that a failure shows. Nothing is told twice.
 
 import { type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
-import { isAtLeast, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
+import { isAtLeast, isSetupPlace, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
 import { describeCauses, type Failed, namesPath, sharesName } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
 import { areAllNodes } from './quotations.ts'
@@ -65,8 +65,8 @@ export const listRanked = (check: Failed): readonly Ranked[] =>
 export const listNamed = (finding: Finding | undefined): readonly string[] =>
   (finding?.source === 'diagnosis' ? finding.diagnosis.nodes : finding?.nodes) ?? []
 
-export const isSetupPlace = (found: Finding): boolean =>
-  found.source !== 'diagnosis' && found.source !== 'error-output' && !isOfShell(found)
+export const findCause = (ranked: readonly Ranked[]): Ranked | undefined =>
+  ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
 
 /** Below a cause stands the place that it speaks of, or else a difference on its controller. */
 const choosePlace = (
@@ -90,7 +90,7 @@ const choosePlace = (
 const maxHints = 2
 
 export interface Selection {
-  /** The best finding, and the best of each other kind: a cause, a place and error output. */
+  /** The best finding, and the best of each other kind: what the shells have seen, a cause, a place and error output. */
   readonly main: readonly Ranked[]
   /** Another mistake: the best cause or wrong line of a controller that the main findings say nothing about. */
   readonly other: readonly Ranked[]
@@ -99,13 +99,15 @@ export interface Selection {
 
 /** @param isMarked whether the failure mentions a word of a place's lines */
 export const select = (ranked: readonly Ranked[], isMarked: (place: Ranked) => boolean): Selection => {
-  const cause = ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
+  const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const all = ranked.filter(({ rank }) => rank !== 'hint' && !(isExplained && rank === 'guess'))
   const places = all.filter(isSetupPlace)
   const place = isExplained && places[0] !== all[0] ? choosePlace(places, cause, isMarked) : places[0]
   const error = all.find(({ source }) => source === 'error-output')
-  const main = [...new Set([all[0], cause, place, error])].filter((finding) => finding !== undefined)
+  const main = [...new Set([all[0], all.find(isOfShell), cause, place, error])].filter(
+    (finding) => finding !== undefined
+  )
   const told = main.flatMap((finding) => (finding === error ? [] : listNamed(finding)))
   const isOther = (finding: Ranked): boolean =>
     finding.source !== 'error-output' &&

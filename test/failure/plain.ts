@@ -3,10 +3,11 @@
 import { type Finding, withContext } from '../../src/check/finding.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { toFinding } from '../../src/compare/differences.ts'
+import { isSetupPlace } from '../../src/compare/rank.ts'
 import { type Failed, withFacts } from '../../src/compare/relevance.ts'
 import { commandToShow } from '../../src/failure/commands.ts'
 import { type QuotedLine, quoteFinding } from '../../src/failure/quotations.ts'
-import { isSetupPlace, listRanked, select } from '../../src/failure/selection.ts'
+import { listRanked, select } from '../../src/failure/selection.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const at = (node: NodeName, place: string, ...texts: readonly string[]) => ({

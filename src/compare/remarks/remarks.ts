@@ -9,8 +9,8 @@ import { stripControl } from '../../text/control.ts'
 import { compareWithOthers, withoutSelf } from '../differences.ts'
 import { lineText, locatorFor } from '../lines.ts'
 import { decidesFact } from '../option-lines.ts'
+import { type Entry, entryOf, isHeading, isKnown, lessonHas, Reference, type RightSetup } from '../reference.ts'
 import type { Setting } from '../settings.ts'
-import { type Entry, entryOf, isHeading, isKnown, lessonHas, type RightSetup, Way } from '../way.ts'
 import { isMode } from './reviewed.ts'
 
 /** The right setups, lesson lines and package defaults that cause no remark. */
@@ -55,11 +55,11 @@ const findUnequal = (setup: RightSetup): readonly Finding[] => {
   return nodeNames.flatMap((node) =>
     compareWithOthers(node, all, isOwn, topologyIn(setup)).flatMap(({ place, here, there }) => {
       const find = (among: readonly Setting[], lines: readonly string[]): readonly Setting[] =>
-        lines.flatMap((line) => among.find((one) => one.place === place && lineText(one) === line) ?? [])
+        lines.flatMap((line) => among.find((setting) => setting.place === place && lineText(setting) === line) ?? [])
       const own = find(nodes[node], here)
       // A line that the controller has with another value is listed once.
       const lacking = find(Object.values(nodes).flat(), there).filter(
-        (one) => !isMode(one) && !own.some((other) => nameOf(other) === nameOf(one))
+        (setting) => !isMode(setting) && !own.some((other) => nameOf(other) === nameOf(setting))
       )
       return [
         ...own.map((setting): Finding => ({ kind: 'differs', node, setting })),
@@ -90,19 +90,20 @@ const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accep
 /** The settings of a controller that neither a right setup, nor a lesson, nor a package has. */
 const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): readonly Finding[] => {
   const { values } = setup
-  const ways = accepted.setups.map((right) => new Way(right, node, values))
+  const references = accepted.setups.map((right) => new Reference(right, node, values))
   const isOfLesson = lessonHas(accepted.lessonLines(node), values)
-  const originals = new Set(accepted.originals?.map((one) => `${one.place} ${one.text}`))
-  const places = new Set(ways.flatMap(({ entries }) => entries.map(({ setting }) => setting.place)))
+  const originals = new Set(accepted.originals?.map((setting) => `${setting.place} ${setting.text}`))
+  const places = new Set(references.flatMap(({ entries }) => entries.map(({ setting }) => setting.place)))
   const own = setup.nodes[node].map(entryOf)
   return own.flatMap((entry): readonly Finding[] => {
     const { setting, block } = entry
     // Nothing says what is usual for a new file, or for a system that had not answered when the right setups were recorded.
     if ((isMode(setting) || isState(setting.place)) && !places.has(setting.place)) return []
-    if (isKnown(entry, ways) || isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
+    if (isKnown(entry, references) || isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
     if (isHeading(entry, own) || isJudged(entry, facts)) return []
     const isChanged =
-      isMode(setting) || ways.some((way) => way.in(block).some((right) => way.isNamedAlike(right, entry)))
+      isMode(setting) ||
+      references.some((reference) => reference.in(block).some((right) => reference.isNamedAlike(right, entry)))
     return [{ kind: isChanged ? 'changed' : 'added', node, setting }]
   })
 }
@@ -121,13 +122,15 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
   )
   const isSame = (first: Finding, second: Finding): boolean =>
     first.node === second.node && first.setting === second.setting
-  const differing = unequal.filter((one) => !meant.has(nameOf(one.setting)) || own.some((other) => isSame(one, other)))
-  const all = [...differing, ...own.filter((one) => !differing.some((other) => isSame(one, other)))]
+  const differing = unequal.filter(
+    (found) => !meant.has(nameOf(found.setting)) || own.some((other) => isSame(found, other))
+  )
+  const all = [...differing, ...own.filter((found) => !differing.some((other) => isSame(found, other)))]
   // A line is the same on all controllers if it differs only in their names and addresses.
   const idOf = ({ kind, node, setting }: Finding): string => {
     const line = withoutSelf(lineText(setting), node, topologyIn(review.setup))
     const isPersonal =
-      kind !== 'lacks' && !all.some((one) => one.node !== node && lineText(one.setting) === lineText(setting))
+      kind !== 'lacks' && !all.some((found) => found.node !== node && lineText(found.setting) === lineText(setting))
     return hash(
       'sha256',
       JSON.stringify([kind === 'lacks', setting.place, isPersonal ? line : lineText(setting)])
@@ -139,7 +142,7 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
     const [first] = same
     if (first === undefined) return []
     const { kind, setting } = first
-    const [number, ...otherNumbers] = new Set(same.map((one) => findNumber(one)))
+    const [number, ...otherNumbers] = new Set(same.map((found) => findNumber(found)))
     const context = stripControl([setting.section, setting.heading].join(' ').trim()).slice(0, maxLength)
     return [
       {

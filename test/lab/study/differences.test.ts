@@ -139,14 +139,6 @@ describe('the differences that may explain a failed check', () => {
     ])
   })
 
-  it('give way to the rule itself where all three controllers drop the same packets', async () => {
-    for (const node of nodeNames) rules[node] = 'tcp dport 22 accept\ntcp dport 11211 counter packets 3 bytes 9 drop'
-    const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty('options', [
-      { node: 'controller1', file: 'nft list ruleset', lines: ['2: tcp dport 11211 counter drop'] }
-    ])
-  })
-
   it('are looked for again only if something else fails or passes', async () => {
     const explain = await finder()
     await explain(reportOf('pass'))

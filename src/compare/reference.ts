@@ -2,6 +2,7 @@
 
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { fill, findPlaceholders, type Values } from '../course/variables.ts'
+import { remember } from '../runtime/remember.ts'
 import type { Setting } from './settings.ts'
 import { comparerFor, normalize, splitWords, type Words } from './words.ts'
 
@@ -26,17 +27,18 @@ export const entryOf = (setting: Setting): Entry => ({
   words: splitWords(normalize(setting.text))
 })
 
+const keyOf = ({ block, words }: Entry): string => `${block} ${words}`
+
 /** The settings of one controller in one right setup, as they would be at the learner's addresses. */
-export class Way {
+export class Reference {
   readonly entries: readonly Entry[]
   readonly #blocks: ReadonlyMap<string, readonly Entry[]>
-  readonly #nameLengths = new Map<Entry, number>()
   readonly #isSame: (right: string, word: string) => boolean
   readonly #values: Values
 
   constructor({ values, nodes }: RightSetup, node: NodeName, own: Values) {
     const [from, to] = [`${values['prefix']}.`, `${own['prefix']}.`]
-    this.entries = nodes[node].map((one) => entryOf({ ...one, text: one.text.replaceAll(from, to) }))
+    this.entries = nodes[node].map((setting) => entryOf({ ...setting, text: setting.text.replaceAll(from, to) }))
     this.#blocks = Map.groupBy(this.entries, ({ block }) => block)
     this.#isSame = comparerFor(values, own)
     this.#values = values
@@ -47,19 +49,13 @@ export class Way {
   }
 
   /** The number of words that name a setting: one for `bind-address`, two for `option httpchk` beside other options. */
-  lengthOfName(entry: Entry): number {
-    const length = this.#nameLengths.get(entry) ?? this.#measureName(entry)
-    this.#nameLengths.set(entry, length)
-    return length
-  }
-
-  #measureName(entry: Entry): number {
+  readonly lengthOfName = remember((entry: Entry): number => {
     const others = this.in(entry.block).filter(({ words }) => words.join() !== entry.words.join())
     const length = entry.words.findIndex((_, at) =>
       others.every(({ words }) => words.slice(0, at + 1).join() !== entry.words.slice(0, at + 1).join())
     )
     return length < 0 ? entry.words.length : length + 1
-  }
+  }, keyOf)
 
   #begins(right: Entry, { words }: Entry, length: number): boolean {
     return right.words.slice(0, length).every((word, at) => this.#isSame(word, words[at] ?? ''))
@@ -70,7 +66,7 @@ export class Way {
   }
 
   /** Whether another right setup has the same setting, but for the values that each has drawn. */
-  agreesWith(other: Way, right: Entry, theirs: Entry): boolean {
+  agreesWith(other: Reference, right: Entry, theirs: Entry): boolean {
     const isSame = comparerFor(this.#values, other.#values)
     return (
       right.words.length === theirs.words.length &&
@@ -93,11 +89,11 @@ export class Way {
 }
 
 /** Whether a right setup has a setting. The learner may have given its block another name. */
-export const isKnown = (own: Entry, ways: readonly Way[]): boolean =>
-  ways.some((way) => way.in(own.block).length > 0)
-    ? ways.some((way) => way.has(own))
-    : ways.some((way) =>
-        way.entries.some((right) => right.setting.scope === own.setting.scope && way.isEqual(right, own))
+export const isKnown = (own: Entry, references: readonly Reference[]): boolean =>
+  references.some((reference) => reference.in(own.block).length > 0)
+    ? references.some((reference) => reference.has(own))
+    : references.some((reference) =>
+        reference.entries.some((right) => right.setting.scope === own.setting.scope && reference.isEqual(right, own))
       )
 
 export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Entry[]): boolean =>

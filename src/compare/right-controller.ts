@@ -9,7 +9,7 @@ import { pairLines } from './pairs.ts'
  * @param deviationsOn how a controller differs from a setup that has passed: a right one, or its own earlier one
  * @param isExpected whether that setup has the file, too
  */
-export const isOfRightOne = (
+export const isOfRightController = (
   node: NodeName,
   difference: Finding,
   deviationsOn: (node: NodeName) => readonly Finding[],
