@@ -53,9 +53,11 @@ export const readUnit = ({ output, exitCode }: SectionOutput): Unit | undefined 
   const changed = number('StateChangeTimestampMonotonic')
   if (exitCode !== 0 || now === undefined || activeState === undefined || enabledState === undefined) return undefined
   if (![changed, number('MainPID'), number('NRestarts')].every(Number.isFinite)) return undefined
+  const hasFailed = !['success', 'exec-condition'].includes(properties.get('Result') ?? 'success')
   return {
     now: now.startedAt,
-    activeState,
+    // Between two automatic restarts, a unit that has failed is `inactive` for a moment.
+    activeState: activeState === 'inactive' && hasFailed ? 'failed' : activeState,
     enabledState: enabledState === '' ? 'absent' : enabledState,
     mainProcess: number('MainPID'),
     restarts: number('NRestarts'),

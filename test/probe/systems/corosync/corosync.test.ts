@@ -198,6 +198,13 @@ describe('recordings of real clusters', () => {
     expect(known(inSituation('expected-votes-5', 'controller1'))).toMatchObject({ expectedVotes: 5, quorum: 3 })
   })
 
+  it('has failed if systemd calls it inactive between two restarts', () => {
+    const restarting = edit(inSituation('authkey-missing', 'controller3'), 'corosync.unit', (text) =>
+      text.replace(/ActiveState=\w+/, 'ActiveState=inactive').replace(/Result=\S+/, 'Result=exit-code')
+    )
+    expect(known(restarting, 'controller3')).toMatchObject({ activeState: 'failed' })
+  })
+
   it('not running: no runtime facts, but the last error', () => {
     const stopped = edit(
       withSection(inSituation('authkey-missing', 'controller3'), 'corosync.processes', ''),
