@@ -12,6 +12,9 @@ import type { Diagnosis, Finding } from './finding.ts'
 export const outcomes = ['pass', 'fail', 'not-yet', 'blocked', 'error'] as const
 export type Outcome = (typeof outcomes)[number]
 
+/** How far the work on a check is. `task-state.ts` decides that. */
+export type CheckState = 'not-begun' | 'under-way' | 'passed' | 'failed'
+
 /** A command that shows the facts of a check, and the beginning of its output without control characters. */
 export interface Evidence {
   readonly node: NodeName
@@ -35,6 +38,8 @@ export interface CheckResult {
   readonly task: string
   readonly title: string
   readonly outcome: Outcome
+  /** Only where the learner's work is known. */
+  readonly state?: CheckState
   readonly points: number
   readonly possible: number
   readonly durationMs: number

@@ -86,6 +86,8 @@ const replacements: Readonly<Record<string, string>> = {
   '✖': 'x',
   '●': '*',
   '○': 'o',
+  '◐': '~',
+  '◕': '*',
   '·': '.',
   '█': '#',
   '░': '.',

@@ -71,7 +71,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     expect([screen.includes('Stopped pacemaker'), screen.includes('rabbitmq.conf')]).toEqual([true, false])
   })
 
-  it('begins with a package that one controller lacks, and keeps the titles of the later failures', () => {
+  it('shows what the task under way needs, unless a later task has a mistake', () => {
     const common = { points: 0, possible: 1, durationMs: 0 } as const
     const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller3'] }] }] as const
     const findings = [deviates('controller3', '/etc/nova/nova.conf', [], ['[DEFAULT] transport_url'])]
@@ -94,11 +94,10 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
     const screenOf = (...checks: CheckResult[]) =>
       formatScreen(context, asReport({ ...common, id: 'rabbitmq', outcome: 'fail', checks }), course.labs, values)
-    const screen = screenOf({ ...open, missingOn: ['controller3'] }, later)
-    expect(screen).toMatch(/not installed[\s\S]*FAILED +All brokers/)
+    const screen = screenOf({ ...open, state: 'under-way' }, { ...later, state: 'not-begun' })
+    expect(screen).toMatch(/under way .*not begun .*not installed/s)
     expect(screen).not.toContain('nova.conf')
-    // A learner who has not begun a task at all may be working on the later one.
-    expect(screenOf(open, later)).toContain('nova.conf')
+    expect(screenOf({ ...open, state: 'under-way' }, { ...later, state: 'failed' })).toContain('nova.conf')
   })
 
   it('says what is missing where the next check is not begun', () => {

@@ -74,7 +74,7 @@ const withWrongLoad = [...before(load), refused(run(load)[0], wrongLoad)]
 describe('a refused command', () => {
   it('is the first thing that an open check of its task says, and that check is the one that shows', () => {
     const diagnoses = [{ code: 'load', message: 'Look at the load.' }]
-    const check = checkOf(withWrongLoad, 'properties', { diagnoses })
+    const check = checkOf(withWrongLoad, 'properties', { diagnoses, state: 'failed' })
     expect(describeFailure(check, { messages: en, locale: 'en' }).parts).toMatchObject([
       {
         title: 'Your command failed on controller1, in a block of page 6:',

@@ -3,6 +3,7 @@
 import { stepsOfResult } from '../../check/experiment.ts'
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
+import { shownOutcome } from '../../check/task-state.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import { describeFailure } from '../../failure/failure.ts'
@@ -35,30 +36,44 @@ const failureMargin = 4
 
 export const hasFailed = ({ outcome }: CheckResult): boolean => outcome === 'fail' || outcome === 'error'
 
+/** A check fails, too, while its task is not finished. Then it is not red. */
+export const isRed = (check: CheckResult): boolean => hasFailed({ ...check, outcome: shownOutcome(check) })
+
 /** A text behind an outcome. The five outcomes differ in words, so that colour may be missing. */
 export const formatMarked = (outcome: CheckResult['outcome'], text: string, page: Page): readonly string[] => {
   const { outcomes } = page.localization.messages.check
-  const margin = Math.max(...Object.values(outcomes).map(widthOf)) + 4
+  return formatLabelled(outcomes[outcome], tones[outcome], Object.values(outcomes), text, page)
+}
+
+/** @param labels all that are lined up with this one */
+export const formatLabelled = (
+  label: string,
+  tone: Tone,
+  labels: readonly string[],
+  text: string,
+  page: Page
+): readonly string[] => {
+  const margin = Math.max(...labels.map(widthOf)) + 4
   const [first = '', ...more] = wrapText(text, Math.max(10, page.columns - margin))
   return [
-    `  ${page.paint(tones[outcome], outcomes[outcome])}${indent(first, margin - 2 - widthOf(outcomes[outcome]))}`,
+    `  ${page.paint(tone, label)}${indent(first, margin - 2 - widthOf(label))}`,
     ...more.map((line) => indent(line, margin))
   ]
 }
 
 export const formatOutcome = (
-  check: Pick<CheckResult, 'outcome' | 'title' | 'points' | 'possible'>,
+  check: Pick<CheckResult, 'outcome' | 'state' | 'title' | 'points' | 'possible'>,
   page: Page
 ): readonly string[] =>
   formatMarked(
-    check.outcome,
+    shownOutcome(check),
     page.hasNoPoints ? check.title : `${check.title}  ${page.localization.messages.check.report.points(check)}`,
     page
   )
 
 /** Only the first row of the title. */
 export const formatShortOutcome = (check: CheckResult, page: Page): string => {
-  const [first = '', ...more] = formatMarked(check.outcome, check.title, { ...page, columns: page.columns - 1 })
+  const [first = '', ...more] = formatMarked(shownOutcome(check), check.title, { ...page, columns: page.columns - 1 })
   return more.length === 0 ? first : `${first}…`
 }
 
@@ -69,7 +84,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   const inner = { messages, paint, columns: page.columns - failureMargin }
   const title = formatOutcome(check, page)
   // A screen shows one check in full. A learner who has skipped a step of the lesson has to see what is missing.
-  const isDescribed = hasFailed(check) || (check.outcome === 'not-yet' && rows !== undefined)
+  const isDescribed = hasFailed(check) || isRed(check) || (check.outcome === 'not-yet' && rows !== undefined)
   if (!isDescribed && listErrorOutput(check).length === 0) return title
   const definition = lab.checks.find(({ id }) => `${lab.id}.${id}` === check.id)
   const why = definition && check.outcome === 'fail' ? localization.text(definition.why) : undefined

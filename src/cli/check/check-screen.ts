@@ -2,18 +2,22 @@
 
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
-import { findExplained, rankFindings } from '../../compare/rank.ts'
-import type { CourseLab } from '../../course/course.ts'
+import { sumUp } from '../../check/report.ts'
+import { stateOfCheck, stateOfTask, type TaskState } from '../../check/task-state.ts'
+import { findExplained } from '../../compare/rank.ts'
+import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
 import { heightOf } from '../../failure/rows.ts'
+import type { Tone } from '../../terminal/paint.ts'
 import {
   countWaiting,
   formatCheck,
+  formatLabelled,
   formatMarked,
   formatOutcome,
   formatShortOutcome,
-  hasFailed,
+  isRed,
   type Page
 } from './check-rows.ts'
 import {
@@ -32,38 +36,51 @@ const rowsBelow = 3
 const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
 
 const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
+  findExplained(checks.filter((check) => stateOfCheck(check) === 'failed' || check.outcome === 'fail')) ??
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
-/** The later tasks are red until the learner reaches them, so a step that was left out on one controller comes first. */
-const findHalfDone = (checks: readonly CheckResult[]): CheckResult | undefined => {
-  const first = checks.find((check) => hasFailed(check) || check.missingOn !== undefined)
-  return first?.missingOn && first
+/** The one check that the report in a terminal shows in full: a mistake, or else what the first open task still needs. */
+export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined => {
+  const open = checks.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'blocked')
+  const next = open.find(({ state }) => state === 'under-way') ?? open[0]
+  return (
+    findUrgent(checks.filter(isRed)) ??
+    findUrgent(open.filter(({ task }) => task === next?.task)) ??
+    findUrgent(checks) ??
+    checks.find((check) => listErrorOutput(check).length > 0)
+  )
 }
 
-/** The first check of a task in which a command was refused, or a block was left out. */
-const findSeen = (checks: readonly CheckResult[]): CheckResult | undefined => {
-  const seen = checks.filter((check) => rankFindings(check)[0]?.rank === 'seen')
-  return findUrgent(seen.filter(({ task }) => task === seen[0]?.task))
-}
+const taskTones = {
+  'not-begun': 'quiet',
+  'under-way': 'accent',
+  'experiments-left': 'good',
+  passed: 'good',
+  failed: 'bad'
+} as const satisfies Record<TaskState, Tone>
 
-/** The one check that the report in a terminal shows in full. */
-export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  findSeen(checks) ??
-  findHalfDone(checks) ??
-  findExplained(checks.filter(({ outcome }) => outcome === 'fail')) ??
-  findUrgent(checks) ??
-  checks.find((check) => listErrorOutput(check).length > 0)
-
-const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page): readonly string[] =>
-  lab.tasks.flatMap((task) => {
+/** @param passing the experiments that have passed in this state of the controllers */
+const formatTasks = (
+  { checks }: LabResult,
+  lab: CourseLab,
+  page: Page,
+  passing: readonly string[]
+): readonly string[] => {
+  const { taskStates, report } = page.localization.messages.check
+  const rows = lab.tasks.flatMap((task) => {
     const own = checks.filter((check) => check.task === task.id)
-    const sum = (key: 'points' | 'possible'): number => own.reduce((all, check) => all + check[key], 0)
-    const outcome = findUrgent(own)?.outcome ?? 'pass'
-    const title = page.localization.text(task.title)
-    return own.length === 0
-      ? []
-      : formatOutcome({ outcome, title, points: sum('points'), possible: sum('possible') }, page)
+    const experiments = lab.checks.filter(isBehaviour).filter((check) => check.task === task.id)
+    const resultOf = (name: string): CheckResult | undefined => own.find(({ id }) => id === `${lab.id}.${name}`)
+    const state = stateOfTask(
+      own.filter((check) => !experiments.some(({ id }) => resultOf(id) === check)),
+      experiments.map(({ id }) => resultOf(id) ?? { outcome: passing.includes(id) ? 'pass' : 'not-yet' })
+    )
+    const points = page.hasNoPoints ? '' : `  ${report.points(sumUp(own))}`
+    return own.length === 0 ? [] : { state, text: page.localization.text(task.title) + points }
   })
+  const labels = rows.map(({ state }) => taskStates[state])
+  return rows.flatMap(({ state, text }) => formatLabelled(taskStates[state], taskTones[state], labels, text, page))
+}
 
 /** A failure needs its title and its best evidence. */
 const leastRows = 7
@@ -77,7 +94,7 @@ const formatFailure = (
   rows: number
 ): readonly string[] => {
   const words = page.localization.messages.check.report
-  const failed = checks.filter((check) => check !== shown && hasFailed(check))
+  const failed = checks.filter((check) => check !== shown && isRed(check))
   const whole = failed.flatMap((check) => formatOutcome(check, page))
   const others = whole.length <= rows / 3 ? whole : failed.map((check) => formatShortOutcome(check, page))
   const failure = formatCheck(shown, lab, page, Math.max(leastRows, rows - (others.length > 0 ? others.length + 1 : 0)))
@@ -120,11 +137,13 @@ export const formatScreen = (
     .filter((line) => !context.printed?.has(line))
   const head = [...formatHeading(lab, page), ...formatSummary(shown, lab, page, study), '']
   const rows = context.rows - rowsBelow - head.length
-  const tasks = formatTasks(shown, lab, page)
+  const tasks = formatTasks(shown, lab, page, study?.progress.get(lab.id)?.passing ?? [])
   const formatBody = (): readonly string[] => {
     if (urgent === undefined) return formatPassed(shown, tasks, page, rows)
-    if (checks.some(hasFailed)) return formatFailure(urgent, checks, lab, page, rows)
-    return [...tasks, '', ...formatCheck(urgent, lab, page, rows - tasks.length - 1)]
+    if (checks.some(isRed)) return formatFailure(urgent, checks, lab, page, rows)
+    // What the learner has to do next matters more than the list.
+    const listed = tasks.length + 1 + leastRows <= rows ? [...tasks, ''] : []
+    return [...listed, ...formatCheck(urgent, lab, page, rows - listed.length)]
   }
   return [...others, ...(report.labs.length > 1 ? [''] : []), ...head, ...formatBody()].join('\n')
 }

@@ -1,4 +1,6 @@
 import { type CheckReport, type LabResult, outcomes } from '../../check/outcome.ts'
+import { sumUp } from '../../check/report.ts'
+import { shownOutcome } from '../../check/task-state.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import type { Values } from '../../course/variables.ts'
@@ -33,14 +35,15 @@ export const formatSummary = (
 ): readonly string[] => {
   const words = localization.messages.check.report
   const counts = outcomes.flatMap((kind) => {
-    const count = result.checks.filter((check) => check.outcome === kind).length
+    const count = result.checks.filter((check) => shownOutcome(check) === kind).length
     return count === 0 ? [] : [words.counts[kind](count)]
   })
-  if (hasNoPoints) return [paint(tones[result.outcome], localization.messages.check.list(counts))]
+  const tone = tones[sumUp(result.checks.map((check) => ({ ...check, outcome: shownOutcome(check) }))).outcome]
+  if (hasNoPoints) return [paint(tone, localization.messages.check.list(counts))]
   const standing = study && findStanding(study, lab, result)
   const { rollback } = localization.messages
   return [
-    paint(tones[result.outcome], words.summary({ ...(standing ?? result), counts })),
+    paint(tone, words.summary({ ...(standing ?? result), counts })),
     ...(standing?.reduced ? [paint('quiet', rollback.reduced(standing.reduced))] : []),
     ...(standing?.better ? [paint('accent', rollback.better(standing.better))] : [])
   ]

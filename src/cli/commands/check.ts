@@ -5,6 +5,7 @@ import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
 import type { CheckRun } from '../../check/run.ts'
+import { shownOutcome } from '../../check/task-state.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
@@ -17,10 +18,10 @@ import { checkForLearner } from '../../lab/study/after-experiments.ts'
 import { type Checker, forLearner, openChecker } from '../../lab/study/checker.ts'
 import { openDifferenceFinder } from '../../lab/study/differences.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-start.ts'
+import { learnerReporterOf } from '../../lab/study/learner-report.ts'
 import { requireAnyRunning, requireRunning } from '../../lab/study/require-running.ts'
 import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
 import { takeSecondLook } from '../../lab/study/second-look.ts'
-import { shellExplainerOf } from '../../lab/study/shell-evidence.ts'
 import { readShellRecord } from '../../lab/study/shell-record.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
@@ -262,13 +263,13 @@ const checkOnce = async (session: CheckSession, { behaviour = false }: Options):
     isMistakeHidden(session, await checker.check(labs, { settle: forLearner, signal: context.job.signal }))
   const experiments = mustWait ? undefined : asked
   const finder = openDifferenceFinder(open, study, checker)
-  const withShell = shellExplainerOf(study)
+  const addWork = learnerReporterOf(context.home, study)
   const explain = async (report: CheckReport): Promise<CheckReport> => {
     const shown = narrow(session, report)
     if (session.concealed.length === labs.length) return shown
     const explained = await finder.explain(report, shown)
     const record = shown.outcome === 'pass' ? {} : await readShellRecord(open, checker)
-    return concealReport(session.concealed, await withShell(explained, record))
+    return concealReport(session.concealed, await addWork(explained, record))
   }
   /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
   let shown: CheckReport | undefined
@@ -317,12 +318,14 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   const { signal } = context.job
   const { messages, paint } = context
   const time = new Intl.DateTimeFormat(context.locale, { timeStyle: 'medium' })
+  const addWork = learnerReporterOf(context.home, session.study)
   let before: ReadonlyMap<string, string> | undefined
   for (;;) {
     const began = Date.now()
     const whole = await checker.check(labs, { settle: false, signal })
     if (await hasSittingChanged(context.home, session.study)) throw environmentError('sitting-changed', {})
-    const report = narrow(session, whole)
+    const seen = whole.outcome === 'pass' ? {} : await readShellRecord(open, checker)
+    const report = narrow(session, await addWork(whole, seen, began))
     const checks = report.labs.flatMap((lab) => lab.checks)
     const changed = checks.filter(({ id, outcome }) => before?.get(id) !== outcome)
     if (!context.json && before === undefined) {
@@ -334,7 +337,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
         const { title, outcome } = check
         const cause =
           outcome === 'fail' && session.concealed.length === 0 ? `\n  ${summarizeFailure(check, context)}` : ''
-        context.print(`${time.format(new Date())}  ${messages.check.outcomes[outcome]}  ${title}${cause}`)
+        context.print(`${time.format(new Date())}  ${messages.check.outcomes[shownOutcome(check)]}  ${title}${cause}`)
       }
     }
     if (changed.length > 0) await record(session, whole, began)

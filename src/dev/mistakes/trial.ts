@@ -14,7 +14,7 @@ import { withLab } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { forLearner } from '../../lab/study/checker.ts'
-import { shellExplainerOf } from '../../lab/study/shell-evidence.ts'
+import { learnerReporterOf } from '../../lab/study/learner-report.ts'
 import { readShellRecord } from '../../lab/study/shell-record.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
@@ -170,7 +170,8 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
     const unnoticed = changes.length > 0 ? 'green' : 'unchanged'
     return { screen, verdict: hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed }
   }
-  const report = await shellExplainerOf(study)(plain, record)
+  const addWork = learnerReporterOf(context.home, study)
+  const report = await addWork(plain, record)
   const failed = report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail'))
   const remarks = report.labs.flatMap((result) => result.remarks ?? [])
   return {
@@ -181,7 +182,7 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
     harmless,
     touched,
     ...judge(report),
-    withoutRecord: judge(plain),
+    withoutRecord: judge(await addWork(plain, {})),
     failed,
     remarks,
     record

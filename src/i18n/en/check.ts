@@ -137,6 +137,13 @@ export const check = {
     missing: (p: { node: string; page: number | undefined; ranOn: string }) =>
       `This block of page ${p.page} was ${p.ranOn ? `run on ${p.ranOn}, but not` : 'left out'} on ${p.node}:`
   },
+  taskStates: {
+    'not-begun': 'not begun',
+    'under-way': 'under way',
+    'experiments-left': 'passed, experiments left',
+    passed: 'passed',
+    failed: 'FAILED'
+  },
   differences: {
     others: (p: { node: string; place: string }) => `${p.node} differs from the two others in ${p.place}:`,
     lacksFile: (p: { node: string; place: string }) => `${p.node} lacks ${p.place}, which the two others have.`,

@@ -63,6 +63,7 @@ export const tui = {
     questions: 'questions',
     goOn: 'go on',
     whyRed: 'why is it red?',
+    whatIsLeft: 'what is missing?',
     page: 'turn the page',
     /** Every check of the task in hand passes. */
     done: (next: string) => `task done, go on: ${next}`,
@@ -327,6 +328,7 @@ export const tui = {
     close: 'Any key closes this page.',
     /** There are more keys than rows. */
     /** Below the keys of a lab. */
+    taskSigns: 'Tasks: ○ not begun  ◐ under way  ◕ experiments left  ✔ passed  ✖ failed',
     signs: 'In the cluster, * marks what has just changed.',
     more: (below: number) => `${below > 0 ? `${below} more below. ` : ''}Up and Down scroll, other keys close.`,
     move: { brief: 'move', long: 'scroll, or move in the list' },

@@ -110,7 +110,14 @@ export const check = {
     'no-answer': '无法查看：连接不上这台机器',
     'not-understood': '无法查看：看不懂返回的内容'
   },
-  outcomes: { pass: '通过', fail: '未通过', 'not-yet': '未开始', blocked: '等待', error: '出错' },
+  outcomes: { pass: '通过', fail: '未通过', 'not-yet': '未完成', blocked: '等待', error: '出错' },
+  taskStates: {
+    'not-begun': '未开始',
+    'under-way': '进行中',
+    'experiments-left': '通过，尚有演练',
+    passed: '通过',
+    failed: '未通过'
+  },
   shell: {
     refused: (p: { node: string; page: number | undefined }) =>
       `你的命令执行失败（${p.node}${p.page === undefined ? '' : `，第 ${p.page} 页的一段代码`}）：`,
@@ -190,7 +197,7 @@ export const check = {
     counts: {
       pass: (n: number) => `${n} 项通过`,
       fail: (n: number) => `${n} 项未通过`,
-      'not-yet': (n: number) => `${n} 项未开始`,
+      'not-yet': (n: number) => `${n} 项未完成`,
       blocked: (n: number) => `${n} 项等待`,
       error: (n: number) => `${n} 项无法检查`
     }

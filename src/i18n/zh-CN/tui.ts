@@ -61,6 +61,7 @@ export const tui = {
     questions: '答题',
     goOn: '继续',
     whyRed: '为什么是红的？',
+    whatIsLeft: '还缺什么？',
     page: '翻页',
     /** Every check of the task in hand passes. */
     done: (next: string) => `任务完成，继续：${next}`,
@@ -309,6 +310,7 @@ export const tui = {
     close: '按任意键关闭本页。',
     /** There are more keys than rows. */
     /** Below the keys of a lab. */
+    taskSigns: '任务：○ 未开始  ◐ 进行中  ◕ 尚有演练  ✔ 通过  ✖ 未通过',
     signs: '集群窗格中的 * 表示刚刚发生变化。',
     more: (below: number) => `${below > 0 ? `下面还有 ${below} 项。` : ''}上下键滚动，按其他键关闭本页。`,
     move: { brief: '移动', long: '滚动，或在列表中移动' },

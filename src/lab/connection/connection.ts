@@ -22,11 +22,11 @@ import { checkForLearner } from '../study/after-experiments.ts'
 import { type Checker, openChecker } from '../study/checker.ts'
 import { openDifferenceFinder } from '../study/differences.ts'
 import { isBeforeWork, keepStart } from '../study/lab-start.ts'
+import { learnerReporterOf } from '../study/learner-report.ts'
 import { lackingPackages, providePackages } from '../study/packages.ts'
 import { requireRunning } from '../study/require-running.ts'
 import { isOutdated, noteResults } from '../study/results.ts'
 import { takeSecondLook } from '../study/second-look.ts'
-import { shellExplainerOf } from '../study/shell-evidence.ts'
 import { openShellRecorder, type ShellRecorder } from '../study/shell-record.ts'
 import { noteOpened, openStudy } from '../study/study.ts'
 
@@ -78,9 +78,9 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   const study = await openStudy(home, courseFolder)
   const differences = openDifferenceFinder(open, study)
   const shellRecord = openShellRecorder(open, study)
-  const withShell = shellExplainerOf(study)
-  const explain = async (report: CheckReport): Promise<CheckReport> =>
-    withShell(await differences.explain(report), shellRecord.getSnapshot())
+  const addWork = learnerReporterOf(home, study)
+  const explain = async (report: CheckReport, began?: number): Promise<CheckReport> =>
+    addWork(await differences.explain(report), shellRecord.getSnapshot(), began)
   const checkers = new Map<Locale, Checker>()
   const checkerIn = (locale: Locale): Checker => {
     const checker = checkers.get(locale) ?? openChecker(open, study, locale)
@@ -138,6 +138,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     },
     check: async (lab, locale, signal) => {
       await refuseDuringDrill(home)
+      const began = Date.now()
       const report = await inTurn(async () => {
         const checked = await checkerIn(locale).check([lab], { settle: false, signal })
         await shellRecord.read(checkerIn(locale))
@@ -145,7 +146,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       })
       live.damage.request()
       await requireRunning(open, report)
-      return explain(report)
+      return explain(report, began)
     },
     experiment: async (lab, asked, locale, signal, onEvent, passed = []) => {
       await refuseDuringDrill(home)

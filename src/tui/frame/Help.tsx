@@ -14,7 +14,8 @@ export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
     shown: keyWords(shown, paint)
   }))
   const width = Math.max(...bindings.map(({ shown }) => widthOf(shown)))
-  const signs = scope === 'lab' ? [paint('quiet', fit(keys.signs, size.columns))] : []
+  const signs =
+    scope === 'lab' ? [keys.taskSigns, keys.signs].map((text) => paint('quiet', fit(text, size.columns))) : []
   const room = size.rows - 2 - signs.length
   const { first, last } = useOverlayScroll(bindings.length, room)
   const list = bindings.map(

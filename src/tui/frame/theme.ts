@@ -1,4 +1,5 @@
 import type { Outcome } from '../../check/outcome.ts'
+import type { TaskState } from '../../check/task-state.ts'
 import type { ShownState } from '../../lab/study/progress.ts'
 import type { Tone } from '../../terminal/paint.ts'
 
@@ -16,13 +17,21 @@ export const outcomeIcons: Readonly<Record<Outcome, Icon>> = {
   error: { sign: '!', tone: 'warning' }
 }
 
+export const taskIcons: Readonly<Record<TaskState, Icon>> = {
+  'not-begun': outcomeIcons['not-yet'],
+  'under-way': { sign: '◐', tone: 'accent' },
+  'experiments-left': { sign: '◕', tone: 'good' },
+  passed: outcomeIcons.pass,
+  failed: outcomeIcons.fail
+}
+
 /** Of a check that has no result yet. */
 export const unknownIcon: Icon = { sign: ' ', tone: 'quiet' }
 
 /** Of a check that has passed, but fails while the machine is overloaded. */
 export const doubtfulIcon: Icon = { sign: '?', tone: 'warning' }
 
-/** Of the task that the lesson is open at, until all of it passes. */
+/** Stands before the title of the task that the lesson is open at. */
 export const inHandIcon: Icon = { sign: '▸', tone: 'accent' }
 
 /** The steps of an experiment that is under way. */

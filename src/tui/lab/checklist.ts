@@ -1,4 +1,5 @@
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
+import { shownOutcome, stateOfTask, type TaskState } from '../../check/task-state.ts'
 import { oneLine } from '../../check/text.ts'
 import { type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
@@ -19,6 +20,7 @@ import {
   type Icon,
   inHandIcon,
   outcomeIcons,
+  taskIcons,
   unknownIcon
 } from '../frame/theme.ts'
 
@@ -86,23 +88,17 @@ export const groupChecks = (
       .map((definition) => {
         const result = results.find(({ id }) => id === `${lab.id}.${definition.id}`)
         const passedAt = known.passedAt?.[definition.id]
-        const latest = result?.outcome ?? (known.passing?.includes(definition.id) ? 'pass' : undefined)
+        const hasPassed = isBehaviour(definition) ? passedAt !== undefined : known.passing?.includes(definition.id)
         return {
           definition,
           title: fillIn(definition.title[locale], values),
           result,
-          outcome: shownOutcome(definition, latest, passedAt !== undefined, isBegun(lab, task, result, known)),
+          outcome: outcomeOfEntry(definition, result, hasPassed === true),
           passedAt,
           isDoubtful: known.doubtful?.includes(`${lab.id}.${definition.id}`) === true
         }
       })
   }))
-
-/** A learner may also work ahead of the open page. An error of a service, or a controller that differs, shows that. */
-const isBegun = ({ tasks }: CourseLab, task: TaskDefinition, result: CheckResult | undefined, known: Known): boolean =>
-  tasks.indexOf(task) <= tasks.findIndex(({ id }) => id === known.task) ||
-  known.reached?.includes(task.id) === true ||
-  result?.findings?.some(({ source }) => source === 'error-output' || source === 'others') === true
 
 /** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
 export const knownFrom = (lab: CourseLab, { passedAt, passing, understood, answers }: LabProgress): Known => {
@@ -126,34 +122,28 @@ const owedBy = (lab: CourseLab, { id }: TaskDefinition, known: Known): Group['ow
 }
 
 /**
- * Whether the learner has reached the task in hand, and is not only looking ahead. If its checks pass already, they say nothing
- * about the work, so the page has to be read to its end.
+ * Whether the learner is through with the page of the task in hand. Its checks may pass before that, so either its blocks have
+ * run, or it is read to its end. Somebody who only looks ahead, or stops between two blocks, is not through.
  */
 export const isReachedNow = (
   groups: readonly Group[],
-  page: { readonly isAtEnd: boolean; readonly hasTyped: boolean }
+  page: { readonly isAtEnd: boolean; readonly typed: 'nothing' | 'some' | 'all' }
 ): boolean => {
   const at = groups.findIndex(({ isInHand }) => isInHand)
-  const passes = ({ entries }: Group): boolean =>
-    entries.every(({ definition, outcome }) => isBehaviour(definition) || outcome === 'pass')
   const group = groups[at]
-  return group !== undefined && (passes(group) ? page.isAtEnd : page.hasTyped || groups.slice(0, at).every(passes))
+  if (group === undefined || page.typed === 'all') return group !== undefined
+  return page.isAtEnd && (passes(group) || (page.typed === 'nothing' && groups.slice(0, at).every(passes)))
 }
 
-/**
- * An experiment that has passed stays passed until it is run again. A check of a task that is not begun fails, too, but
- * that is no mistake.
- */
-const shownOutcome = (
+/** An experiment that has passed stays passed until it is run again, and so does a check until it has a new result. */
+const outcomeOfEntry = (
   definition: CheckDefinition,
-  latest: Outcome | undefined,
-  hasPassed: boolean,
-  isTaskBegun: boolean
+  result: CheckResult | undefined,
+  hasPassed: boolean
 ): Outcome | undefined => {
-  if (isBehaviour(definition) && (latest === undefined || latest === 'blocked')) {
-    return hasPassed ? 'pass' : (latest ?? 'not-yet')
-  }
-  return latest === 'fail' && !hasPassed && !isTaskBegun ? 'not-yet' : latest
+  if (result !== undefined && !(isBehaviour(definition) && result.outcome === 'blocked')) return shownOutcome(result)
+  if (hasPassed) return 'pass'
+  return isBehaviour(definition) ? (result?.outcome ?? 'not-yet') : undefined
 }
 
 const questionsOf = ({ quiz }: CourseLab, { id }: TaskDefinition, understood: readonly string[]) => {
@@ -172,22 +162,29 @@ export const firstOpenCheck = (groups: readonly Group[], task: string | undefine
   return first === -1 ? undefined : first
 }
 
-/** From worst to best: the worst outcome of its checks is that of a task. */
-const worst = ['error', 'fail', 'not-yet', 'blocked', 'pass'] as const satisfies readonly Outcome[]
-
-const outcomeOfChecks = ({ entries, questions }: Group): Outcome | undefined => {
-  if (questions !== undefined) return questions.right === questions.of ? 'pass' : 'not-yet'
-  const found = entries.map(({ outcome }) => outcome)
-  return found.includes(undefined) && !found.includes('fail')
-    ? undefined
-    : worst.find((outcome) => found.includes(outcome))
-}
+/** Whether all checks of a task pass, apart from its experiments. */
+const passes = ({ entries }: Group): boolean =>
+  entries.every(({ definition, outcome }) => isBehaviour(definition) || outcome === 'pass')
 
 /** What keeps a task open whose checks all pass. */
-export const owedNow = (group: Group): Group['owes'] => (outcomeOfChecks(group) === 'pass' ? group.owes : undefined)
+export const owedNow = (group: Group): Group['owes'] =>
+  passes(group) && group.entries.some(({ outcome }) => outcome === 'pass') ? group.owes : undefined
 
-/** The outcome of a task: it passes when all of it does, experiments included. */
-export const outcomeOf = (group: Group): Outcome | undefined => (owedNow(group) ? 'not-yet' : outcomeOfChecks(group))
+/** Undefined while a check has no result. */
+export const stateOf = (group: Group): TaskState | undefined => {
+  const { entries, questions } = group
+  if (questions !== undefined)
+    return questions.right === questions.of ? 'passed' : questions.right > 0 ? 'under-way' : 'not-begun'
+  const judge = (areExperiments: boolean) =>
+    entries.flatMap(({ definition, result, outcome = 'not-yet' }) =>
+      isBehaviour(definition) === areExperiments ? (result && outcome !== 'pass' ? result : { outcome }) : []
+    )
+  const state = stateOfTask(judge(false), judge(true))
+  if (state === 'failed') return state
+  if (entries.some(({ outcome }) => outcome === undefined)) return undefined
+  if (owedNow(group) === undefined) return state
+  return group.isInHand || group.owes === 'questions' ? 'under-way' : 'not-begun'
+}
 
 /** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
 export const formatCount = (groups: readonly Group[]): string => {
@@ -221,12 +218,13 @@ export interface ListPlace extends Size {
 
 /** The row of a task. The one in hand stands out by its sign as well as by its colour. */
 const headingRow = (group: Group, { columns, paint, messages }: ListPlace): string => {
-  const outcome = outcomeOf(group)
-  const isDoubtful = group.entries.some((entry) => entry.isDoubtful)
-  const { sign, tone } = group.isInHand && outcome !== 'pass' ? inHandIcon : iconOf(outcome, isDoubtful)
+  const state = stateOf(group)
+  const isDoubtful = state === 'passed' && group.entries.some((entry) => entry.isDoubtful)
+  const { sign, tone } = isDoubtful ? doubtfulIcon : state === undefined ? unknownIcon : taskIcons[state]
   const count = standingOf(group, messages.tui.owes)
   const title = paint('strong', fitExactly(group.title, columns - widthOf(count) - 3))
-  return `${paint(tone, sign)} ${group.isInHand ? paint('accent', title) : title} ${paint('quiet', count)}`
+  const marked = group.isInHand ? paint(inHandIcon.tone, inHandIcon.sign + title) : ` ${title}`
+  return `${paint(tone, sign)}${marked} ${paint('quiet', count)}`
 }
 
 /** A statement such as "starts at boot" does not show by itself that it is the fault. */
@@ -294,7 +292,7 @@ export const listRows = (groups: readonly Group[], chosen: number, place: ListPl
     { isListed: isNeeded, hasHeading: ({ isInHand }) => isInHand, mostRows: 1 }
   ]
   const foldings: readonly Folding[] = [
-    { isListed: (_, group) => isUrgent(group) || outcomeOfChecks(group) !== 'pass' },
+    { isListed: (_, group) => isUrgent(group) || group.entries.some(({ outcome }) => outcome !== 'pass') },
     { isListed: (_, group) => isUrgent(group) },
     ...(entriesOf(groups).some(isRed) ? forRed : [])
   ]
@@ -316,6 +314,8 @@ export const spokenChecks = (
   const { list, unknown, task, inHand } = messages.tui.spoken
   const wordOf = (outcome: Outcome | undefined): string =>
     outcome === undefined ? unknown : messages.check.outcomes[outcome]
+  const wordOfTask = (state: TaskState | undefined): string =>
+    state === undefined ? unknown : messages.check.taskStates[state]
   const chosenEntry = entriesOf(groups)[chosen]
   const items = groups.flatMap((group) => [
     {
@@ -323,7 +323,7 @@ export const spokenChecks = (
         task(group.title),
         ...(group.isInHand ? [inHand] : []),
         standingOf(group, messages.tui.owes),
-        wordOf(outcomeOf(group))
+        wordOfTask(stateOf(group))
       ]),
       isChosen: false
     },

@@ -1,4 +1,5 @@
 import { stepsOfResult } from '../../check/experiment.ts'
+import { shownOutcome } from '../../check/task-state.ts'
 import type { Lesson } from '../../course/course.ts'
 import { isBehaviour } from '../../course/course.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
@@ -113,8 +114,8 @@ export const checkRows = (
     const seen = isBehaviour(definition) ? [...earlierRows(passedAt, language, page), ...how] : quietly(words.notLooked)
     return [...heading, ...seen, ...steps, ...why]
   }
-  const { sign, tone } = outcomeIcons[result.outcome]
-  const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[result.outcome]}`
+  const { sign, tone } = outcomeIcons[shownOutcome(result)]
+  const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[shownOutcome(result)]}`
   const { parts, details } = concealedNote ? { parts: [], details: [] } : describeFailure(result, language)
   const pane = { messages, columns, paint, isPane: true }
   const spans = [
@@ -126,7 +127,7 @@ export const checkRows = (
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
     ...failureRows(parts, pane),
     ...(concealedNote && result.outcome !== 'pass' ? ['', ...quietly(concealedNote)] : []),
-    ...(outcome === 'not-yet' && result.outcome === 'fail' ? quietly(messages.check.report.notYet) : []),
+    ...(result.state === 'not-begun' && result.outcome === 'fail' ? quietly(messages.check.report.notYet) : []),
     // The page scrolls, so it has room for the rest at its end.
     ...why,
     ...titled(messages.check.report.details, failureRows(details, pane), page),

@@ -2,7 +2,7 @@ import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
-import { outcomeOf } from './checklist.ts'
+import { owedNow, stateOf } from './checklist.ts'
 import { nextCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
@@ -45,12 +45,14 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   if (state.search !== undefined) return [{ command: 'back', words: words.beforeSearch }, 'search', 'move']
   const inHand = groups.findIndex(({ isInHand }) => isInHand)
   const [done, following] = [groups[inHand], groups[inHand + 1]]
-  const isDone = done !== undefined && outcomeOf(done) === 'pass'
+  const isDone = done !== undefined && stateOf(done) === 'passed'
   const turn = { command: 'section', words: isDone && following ? words.done(following.title) : words.page } as const
   const questions: Foot = model.hasOpenQuestions ? [{ command: 'questions', words: words.questions }] : []
   if (isOfQuestions(model.lab)) return [...questions, turn, 'search' as const, 'move' as const].slice(0, maxKeys)
   if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, maxKeys)
-  const why: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
+  const whyRed: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
+  const isUnderWay = done !== undefined && stateOf(done) === 'under-way' && owedNow(done) === undefined
+  const why: Foot = whyRed.length === 0 && isUnderWay ? [{ command: 'open', words: words.whatIsLeft }] : whyRed
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =
     open.length > 0 && open.every(({ definition }) => isBehaviour(definition)) ? ['experiment'] : []

@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
 import { isReachedNow } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
-import { blockKey } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** Records the tasks that the learner reaches. */
@@ -10,8 +9,12 @@ export const useReachedTasks = (model: LabModel, isPassed: boolean, dispatch: (a
   const { reached, section } = state
   const isReading = state.page === 'lesson' && state.search === undefined && model.checks.result !== undefined
   const isAtEnd = model.areas.some(({ pane }) => pane === 'lesson') && scroll >= limit
-  const hasTyped = model.code.some((block, index) => blockKey(section, index, block) in state.typedOn)
-  const now = isReading && isReachedNow(groups, { isAtEnd, hasTyped }) ? task?.id : undefined
+  const hasRun = model.code.flatMap(({ kind, machines }, index) => {
+    const { runOn = [] } = model.blockStates[index] ?? {}
+    return kind === 'sh' ? (machines.length > 0 ? machines.map((node) => runOn.includes(node)) : runOn.length > 0) : []
+  })
+  const typed = !hasRun.includes(true) ? 'nothing' : hasRun.includes(false) ? 'some' : 'all'
+  const now = isReading && isReachedNow(groups, { isAtEnd, typed }) ? task?.id : undefined
   useEffect(() => {
     if (sections.length === 0) return
     if (reached === undefined) {

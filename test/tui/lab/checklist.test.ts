@@ -52,7 +52,7 @@ describe('the tasks of a lab of questions', () => {
     const rowsWith = (understood: readonly string[]) =>
       listRows(groupChecks(asked, [], 'en', {}, { understood }), 0, place).rows
     expect(rowsWith([])).toEqual([expect.stringMatching(/^○ Look around +0\/2$/)])
-    expect(rowsWith(['where'])[0]).toMatch(/^○ Look around +1\/2$/)
+    expect(rowsWith(['where'])[0]).toMatch(/^◐ Look around +1\/2$/)
     expect(rowsWith(['where', 'when'])[0]).toMatch(/^✔ Look around +2\/2$/)
   })
 })
@@ -62,7 +62,7 @@ describe('an experiment in the list of checks', () => {
 
   it('counts for its task: a tick means all of it', () => {
     const { rows } = listRows(groups, 0, place)
-    expect(rows[0]).toMatch(/^○ Look around +1\/2$/)
+    expect(rows[0]).toMatch(/^◕ Look around +1\/2$/)
     expect(rows.at(-1)).toContain('It heals')
   })
 
@@ -95,18 +95,20 @@ describe('the list of checks', () => {
 
   it('is red in the task in hand, and says there what was found', () => {
     const rows = rowsWith(failed, { task: 'look' })
-    expect(rows[0]).toMatch(/^▸ Look around +0\/1$/)
+    expect(rows[0]).toMatch(/^✖▸Look around +0\/1$/)
     expect(rows[1]).toMatch(/^- ✖ /)
     expect(rows.at(-1)).toBe('    Ubuntu (controller2)')
   })
 
-  it('is not red where nobody has begun, but is where it has passed before', () => {
-    expect(rowsWith(failed, {})[1]).toMatch(/^- ○ /)
-    expect(rowsWith(failed, { passedAt: { debian: '2026-12-24T18:04:00Z' } })[1]).toMatch(/^- ✖ /)
-  })
-
-  it('is red in a task that the learner has reached and left', () => {
-    expect(rowsWith(failed, { reached: ['look'] })[0]).toMatch(/^✖ Look around/)
+  it.each([
+    ['not-begun', '○'],
+    ['under-way', '◐']
+  ] as const)('is not red in a task that is %s', (state, sign) => {
+    const [heading, row] = rowsWith(
+      failed.map((check) => ({ ...check, state })),
+      { task: 'look' }
+    )
+    expect([heading?.[0], row?.[2]]).toEqual([sign, '○'])
   })
 
   it('keeps the ticks that the header counts until there is a newer result', () => {
@@ -116,7 +118,7 @@ describe('the list of checks', () => {
 
   it('shows no tick for a check that fails while the machine is overloaded', () => {
     const rows = rowsWith(result.checks, { task: 'look', doubtful: ['first.debian'] })
-    expect(rows.slice(0, 2)).toEqual([expect.stringMatching(/^\? Look/), expect.stringMatching(/^- \? /)])
+    expect(rows.slice(0, 2)).toEqual([expect.stringMatching(/^\?▸Look/), expect.stringMatching(/^- \? /)])
   })
 
   it('keeps a task without points open until its questions are answered', () => {
@@ -124,7 +126,7 @@ describe('the list of checks', () => {
     const quiz = first.quiz.map((question) => ({ ...question, task: 'look' }))
     const headingWith = (answered: readonly string[]) =>
       listRows(groupChecks({ ...first, checks, quiz }, result.checks, 'en', {}, { answered }), 0, place).rows[0]
-    expect(headingWith([])).toMatch(/^○ Look around +not answered$/)
+    expect(headingWith([])).toMatch(/^◐ Look around +not answered$/)
     expect(headingWith(quiz.map(({ id }) => id))).toMatch(/^✔/)
   })
 
@@ -133,9 +135,15 @@ describe('the list of checks', () => {
     const [done] = groupChecks(first, result.checks, 'en', {})
     if (open === undefined || done === undefined) throw new Error('fixture')
     const inHand = { ...open, isInHand: true }
-    expect(isReachedNow([open, inHand], { isAtEnd: true, hasTyped: false })).toBe(false)
-    expect(isReachedNow([open, inHand], { isAtEnd: false, hasTyped: true })).toBe(true)
-    expect(isReachedNow([done, inHand], { isAtEnd: false, hasTyped: false })).toBe(true)
+    expect(isReachedNow([open, inHand], { isAtEnd: true, typed: 'nothing' })).toBe(false)
+    expect(isReachedNow([done, inHand], { isAtEnd: true, typed: 'nothing' })).toBe(true)
+  })
+
+  it('counts a task that passes early as reached only after all its blocks, or at the end of its page', () => {
+    const groups = groupChecks(first, result.checks, 'en', {}, { task: 'look' })
+    expect(isReachedNow(groups, { isAtEnd: false, typed: 'some' })).toBe(false)
+    expect(isReachedNow(groups, { isAtEnd: false, typed: 'all' })).toBe(true)
+    expect(isReachedNow(groups, { isAtEnd: true, typed: 'some' })).toBe(true)
   })
 
   it('folds a finished task, and opens it for the cursor', () => {

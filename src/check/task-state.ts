@@ -1,0 +1,107 @@
+// The one place that decides how far a task is. An outcome only says whether facts are as expected. A state also says whether
+// that is a mistake: the checks of a task fail, too, while the learner has not finished it.
+
+import { isOfShell, listErrorOutput } from './finding.ts'
+import type { CheckResult, CheckState, Outcome } from './outcome.ts'
+
+export type TaskState = CheckState | 'experiments-left'
+
+/** What is known of the work on a task, besides the results of its checks. */
+export interface TaskWork {
+  readonly id: string
+  /** What the UI's shells have seen of it: nothing, some commands, or all blocks of a page that has no work by hand. */
+  readonly typed: 'nothing' | 'some' | 'all'
+  /** The block that has run last in the lab. The learner may be about to type it on the other controllers. */
+  readonly lastBlock?: string | undefined
+  readonly isSolved: boolean
+  /** The full ids of the checks that have passed on the way to this state of the controllers. */
+  readonly passedBefore: readonly string[]
+  /** The full ids of the checks that the lesson lets wait until the next task is finished. */
+  readonly waiting: readonly string[]
+}
+
+const isOpen = ({ outcome }: CheckResult): boolean => outcome !== 'pass'
+
+const hasShellMistake = ({ findings = [] }: CheckResult, { id, lastBlock }: TaskWork): boolean =>
+  findings
+    .filter(isOfShell)
+    .some(({ source, task, block }) => task === id && (source === 'refused-command' || block?.id !== lastBlock))
+
+/** A missing setting may be the work of a task that is still open, so it counts only if the failure points to it. */
+const withoutOpenWork = (check: CheckResult): CheckResult => ({
+  ...check,
+  ...(check.findings && {
+    findings: check.findings.filter(
+      ({ source, facts, lines }) =>
+        source !== 'right-setups' || facts.length > 0 || lines.some(({ isMissing }) => !isMissing)
+    )
+  })
+})
+
+/** @param tasks of one lab, in the order of its lesson */
+export const withStates = (checks: readonly CheckResult[], tasks: readonly TaskWork[]): readonly CheckResult[] => {
+  const checksOf = ({ id }: TaskWork): readonly CheckResult[] => checks.filter(({ task }) => task === id)
+  const hasPassed = (task: TaskWork): boolean => checksOf(task).every(({ id }) => task.passedBefore.includes(id))
+  const usesBlocks = tasks.some(({ typed }) => typed !== 'nothing')
+  const isLeftBehind = (at: number): boolean => tasks.slice(at + 1).some(({ typed }) => typed !== 'nothing')
+  const isFinished = (task: TaskWork, at: number): boolean =>
+    task.isSolved || task.typed === 'all' || (task.typed === 'some' ? isLeftBehind(at) : hasPassed(task))
+  const finished = tasks.filter(isFinished)
+  const firstOpen = tasks.find((task) =>
+    checksOf(task).some((check) => isOpen(check) && !task.waiting.includes(check.id))
+  )
+
+  const stateOf = (check: CheckResult, task: TaskWork, at: number): CheckState => {
+    if (check.outcome === 'pass') return 'passed'
+    // Only the learner starts an experiment.
+    if (hasShellMistake(check, task) || check.stepsPassed !== undefined) return 'failed'
+    const hasSigns = checksOf(task).some(({ outcome, missingOn }) => outcome === 'fail' || missingOn !== undefined)
+    const isBegun = finished.includes(task) || task.typed === 'some' || (task === firstOpen && hasSigns && !usesBlocks)
+    const isByHand = task.typed === 'nothing' && task === firstOpen
+    if (isByHand && check.outcome === 'fail' && listErrorOutput(check).length > 0) return 'failed'
+    if (!isBegun) return 'not-begun'
+    const next = tasks[at + 1]
+    const mayWait = check.outcome === 'not-yet' && task.waiting.includes(check.id) && next && !finished.includes(next)
+    const hasBroken = task.passedBefore.includes(check.id)
+    // Right after the last block, a service may still be on its way.
+    const isDue = finished.includes(task) ? hasBroken || check.underWay === undefined : hasBroken && isByHand
+    return isDue && !mayWait && (check.outcome === 'fail' || check.outcome === 'not-yet') ? 'failed' : 'under-way'
+  }
+
+  return checks.map((check) => {
+    const at = tasks.findIndex(({ id }) => id === check.task)
+    const task = tasks[at]
+    if (task === undefined) return check
+    const hasOpenWork = tasks.slice(at + 1).some((later) => !finished.includes(later) && checksOf(later).some(isOpen))
+    return { ...(hasOpenWork ? withoutOpenWork(check) : check), state: stateOf(check, task, at) }
+  })
+}
+
+type Judged = Pick<CheckResult, 'outcome' | 'state'>
+
+/** Where nothing is known of the learner's work, as in a grade, the outcome alone decides. */
+const statesOfOutcomes = {
+  pass: 'passed',
+  fail: 'failed',
+  'not-yet': 'not-begun',
+  blocked: 'not-begun',
+  error: 'under-way'
+} as const satisfies Record<Outcome, CheckState>
+
+export const stateOfCheck = ({ outcome, state }: Judged): CheckState => state ?? statesOfOutcomes[outcome]
+
+/** The outcome that a screen shows: only a mistake is red. */
+export const shownOutcome = (check: Judged): Outcome => {
+  if (stateOfCheck(check) === 'failed') return check.outcome === 'error' ? 'error' : 'fail'
+  return check.outcome === 'fail' ? 'not-yet' : check.outcome
+}
+
+/** @param experiments those that have not run count as `not-yet` */
+export const stateOfTask = (checks: readonly Judged[], experiments: readonly Judged[]): TaskState => {
+  const [own, tried] = [checks.map(stateOfCheck), experiments.map(stateOfCheck)]
+  if ([...own, ...tried].includes('failed')) return 'failed'
+  if (own.some((state) => state !== 'passed')) return own.includes('under-way') ? 'under-way' : 'not-begun'
+  if (tried.every((state) => state === 'passed')) return 'passed'
+  if (own.length > 0) return 'experiments-left'
+  return tried.includes('passed') ? 'under-way' : 'not-begun'
+}
