@@ -142,8 +142,8 @@ export const formatScreen = (
     if (urgent === undefined) return formatPassed(shown, tasks, page, rows)
     if (checks.some(isRed)) return formatFailure(urgent, checks, lab, page, rows)
     // What the learner has to do next matters more than the list.
-    const listed = tasks.length + 1 + leastRows <= rows ? [...tasks, ''] : []
-    return [...listed, ...formatCheck(urgent, lab, page, rows - listed.length)]
+    const next = formatCheck(urgent, lab, page, rows)
+    return tasks.length + 1 + heightOf(next, page.columns) <= rows ? [...tasks, '', ...next] : next
   }
   return [...others, ...(report.labs.length > 1 ? [''] : []), ...head, ...formatBody()].join('\n')
 }
