@@ -45,7 +45,7 @@ export const withStates = (checks: readonly CheckResult[], tasks: readonly TaskW
   const usesBlocks = tasks.some(({ typed }) => typed !== 'nothing')
   const isLeftBehind = (at: number): boolean => tasks.slice(at + 1).some(({ typed }) => typed !== 'nothing')
   const isFinished = (task: TaskWork, at: number): boolean =>
-    task.isSolved || task.typed === 'all' || (task.typed === 'some' ? isLeftBehind(at) : hasPassed(task))
+    task.isSolved || task.typed === 'all' || hasPassed(task) || (task.typed === 'some' && isLeftBehind(at))
   const finished = tasks.filter(isFinished)
   const firstOpen = tasks.find((task) =>
     checksOf(task).some((check) => isOpen(check) && !task.waiting.includes(check.id))

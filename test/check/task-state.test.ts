@@ -30,7 +30,7 @@ describe('a task whose check fails', () => {
 
   it('is under way between two of its blocks, even if its service logs errors', () => {
     const logging = { findings: [logs('controller1', 'cannot set the clock')] }
-    expect(statesOf(['fail', { typed: 'some', passedBefore: ['install'] }, logging])).toEqual(['under-way'])
+    expect(statesOf(['fail', { typed: 'some' }, logging])).toEqual(['under-way'])
   })
 
   it.each(['fail', 'not-yet'] as const)('has failed with the outcome %s once all its blocks have run', (outcome) =>
@@ -54,7 +54,7 @@ describe('a task whose check fails', () => {
     expect(statesOf(['fail', { typed: 'some' }], ['fail', { typed: 'some' }])).toEqual(['failed', 'under-way']))
 
   it.each(['fail', 'not-yet'] as const)('has failed with the outcome %s if it has passed before', (outcome) =>
-    expect(statesOf(['pass'], [outcome, { passedBefore: ['form'] }])).toEqual(['passed', 'failed'])
+    expect(statesOf(['pass'], [outcome, { typed: 'some', passedBefore: ['form'] }])).toEqual(['passed', 'failed'])
   )
 
   it('may wait for the next task where the lesson says so, and no longer', () => {
