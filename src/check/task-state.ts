@@ -38,7 +38,10 @@ const withoutOpenWork = (check: CheckResult): CheckResult => ({
   })
 })
 
-/** @param tasks of one lab, in the order of its lesson */
+/**
+ * @param checks of one lab, without experiments: the learner starts those, so their outcome is their state
+ * @param tasks in the order of the lesson
+ */
 export const withStates = (checks: readonly CheckResult[], tasks: readonly TaskWork[]): readonly CheckResult[] => {
   const checksOf = ({ id }: TaskWork): readonly CheckResult[] => checks.filter(({ task }) => task === id)
   const hasPassed = (task: TaskWork): boolean => checksOf(task).every(({ id }) => task.passedBefore.includes(id))
@@ -53,8 +56,7 @@ export const withStates = (checks: readonly CheckResult[], tasks: readonly TaskW
 
   const stateOf = (check: CheckResult, task: TaskWork, at: number): CheckState => {
     if (check.outcome === 'pass') return 'passed'
-    // Only the learner starts an experiment.
-    if (hasShellMistake(check, task) || check.stepsPassed !== undefined) return 'failed'
+    if (hasShellMistake(check, task)) return 'failed'
     const hasSigns = checksOf(task).some(({ outcome, missingOn }) => outcome === 'fail' || missingOn !== undefined)
     const isBegun = finished.includes(task) || task.typed === 'some' || (task === firstOpen && hasSigns && !usesBlocks)
     const isByHand = task.typed === 'nothing' && task === firstOpen

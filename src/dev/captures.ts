@@ -92,7 +92,11 @@ const makeSamples = async (): Promise<void> => {
 const captureLab = async (): Promise<void> => {
   await quorate('goto', 'memcached')
   await quorate('exec', 'all', '--', 'bash', '-c', install)
-  for (const node of ['controller1', 'controller3']) await quorate('exec', node, '--', 'bash', '-c', listen)
+  await quorate('exec', 'all', '--', 'bash', '-c', listen)
+  // A check is red only if it has passed before, or if the UI has seen the work on it.
+  await quorate('check', 'memcached')
+  const breakIt = "sed -i 's/^-l .*/-l 127.0.0.1/' /etc/memcached.conf && systemctl restart memcached"
+  await quorate('exec', 'controller2', '--', 'bash', '-c', breakIt)
   for (const locale of locales) {
     const terminal = openTerminal([programFile, 'memcached', '--lang', locale], size, environment)
     const capture = (name: string): void =>
@@ -109,7 +113,7 @@ const captureLab = async (): Promise<void> => {
     await showsPage(/ 1\/6 /)
     // The first task was done without the UI, so it looks done only after its page was read.
     terminal.press('n', 'G')
-    await terminal.until((screen) => /[│┃] ✔ /.test(screen), limit)
+    await terminal.until((screen) => /[│┃] ✔[ ▸]/.test(screen), limit)
     terminal.press('n', '2')
     await shows('controller2:~#')
     terminal.press("ss -Hltn 'sport = :11211'\r")

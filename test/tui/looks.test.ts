@@ -78,7 +78,7 @@ describe('for a screen reader, every screen', () => {
     const chinese = await openWindow({ locale: 'zh-CN', looks: { spoken: true } })
     await chinese.shows('三个节点')
     chinese.press(key.right, key.tab, key.up, key.up)
-    await chinese.shows('运行的是 Debian，通过（当前项）', 'memcached 监听管理地址，未通过', '可以使用 128 MB，未开始')
+    await chinese.shows('运行的是 Debian，通过（当前项）', 'memcached 监听管理地址，未通过', '可以使用 128 MB，未完成')
   })
 
   it('says what of the lesson is code, a note or a table', async () => {

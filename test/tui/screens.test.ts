@@ -90,9 +90,7 @@ describe.each(sizes)('a window of $columns x $rows', (size) => {
     await window.shows('1/3', locale === 'en' ? 'Three nodes' : '三个节点')
     holds()
     window.press(key.tab)
-    // Nothing is red before the learner is there.
     await window.shows('! ')
-    expect(screen.text).not.toContain('✖')
     holds()
     window.press(key.tab)
     await window.shows(locale === 'en' ? 'Cluster' : '集群')
@@ -155,7 +153,7 @@ describe('a lab', () => {
   it('shows five outcomes that differ without colour', async () => {
     const window = await Window.open({ lab: 'quorum' })
     window.machines.outcomes = allFive
-    await window.shows('Three nodes', '○ memcached listens on the management')
+    await window.shows('Three nodes', '✖ memcached listens on the management')
     window.press(key.right)
     await window.shows(
       '✔ Debian runs here',
@@ -166,7 +164,7 @@ describe('a lab', () => {
     )
     const ascii = await Window.open({ lab: 'quorum', unicode: false })
     ascii.machines.outcomes = allFive
-    await ascii.shows('Three nodes', 'o memcached')
+    await ascii.shows('Three nodes', 'x memcached')
     ascii.press(key.right)
     await ascii.shows('+ Debian', 'x memcached', 'o It may', '! memcached', '. The port')
     expect(ascii.screen.text).toMatch(/^[ -~\n]*$/)
@@ -219,11 +217,23 @@ describe('a lab', () => {
     await window.waitFor(() => !window.screen.text.includes('Checking the controllers'))
   })
 
+  it('shows what a task under way still needs, and nothing red', async () => {
+    const window = await Window.open({ lab: 'quorum', size: { columns: 120, rows: 36 } })
+    window.machines.outcomes = { debian: 'pass', bound: 'fail' }
+    window.machines.more = { ...finding, state: 'under-way' }
+    await window.shows('Three nodes', '◐ ')
+    window.press(key.right)
+    await window.shows('◐▸', 'what is missing?')
+    window.press(key.enter)
+    await window.shows('○ not yet', 'controller1: 127.0.0.1')
+    expect(window.screen.text).not.toContain('✖')
+  })
+
   it('opens a failed check: expected, observed, cause, where to look, evidence, why', async () => {
     const window = await Window.open({ lab: 'quorum', size: { columns: 120, rows: 36 } })
     window.machines.outcomes = allFive
     window.machines.more = finding
-    await window.shows('○ memcached listens', '1/3')
+    await window.shows('✖ memcached listens', '1/3')
     window.press(key.right, key.enter)
     await window.shows(
       'needed',

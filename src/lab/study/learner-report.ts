@@ -5,7 +5,7 @@ import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { withStates } from '../../check/task-state.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { shellFinderOf } from '../../compare/shell-findings.ts'
-import type { CourseLab } from '../../course/course.ts'
+import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import { readBlocks } from '../../course/lesson/blocks.ts'
 import { placeRuns } from '../../course/lesson/failures.ts'
 import { readPages } from '../../course/lesson/lesson-steps.ts'
@@ -51,10 +51,9 @@ export const learnerReporterOf = (home: Home, study: Study): AddWork => {
       // No lesson leads through these from task to task, so each check that fails is red.
       if (study.exam !== undefined || lab.challenge !== undefined || lab.defects !== undefined)
         return { ...result, checks }
-      return {
-        ...result,
-        checks: withStates(checks, listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] }))
-      }
+      const plain = checks.filter((check) => factChecksOf(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
+      const judged = withStates(plain, listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] }))
+      return { ...result, checks: checks.map((check) => judged.find(({ id }) => id === check.id) ?? check) }
     }
     return { ...report, labs: await Promise.all(report.labs.map(addTo)) }
   }

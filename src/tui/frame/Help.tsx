@@ -15,7 +15,9 @@ export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   }))
   const width = Math.max(...bindings.map(({ shown }) => widthOf(shown)))
   const signs =
-    scope === 'lab' ? [keys.taskSigns, keys.signs].map((text) => paint('quiet', fit(text, size.columns))) : []
+    scope === 'lab'
+      ? [...(paint.spoken ? [] : [keys.taskSigns]), keys.signs].map((text) => paint('quiet', fit(text, size.columns)))
+      : []
   const room = size.rows - 2 - signs.length
   const { first, last } = useOverlayScroll(bindings.length, room)
   const list = bindings.map(
