@@ -57,8 +57,12 @@ const open = async (options: WindowOptions = {}) => {
   const openShell = machines.openShell.bind(machines)
   machines.openShell = async (node) => {
     const shell = await openShell(node)
+    const onOutput = shell.onOutput.bind(shell)
     return Object.assign(shell, {
-      onOutput: (listener: (chunk: Buffer) => void) => listener(Buffer.from('\u001b[?2004h# '))
+      onOutput: (listener: (chunk: Buffer) => void) => {
+        onOutput(listener)
+        listener(Buffer.from('\u001b[?2004h# '))
+      }
     })
   }
   await window.shows('more than half')
@@ -80,6 +84,34 @@ describe('a block of the lesson', () => {
     await window.shows('controller2, controller3 ✖ failed on 3 ─')
     window.press('t', 'a', key.enter, 'b', key.enter)
     await window.waitFor(() => received('controller3') === 'install a --to b now')
+  })
+
+  it('is reached with one key from a check that lacks it, and is then typed on that controller', async () => {
+    const { window, received } = await open({ size: { columns: 120, rows: 36 } })
+    const block = { id: runOf(0).block ?? '', page: 2 }
+    const missing = { source: 'missing-block', task: 'look', block, place: '', lines: [], facts: [] } as const
+    window.machines.more = { findings: [{ ...missing, ranOn: ['controller2'], nodes: ['controller3'] }] }
+    window.machines.outcomes = new Proxy({}, { get: () => 'fail' })
+    window.press(key.right)
+    await window.shows('why is it red?')
+    window.press(key.enter)
+    await window.shows('was run on controller2, but not on controller3', 'c go to that block')
+    window.press('c')
+    await window.shows('controller2, controller3 ←')
+    window.press('t', 'a', key.enter, 'b', key.enter)
+    await window.waitFor(() => received('controller3') === 'install a --to b now')
+  })
+
+  it('is not typed any more when it was discarded at the prompt', async () => {
+    const { window, received } = await open({ size: { columns: 120, rows: 36 } })
+    window.press('c', 'c', 't')
+    await window.waitFor(() => received('controller3') === 'bootstrap')
+    await window.shows('(typed on 3)')
+    window.press('\u0003')
+    window.machines.shells[0]?.print('^C\r\n\u001b]133;A\u0007# ')
+    await window.shows('^C')
+    window.press(key.leaveShell)
+    await window.shows('── controller3 ← ─')
   })
 
   it('is no longer typed when the record has lost it, as after a restore', async () => {

@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import type { NodeName } from '../../common/topology.ts'
 import type { ShellDeck } from '../shell/deck.ts'
 import type { LabAction } from './lab-state.ts'
 import { blockKey } from './lesson-code.ts'
@@ -6,7 +7,7 @@ import type { LabModel } from './useLabModel.ts'
 
 /** Tells the shells which task is in hand, and leaves it to their record to remember the blocks that have run. */
 export const useRecording = (
-  { lab, task, state: { section, typedOn }, code, blockStates }: LabModel,
+  { lab, task, state: { section, typedOn }, code, blockStates, opened }: LabModel,
   shells: ShellDeck,
   isVisible: boolean,
   dispatch: (action: LabAction) => void
@@ -17,11 +18,12 @@ export const useRecording = (
       shells.inHand = undefined
     }
   }, [shells, isVisible, lab, task])
-  // Only the record notices a restore in another terminal.
+  // Once a block has left the prompt, only the record knows whether it has run, and it notices a restore in another terminal.
   useEffect(() => {
     for (const [index, { runOn }] of blockStates.entries()) {
       const block = code[index] && blockKey(section, index, code[index])
-      for (const on of runOn) if (block && typedOn[block]?.includes(on)) dispatch({ type: 'recorded', block, on })
+      const isOver = (node: NodeName): boolean => runOn.includes(node) || opened[node]?.isPastBlock === true
+      for (const on of typedOn[block ?? '']?.filter(isOver) ?? []) if (block) dispatch({ type: 'recorded', block, on })
     }
-  }, [code, blockStates, section, typedOn, dispatch])
+  })
 }

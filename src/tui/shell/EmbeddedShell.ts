@@ -83,6 +83,7 @@ export class EmbeddedShell {
   #heldInput: Buffer | undefined
   /** The kind of the last input: a block, other keys, or the end of a line. */
   #lastInput: 'block' | 'keys' | 'line-end' = 'line-end'
+  #isPastBlock = false
   #isClosed = false
 
   constructor(options: EmbeddedShellOptions) {
@@ -91,7 +92,10 @@ export class EmbeddedShell {
     this.#commands = new CommandWatch(options.onCommandEnd)
     this.#emulator = new Emulator(options.size, {
       onReply: (text) => this.#reply(text),
-      onMark: (mark) => this.#commands.mark(mark)
+      onMark: (mark) => {
+        this.#isPastBlock ||= mark === 'prompt'
+        this.#commands.mark(mark)
+      }
     })
     this.#changes.subscribe(() => {
       this.#screen = undefined
@@ -130,6 +134,11 @@ export class EmbeddedShell {
     const line = this.#emulator.cursorLine
     // After Enter, bash may be waiting for the rest of a command, behind `>`.
     return this.#lastInput === 'line-end' ? line.startsWith('> ') : !/^$|[$#] $/.test(line)
+  }
+
+  /** Whether the shell has marked a new prompt since the last block was typed: that has run, or was discarded. */
+  get isPastBlock(): boolean {
+    return this.#isPastBlock
   }
 
   /** Whether a program has the whole screen: there is nothing to scroll back to. */
@@ -176,6 +185,7 @@ export class EmbeddedShell {
     const stops = !keepsGoing && this.#commands.hasPromptMarks
     this.#send(Buffer.from(keysOfBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })))
     this.#lastInput = 'block'
+    this.#isPastBlock = false
   }
 
   #send(keys: Buffer): void {
