@@ -26,7 +26,7 @@ const blockWith = (text: string): LessonBlock => {
 const run = ({ id, nodes }: LessonBlock, on = nodes): Event[] =>
   (on.length > 0 ? on : (['controller1'] as const)).map((node) => ({ node, block: id }))
 /** The lesson without a mistake, up to a block and without it. */
-const before = (block: LessonBlock): Event[] =>
+const followTo = (block: LessonBlock): Event[] =>
   pacemaker.slice(0, pacemaker.indexOf(block)).flatMap((earlier) => (earlier.isOptional ? [] : run(earlier)))
 const byHand = (task: string, command: string, node: NodeName = 'controller1'): Event => ({
   node,
@@ -69,7 +69,7 @@ const stop = blockWith('rm -f /var/lib/pacemaker/cib')
 const start = blockWith('systemctl start corosync pacemaker')
 const load = blockWith('load-threshold=')
 const wrongLoad = 'crm configure property load-threshold=1000 % node-action-limit=8'
-const withWrongLoad = [...before(load), refused(run(load)[0], wrongLoad)]
+const withWrongLoad = [...followTo(load), refused(run(load)[0], wrongLoad)]
 
 describe('a refused command', () => {
   it('is the first thing that an open check of its task says, and that check is the one that shows', () => {
@@ -92,16 +92,16 @@ describe('a refused command', () => {
   })
 
   it('stays after a similar block, but not after its correction by hand or the solution', () => {
-    const after = (...events: Event[]) => found([...withWrongLoad, ...events], 'properties')
-    expect(after(...run(blockWith('dc-deadtime=5s')))).toEqual(['refused-command controller1'])
-    expect(after(byHand('properties', 'crm configure property dc-deadtime=5s'))).toHaveLength(1)
-    expect(after(byHand('properties', 'crm configure property load-threshold=1000%', 'controller2'))).toEqual([])
-    expect(after({ node: 'controller1', task: 'properties', isSolution: true })).toEqual([])
+    const foundAfter = (...events: Event[]) => found([...withWrongLoad, ...events], 'properties')
+    expect(foundAfter(...run(blockWith('dc-deadtime=5s')))).toEqual(['refused-command controller1'])
+    expect(foundAfter(byHand('properties', 'crm configure property dc-deadtime=5s'))).toHaveLength(1)
+    expect(foundAfter(byHand('properties', 'crm configure property load-threshold=1000%', 'controller2'))).toEqual([])
+    expect(foundAfter({ node: 'controller1', task: 'properties', isSolution: true })).toEqual([])
   })
 
   it('is no evidence in a block that only looks, or that has to fail', () => {
     for (const block of [blockWith('corosync-cmapctl'), blockWith('crm_verify')])
-      expect(found([...before(block), refused(run(block)[0], 'look')], block.task ?? '')).toEqual([])
+      expect(found([...followTo(block), refused(run(block)[0], 'look')], block.task ?? '')).toEqual([])
   })
 
   it('counts by hand until it has worked on the same controller', () => {
@@ -115,7 +115,7 @@ describe('a refused command', () => {
 })
 
 describe('a block that is missing', () => {
-  const withoutStop = before(start).filter(({ block }) => block !== stop.id)
+  const withoutStop = followTo(start).filter(({ block }) => block !== stop.id)
   const red = { outcome: 'fail', failedFacts: ['corosync.members'] } as const
 
   it('is named on the controller that was left out', () => {
@@ -130,7 +130,7 @@ describe('a block that is missing', () => {
   it('is not named many tasks later', () => {
     expect(
       found(
-        before(load).filter(({ block }) => block !== stop.id),
+        followTo(load).filter(({ block }) => block !== stop.id),
         'properties',
         red
       )
@@ -157,12 +157,12 @@ describe('a block that is missing', () => {
     const withPcs = [...run(install), ...run(blockWith('pcs cluster destroy')), ...run(blockWith('pcs host auth'))]
     expect(found(withPcs, 'install', red)).toEqual([])
     const [cut, mend] = [blockWith('udp dport 5405-5412 drop'), blockWith('nft delete table inet cut')]
-    const withoutCut = before(load).filter(({ block }) => block !== cut.id && block !== mend.id)
+    const withoutCut = followTo(load).filter(({ block }) => block !== cut.id && block !== mend.id)
     expect(found(withoutCut, 'lose-votes', red)).toEqual([])
   })
 
   it('is not named if it has changed the cluster from another controller', () => {
-    expect(found([...before(load), ...run(load, ['controller2'])], 'properties')).toEqual([])
+    expect(found([...followTo(load), ...run(load, ['controller2'])], 'properties')).toEqual([])
   })
 
   it.each(original.labs)('is never named to a learner who follows $id, wherever they are', async (lab) => {

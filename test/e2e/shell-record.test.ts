@@ -33,9 +33,7 @@ it('a command that has failed in the UI comes and goes with snapshots, and is in
   expect(await listRefused()).toEqual(['apt install misspelt password=***'])
 
   const file = join(folderWith({}), 'work.quorate')
-  expect(
-    await quorate(['submit', 'memcached', '--student', 's1', '--out', file, '--yes'])
-  ).toMatchObject({ code: 0 })
+  expect(await quorate(['submit', 'memcached', '--student', 's1', '--out', file, '--yes'])).toMatchObject({ code: 0 })
   expect(gunzipSync(readFileSync(file)).toString()).not.toContain('misspelt')
 
   expect(await quorate(['snapshot', 'restore', 'untouched', '--yes'])).toMatchObject({ code: 0 })
