@@ -154,7 +154,12 @@ export const commands: readonly CommandDefinition[] = [
     ],
     load: async () => (await import('./commands/quiz.ts')).run
   },
-  { syntax: 'solve <lab> [task]', help: 'solve', load: async () => (await import('./commands/solve.ts')).run },
+  {
+    syntax: 'solve <lab> [task]',
+    help: 'solve',
+    options: [{ flags: '--from-start', help: 'fromStart' }],
+    load: async () => (await import('./commands/solve.ts')).run
+  },
   {
     syntax: 'goto [lab]',
     help: 'goto',

@@ -90,7 +90,7 @@ describe('a text that names a command', () => {
     const { cli, errors } = typeable(en, () => 'npm start --')
     expect(errors['lab-absent']({}).fix).toBe('Run: npm start -- up')
     expect(cli.status.next).toBe('Next: npm start -- up')
-    expect(cli.solve.done('ntp')).toContain('npm start -- check ntp')
+    expect(cli.solve.passed('ntp')).toContain('npm start -- check ntp')
     expect([...cli.yesWords]).toContain('y')
   })
 })

@@ -205,7 +205,8 @@ vi.stubGlobal(
 )
 performance.now = () => memory.now
 
-const call = async (context: CliContext, [command, first = '', second = '']: readonly string[]) => {
+const call = async (context: CliContext, [command, first = '', ...rest]: readonly string[]) => {
+  const [second = ''] = rest
   if (memory.files.get(home.importing)) await finishImport(home)
   if (command === 'export') return exportProgress(context, first)
   if (command === 'import') return importProgress(context, first)
@@ -217,7 +218,8 @@ const call = async (context: CliContext, [command, first = '', second = '']: rea
   if (command === 'goto') return goTo(context, first, { needed: second !== '' })
   if (command === 'snapshot') return (first === 'save' ? save : restore)(context, second)
   if (command === 'submit') return submit(context, [first], { student: 's1', out: '/out/work.quorate' })
-  if (command === 'solve') return solve(context, first, undefined)
+  if (command === 'solve')
+    return solve(context, first, second.match(/^\w+/)?.[0], { fromStart: rest.includes('--from-start') })
   return command === 'reset' ? reset(context, first) : (command === 'undo' ? undo : labs)(context)
 }
 

@@ -33,6 +33,7 @@ type Files = Record<string, string>
 class Machine {
   files: Files = {}
   store: 'inactive' | 'active' | 'failed' = 'inactive'
+  startedAt = 0
   readonly snapshots = new Map<string, Files>()
 
   run(script: string) {
@@ -50,11 +51,19 @@ class Machine {
   }
 
   boot() {
-    this.store = 'mistake' in this.files ? 'failed' : 'store.start' in this.files ? 'active' : 'inactive'
+    this.startedAt = memory.now
+    this.store =
+      'mistake' in this.files || 'stops-start' in this.files
+        ? 'failed'
+        : 'store.start' in this.files
+          ? 'active'
+          : 'inactive'
   }
 
   observe(probe: string) {
-    const facts = { exists: probe.slice('file(/srv/wander/'.length, -1) in this.files, active: this.store === 'active' }
+    // The file `delay` has the milliseconds until a started store works. No solution removes it, nor `stops-start`.
+    const active = this.store === 'active' && memory.now - this.startedAt >= Number(this.files['delay'] ?? 0)
+    const facts = { exists: probe.slice('file(/srv/wander/'.length, -1) in this.files, active }
     return { facts: { kind: 'known', facts }, evidence: {} }
   }
 }

@@ -1,13 +1,40 @@
-import { callError } from '../../common/errors.ts'
-import { isOfQuestions } from '../../course/course.ts'
+import { callError, exitCodeOf } from '../../common/errors.ts'
+import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
+import type { SolveEnd } from '../../lab/rollback/solve-lab.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
-import type { CommandHandler } from '../context.ts'
+import { stripControl } from '../../text/control.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
+import { sayWrapped } from '../output/say.ts'
 
-/** `quorate solve LAB [TASK]`: applies the reference solution, and records that it was not the learner's work. */
-export const run: CommandHandler<[string, string | undefined]> = async (context, labId, task) => {
+const describeFailure = (
+  { messages, paint }: CliContext,
+  localization: Localization,
+  lab: CourseLab,
+  end: SolveEnd
+): readonly string[] => {
+  const texts = messages.cli.solve
+  if (end.kind === 'stopped') {
+    const title = localization.text(requireTask(lab, end.task).title)
+    return [paint('warning', texts.stopped(title)), `  ${stripControl(end.error.render(messages).message)}`]
+  }
+  const checks = end.kind === 'failed' ? end.checks : []
+  const titles = checks.map(({ title }) => `  ${localization.text(title)}`)
+  return [paint('warning', titles.length === 0 ? texts.unchecked : texts.failed), ...titles]
+}
+
+/**
+ * `quorate solve LAB [TASK] [--from-start]`: applies the reference solution, records that it was not the learner's work, and says
+ * whether the checks pass.
+ */
+export const run: CommandHandler<[string, string | undefined, { readonly fromStart?: boolean }?]> = async (
+  context,
+  labId,
+  task,
+  { fromStart = false } = {}
+) => {
   const texts = context.messages.cli.solve
   const study = await openStudy(context.home, context.courseFolder)
   const lab = labToWorkOn(study, labId)
@@ -15,12 +42,28 @@ export const run: CommandHandler<[string, string | undefined]> = async (context,
   if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
   if (study.challenge) throw callError('challenge-no-solution', {})
   const only = task && requireTask(lab, task).id
-  const result = await askAndChange(context, { kind: 'solve', lab: lab.id, task: only })
-  if (result === undefined) return 1
+  const result = await askAndChange(context, { kind: 'solve', lab: lab.id, task: only, fromStart })
+  if (result?.solution === undefined) return 1
+  const { solved, end } = result.solution
   const localization = new Localization({ ...context, values: study.values })
-  const kept = only ? [] : lab.tasks.filter(({ id }) => !result.plan.solving[0]?.tasks.includes(id))
+  const kept = only ? [] : lab.tasks.filter(({ id }) => !result.plan.solving.at(-1)?.tasks.includes(id))
   for (const { title } of kept) context.remark(texts.kept(localization.text(title)))
-  if (context.json) context.printJson({ lab: lab.id, solved: result.solved, kept: kept.map(({ id }) => id) })
-  else context.print(texts.done(lab.id))
-  return 0
+  if (context.json) {
+    if (end.kind === 'stopped') throw end.error
+    const failed = end.kind === 'failed' ? end.checks.map(({ id }) => `${lab.id}.${id}`) : []
+    context.printJson({ lab: lab.id, solved, kept: kept.map(({ id }) => id), passed: end.kind === 'passed', failed })
+    return end.kind === 'failed' ? 1 : 0
+  }
+  if (end.kind === 'passed' || end.kind === 'waiting') {
+    context.print(texts[end.kind](lab.id))
+    return 0
+  }
+  const call = [lab.id, ...(only ? [only] : [])].join(' ')
+  const next = fromStart
+    ? [texts.afterStart(lab.id)]
+    : [texts.leftovers(lab.id), texts.offer(call, !context.interactive)]
+  sayWrapped(context, ...describeFailure(context, localization, lab, end), ...next)
+  // `--yes` was given for a command that rolls nothing back.
+  if (!fromStart && context.interactive && !context.yes) return run(context, labId, task, { fromStart: true })
+  return end.kind === 'stopped' ? exitCodeOf.environment : 1
 }

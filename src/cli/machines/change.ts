@@ -24,14 +24,17 @@ export const askAndChange = async (
   const { lines, question, forfeits } = describeChange(plan, context)
   sayWrapped(context, ...lines)
   // Scripts call `solve` without `--yes`.
-  const mayAsk = request.kind !== 'solve' || interactive
-  if (mayAsk && (request.kind !== 'solve' || forfeits) && !(await confirm(context, question))) return undefined
+  const onlySolves = request.kind === 'solve' && !request.fromStart
+  const mayAsk = !onlySolves || interactive
+  if (mayAsk && (!onlySolves || forfeits) && !(await confirm(context, question))) return undefined
   const localization = new Localization({ ...context, values: plan.study.values })
   const hooks: ChangeHooks = {
     onSolve: (lab, task) => {
       const title = localization.text(requireTask(lab, task).title)
       context.remark(
-        request.kind === 'solve' ? messages.cli.solve.doing(title) : messages.cli.goto.solving(lab.id, title)
+        request.kind === 'solve' && request.lab === lab.id
+          ? messages.cli.solve.doing(title)
+          : messages.cli.goto.solving(lab.id, title)
       )
     },
     onUnsaved: async (reason) => {

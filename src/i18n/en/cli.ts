@@ -172,6 +172,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     answer: 'answer a question without a terminal: ID=VALUE',
     skip: 'show the outcome of a prediction without answering it',
     needed: 'solve only the labs that this lab needs, not all earlier ones',
+    fromStart: 'first roll back to the start of the lab; with a task, also solve those before it',
     resume: 'go on with an interrupted hand-in, from its saved state',
     discard: 'begin a new hand-in, and discard an interrupted one with its time',
     student: 'your name or number in the roster; it is remembered',
@@ -361,7 +362,17 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     question: 'Apply it?',
     kept: (task: string) => `You have done this yourself, and keep its points: ${task}`,
     doing: (task: string) => `Solving: ${task}`,
-    done: (lab: string) => `The reference solution is applied. Look at it: quorate check ${lab}`
+    passed: (lab: string) => `The reference solution is applied, and its checks pass. Look at it: quorate check ${lab}`,
+    waiting: (lab: string) =>
+      `The solution of this task is applied. Its checks do not pass yet, because they wait for another task: quorate check ${lab}`,
+    failed: 'The reference solution is applied, but these checks still do not pass:',
+    unchecked: 'The reference solution is applied, but the controllers do not answer its checks.',
+    stopped: (task: string) => `The reference solution could not finish this task: ${task}`,
+    leftovers: (lab: string) =>
+      `The solution does not remove settings or data that are already on the controllers, and these may be in its way. To look for them: quorate check ${lab}`,
+    offer: (call: string, needsYes: boolean) =>
+      `Or roll back to the start of the lab, and solve it there. You can undo that: quorate solve ${call} --from-start${needsYes ? ' --yes' : ''}`,
+    afterStart: (lab: string) => `To see why: quorate check ${lab}. To bring your state back: quorate undo`
   },
   packagesLater: (lab: string) => `Before the first command of the lesson, run: quorate packages ${lab}`,
   packages: (lab: string) => `The controllers can install the packages of ${lab}, also without a network.`,

@@ -38,6 +38,7 @@ export const rollback = {
   questions: {
     restore: 'Restore it?',
     start: (lab: string) => `Go to the start of ${lab}?`,
+    solveFromStart: (lab: string) => `Solve ${lab} from its start?`,
     unsaved: 'Go on without saving it?'
   },
   undone: (command: string) => `The controllers are as they were before «${command}».`,

@@ -167,6 +167,7 @@ export const cli = {
     answer: '在命令中直接作答，不再逐题询问：题号=答案',
     skip: '不回答预测，直接显示它的结果',
     needed: '只对本实验依赖的实验应用参考解答，而不是前面的所有实验',
+    fromStart: '先回滚到实验的起点；如果指定了任务，它之前的任务也一并解答',
     resume: '从保存的状态继续被中断的提交',
     discard: '重新提交，并丢弃被中断的提交及其提交时间',
     student: '学生名单中你的姓名或学号；只需提供一次',
@@ -350,7 +351,17 @@ export const cli = {
     question: '仍然应用吗？',
     kept: (task: string) => `这项任务你已经自己完成，得分保留：${task}`,
     doing: (task: string) => `正在应用参考解答：${task}`,
-    done: (lab: string) => `参考解答已应用。查看结果：quorate check ${lab}`
+    passed: (lab: string) => `参考解答已应用，相关检查都已通过。查看结果：quorate check ${lab}`,
+    waiting: (lab: string) =>
+      `这项任务的参考解答已应用。它的检查还在等待另一项任务，所以尚未通过：quorate check ${lab}`,
+    failed: '参考解答已应用，但以下检查仍未通过：',
+    unchecked: '参考解答已应用，但控制节点没有响应检查。',
+    stopped: (task: string) => `参考解答未能完成这项任务：${task}`,
+    leftovers: (lab: string) =>
+      `参考解答不会清除控制节点上已有的设置和数据，它们可能造成了妨碍。查找原因：quorate check ${lab}`,
+    offer: (call: string, needsYes: boolean) =>
+      `也可以回滚到实验的起点，从那里应用参考解答。这一步可以撤销：quorate solve ${call} --from-start${needsYes ? ' --yes' : ''}`,
+    afterStart: (lab: string) => `查看原因：quorate check ${lab}。回到你原来的状态：quorate undo`
   },
   packagesLater: (lab: string) => `执行讲义里的第一条命令之前，请先运行：quorate packages ${lab}`,
   packages: (lab: string) => `控制节点现在可以安装 ${lab} 的软件包了，没有网络也行。`,

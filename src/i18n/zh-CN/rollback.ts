@@ -37,6 +37,7 @@ export const rollback = {
   questions: {
     restore: '确定恢复吗？',
     start: (lab: string) => `确定前往 ${lab} 的起点吗？`,
+    solveFromStart: (lab: string) => `确定从起点开始对 ${lab} 应用参考解答吗？`,
     unsaved: '不保存，仍然继续吗？'
   },
   undone: (command: string) => `控制节点已回到“${command}”之前的状态。`,

@@ -1,4 +1,4 @@
-// The second half of `goto`, `reset` and `solve`: the reference solutions, and the proof that they have worked.
+// The second half of `goto` and `reset`: the reference solutions, and the proof that they have worked.
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -39,10 +39,10 @@ export const solveTasks = (
   { lab, tasks, earned }: Solving,
   job: Job,
   onSolve: OnSolve,
-  only?: string
+  only?: readonly string[]
 ): Promise<readonly string[]> =>
   solveForLearner(open, lab, study.values, job, {
-    task: only,
+    only,
     own: {
       tasks: lab.tasks.flatMap(({ id }) => (tasks.includes(id) ? [] : id)),
       earned,

@@ -24,8 +24,9 @@ import { scanWork } from '../study/scan.ts'
 import { lacksDefects, type OnSolve } from '../study/solve.ts'
 import { labToWorkOn, noteOpened, openStudy, type Study } from '../study/study.ts'
 import { isGreen } from '../study/work.ts'
-import { buildStart, solveTasks } from './build-start.ts'
-import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, planChange } from './plan.ts'
+import { buildStart } from './build-start.ts'
+import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, goesToStart, planChange } from './plan.ts'
+import { type SolveResult, solveLab } from './solve-lab.ts'
 import { waitUntilGreen } from './until-green.ts'
 
 /** Checks what the controllers hold, and plans the change. The caller then asks the learner. */
@@ -40,7 +41,7 @@ export const previewChange = async (context: LabContext, request: ChangeRequest,
     if ((await readPending(home))?.action === 'restore') return { study, holds: undefined }
     const lab = 'lab' in request ? labToWorkOn(study, request.lab) : undefined
     // Its scripts would damage the learner's own cluster.
-    if (request.kind === 'solve' && lab && (await lacksDefects(open, lab, job.signal)))
+    if (request.kind === 'solve' && !request.fromStart && lab && (await lacksDefects(open, lab, job.signal)))
       throw callError('other-cluster', { lab: request.lab })
     const isOnOtherCluster = request.kind === 'start' && lab && isStandalone(study.course, lab)
     return scanWork(open, courseFolder, {
@@ -51,7 +52,8 @@ export const previewChange = async (context: LabContext, request: ChangeRequest,
   return planChange(scan, request, (await readLiveDrill(home)) !== undefined)
 }
 
-const restores = ({ kind }: ChangeRequest): boolean => kind !== 'solve' && kind !== 'rebuild'
+const restores = (request: ChangeRequest): boolean =>
+  goesToStart(request) || request.kind === 'restore' || request.kind === 'undo'
 
 export interface ChangeHooks {
   readonly onSolve: OnSolve
@@ -62,8 +64,8 @@ export interface ChangeHooks {
 export interface ChangeResult {
   /** The snapshot with the state from before. */
   readonly saved: string | undefined
-  /** For `solve`: the tasks whose scripts ran. */
-  readonly solved: readonly string[]
+  /** For `solve`. */
+  readonly solution?: SolveResult | undefined
   /** The labs that should pass as before, and do not. */
   readonly broken: readonly string[]
 }
@@ -92,6 +94,13 @@ const rebuild = async (
 const greenLabs = ({ course, closed }: Study, contents: Contents | undefined): readonly CourseLab[] =>
   course.labs.filter((lab) => !closed.has(lab.id) && isGreen(lab, contents?.labs[lab.id]))
 
+/** A standalone lab turns the cluster into another one, in which the labs below it need not pass. */
+const labsToStayGreen = ({ study, request, base, holds }: ChangePlan): readonly CourseLab[] => {
+  const green = greenLabs(study, base ? base.holds : holds)
+  if (request.kind !== 'solve') return green
+  return isStandalone(study.course, labToWorkOn(study, request.lab)) ? [] : green.filter(({ id }) => id !== request.lab)
+}
+
 /** Deletes the undo points that are not kept. */
 type Prune = (open: OpenLab) => Promise<OpenLab>
 
@@ -116,22 +125,21 @@ const replaceState = async (
   job: Job,
   { onSolve }: ChangeHooks,
   prune: Prune
-): Promise<readonly string[]> => {
-  const {
-    request,
-    base,
-    study,
-    solving: [solving]
-  } = plan
+): Promise<SolveResult | undefined> => {
+  const { request, base, study, solving } = plan
   const open = await (base === undefined ? prune(before) : restore(before, plan, base, job, prune))
+  const last = solving.at(-1)
   if (request.kind === 'start') await buildStart(open, plan, labToWorkOn(study, request.lab), job, onSolve)
-  else if (request.kind === 'solve' && solving !== undefined) {
-    await noteOpened(open.home, study, solving.lab)
-    const solved = await solveTasks(open, study, solving, job, onSolve, request.task)
-    await scanWork(open, study.course.folder)
-    return solved
+  else if (request.kind === 'solve' && last !== undefined) {
+    if (request.fromStart) await buildStart(open, { ...plan, solving: solving.slice(0, -1) }, last.lab, job, onSolve)
+    else await noteOpened(open.home, study, last.lab)
+    return solveLab(await reread(open), study, last, job, {
+      task: request.task,
+      others: labsToStayGreen(plan),
+      onSolve
+    })
   } else if (!base?.isChecked) await scanWork(open, study.course.folder)
-  return []
+  return undefined
 }
 
 /** Saves the present state for `undo`. `solve` may also be the first work on its lab, whose start is saved then. */
@@ -143,7 +151,12 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
     solving: [solving]
   } = plan
   const isFirstWork =
-    request.kind === 'solve' && solving && holds && isBeforeWork(study, solving.lab) && hasUnsavedWork(study)
+    request.kind === 'solve' &&
+    !request.fromStart &&
+    solving &&
+    holds &&
+    isBeforeWork(study, solving.lab) &&
+    hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
   const staysFrozen = plan.base !== undefined && open.controllers.snapshots.restoresFrozen === true
   return saveUndoPoint(started, { before: commandOf(request), holds, health: plan.health, staysFrozen }, job)
@@ -163,7 +176,7 @@ export const performChange = (
     if (request.kind === 'rebuild') {
       const saved = await rebuild(open, plan, request.node, job, hooks)
       await scanWork(await reread(open), study.course.folder)
-      return { saved, solved: [], broken: [] }
+      return { saved, broken: [] }
     }
     // Its failure must not leave the controllers frozen behind the undo point.
     if (base !== undefined) await open.startHostServices?.()
@@ -177,10 +190,10 @@ export const performChange = (
     }
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
     const prune: Prune = (lab) => pruneUndoPoints(lab, { ...job, report: () => undefined }, used)
-    const solved = await replaceState(await reread(open), plan, job, hooks, prune)
+    const solution = await replaceState(await reread(open), plan, job, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline
-    const broken = greenLabs(study, base ? base.holds : plan.holds).filter((lab) => !isGreen(lab, present.labs[lab.id]))
-    return { saved, solved, broken: broken.map(({ id }) => id) }
+    const broken = labsToStayGreen(plan).filter((lab) => !isGreen(lab, present.labs[lab.id]))
+    return { saved, solution, broken: broken.map(({ id }) => id) }
   })
 
 /** The question may have stood open while another terminal changed the controllers. @throws environment error `state-changed` */

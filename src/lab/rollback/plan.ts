@@ -2,9 +2,10 @@
 
 import { callError, environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
+import type { CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { noWork } from '../store/contents.ts'
-import { findDoneTasks } from '../study/earned.ts'
+import { findDoneTasks, findEarnedTasks } from '../study/earned.ts'
 import type { Scan } from '../study/scan.ts'
 import { closureError, labToWorkOn } from '../study/study.ts'
 import { findWayToStart, forfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
@@ -13,7 +14,7 @@ export type ChangeRequest =
   | { readonly kind: 'restore'; readonly name: string }
   | { readonly kind: 'undo' }
   | { readonly kind: 'start'; readonly lab: string; readonly how: StartKind }
-  | { readonly kind: 'solve'; readonly lab: string; readonly task?: string | undefined }
+  | { readonly kind: 'solve'; readonly lab: string; readonly task?: string | undefined; readonly fromStart?: boolean }
   | { readonly kind: 'rebuild'; readonly node: NodeName }
 
 export interface ChangePlan extends Way, Scan {
@@ -32,7 +33,7 @@ export const commandOf = (request: ChangeRequest): string => {
     case 'start':
       return `${request.how === 'reset' ? 'reset' : 'goto'} ${request.lab}`
     case 'solve':
-      return `solve ${request.lab}`
+      return `solve ${request.lab}${request.fromStart ? ' --from-start' : ''}`
     case 'rebuild':
       return `rebuild ${request.node}`
   }
@@ -41,7 +42,20 @@ export const commandOf = (request: ChangeRequest): string => {
 export const changesNothing = ({ request, base, solving }: ChangePlan): boolean =>
   request.kind !== 'rebuild' && base === undefined && solving.every(({ tasks }) => tasks.length === 0)
 
-const findWay = ({ study, holds }: Scan, request: ChangeRequest): Way => {
+/** Whether a request takes the controllers to the start of its lab. */
+export const goesToStart = (request: ChangeRequest): boolean =>
+  request.kind === 'start' || (request.kind === 'solve' && request.fromStart === true)
+
+/** The lab's own tasks are the last step. As in `goto`, those that the learner has earned cost nothing. */
+const findWayFromStart = ({ study, holds }: Scan, lab: CourseLab, lastTask: string | undefined): Way => {
+  const way = findWayToStart(study, lab, 'needed', holds !== undefined)
+  const all = lab.tasks.map(({ id }) => id)
+  const tasks = lastTask === undefined ? all : all.slice(0, all.indexOf(lastTask) + 1)
+  return { ...way, solving: [...way.solving, { lab, tasks, earned: findEarnedTasks(study.journal, lab) }] }
+}
+
+const findWay = (scan: Scan, request: ChangeRequest): Way => {
+  const { study, holds } = scan
   const { milestones, present } = study.timeline
   const nothing: Way = { base: undefined, solving: [], required: [] }
   switch (request.kind) {
@@ -59,6 +73,7 @@ const findWay = ({ study, holds }: Scan, request: ChangeRequest): Way => {
       return findWayToStart(study, labToWorkOn(study, request.lab), request.how, holds !== undefined)
     case 'solve': {
       const lab = labToWorkOn(study, request.lab)
+      if (request.fromStart) return findWayFromStart(scan, lab, request.task)
       const { passing } = present.labs[lab.id] ?? noWork
       const { solved = [] } = study.progress.get(lab.id) ?? {}
       const own = findDoneTasks(lab, passing).filter((task) => !solved.includes(task))
@@ -74,7 +89,7 @@ const findWay = ({ study, holds }: Scan, request: ChangeRequest): Way => {
 /** @throws call errors where there is nothing to restore, or a lab may not be solved now; environment error `work-unchecked` */
 export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false): ChangePlan => {
   const way = findWay(scan, request)
-  const isTaskNamed = request.kind === 'solve' && request.task !== undefined
+  const isTaskNamed = request.kind === 'solve' && request.task !== undefined && !request.fromStart
   for (const step of way.solving) {
     const { lab } = step
     if (isInExam(scan.study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })

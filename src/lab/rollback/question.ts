@@ -9,7 +9,7 @@ import { type Contents, noContents } from '../store/contents.ts'
 import { creditIn } from '../study/credit.ts'
 import { requireCourseLab } from '../study/study.ts'
 import { countLost, listWork } from '../study/work.ts'
-import { type ChangePlan, type ChangeRequest, changesNothing } from './plan.ts'
+import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
 import { forfeitedChecks } from './way-to-start.ts'
 
 export interface ChangeQuestion {
@@ -111,7 +111,8 @@ const describeExpiry = ({ study, request, base }: ChangePlan, { rollback: words 
 const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string => {
   if (request.kind === 'start') return rollback.questions.start(request.lab)
   if (request.kind === 'rebuild') return cli.rebuild.question(request.node)
-  return request.kind === 'solve' ? cli.solve.question : rollback.questions.restore
+  if (request.kind !== 'solve') return rollback.questions.restore
+  return request.fromStart ? rollback.questions.solveFromStart(request.lab) : cli.solve.question
 }
 
 export const describeChange = (plan: ChangePlan, language: Language): ChangeQuestion => {
@@ -119,7 +120,7 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
   const { request, solving, isInDrill, study } = plan
   const words = messages.rollback
   const forfeits = describeForfeits(plan, messages)
-  const solved = request.kind === 'start' ? solving.map(({ lab }) => lab.id) : []
+  const solved = goesToStart(request) ? solving.map(({ lab }) => lab.id) : []
   const needed = request.kind === 'start' ? neededFor(study.course, requireCourseLab(study.course, request.lab)) : []
   const solvesMore =
     request.kind === 'start' && request.how === 'earlier' && solved.some((id) => !needed.some((lab) => lab.id === id))
@@ -144,6 +145,5 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
 /** The sentence after the work. */
 export const describeResult = ({ request, base }: ChangePlan, { cli, rollback }: Messages): string => {
   if (request.kind === 'start') return cli.goto.done(request.lab)
-  if (request.kind === 'solve') return cli.solve.done(request.lab)
   return request.kind === 'undo' ? rollback.undone(base?.before ?? '') : cli.snapshot.restored(base?.name ?? '')
 }

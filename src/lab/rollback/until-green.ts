@@ -1,6 +1,7 @@
 import type { Judgement } from '../../check/evaluate.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { waitFor } from '../store/wait.ts'
@@ -10,28 +11,56 @@ import { openStudy, type Study } from '../study/study.ts'
 /** Milliseconds for labs to pass after their services are back, to be multiplied by the machine's slowness. */
 const greenLimit = 60_000
 
+interface Goal {
+  readonly isReached: (lab: CourseLab, judgements: readonly Judgement[]) => boolean
+  /** Milliseconds on a fast machine. It is never less than the usual limit. */
+  readonly limit?: number
+}
+
+export const allPass = (judgements: readonly Judgement[]): boolean =>
+  judgements.every(({ outcome }) => outcome === 'pass')
+
 /**
- * Waits until the checks of labs pass, and journals their results. A service can run long before it works: OVN, for example, has
- * to elect its leaders.
- * @returns the labs that do not pass within the time limit
+ * Waits until the checks of labs have a wanted result, and journals it. A service can run long before it works: OVN, for example,
+ * has to elect its leaders.
+ * @returns the last result of each lab that could be checked
  */
-export const waitUntilGreen = (
+export const waitForChecks = (
+  open: OpenLab,
+  study: Study,
+  labs: readonly CourseLab[],
+  job: Job,
+  { isReached, limit = 0 }: Goal
+): Promise<ReadonlyMap<CourseLab, readonly Judgement[]>> =>
+  withReaders(open, async ({ facts }) => {
+    const results = new Map<CourseLab, readonly Judgement[]>()
+    let awaited = labs.filter((lab) => factChecksOf(lab).length > 0)
+    if (awaited.length === 0) return results
+    const poll = async (): Promise<true | undefined> => {
+      job.report({ step: 'wait-for-checks', awaited: awaited.map(({ id }) => id) })
+      facts.slowness = slownessOf(open) * crowdingOf(awaited.length)
+      for (const entry of (await judgeOnce(facts, study, awaited)) ?? []) results.set(...entry)
+      awaited = awaited.filter((lab) => {
+        const judgements = results.get(lab)
+        return judgements === undefined || !isReached(lab, judgements)
+      })
+      return awaited.length === 0 || undefined
+    }
+    await waitFor(poll, { limit: Math.max(limit, greenLimit) * slownessOf(open), interval: 500, signal: job.signal })
+    await noteChanges(open.home, await openStudy(open.home, study.course.folder), results)
+    return results
+  })
+
+/** @returns the labs that do not pass within the time limit */
+export const waitUntilGreen = async (
   open: OpenLab,
   study: Study,
   labs: readonly CourseLab[],
   job: Job
-): Promise<readonly CourseLab[]> =>
-  withReaders(open, async ({ facts }) => {
-    const results = new Map<CourseLab, readonly Judgement[]>()
-    let red = labs.filter((lab) => factChecksOf(lab).length > 0)
-    if (red.length === 0) return []
-    const poll = async (): Promise<true | undefined> => {
-      job.report({ step: 'wait-for-checks', awaited: red.map(({ id }) => id) })
-      for (const entry of (await judgeOnce(facts, study, red)) ?? []) results.set(...entry)
-      red = red.filter((lab) => !results.get(lab)?.every(({ outcome }) => outcome === 'pass'))
-      return red.length === 0 || undefined
-    }
-    await waitFor(poll, { limit: greenLimit * slownessOf(open), interval: 500, signal: job.signal })
-    await noteChanges(open.home, await openStudy(open.home, study.course.folder), results)
-    return red
+): Promise<readonly CourseLab[]> => {
+  const results = await waitForChecks(open, study, labs, job, { isReached: (_, judgements) => allPass(judgements) })
+  return labs.filter((lab) => {
+    const judgements = results.get(lab)
+    return judgements === undefined ? factChecksOf(lab).length > 0 : !allPass(judgements)
   })
+}

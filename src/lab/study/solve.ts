@@ -6,7 +6,7 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
-import { mistakeScript, solutionScripts, type TaskScript } from '../../course/scripts.ts'
+import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { withLongerLimits } from '../inspect/slow-machine.ts'
@@ -15,7 +15,6 @@ import { appendJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { providePackages } from './packages.ts'
 import { noteSolution } from './shell-record.ts'
-import { requireTask } from './study.ts'
 
 /** Called before a task of a lab is solved, to show progress. */
 export type OnSolve = (lab: CourseLab, task: string) => void
@@ -93,23 +92,15 @@ export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values,
   await runText(open, lab.id, `install -D -m 644 /dev/null ${markOfDefects(lab)}`, nodeNames, values, job.signal)
 }
 
-/** The scripts of one task, or of all. @throws call error `task-unknown`, which names the nearest */
-const scriptsFor = async (lab: CourseLab, task: string | undefined, route?: string): Promise<readonly TaskScript[]> => {
-  const scripts = await solutionScripts(lab, route)
-  if (task === undefined) return scripts
-  const { id } = requireTask(lab, task)
-  return scripts.filter((script) => script.task === id)
-}
-
-/** Applies the reference solution of a lab or of one task, or a route. @returns the tasks done */
+/** Applies the reference solution of a lab, or a route. @returns the tasks done */
 export const applySolution = async (
   open: OpenLab,
   lab: CourseLab,
   values: Values,
   job: Job,
-  options: { readonly task?: string | undefined; readonly route?: string; readonly onTask?: OnTask } = {}
+  options: { readonly route?: string; readonly onTask?: OnTask } = {}
 ): Promise<readonly string[]> => {
-  const scripts = await scriptsFor(lab, options.task, options.route)
+  const scripts = await solutionScripts(lab, options.route)
   await providePackages(open, lab, job)
   await makeDefects(open, lab, values, job)
   const done: string[] = []
@@ -143,10 +134,10 @@ export const solveForLearner = async (
   values: Values,
   job: Job,
   {
-    task,
+    only,
     own,
     onTask
-  }: { readonly task?: string | undefined; readonly own?: OwnWork; readonly onTask: (task: string) => void }
+  }: { readonly only?: readonly string[] | undefined; readonly own?: OwnWork; readonly onTask: (task: string) => void }
 ): Promise<readonly string[]> => {
   // The learner may have done a task, or an earlier lab, without them.
   if (own !== undefined && lab.tools !== undefined) {
@@ -157,8 +148,8 @@ export const solveForLearner = async (
   }
   let hasChanged = false
   return applySolution(open, lab, values, job, {
-    task,
     onTask: async (id) => {
+      if (only?.includes(id) === false) return false
       const isOwn = own?.tasks.includes(id)
       if (isOwn && (!hasChanged || (await own?.isIntact(id)))) return false
       const place = { lab: lab.id, task: id }

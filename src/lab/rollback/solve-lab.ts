@@ -1,0 +1,77 @@
+// The second half of `solve`: it applies the solution, and finds out whether that has worked.
+
+import type { Judgement } from '../../check/evaluate.ts'
+import { QuorateError } from '../../common/errors.ts'
+import type { Job } from '../../common/job.ts'
+import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import type { FactCheck } from '../../course/schema/check.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { scanWork } from '../study/scan.ts'
+import type { OnSolve } from '../study/solve.ts'
+import type { Study } from '../study/study.ts'
+import { solveTasks } from './build-start.ts'
+import { allPass, waitForChecks } from './until-green.ts'
+import type { Solving } from './way-to-start.ts'
+
+export type SolveEnd =
+  /** `waiting`: a single task was solved, and its checks wait for another task. */
+  | { readonly kind: 'passed' | 'waiting' }
+  /** Without `checks`, the controllers could not be asked. */
+  | { readonly kind: 'failed'; readonly checks: readonly FactCheck[] }
+  | { readonly kind: 'stopped'; readonly task: string; readonly error: QuorateError }
+
+export interface SolveResult {
+  /** The tasks whose scripts ran to their end. */
+  readonly solved: readonly string[]
+  readonly end: SolveEnd
+}
+
+/** @param task the only task that was asked for */
+const judgeSolution = (judgements: readonly Judgement[], task: string | undefined): SolveEnd => {
+  const own = judgements.filter(({ check }) => task === undefined || check.task === task)
+  if (allPass(own)) return { kind: 'passed' }
+  const causes = judgements.filter(
+    (judgement) => own.includes(judgement) || own.some(({ blockedBy }) => blockedBy === judgement.check.id)
+  )
+  const wrong = task === undefined ? ['fail', 'error', 'not-yet'] : ['fail', 'error']
+  const checks = causes.flatMap(({ check, outcome }) => (wrong.includes(outcome) ? check : []))
+  return checks.length === 0 ? { kind: 'waiting' } : { kind: 'failed', checks }
+}
+
+const isOfScript = (error: unknown): error is QuorateError =>
+  error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)
+
+/**
+ * Solves tasks, and waits until the lab passes or its checks have had their time.
+ * @param others labs that have passed before. A solution restarts their services, so they get the same time
+ */
+export const solveLab = async (
+  open: OpenLab,
+  study: Study,
+  solving: Solving,
+  job: Job,
+  { task, others, onSolve }: { task: string | undefined; others: readonly CourseLab[]; onSolve: OnSolve }
+): Promise<SolveResult> => {
+  const { lab } = solving
+  const begun: string[] = []
+  const onTask: OnSolve = (_, id) => {
+    begun.push(id)
+    onSolve(lab, id)
+  }
+  try {
+    await solveTasks(open, study, solving, job, onTask, task === undefined ? undefined : solving.tasks)
+  } catch (error) {
+    const last = begun.pop()
+    if (last === undefined || !isOfScript(error)) throw error
+    await scanWork(open, study.course.folder)
+    return { solved: begun, end: { kind: 'stopped', task: last, error } }
+  }
+  await scanWork(open, study.course.folder)
+  const results = await waitForChecks(open, study, [...new Set([lab, ...others])], job, {
+    isReached: (checked, judgements) =>
+      checked === lab ? judgeSolution(judgements, task).kind !== 'failed' : allPass(judgements),
+    limit: Math.max(...factChecksOf(lab).map(({ within = 0 }) => within))
+  })
+  const judgements = results.get(lab) ?? (factChecksOf(lab).length === 0 ? [] : undefined)
+  return { solved: begun, end: judgements ? judgeSolution(judgements, task) : { kind: 'failed', checks: [] } }
+}
