@@ -145,6 +145,7 @@
   notBegun: { run.lines: [no volume stuck has been deleted] }
   within: 20s
   points: 2
+  earlier: [{ run: { file: scripts/stuck-earlier.sh }, expect: { run.lines: [] } }]
 
 - id: workers
   task: active
@@ -213,17 +214,24 @@
 - id: etcd
   task: locks
   title:
-    en: etcd runs on each controller, and starts at boot
-    zh-CN: etcd 在每个控制节点上运行，并且开机自启
+    en: etcd runs on each controller without an alarm, and starts at boot
+    zh-CN: etcd 在每个控制节点上运行，没有告警，并且开机自启
   why:
-    en: Without a majority of etcd, no worker can take a lock.
-    zh-CN: etcd 达不到多数时，任何工作进程都拿不到锁。
+    en: Without a majority of etcd, or while it has an alarm, no worker can take a lock.
+    zh-CN: etcd 达不到多数或者有告警时，任何工作进程都拿不到锁。
   tier: foundation
   needs: [workers]
-  expect: { unit(etcd).active: true, unit(etcd).enabled: true }
+  finds:
+    en: the alarms of etcd
+    zh-CN: etcd 的告警
+  # Unlike the list of alarms, the status needs no majority.
+  run: curl -s -m 3 -d '{}' http://127.0.0.1:2379/v3/maintenance/status | grep -oP 'alarm:\K\w+' | sort -u
+  expect: { unit(etcd).active: true, unit(etcd).enabled: true, run.lines: [] }
   notBegun: { package(etcd-server).installed: false }
+  failsAtOnce: { run.lines: { not: [] } }
   within: 20s
   points: 1
+  earlier: [{ expect: { unit(etcd).active: true, unit(etcd).enabled: true } }]
 
 - id: three-members
   task: locks

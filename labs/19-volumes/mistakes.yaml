@@ -52,3 +52,5 @@
   fails: [same-table]
   diagnosis: volumes.other-schema
   undo: mariadb -e 'set wsrep_OSU_method = RSU; alter table practice.history add column if not exists digest char(128) as (sha2(repeat(id, 2000), 512)) stored'
+- { name: etcd-full, on: [controller2], fails: [etcd], diagnosis: volumes.etcd-full, undo: false }
+- { name: etcd-damaged, on: [controller3], fails: [etcd], diagnosis: volumes.etcd-alarm, undo: false }

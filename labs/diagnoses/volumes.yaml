@@ -107,9 +107,39 @@
   message:
     en: >-
       etcd on {{node}} has started as a cluster of one, and ignores ETCD_INITIAL_CLUSTER from then on. Stop it, remove
-      /var/lib/etcd/default, and start it again.
-    zh-CN: '{{node}} 上的 etcd 已经作为单成员集群启动过，此后会忽略 ETCD_INITIAL_CLUSTER。请停止它，删除 /var/lib/etcd/default，再重新启动。'
+      /var/lib/etcd/default, and start it again. If it has been a member of the cluster of three before, that cluster refuses
+      it without its data: first use `etcdctl member remove` and `etcdctl member add` on another controller.
+    zh-CN: '{{node}} 上的 etcd 已经作为单成员集群启动过，此后会忽略 ETCD_INITIAL_CLUSTER。请停止它，删除 /var/lib/etcd/default，再重新启动。如果它以前加入过三成员集群，没有数据就会被集群拒绝：请先在另一个控制节点上执行 `etcdctl member remove` 和 `etcdctl member add`。'
   look: etcdctl member list
+
+- code: volumes.etcd-full
+  when: { run(volumes.etcd).lines: [NOSPACE] }
+  explains: &needs-locks
+    - run(volumes.accepts-tokens).lines
+    - run(volumes.repaired).lines
+    - run(volumes.one-cluster).lines
+    - unit(cinder-volume).active
+  rank: 1
+  message:
+    en: >-
+      etcd has the alarm NOSPACE: a member has reached its quota, so the cluster grants no locks. The alarm stays, even
+      after a restart, until you run `etcdctl alarm disarm`. If it comes back, first make room with `etcdctl compact`
+      and `etcdctl defrag`, or raise ETCD_QUOTA_BACKEND_BYTES.
+    zh-CN: >-
+      etcd 有 NOSPACE 告警：某个成员用完了配额，所以集群不再发放锁。即使重启，告警也不会消失，必须执行 `etcdctl alarm disarm`。如果告警再次出现，请先用 `etcdctl compact` 和 `etcdctl defrag` 腾出空间，或者调大 ETCD_QUOTA_BACKEND_BYTES。
+  look: etcdctl alarm list; etcdctl endpoint status --write-out table
+
+- code: volumes.etcd-alarm
+  when: { run(volumes.etcd).output: { matches: '^(?!NOSPACE\s*$)\w' } }
+  explains: *needs-locks
+  rank: 1
+  message:
+    en: >-
+      etcd has an alarm, so the cluster grants no locks until you run `etcdctl alarm disarm`. CORRUPT means that the data
+      of a member differs from that of the others: first remove that member, and add it again with an empty data folder.
+    zh-CN: >-
+      etcd 有告警，在你执行 `etcdctl alarm disarm` 之前，集群不会发放锁。CORRUPT 表示某个成员的数据与其他成员不一致：请先移除这个成员，清空它的数据目录后再重新加入。
+  look: etcdctl alarm list
 
 - code: volumes.no-etcd
   when: { run(volumes.uses-etcd).output: { includes: has no connection } }

@@ -37,6 +37,8 @@ export const readQueues = (
   const isClassic = ({ kind }: Queue): boolean => kind === 'rabbit_classic_queue'
   const isMirrored = (queue: Queue): boolean => isClassic(queue) && queue.members.length > 1
   const isReplicated = (queue: Queue): boolean => members.length > 1 && onAll(queue.synchronised)
+  // An experiment that has failed may be unable to delete its own queues.
+  const isLearners = ({ name }: Queue): boolean => !name.startsWith('quorate.')
   const hasMajority = ({ members: own }: Queue): boolean =>
     2 * own.filter((node) => running.includes(node)).length > own.length
   return {
@@ -44,11 +46,11 @@ export const readQueues = (
     quorumQueues: names(({ kind }) => kind === 'rabbit_quorum_queue'),
     mirroredQueues: names(isMirrored),
     replicatedQueues: names(isReplicated),
-    singleQueues: names((queue) => isClassic(queue) && !isMirrored(queue)),
+    singleQueues: names((queue) => isLearners(queue) && isClassic(queue) && !isMirrored(queue)),
     unsynchronisedQueues: names(
       (queue) => isMirrored(queue) && queue.members.some((node) => !queue.synchronised.includes(node))
     ),
-    incompleteQueues: names((queue) => !isClassic(queue) && !onAll(queue.members)),
+    incompleteQueues: names((queue) => isLearners(queue) && !isClassic(queue) && !onAll(queue.members)),
     unavailableQueues: names((queue) => (isClassic(queue) ? !running.includes(queue.leader) : !hasMajority(queue))),
     leaders: queues.map(({ name, leader }) => `${name} on ${leader}`).sort()
   }

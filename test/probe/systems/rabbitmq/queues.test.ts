@@ -55,6 +55,11 @@ describe('queues', () => {
     expect(readQueues([queue('plain')], all, [two, three]).unavailableQueues).toEqual(['plain'])
   })
 
+  it('that an experiment has left behind are neither single nor incomplete', () => {
+    const left = [queue('quorate.plain'), quorum('quorate.majority.controller1', [one, two])]
+    expect(readQueues(left, all, all)).toMatchObject({ singleQueues: [], incompleteQueues: [] })
+  })
+
   it('are not replicated with an unsynchronised mirror', () => {
     expect(readQueues([queue('late', { members: all, synchronised: [one, two] })], all, all)).toMatchObject({
       replicatedQueues: [],
