@@ -14,6 +14,7 @@ import { presentSlowness } from '../lab/inspect/speed.ts'
 import type { OpenLab } from '../lab/store/open-lab.ts'
 import { limitExtenderFor, openChecker } from '../lab/study/checker.ts'
 import { describeNode } from '../lab/study/differences.ts'
+import { readStatesBelow } from '../lab/study/second-look.ts'
 import type { Study } from '../lab/study/study.ts'
 import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
@@ -105,8 +106,12 @@ export const observe = async (
   const compares = records || mistakesIn(lab, states).some(({ shows }) => shows !== undefined)
   /** Runs before the first experiment, which changes the state. */
   const complete = async (): Promise<void> => {
-    if ((hasFailed && compares) || (records && states.some((state) => isOfRightSetup(state) || state === 'lesson')))
-      described = await forEachNode((node) => describeNode(open, node, subjectOf([lab]), true))
+    const isRight = records && states.some((state) => isOfRightSetup(state) || state === 'lesson')
+    if ((hasFailed && compares) || isRight)
+      described = await forEachNode(async (node) => [
+        ...(await describeNode(open, node, subjectOf([lab]), true)),
+        ...(isRight ? await readStatesBelow(open, node, study.course, lab) : [])
+      ])
     if (records) await runOtherSections(ask, outputs)
   }
   const runAll = async (checked: CheckedLabs): Promise<CheckReport> => {

@@ -190,6 +190,16 @@ describe('the second look is quiet', () => {
     expect(await review(id, await recordingOf(later))).toEqual([])
   )
 
+  it('about recovery with the accounts that monitoring has made beside it', async () => {
+    const beside = (await recordingOf('monitoring')).description?.nodes.controller1 ?? []
+    const accountsIn = (place: string): Edit => {
+      const lines = beside.find(([word]) => word === place)?.[1]?.match(/^.*\b(?:prometheus|monitor)\b.*$/gm)
+      expect(lines, place).toBeTruthy()
+      return [nodeNames, place, (text) => `${text}${lines?.join('\n')}\n`]
+    }
+    expect(await afterEdits('recovery', accountsIn('grants'), accountsIn('identity'))).toEqual([])
+  })
+
   it('and fits one screen with five remarks on a route that it does not know', async () => {
     const { course, lab, recordings } = copyOf('galera')
     const recording = await recordingOf('galera', 'route.mariabackup')

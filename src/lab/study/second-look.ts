@@ -17,6 +17,7 @@ import { comparedProbes } from '../../compare/subject.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
+import { buildCommandsScript, commandsOf } from '../../probe/setup/state.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact, redactCommand } from '../../secrets/redact.ts'
 import { writeJson } from '../store/files.ts'
@@ -51,6 +52,10 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
   return remarkOnUnits(own, (text) => redact(redactCommand(text, variables, values), variables, values))
 }
 
+/** What the services of the needed labs store, and the lab's checks do not read. It may still add accounts there. */
+const statesBelow = (course: Course, lab: CourseLab): readonly string[] =>
+  reviewedIn(neededFor(course, lab)).states.filter((name) => !reviewedIn([lab]).states.includes(name))
+
 /** Each step reads more of what is accepted, and is taken only while remarks are left. */
 const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<readonly Remark[]> => {
   const { course, values, release, raw } = source
@@ -74,7 +79,9 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   if (findRemarks(review, ofLab).length === 0) return []
 
   const mayChangeIt = (other: CourseLab): boolean =>
-    neededFor(course, other).includes(lab) || reviewedIn([other]).files.some((one) => reviewed.files.includes(one))
+    neededFor(course, other).includes(lab) ||
+    reviewedIn([other]).files.some((file) => reviewed.files.includes(file)) ||
+    statesBelow(course, other).some((state) => reviewed.states.includes(state))
   const others = course.labs.filter(
     (other) => other !== lab && isCompared(course, other) && !isStandalone(course, other) && mayChangeIt(other)
   )
@@ -107,6 +114,13 @@ const withoutRemarks = (error: unknown): readonly Remark[] => {
 
 /** The time that a service gets to answer on a fast machine, in seconds. */
 const limit = 3
+
+/** For the recording of a right setup. With it, the second look at other labs knows what this lab adds to their services. */
+export const readStatesBelow = (open: OpenLab, node: NodeName, course: Course, lab: CourseLab): Promise<RawSetup> => {
+  const states = statesBelow(course, lab)
+  const seconds = Math.ceil(limit * slownessOf(open))
+  return askNode(open, node, states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
+}
 
 /** The services replicate most of what they store, so one controller is asked for that. */
 const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
