@@ -225,8 +225,15 @@
     pacemaker.fenceable: [controller1, controller2, controller3]
     pacemaker.fenceMistargeted: []
     pacemaker.fenceUnrestricted: []
+    pacemaker.fenceOverrides: []
+    agents.missingFenceAgents: []
   within: 10s
   points: 2
+  earlier:
+    - expect:
+        pacemaker.fenceable: [controller1, controller2, controller3]
+        pacemaker.fenceMistargeted: []
+        pacemaker.fenceUnrestricted: []
 
 - id: fencing-enabled
   task: fencing
@@ -370,8 +377,17 @@
     pacemaker.failedStarts: { not: { includes: vip } }
     pacemaker.addressesBeside: []
     pacemaker.addressesAstray: []
+    agents.missingResourceAgents: []
   within: 60s
   points: 2
+  earlier:
+    - expect:
+        pacemaker.agents: { includes: 'vip ocf:heartbeat:IPaddr2' }
+        pacemaker.parameters: { includes: 'vip ip={{vip}}' }
+        pacemaker.started: { includes: vip }
+        pacemaker.failedStarts: { not: { includes: vip } }
+        pacemaker.addressesBeside: []
+        pacemaker.addressesAstray: []
 
 - id: monitored
   task: first-resource
@@ -466,8 +482,8 @@
 - id: volume
   task: once
   title:
-    en: The volume service is a resource, and it runs
-    zh-CN: 卷服务是一个资源，并且正在运行
+    en: The volume service is a running resource, and each controller has its unit
+    zh-CN: 卷服务是一个正在运行的资源，每个控制节点都有它的单元
   why:
     en: >-
       A service that may run only once has no second copy that could continue its work. So the cluster has to notice
@@ -483,8 +499,15 @@
     pacemaker.started: { includes: volume }
     pacemaker.failedStarts: { not: { includes: lab-volume } }
     pacemaker.disabled: { not: { includes: volume } }
+    agents.missingUnits: []
   within: 60s
   points: 1
+  earlier:
+    - expect:
+        pacemaker.agents: { includes: 'volume systemd:lab-volume' }
+        pacemaker.started: { includes: volume }
+        pacemaker.failedStarts: { not: { includes: lab-volume } }
+        pacemaker.disabled: { not: { includes: volume } }
 
 - id: one-only
   task: once

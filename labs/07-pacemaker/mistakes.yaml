@@ -113,3 +113,20 @@
   fails: [fence-ready]
   diagnosis: pacemaker.no-usable-device
   undo: cibadmin --delete --xpath //fencing-topology
+- { name: unit-forgotten, on: [controller1, controller2, controller3], fails: [volume], diagnosis: pacemaker.unit-missing, undo: false }
+- name: address-agent-missing
+  on: [controller1, controller2, controller3]
+  fails: [vip]
+  diagnosis: pacemaker.resource-agent-missing
+  undo: '[ ! -e /root/IPaddr2 ] || mv /root/IPaddr2 /usr/lib/ocf/resource.d/heartbeat/'
+- { name: fence-agent-forgotten, on: [controller3], fails: [fence-devices], diagnosis: pacemaker.fence-agent-missing, undo: false }
+- { name: one-device-for-all, on: [controller1], fails: [fence-devices], diagnosis: pacemaker.fence-target-fixed }
+- name: stock-still-running
+  on: [controller1, controller2, controller3]
+  fails: [same-configuration]
+  diagnosis: corosync.stock-running
+  undo: false
+- name: renamed-while-running
+  on: [controller1, controller2, controller3]
+  fails: [same-configuration]
+  diagnosis: corosync.not-reloadable

@@ -464,10 +464,16 @@
     zh-CN: 启用了的单元会在下次开机时再启动一份。
   tier: cluster
   needs: [one-name]
-  expect: { cinder.managed: true, cinder.enabled: false, pacemaker.failedStarts: { not: { includes: cinder-volume } } }
+  expect:
+    cinder.managed: true
+    cinder.enabled: false
+    pacemaker.failedStarts: { not: { includes: cinder-volume } }
+    agents.missingUnits: { not: { includes: cinder-volume } }
   # After a boot, a start may also fail in a right setup. Pacemaker forgets that failure after two minutes.
   within: 150s
   points: 1
+  earlier:
+    - expect: { cinder.managed: true, cinder.enabled: false, pacemaker.failedStarts: { not: { includes: cinder-volume } } }
 
 - id: once
   task: volume

@@ -129,3 +129,8 @@
   alone: true
 - { name: cinder-indented, on: [controller3], fails: [one-name], diagnosis: cinder.broken-line }
 - { name: no-database, on: [controller1], fails: [schema], diagnosis: keystone.no-database, undo: false }
+- name: volume-masked
+  on: [controller1, controller2, controller3]
+  fails: [managed]
+  diagnosis: pacemaker.unit-missing
+  undo: systemctl unmask cinder-volume

@@ -394,8 +394,19 @@
     pacemaker.strangers: []
     haproxy.startedBy: { oneOf: [pacemaker, systemd] }
     cinder.enabled: false
+    agents.missingUnits: []
+    agents.missingResourceAgents: []
+    agents.missingFenceAgents: []
   within: 60s
   points: 1
+  earlier:
+    - expect:
+        pacemaker.active: true
+        pacemaker.enabled: true
+        pacemaker.online: [controller1, controller2, controller3]
+        pacemaker.strangers: []
+        haproxy.startedBy: { oneOf: [pacemaker, systemd] }
+        cinder.enabled: false
 
 - id: takes-over
   task: manager

@@ -36,12 +36,13 @@
   finds:
     en: the resources that are not running
     zh-CN: 没有在运行的资源
-  run: |
+  run: &stopped |
     crm_mon -1 >/dev/null || exit
     for name in vip volume; do crm_resource --locate --resource $name 2>&1 | grep -q 'running on' || echo $name; done
-  expect: { run.lines: [] }
+  expect: { run.lines: [], agents.missingUnits: [], agents.missingResourceAgents: [], agents.missingFenceAgents: [] }
   within: 60s
   points: 1
+  earlier: [{ run: *stopped, expect: { run.lines: [] } }]
 
 - id: no-leftovers
   task: failures

@@ -85,12 +85,20 @@
     pacemaker.online: *all
     pacemaker.enabled: true
     pacemaker.failedStarts: { not: { includes: vip } }
+    agents.missingResourceAgents: []
+    agents.missingFenceAgents: []
     file(/var/lib/quorate/defects-grow).exists: true
   notBegun:
     ? command([ ! -e /var/lib/quorate/defects-grow ] || ! grep -qs controller2 /etc/corosync/corosync.conf).exitCode
     : 0
   within: 60s
   points: 2
+  earlier:
+    - expect:
+        pacemaker.online: *all
+        pacemaker.enabled: true
+        pacemaker.failedStarts: { not: { includes: vip } }
+        file(/var/lib/quorate/defects-grow).exists: true
 
 - id: balancers
   task: address

@@ -58,7 +58,9 @@
     en: the outlets that the cluster would switch
     zh-CN: 集群会操作的插座
   run: { file: scripts/outlets.sh }
-  expect: { run.lines: ['controller1: 01', 'controller2: 02', 'controller3: 03'] }
+  expect:
+    run.lines: ['controller1: 01', 'controller2: 02', 'controller3: 03']
+    pacemaker.fenceOverrides: []
   notBegun: &no-device
     command(cibadmin --query --scope resources | grep -c 'type="fence_eps').number: 0
   points: 2

@@ -28,3 +28,13 @@
 - { name: strip-first, on: [controller1], fails: [levels], diagnosis: power.strip-first, undo: *right-levels }
 - { name: line-copied, on: [controller1], fails: [levels], diagnosis: power.useless-device, undo: *right-levels }
 - { name: only-asks, on: [controller1], fails: [power-fails, hangs], undo: false }
+- name: fixed-outlet
+  on: [controller1]
+  fails: [outlets]
+  diagnosis: pacemaker.fence-target-fixed
+  undo: crm --wait resource param strip delete plug
+- name: outlet-not-passed
+  on: [controller1]
+  fails: [outlets]
+  diagnosis: pacemaker.fence-target-fixed
+  undo: crm --wait resource param strip delete pcmk_host_argument

@@ -115,15 +115,39 @@
       {{node}} 的节点列表不完整：{{corosync.nodeList}}。三个控制节点都应该在里面，各写自己的名称和两个地址。
   look: grep -A 6 -E 'node \{' /etc/corosync/corosync.conf
 
+- code: corosync.stock-running
+  when: { corosync.notLoaded: { not: [] }, corosync.boundAddresses: [127.0.0.1], corosync.stock: false }
+  message:
+    en: >-
+      corosync on {{node}} still runs Debian's cluster of one, and a reload cannot replace a cluster. Run
+      `systemctl stop pacemaker corosync`, then `rm -f /var/lib/pacemaker/cib/*`, and start both again. Without the
+      second command, Pacemaker keeps the state of the old cluster, such as `cluster-name=debian`.
+    zh-CN: >-
+      {{node}} 上的 corosync 运行的仍是 Debian 自带的单节点集群，重新加载无法换掉整个集群。请执行 `systemctl stop pacemaker corosync`，再执行 `rm -f /var/lib/pacemaker/cib/*`，然后重新启动两者。少了第二条命令，Pacemaker 会保留旧集群的状态，例如 `cluster-name=debian`。
+  look: corosync-cfgtool -s
+
+- code: corosync.not-reloadable
+  when:
+    corosync.notLoaded: { not: [] }
+    corosync.notReloadable: { not: [] }
+    corosync.boundAddresses: { not: [127.0.0.1] }
+  message:
+    en: >-
+      corosync on {{node}} has not loaded these settings from its file, and a reload cannot change them:
+      {{corosync.notReloadable}}. Stop Pacemaker and corosync on all controllers, and then start them again. If you
+      restart only one, the others may reject it and fence it.
+    zh-CN: >-
+      {{node}} 上的 corosync 还没有采用文件里的这些设置，而且重新加载也无法更改它们：{{corosync.notReloadable}}。请先在所有控制节点上停止 Pacemaker 和 corosync，再重新启动。如果只重启一个节点，其他节点可能会拒绝它并把它隔离。
+  look: corosync-cmapctl totem. quorum. nodelist.
+
 - code: corosync.not-loaded
-  when: { corosync.notLoaded: { not: [] } }
+  when: { corosync.notLoaded: { not: [] }, corosync.notReloadable: [] }
   message:
     en: >-
       corosync on {{node}} has not loaded these settings from its file: {{corosync.notLoaded}}. The file was changed
-      after corosync had read it. `corosync-cfgtool -R` makes all nodes read it again, but some settings take effect
-      only after a restart.
+      after corosync had read it. `corosync-cfgtool -R` makes all nodes read their files again.
     zh-CN: >-
-      {{node}} 上的 corosync 与文件不一致：{{corosync.notLoaded}}。文件是在读取之后才改的。`corosync-cfgtool -R` 会让所有节点重新读取；有些设置则需要重启。
+      {{node}} 上的 corosync 与文件不一致：{{corosync.notLoaded}}。文件是在读取之后才改的。`corosync-cfgtool -R` 会让所有节点重新读取各自的文件。
   look: corosync-cmapctl totem. quorum. nodelist.
 
 - code: corosync.long-token

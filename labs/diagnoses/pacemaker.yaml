@@ -45,10 +45,11 @@
     en: >-
       The cluster has a node that is not one of the three controllers: {{pacemaker.strangers}}. If no such machine
       exists, the entry was added by hand or is left from an older cluster, such as Debian's cluster of one. Pacemaker
-      never hears from that node, and starts no resource until it has fenced that node. Remove the node from
-      corosync.conf if it is there, and then run `crm_node --force --remove` with its name on any controller.
+      never hears from that node, and starts no resource until it has fenced that node. If corosync.conf has the
+      node, remove it there and run `corosync-cfgtool -R`. Then run `crm_node --force --remove` with its name on any
+      controller.
     zh-CN: >-
-      集群里有一个不属于三个控制节点的节点：{{pacemaker.strangers}}。如果没有这台机器，那就是有人手工写进去的，或者是旧集群（例如 Debian 自带的单节点集群）留下的。集群永远收不到它的消息，要先把它关掉，在那之前什么都不启动。在任意一个控制节点上执行 `crm_node --force --remove` 加上它的名称，就能去掉它；如果 corosync.conf 里也有它，要先从那里删掉。
+      集群里有一个不属于三个控制节点的节点：{{pacemaker.strangers}}。如果没有这台机器，那就是有人手工写进去的，或者是旧集群（例如 Debian 自带的单节点集群）留下的。集群永远收不到它的消息，要先把它关掉，在那之前什么都不启动。在任意一个控制节点上执行 `crm_node --force --remove` 加上它的名称，就能去掉它；如果 corosync.conf 里也有它，要先从那里删掉，并执行 `corosync-cfgtool -R`。
   look: crm_node --list; crm_mon -1
 
 - code: pacemaker.starts-in-standby
@@ -140,6 +141,31 @@
     zh-CN: >-
       有隔离设备指向的不是它所对应的机器（设备和实际指向的机器）：{{pacemaker.fenceMistargeted}}。它能启动，也会报告成功，因为它连到的那个 BMC 是好的。结果健康的机器被关掉，故障的那台继续运行。
   look: crm configure show type:primitive
+
+- code: pacemaker.fence-target-fixed
+  when: { pacemaker.fenceOverrides: { not: [] } }
+  explains: [run(power.outlets).lines]
+  rank: 1
+  message:
+    en: >-
+      A parameter of a fence device overrides its host map or host list: {{pacemaker.fenceOverrides}}. Whichever
+      controller has failed, the agent then switches the same machine, or none. Delete this parameter from a device for
+      several machines, such as a power strip. A BMC needs a device of its own for each controller.
+    zh-CN: >-
+      隔离设备的一个参数覆盖了它的主机映射或主机列表：{{pacemaker.fenceOverrides}}。这样，无论哪个控制节点出故障，隔离代理操作的都是同一台机器，或者哪台都不操作。如果设备管理多台机器（例如电源插排），请删除这个参数。使用 BMC 时，每个控制节点都需要自己的设备。
+  look: crm configure show type:primitive
+
+- code: pacemaker.fence-agent-missing
+  when: { agents.missingFenceAgents: { not: [] } }
+  explains: [pacemaker.fenceReady]
+  rank: 1
+  message:
+    en: >-
+      {{node}} has no fence agent {{agents.missingFenceAgents}}, so it cannot fence another controller. Install the
+      agent's package there, or correct the agent's name in the device.
+    zh-CN: >-
+      {{node}} 上没有隔离代理 {{agents.missingFenceAgents}}，所以它无法隔离其他控制节点。请在该节点上安装代理的软件包，或者改正设备里的代理名称。
+  look: ls /usr/sbin/fence_*
 
 - code: pacemaker.fence-unrestricted
   when: { pacemaker.fenceUnrestricted: { not: [] } }
@@ -255,6 +281,31 @@
     zh-CN: >-
       虚拟 IP 的资源代理找不到可用的网卡：“{{pacemaker.lastFailure}}”。可能是地址不在本机的网络里、掩码不对，或者写了一个这里没有的 `nic`。失败记录过期或被清除之后，集群才会再试；原因不除，还会失败。
   look: crm configure show vip; ip -4 -brief address
+
+- code: pacemaker.unit-missing
+  when: { agents.missingUnits: { not: [] } }
+  explains: [pacemaker.started, pacemaker.failedStarts]
+  rank: 1
+  message:
+    en: >-
+      {{node}} has no unit {{agents.missingUnits}} that systemd can start, so Pacemaker cannot move the service there.
+      Each controller needs the unit, and it must not be masked. Pacemaker copies its configuration to all nodes, but
+      no files.
+    zh-CN: >-
+      {{node}} 上没有 systemd 能启动的单元 {{agents.missingUnits}}，所以 Pacemaker 无法把服务迁移过去。每个控制节点都需要这个单元，而且不能屏蔽（mask）它。Pacemaker 会把自己的配置复制到所有节点，但不会复制文件。
+  look: systemctl list-unit-files --state=masked,bad; ls /etc/systemd/system
+
+- code: pacemaker.resource-agent-missing
+  when: { agents.missingResourceAgents: { not: [] } }
+  explains: [pacemaker.started, pacemaker.failedStarts]
+  rank: 1
+  message:
+    en: >-
+      {{node}} has no resource agent {{agents.missingResourceAgents}}, so Pacemaker cannot move the resource there.
+      Install the agent's package there, or correct the agent's name in the resource.
+    zh-CN: >-
+      {{node}} 上没有资源代理 {{agents.missingResourceAgents}}，所以 Pacemaker 无法把资源迁移过去。请在该节点上安装代理的软件包，或者改正资源里的代理名称。
+  look: ls /usr/lib/ocf/resource.d/*
 
 # It comes after the causes that say why a start fails.
 - code: pacemaker.failed-start

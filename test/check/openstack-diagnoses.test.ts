@@ -1,13 +1,19 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, topologyOf } from '../../src/common/topology.ts'
+import { joinOutput } from '../../src/probe/output.ts'
 import { probes } from '../../src/probe/registry.ts'
-import { edit, readRecorded } from '../probe/recorded.ts'
+import { edit, nonce, readRecorded } from '../probe/recorded.ts'
 import { everywhere, labOf } from './lab.ts'
 
 /** Recordings of controllers with both labs solved, edited for faults that `quorate verify` does not make. */
 const at = topologyOf('10.77')
 const recorded = (node: NodeName): string => readFileSync(`test/fixtures/openstack/solved.${node}.txt`, 'utf8')
+
+const nothingMissing = joinOutput(
+  { sections: new Map([['agents.missing', { output: '', exitCode: 0 }]]), exitCode: 0 },
+  nonce
+)
 
 type Change = readonly [section: string, from: string | RegExp, to: string]
 
@@ -21,6 +27,7 @@ const factsWith = (...changes: readonly Change[]) =>
     const cluster = readFileSync(`test/fixtures/pacemaker/solved-13.${node}.txt`, 'utf8')
     return {
       ...readRecorded(node, cluster, ['pacemaker'], at),
+      ...readRecorded(node, nothingMissing, ['agents'], at),
       ...readRecorded(node, output, ['keystone', 'placement', 'cinder', 'prometheus', 'pager'], at)
     }
   })

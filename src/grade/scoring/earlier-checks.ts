@@ -38,12 +38,15 @@ const judgedSince: Readonly<Record<string, string>> = {
 }
 
 const withoutLaterFacts = (lab: CourseLab, check: FactCheck, version: string): FactCheck => {
-  const all = Object.entries(check.expect)
-  const known = all.filter(([fact]) => {
+  const isKnown = (fact: string): boolean => {
     const since = judgedSince[fact] ?? judgedSince[`${lab.id}.${check.id} ${fact}`]
     return since === undefined || isAtLeast(version, since)
+  }
+  const strip = <Version extends Pick<FactCheck, 'expect'>>(whole: Version): Version => ({
+    ...whole,
+    expect: Object.fromEntries(Object.entries(whole.expect).filter(([fact]) => isKnown(fact)))
   })
-  return known.length === all.length ? check : { ...check, expect: Object.fromEntries(known) }
+  return Object.keys(check.expect).every(isKnown) ? check : { ...strip(check), earlier: check.earlier?.map(strip) }
 }
 
 export const asSubmitted = (lab: CourseLab, { looks, experiments, quorate }: Submission): CourseLab => ({

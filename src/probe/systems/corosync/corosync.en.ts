@@ -27,6 +27,7 @@ export const en = {
     quorumSettings: 'quorum settings in the file',
     digest: 'digest of corosync.conf',
     notLoaded: 'settings that the running corosync has not loaded',
+    notReloadable: 'changed settings that need a restart',
     configurationErrors: 'what corosync finds wrong with its file',
     keyPresent: 'there is an authkey',
     keyHash: 'hash of the authkey',

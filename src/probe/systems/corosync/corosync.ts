@@ -94,10 +94,11 @@ export const corosync = defineProbe({
     const cipher = totem && protection(totem, 'crypto_cipher', 'aes256')
     const hash = totem && protection(totem, 'crypto_hash', 'sha256')
     const bound = links?.all.map(({ address }) => address)
+    const notLoaded = root && cmap ? [...differences(root.sections, entries, cmap)] : []
 
     return {
       kind: 'known',
-      ...lose(overdue && !suspended && ['members', 'quorum', 'links', 'notLoaded']),
+      ...lose(overdue && !suspended && ['members', 'quorum', 'links', 'notLoaded', 'notReloadable']),
       changedSecondsAgo: Math.max(0, Math.min(unit.now - unit.changedAt, membershipSecondsAgo(log))),
       facts: {
         version: version.version,
@@ -136,7 +137,8 @@ export const corosync = defineProbe({
         totemSettings: sharedSettings.flatMap((line) => (line.startsWith('totem.') ? [line.slice(6)] : [])),
         quorumSettings: sharedSettings.flatMap((line) => (line.startsWith('quorum.') ? [line.slice(7)] : [])),
         digest: root && createHash('sha256').update(sharedSettings.join('\n')).digest('hex').slice(0, 12),
-        notLoaded: root && cmap ? [...differences(root.sections, entries, cmap)] : [],
+        notLoaded,
+        notReloadable: notLoaded.filter((key) => needsRestart(key, entries, known ?? [])),
 
         configurationErrors: errorsIn(sections.validation.output).filter((text) => !isAboutKey(text)),
 
@@ -253,6 +255,16 @@ const differences = (
     return changed || other(`${at}.nodeid`, id) ? [`nodelist.node.${id}`] : []
   })
   return [...plain, ...ofNodes]
+}
+
+const readOnlyAtStart = /^(?:totem\.(?:cluster_name|transport|ip_version|netmtu|secauth|version)|quorum\.provider)$/
+
+/** A reload can add and remove nodes and links, but cannot give a link another address. */
+const needsRestart = (key: string, written: readonly ConfiguredNode[], running: readonly ConfiguredNode[]): boolean => {
+  const isNamed = ({ id }: ConfiguredNode): boolean => key === `nodelist.node.${id}`
+  const now = running.find(isNamed)?.addresses
+  const wanted = [...(written.find(isNamed)?.addresses ?? [])]
+  return readOnlyAtStart.test(key) || wanted.some(([link, address]) => (now?.get(link) ?? address) !== address)
 }
 
 const isRecent = (log: readonly LogLine[], sign: RegExp): boolean =>

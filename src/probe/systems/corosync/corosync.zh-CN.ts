@@ -27,6 +27,7 @@ export const zhCN = {
     quorumSettings: '仲裁的设置',
     digest: 'corosync.conf 含义的摘要',
     notLoaded: '运行中的 corosync 尚未采用的设置',
+    notReloadable: '需要重启才能生效的已更改设置',
     configurationErrors: 'corosync 在配置文件里发现的错误',
     keyPresent: '存在 authkey',
     keyHash: 'authkey 的哈希值',

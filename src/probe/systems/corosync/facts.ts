@@ -56,7 +56,9 @@ export const corosyncFacts = {
     /** A digest of the settings that all nodes have to share. */
     digest: z.string().optional(),
     /** Settings with another value in the running corosync than in the file. */
-    notLoaded: z.array(z.string())
+    notLoaded: z.array(z.string()),
+    /** Those of them that a reload refuses or ignores. */
+    notReloadable: z.array(z.string())
   },
   validation: {
     /** The errors that corosync finds in its file as it is now: it will not load it, nor start with it. */

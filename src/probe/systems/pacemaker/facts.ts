@@ -122,6 +122,8 @@ export const pacemakerFacts = {
      * would fence controller2.
      */
     fenceMistargeted: z.array(z.string()).optional(),
+    /** `strip port=03`: parameters that take the place of the target, which Pacemaker would pass to the agent. */
+    fenceOverrides: z.array(z.string()).optional(),
     /** Names in the host lists of fence devices that are no controllers. */
     fenceStrangers: z.array(z.string()).optional(),
     /** Fence devices without a list of hosts: the cluster may use them for any node. */

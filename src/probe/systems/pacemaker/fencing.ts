@@ -10,15 +10,29 @@ export const isFencing = ({ agent }: { readonly agent: string }): boolean => age
 export const isUnsolved = ({ target, status }: Fencing, { nodes }: ClusterStatus): boolean =>
   status === 'failed' && nodes.some(({ name, online, unclean }) => name === target && (!online || unclean))
 
+/** The pairs of a node and its outlet. */
+const hostMapOf = ({ parameters }: ConfiguredResource): readonly (readonly string[])[] =>
+  (parameters.get('pcmk_host_map')?.match(/[^\s;]+/g) ?? []).map((entry) => entry.split(/[:=]/))
+
 /** The nodes that a fence device is for; undefined if its configuration lists none. */
-const victimsOf = ({ parameters }: ConfiguredResource): readonly string[] | undefined => {
-  const list = parameters.get('pcmk_host_list')?.split(/[\s,;]+/)
-  const map = parameters
-    .get('pcmk_host_map')
-    ?.split(/[\s;]+/)
-    .map((entry) => entry.split(/[:=]/)[0] ?? '')
-  const victims = [...(list ?? []), ...(map ?? [])].filter((name) => name !== '')
+const victimsOf = (device: ConfiguredResource): readonly string[] | undefined => {
+  const list = device.parameters.get('pcmk_host_list')?.split(/[\s,;]+/) ?? []
+  const victims = [...list, ...hostMapOf(device).map(([node = '']) => node)].filter((name) => name !== '')
   return victims.length === 0 ? undefined : victims
+}
+
+/** Two names of the parameter in which an agent gets its target. */
+const outletNames = ['plug', 'port']
+
+/** The parameters that keep a device from switching the machine that Pacemaker asks for. */
+const overridesOf = (device: ConfiguredResource): readonly string[] => {
+  const isShared = nodeNames.filter((name) => victimsOf(device)?.includes(name)).length > 1
+  const overrides = ([name, value]: readonly [string, string]): boolean => {
+    if (outletNames.includes(name)) return isShared || hostMapOf(device).some(([, outlet]) => outlet !== value)
+    if (name === 'pcmk_host_argument') return isShared && !outletNames.includes(value)
+    return isShared && /^systems[_-]uri$/.test(name)
+  }
+  return [...device.parameters].filter(overrides).map(([name, value]) => `${device.name} ${name}=${value}`)
 }
 
 /** The controller in the Redfish address of a fence device. */
@@ -42,6 +56,7 @@ export const fencingOf = (running: readonly RunningResource[], { resources, cons
       const isForOther = nodeNames.some((name) => isFor(device, name))
       return target === undefined || isFor(device, target) || !isForOther ? [] : [`${device.name} ${target}`]
     }),
+    fenceOverrides: devices.flatMap(overridesOf),
     fenceStrangers: devices.flatMap((device) => victimsOf(device) ?? []).filter((name) => !isNodeName(name)),
     fenceUnrestricted: devices.filter((device) => victimsOf(device) === undefined).map(({ name }) => name),
     fenceOnVictim: nodeNames.filter((name) =>

@@ -63,6 +63,7 @@ export const en = {
     fenceable: 'controllers with a fence device',
     fenceReady: 'controllers with a running fence device',
     fenceMistargeted: 'fence devices with the address of another machine',
+    fenceOverrides: 'parameters that override the target of a fence device',
     fenceStrangers: 'unknown names in the host lists of fence devices',
     fenceUnrestricted: 'fence devices without a list of hosts',
     fenceOnVictim: 'controllers that may run their own fence device',

@@ -63,6 +63,7 @@ export const zhCN = {
     fenceable: '有隔离设备的控制节点',
     fenceReady: '隔离设备正在运行的控制节点',
     fenceMistargeted: '地址属于其他机器的隔离设备',
+    fenceOverrides: '覆盖了隔离设备目标的参数',
     fenceStrangers: '隔离设备主机列表中的未知名称',
     fenceUnrestricted: '没有主机列表的隔离设备',
     fenceOnVictim: '可能自己运行自己的隔离设备的控制节点',

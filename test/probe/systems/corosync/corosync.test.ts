@@ -83,7 +83,8 @@ describe('corosync.conf', () => {
       misplaced: ['controller2 10.99.0.21 10.99.1.12'],
       onManagement: ['controller1', 'controller3'],
       onCluster: [...nodeNames],
-      notLoaded: ['nodelist.node.2']
+      notLoaded: ['nodelist.node.2'],
+      notReloadable: ['nodelist.node.2']
     })
   })
 
@@ -99,7 +100,8 @@ describe('corosync.conf', () => {
 
   it('may have settings that the running corosync has not loaded', () => {
     expect(given('file', (text) => text.replace('token: 3000', 'token: 5000'))).toMatchObject({
-      notLoaded: ['totem.token']
+      notLoaded: ['totem.token'],
+      notReloadable: []
     })
   })
 

@@ -206,6 +206,19 @@ describe('fence devices', () => {
     expect(mapped).toMatchObject({ fenceable: [...nodeNames], fenceUnrestricted: [] })
   })
 
+  it.each([
+    ['controller1:01;controller2:02', 'port', '02', true],
+    ['controller1:01', 'plug', '02', true],
+    ['controller1:01', 'plug', '01', false],
+    ['controller1:01;controller2:02', 'pcmk_host_argument', 'none', true],
+    ['controller1:01;controller2:02', 'pcmk_host_argument', 'plug', false],
+    ['controller1:01', 'pcmk_host_argument', 'none', false]
+  ])('with the map %s and %s=%s have an override: %s', (map, name, value, isOverride) => {
+    const pairs = `name="pcmk_host_map" value="${map}"/><nvpair name="${name}" value="${value}"`
+    const { fenceOverrides } = device((text) => text.replace('name="pcmk_host_list" value="controller1"', pairs))
+    expect(String(fenceOverrides).includes(`fence-controller1 ${name}=${value}`)).toBe(isOverride)
+  })
+
   it('may be allowed to run on the node that they fence', () => {
     expect(device((text) => text.replace(/<rsc_location [^>]*rsc="fence-controller3"[^>]*>\n/, ''))).toMatchObject({
       fenceOnVictim: ['controller3']
