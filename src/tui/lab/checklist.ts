@@ -44,6 +44,8 @@ export interface Group {
   readonly entries: readonly Entry[]
   /** Whether the lesson is open at this task. */
   readonly isInHand: boolean
+  /** Whether the lesson is open at an earlier page. */
+  readonly isAhead: boolean
   /** What the learner still has to do, even if all checks pass: those of some tasks pass before the work begins. */
   readonly owes?: 'reading' | 'questions' | undefined
   /** In a lab of questions: how many the task has, and how many of them were answered correctly. */
@@ -76,10 +78,11 @@ export const groupChecks = (
   values: Values,
   known: Known = {}
 ): readonly Group[] =>
-  lab.tasks.map((task) => ({
+  lab.tasks.map((task, at) => ({
     task,
     title: fillIn(task.title[locale], values),
     isInHand: task.id === known.task,
+    isAhead: at > lab.tasks.findIndex(({ id }) => id === known.task),
     ...(isOfQuestions(lab)
       ? { questions: questionsOf(lab, task, known.understood ?? []) }
       : { owes: owedBy(lab, task, known) }),
@@ -183,7 +186,7 @@ export const stateOf = (group: Group): TaskState | undefined => {
   if (state === 'failed') return state
   if (entries.some(({ outcome }) => outcome === undefined)) return undefined
   if (owedNow(group) === undefined) return state
-  return group.isInHand || group.owes === 'questions' ? 'under-way' : 'not-begun'
+  return group.isAhead && group.owes === 'reading' ? 'not-begun' : 'under-way'
 }
 
 /** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
