@@ -170,7 +170,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/rollback': {
     job: "replaces the controllers' state for a learner, and says before what that loses",
-    imports: ['lab/machines', 'lab/study', 'lab/snapshots', 'lab/store', 'check', 'course']
+    imports: ['lab/machines', 'lab/study', 'lab/inspect', 'lab/snapshots', 'lab/store', 'check', 'course']
   },
   'lab/machines': {
     job: 'creates, starts and removes the machines of a lab',
