@@ -269,6 +269,8 @@
     rabbitmq.singleQueues: []
     rabbitmq.incompleteQueues: []
   points: 1
+  earlier:
+    - { before: 0.8.0, expect: { rabbitmq.serviceQueues: { oneOf: [quorum, mirrored] } } }
 
 - id: copies
   task: survive

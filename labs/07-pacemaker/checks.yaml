@@ -381,6 +381,13 @@
   within: 60s
   points: 2
   earlier:
+    - before: 0.7.1
+      expect:
+        pacemaker.agents: { includes: 'vip ocf:heartbeat:IPaddr2' }
+        pacemaker.parameters: { includes: 'vip ip={{vip}}' }
+        pacemaker.started: { includes: vip }
+        pacemaker.addressesBeside: []
+        pacemaker.addressesAstray: []
     - expect:
         pacemaker.agents: { includes: 'vip ocf:heartbeat:IPaddr2' }
         pacemaker.parameters: { includes: 'vip ip={{vip}}' }
@@ -503,6 +510,11 @@
   within: 60s
   points: 1
   earlier:
+    - before: 0.7.1
+      expect:
+        pacemaker.agents: { includes: 'volume systemd:lab-volume' }
+        pacemaker.started: { includes: volume }
+        pacemaker.disabled: { not: { includes: volume } }
     - expect:
         pacemaker.agents: { includes: 'volume systemd:lab-volume' }
         pacemaker.started: { includes: volume }

@@ -107,6 +107,8 @@
   orExpect: { haproxy.active: true, haproxy.listensAtVip: true, haproxy.boundTwice: [], haproxy.clusterControlled: false }
   within: 15s
   points: 1
+  earlier:
+    - { before: 0.7.1, expect: { haproxy.active: true, haproxy.listensAtVip: true, haproxy.boundTwice: [] } }
 
 - id: client-connections
   task: balance

@@ -473,6 +473,7 @@
   within: 150s
   points: 1
   earlier:
+    - { before: 0.7.1, expect: { cinder.managed: true, cinder.enabled: false } }
     - expect: { cinder.managed: true, cinder.enabled: false, pacemaker.failedStarts: { not: { includes: cinder-volume } } }
 
 - id: once

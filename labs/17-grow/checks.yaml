@@ -94,6 +94,8 @@
   within: 60s
   points: 2
   earlier:
+    - before: 0.7.1
+      expect: { pacemaker.online: *all, pacemaker.enabled: true, file(/var/lib/quorate/defects-grow).exists: true }
     - expect:
         pacemaker.online: *all
         pacemaker.enabled: true
@@ -113,6 +115,8 @@
   expect: { haproxy.upServers: *all, haproxy.writers: 1, pacemaker.failedStarts: { not: { includes: haproxy } } }
   within: 30s
   points: 2
+  earlier:
+    - { before: 0.7.1, expect: { haproxy.upServers: *all, haproxy.writers: 1 } }
 
 - id: protected
   task: address

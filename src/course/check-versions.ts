@@ -5,11 +5,22 @@ import type { FactCheck } from './schema/check.ts'
 /** These keys change no points, and may read the script of today's version. */
 const keysOfProgress = ['notBegun', 'underWay', 'failsAtOnce'] as const
 
-/** The newest version of a check whose probes are all in some stored output; today's version if there is none. */
-export const findVersion = (check: FactCheck, hasProbe: (probe: ProbeId) => boolean): FactCheck => {
+/**
+ * The newest version of a check that existed when some output was stored, and whose probes are all in that output.
+ * Today's version if there is none.
+ * @param isBefore whether the output was stored before a version of Quorate
+ */
+export const findVersion = (
+  check: FactCheck,
+  hasProbe: (probe: ProbeId) => boolean,
+  isBefore: (version: string) => boolean = () => false
+): FactCheck => {
   const isStored = (facts: readonly string[]): boolean => probesOf(facts).every(hasProbe)
   const lacking = keysOfProgress.filter((key) => !isStored(Object.keys(check[key] ?? {})))
   const common = { ...check, ...Object.fromEntries(lacking.map((key) => [key, undefined])) }
-  const earlier = (check.earlier ?? []).map(({ needs = check.needs, ...rest }) => ({ ...common, ...rest, needs }))
-  return [check, ...earlier.toReversed()].find((version) => isStored(factsOfCheck(version))) ?? check
+  const { earlier = [] } = check
+  const all = [...earlier.map(({ needs = check.needs, run, expect }) => ({ ...common, needs, run, expect })), check]
+  const newest = earlier.findIndex(({ before }) => before !== undefined && isBefore(before))
+  const existing = newest === -1 ? all : all.slice(0, newest + 1)
+  return existing.findLast((version) => isStored(factsOfCheck(version))) ?? check
 }

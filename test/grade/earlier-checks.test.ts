@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
+import { factChecksOf } from '../../src/course/course.ts'
+import { examAsLab } from '../../src/course/grading/exam.ts'
 import { readRecording } from '../../src/course/recordings.ts'
 import { heaviest } from '../../src/grade/finding.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
@@ -112,6 +114,38 @@ describe('a submission that was made with earlier checks', () => {
   it("gets none for the earlier steps if it says that it has run today's", async () => {
     const whole = await submissionOf('takeover.solved')
     expect(await pointsOf({ ...whole, experiments: whole.experiments.map((one) => ({ ...one, revision: 1 })) })).toBe(4)
+  })
+})
+
+describe('an exam that was handed in with earlier checks', () => {
+  const times = { minutes: 60, opens: base.createdAt, closes: base.createdAt }
+  const exam = { id: 'midterm', labs: ['rabbitmq'], taught: true, ...times }
+  const file = { ...grading.course.file, grading: { hintCost: 0, exams: [exam] } }
+  const outcomeOf = async (check: string, homework: Submission) => {
+    const submission = {
+      ...homework,
+      labs: [exam.id],
+      experiments: [],
+      claimed: { ...base.claimed, outcomes: { [`midterm.rabbitmq-${check}`]: 'error' as const } }
+    }
+    const course = { ...grading.course, file }
+    const { report } = await regrade({ submission, key: 'key', isSigned: true }, { ...grading, course })
+    return report.labs.flatMap(({ checks }) => checks).find(({ id }) => id === `midterm.rabbitmq-${check}`)?.outcome
+  }
+
+  it.each([
+    ['0.7.1', 'pass'],
+    ['0.8.0', 'fail']
+  ])('of version %s has the outcome %s with a queue of one member', async (quorate, outcome) => {
+    const submission = await submissionOf('mistake.lost-member', 'labs/recordings/debian-13/rabbitmq')
+    expect(await outcomeOf('service-queues', { ...submission, quorate })).toBe(outcome)
+  })
+
+  it('finds the checks that an earlier version needs', () => {
+    const { checks } = examAsLab(grading.course, exam)
+    const needs = factChecksOf({ checks }).flatMap(({ earlier = [] }) => earlier.flatMap(({ needs = [] }) => needs))
+    expect(needs).toContain('rabbitmq-permissions')
+    expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(needs))
   })
 })
 

@@ -48,8 +48,10 @@ export const courseInExam = (course: Course, exam: ScheduledExam): Course => {
 /** In an exam, drills draw their causes independently of the homework. */
 export const drillSeed = (seed: string, exam: ScheduledExam | undefined): string => (exam ? `${seed}:${exam.id}` : seed)
 
-const renameInSteps = (check: CheckDefinition, named: (id: string) => string): CheckDefinition => {
-  if (!isBehaviour(check)) return check
+/** Renames the other checks that the steps or the earlier versions of a check name. */
+const renameInside = (check: CheckDefinition, named: (id: string) => string): CheckDefinition => {
+  if (!isBehaviour(check))
+    return { ...check, earlier: check.earlier?.map((version) => ({ ...version, needs: version.needs?.map(named) })) }
   const experiment = check.experiment.map(({ waitsFor, ...step }) =>
     waitsFor === undefined ? step : { ...step, waitsFor: { ...waitsFor, check: named(waitsFor.check) } }
   )
@@ -76,7 +78,7 @@ export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
     points: labs.reduce((sum, { points }) => sum + points, (exam.drills?.length ?? 0) * pointsOfDrill(course)),
     tasks: all(({ tasks }) => tasks),
     checks: all(({ checks }, named) =>
-      checks.map((one) => ({ ...renameInSteps(one, named), task: named(one.task), needs: one.needs.map(named) }))
+      checks.map((one) => ({ ...renameInside(one, named), task: named(one.task), needs: one.needs.map(named) }))
     ),
     quiz: all(({ quiz }, named) => quiz.map((one) => ({ ...one, task: one.task && named(one.task) }))),
     needs: [],

@@ -19,7 +19,7 @@ export const expandChecks = (lab: LabFile): LabFile => ({
   checks: lab.checks.map((check) => {
     if (isBehaviour(check)) return check
     const expanded = expectationsOfChecks.flatMap((key) => (check[key] ? [[key, withRun(check[key], check.run)]] : []))
-    const earlier = check.earlier?.map(({ needs, run, expect }) => ({ needs, run, expect: withRun(expect, run) }))
+    const earlier = check.earlier?.map((version) => ({ ...version, expect: withRun(version.expect, version.run) }))
     return { ...check, ...Object.fromEntries(expanded), ...(earlier && { earlier }) }
   })
 })

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { bound, expectation } from './matcher.ts'
-import { duration, form, id, nodeName, script, text } from './values.ts'
+import { duration, form, id, nodeName, quorateVersion, script, text } from './values.ts'
 
 /** The keys of both kinds of checks. */
 const common = {
@@ -61,7 +61,18 @@ const factCheck = z.strictObject({
       'How long the system may take after its last change, such as 30s. Grading waits that long before the check fails'
     ),
   earlier: z
-    .array(z.strictObject({ needs: z.array(id).optional(), run: script.optional(), expect: expectation }))
+    .array(
+      z.strictObject({
+        before: quorateVersion
+          .optional()
+          .describe(
+            'The version of Quorate that replaced it. Older submissions are judged by no later version of the check'
+          ),
+        needs: z.array(id).optional(),
+        run: script.optional(),
+        expect: expectation
+      })
+    )
     .optional()
     .describe('Earlier versions of the check, the oldest first. They judge the submissions that were made with them')
 })

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { releases } from '../../common/release.ts'
 import { locales } from '../../i18n/locales.ts'
 import { isTimeZone, parseMoment } from '../grading/moment.ts'
-import { form, id, packageName, text } from './values.ts'
+import { form, id, packageName, quorateVersion, text } from './values.ts'
 
 /** A value that differs per learner, drawn from the seed. */
 const variable = z.discriminatedUnion(
@@ -78,9 +78,7 @@ const grading = z
       .enum(['newest', 'best'])
       .optional()
       .describe('Which of several results of a student in one lab counts; the newest by default'),
-    minVersion: z
-      .string(form('version'))
-      .regex(/^\d+\.\d+\.\d+$/, form('version'))
+    minVersion: quorateVersion
       .optional()
       .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
     points: z

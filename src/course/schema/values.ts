@@ -46,3 +46,5 @@ export const duration = z
 
 /** A bash script in a lab. `assembleLab` has replaced `{ file: … }` with the text of that file. */
 export const script = z.string(form('script')).trim().min(1).meta({ id: 'script' })
+
+export const quorateVersion = z.string(form('version')).regex(/^\d+\.\d+\.\d+$/, form('version'))

@@ -3,7 +3,7 @@
 
 import { findVersion } from '../../course/check-versions.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck, FactCheck } from '../../course/schema/check.ts'
+import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 import { isAtLeast } from './versions.ts'
@@ -27,28 +27,6 @@ const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][nu
   return { ...check, experiment }
 }
 
-/**
- * Facts that come from output which earlier versions have recorded too, each with the first version that judged it.
- * With `LAB.CHECK` before the fact, this holds only for that check.
- */
-const judgedSince: Readonly<Record<string, string>> = {
-  'pacemaker.failedStarts': '0.7.1',
-  'rabbitmq.service-queues rabbitmq.singleQueues': '0.8.0',
-  'rabbitmq.service-queues rabbitmq.incompleteQueues': '0.8.0'
-}
-
-const withoutLaterFacts = (lab: CourseLab, check: FactCheck, version: string): FactCheck => {
-  const isKnown = (fact: string): boolean => {
-    const since = judgedSince[fact] ?? judgedSince[`${lab.id}.${check.id} ${fact}`]
-    return since === undefined || isAtLeast(version, since)
-  }
-  const strip = <Version extends Pick<FactCheck, 'expect'>>(whole: Version): Version => ({
-    ...whole,
-    expect: Object.fromEntries(Object.entries(whole.expect).filter(([fact]) => isKnown(fact)))
-  })
-  return Object.keys(check.expect).every(isKnown) ? check : { ...strip(check), earlier: check.earlier?.map(strip) }
-}
-
 export const asSubmitted = (lab: CourseLab, { looks, experiments, quorate }: Submission): CourseLab => ({
   ...lab,
   checks: lab.checks.map((check) =>
@@ -57,6 +35,10 @@ export const asSubmitted = (lab: CourseLab, { looks, experiments, quorate }: Sub
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)
         )
-      : findVersion(withoutLaterFacts(lab, check, quorate), (probe) => wasAsked(probe, looks))
+      : findVersion(
+          check,
+          (probe) => wasAsked(probe, looks),
+          (version) => !isAtLeast(quorate, version)
+        )
   )
 })
