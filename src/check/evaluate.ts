@@ -62,17 +62,25 @@ export interface Judgement {
   readonly tally?: { readonly failed: number; readonly runs: number }
 }
 
+/** Gives a check another outcome than its facts do, before the checks that need it are judged. A blocked check stays blocked. */
+export type Overrule = (check: FactCheck, outcome: Outcome) => Outcome | undefined
+
 /** Judges the checks of one lab. Pure: the same facts give the same judgements. */
-export const evaluate = (checks: readonly FactCheck[], facts: ClusterFacts, values: Values): readonly Judgement[] => {
+export const evaluate = (
+  checks: readonly FactCheck[],
+  facts: ClusterFacts,
+  values: Values,
+  overrule?: Overrule
+): readonly Judgement[] => {
   const done = new Map<string, Judgement>()
   const judge = (check: FactCheck, above: readonly string[]): Judgement => {
     const known = done.get(check.id)
     if (known !== undefined) return known
     const blockedBy = check.needs.map((id) => obstacle(id, [...above, check.id])).find((id) => id !== undefined)
-    const judgement: Judgement =
-      blockedBy === undefined
-        ? judgeEitherWay(check, facts, values)
-        : (judgeAtOnce(check, facts, values) ?? { check, outcome: 'blocked', nodes: [], blockedBy })
+    const blocked = blockedBy === undefined ? undefined : ({ check, outcome: 'blocked', nodes: [], blockedBy } as const)
+    const own = blocked ? (judgeAtOnce(check, facts, values) ?? blocked) : judgeEitherWay(check, facts, values)
+    const outcome = overrule?.(check, own.outcome)
+    const judgement: Judgement = outcome === undefined ? own : (blocked ?? { check, outcome, nodes: [] })
     done.set(check.id, judgement)
     return judgement
   }

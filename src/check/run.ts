@@ -5,7 +5,14 @@ import { fill } from '../course/variables.ts'
 import { probesOf } from '../probe/registry.ts'
 import { canExplain, diagnose, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
-import { type ClusterFacts, evaluate, type Judgement, type ProbeRun, type WantedFacts } from './evaluate.ts'
+import {
+  type ClusterFacts,
+  evaluate,
+  type Judgement,
+  type Overrule,
+  type ProbeRun,
+  type WantedFacts
+} from './evaluate.ts'
 import { collectLabByLab, fromSameProbes } from './lab-by-lab.ts'
 import type { CheckReport, LabResult } from './outcome.ts'
 import type { CheckedLabs } from './plan/plan.ts'
@@ -28,6 +35,8 @@ export interface CheckRun {
   readonly onWait?: ((report: CheckReport) => unknown) | undefined
   /** Called for each lab without a failure, as soon as its facts are known. A failure may still go away, so it waits for the report. */
   readonly onLab?: ((result: LabResult) => void) | undefined
+  /** For a submission whose evidence cannot judge each check. */
+  readonly overruleIn?: (lab: CourseLab) => Overrule
   /** Adds the experiments to the report. Without it, they are left out. */
   readonly experiments?: ((checked: CheckedLabs) => CheckReport | Promise<CheckReport>) | undefined
 }
@@ -38,7 +47,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const started = clock.now()
   const wanted = { ...wantedFor(course, labs), fillIn: (text: string) => fill(text, localization.values) }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
-    labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values))
+    labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values, run.overruleIn?.(lab)))
   const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
     const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
     const errorOutput = collectErrorOutput(judgements, facts)

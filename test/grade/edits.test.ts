@@ -372,6 +372,13 @@ describe.each(ages)('after a hand-in (%s file)', (age) => {
     expect(await afterEdit(change)).toMatchObject(held('- { keep: locks.bound, reason: "" }'))
   })
 
+  it('a removed check leaves the grade and its maximum, and holds nothing back', async () => {
+    expect(await afterEdit(remove('members'))).toMatchObject({
+      standing: 'graded',
+      points: { credit: 9.6, possible: 19 }
+    })
+  })
+
   it('an added prediction changes no points, and causes no finding', async () => {
     const addPrediction = inLab(({ quiz }) => ({
       quiz: [...quiz, ...quiz.slice(0, 1).map((first) => ({ ...first, id: 'predict', points: 0 }))]

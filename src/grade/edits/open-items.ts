@@ -8,16 +8,56 @@ import { type EditDecision, type EditedItem, type Finding, labOf, settle } from 
 import { addSums, type Credit, type LabGrade } from '../scoring/score.ts'
 import type { HandedIn } from './renames.ts'
 
-export interface OpenItem {
+/**
+ * What counts for a check or question after an edit (docs/reference/grading.md, "Edits after a hand-in").
+ * An `unblocked` check could not run at the hand-in, and can now. `left-out` means of the grade and of its maximum.
+ */
+export const itemResults = {
+  same: { withEvidence: 'judged', withoutEvidence: 'judged' },
+  changed: { withEvidence: 'judged', withoutEvidence: 'kept' },
+  unblocked: { withEvidence: 'judged', withoutEvidence: 'left-out' },
+  added: { withEvidence: 'judged', withoutEvidence: 'left-out' },
+  removed: { withEvidence: 'left-out', withoutEvidence: 'left-out' }
+} as const
+
+export interface ItemState {
+  readonly change: keyof typeof itemResults
+  readonly hasEvidence: boolean
+  /** The file has a result, but the learner may have been asked something else. */
+  readonly isUncertain?: true
+  /** Those in the item whose values the file does not tell. */
+  readonly variables?: readonly string[]
+  /** The verdict that an answer got at the hand-in. */
+  readonly wasRight?: boolean | undefined
+}
+
+/** An item that today's course does not judge. */
+export interface OpenItem extends ItemState {
   /** `<lab>.<name>` */
   readonly id: string
   readonly kind: 'check' | 'question'
   readonly points: number
-  readonly why: Exclude<EditedItem['why'], 'renamed'>
-  readonly variables?: readonly string[] | undefined
-  /** Of an answer that keeps its verdict. */
-  readonly wasRight?: boolean
+  readonly why: EditedItem['why']
 }
+
+export interface Edits {
+  /** Whether the learner handed in with another version of the course. */
+  readonly isEdited: boolean
+  readonly decisions: readonly EditDecision[]
+}
+
+const resultOf = ({ change, hasEvidence }: ItemState) =>
+  itemResults[change][hasEvidence ? 'withEvidence' : 'withoutEvidence']
+
+export const isLeftOut = (item: ItemState | undefined): boolean => item !== undefined && resultOf(item) === 'left-out'
+
+const explain = ({ change, isUncertain }: ItemState): OpenItem['why'] => {
+  if (change === 'changed') return isUncertain ? 'uncertain' : 'no-evidence'
+  return change === 'added' ? 'added' : 'never-run'
+}
+
+export const findOpenItem = (item: Pick<OpenItem, 'id' | 'kind' | 'points'>, state: ItemState): OpenItem | undefined =>
+  resultOf(state) === 'judged' ? undefined : { ...item, ...state, why: explain(state) }
 
 export const hasDecision = (decisions: readonly EditDecision[], action: EditDecision['action'], id: string): boolean =>
   decisions.some((decision) => decision.action === action && decision.item === id)
@@ -36,44 +76,40 @@ const wasRight = (handedIn: HandedIn, id: string): boolean | undefined => {
   return item && item.points > 0
 }
 
-interface QuestionRules {
-  readonly isEdited: boolean
-  readonly values: Values
-  readonly decisions: readonly EditDecision[]
-}
-
-const findOpenQuestion = (
+const compareQuestion = (
   handedIn: HandedIn,
   id: string,
   question: Question,
-  { isEdited, values, decisions }: QuestionRules
-): OpenItem | undefined => {
-  if (hasDecision(decisions, 'regrade', id)) return undefined
-  const item = { id, kind: 'question', points: question.points } as const
+  values: Values,
+  edits: Edits
+): ItemState => {
+  if (hasDecision(edits.decisions, 'regrade', id)) return { change: 'changed', hasEvidence: true }
   const answer = findAnswer(handedIn, id)
   if (answer === undefined) {
     // An older file does not list its questions, so only the instructor can say that one is new.
-    const isAdded = handedIn.submission.asked ? !findAsked(handedIn, item) : hasDecision(decisions, 'keep', id)
-    return isEdited && isAdded ? { ...item, why: 'added' } : undefined
+    const isAdded = handedIn.submission.asked
+      ? !findAsked(handedIn, { id, kind: 'question' })
+      : hasDecision(edits.decisions, 'keep', id)
+    return { change: edits.isEdited && isAdded ? 'added' : 'same', hasEvidence: false }
   }
   // With the same texts, another verdict comes from a corrected key.
-  if (hasSameTexts(question, answer) || (!isEdited && answer.asked === undefined)) return undefined
+  if (hasSameTexts(question, answer) || (!edits.isEdited && answer.asked === undefined))
+    return { change: 'same', hasEvidence: true }
   const before = wasRight(handedIn, id)
-  if (before === undefined || before === isRightAnswer(question, answer, values)) return undefined
-  return { ...item, why: 'uncertain', wasRight: before }
+  const hasEvidence = before === undefined || before === isRightAnswer(question, answer, values)
+  return { change: 'changed', hasEvidence, isUncertain: true, wasRight: before }
 }
 
 export const findOpenQuestions = (
   handedIn: HandedIn,
-  labs: readonly CourseLab[],
-  rules: QuestionRules
+  lab: CourseLab,
+  values: Values,
+  edits: Edits
 ): readonly OpenItem[] =>
-  labs.flatMap((lab) =>
-    lab.quiz.flatMap((question) => findOpenQuestion(handedIn, `${lab.id}.${question.id}`, question, rules) ?? [])
-  )
-
-/** An item that the learner was never tested on counts for neither the grade nor its maximum. */
-export const isLeftOut = ({ why }: Pick<OpenItem, 'why'>): boolean => why === 'added' || why === 'never-run'
+  lab.quiz.flatMap((question) => {
+    const item = { id: `${lab.id}.${question.id}`, kind: 'question', points: question.points } as const
+    return findOpenItem(item, compareQuestion(handedIn, item.id, question, values, edits)) ?? []
+  })
 
 export const withoutLeftOut = (lab: CourseLab, open: readonly OpenItem[]): CourseLab => {
   const wasAsked = (kind: OpenItem['kind']) => (item: { readonly id: string }) =>

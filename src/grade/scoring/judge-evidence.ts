@@ -1,17 +1,13 @@
 // Judges the recorded output and the answers of a submission with the instructor's checks and questions.
 
-import type { ClusterFacts } from '../../check/evaluate.ts'
 import { withExcuses } from '../../check/host-services.ts'
-import { addRecorded } from '../../check/plan/plan.ts'
-import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
-import { runChecks } from '../../check/run.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { findExam, gradedLabs } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { judgeEditedChecks, withoutUnjudgeable } from '../edits/checks.ts'
+import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
 import type { HandedIn } from '../edits/renames.ts'
 import type { EditDecision, Finding } from '../finding.ts'
@@ -39,40 +35,6 @@ const findValues = (submission: Submission, course: Course, isEdited: boolean) =
   return { values, unknown, findings }
 }
 
-const never = new AbortController().signal
-
-/** Runs the checks with the recorded facts in place of controllers. `misfits` are experiments with other steps than recorded. */
-const judgeAgain = async (
-  experiments: Submission['experiments'],
-  facts: ClusterFacts,
-  labs: readonly CourseLab[],
-  values: Values,
-  { course, messages, locale }: Judging
-) => {
-  const misfits: string[] = []
-  const report = await runChecks({
-    course,
-    labs: labs.filter((lab) => !isOfQuestions(lab)),
-    localization: new Localization({ messages, locale, values }),
-    // A submission has no facts that only explain failures.
-    collect: async () => ({ facts, explained: async () => facts }),
-    clock: { now: () => 0, sleep: async () => undefined },
-    signal: never,
-    experiments: (checked) =>
-      addRecorded(
-        checked,
-        ({ id, check }) => {
-          const given = experiments.find((experiment) => experiment.check === id)
-          const end = given && judgeRecordedExperiment(check, given, values)
-          if (given !== undefined && end === undefined) misfits.push(id)
-          return end
-        },
-        { runsAfterDamage: ({ id }) => experiments.some(({ check }) => check === id) }
-      )
-  })
-  return { report, misfits }
-}
-
 /**
  * @param labs those of the file, with the versions of their checks that fit it
  * @param isEdited whether the learner had another version of the course
@@ -83,24 +45,31 @@ export const judgeEvidence = async (
   grading: Judging,
   isEdited: boolean
 ) => {
-  const { course, messages, edits: decisions = [] } = grading
+  const { course, messages, locale, edits: decisions = [] } = grading
   const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn.submission, course, isEdited)
   const newer = findNewerChecks(handedIn.submission, gradedLabs(course))
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
   const submission = { ...handedIn.submission, experiments }
   const { looks, lab, quorate, excuses = [] } = submission
-  const withEvidence = isEdited ? withoutUnjudgeable(labs, submission) : labs
-  const facts = parseRecordedFacts(looks, withEvidence, topologyOf(lab.prefix), quorate)
-  const judge = (toJudge: readonly CourseLab[], recorded: Submission['experiments']) =>
-    judgeAgain(recorded, facts, toJudge, values, grading)
-  const checks = isEdited
-    ? await judgeEditedChecks({ submission, labs, unknownVariables, newer, decisions, judge })
-    : { ...(await judge(labs, experiments)), open: [] }
+  // One missing section would make all facts of its probe unknown.
+  const judgeable = labs.map((lab) => ({
+    ...lab,
+    checks: lab.checks.filter((check) => !lacksEvidence(check, submission))
+  }))
+  const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, topologyOf(lab.prefix), quorate)
+  const localization = new Localization({ messages, locale, values })
+  const checks = await judgeChecks(
+    { course, labs: labs.filter((lab) => !isOfQuestions(lab)), localization },
+    { submission, facts, isEdited, unknownVariables, newer, decisions }
+  )
   const findings: readonly Finding[] = [
     ...(newer.length === 0 ? [] : [{ code: 'newer-checks', checks: newer } as const]),
     ...checks.misfits.map((check) => ({ code: 'experiment', check }) as const),
     ...ofValues
   ]
-  const open = [...checks.open, ...findOpenQuestions(handedIn, labs, { isEdited, values, decisions })]
+  const open = [
+    ...checks.open,
+    ...labs.flatMap((lab) => findOpenQuestions(handedIn, lab, values, { isEdited, decisions }))
+  ]
   return { values, facts, experiments, report: withExcuses(checks.report, excuses, messages), open, findings }
 }
