@@ -90,18 +90,13 @@ export type Finding = FindingDetail & {
 
 type FindingDetail =
   | { readonly code: 'refused'; readonly why: Refusal | 'not-a-file' | 'unreadable' | 'not-understood' | 'too-costly' }
-  /** The signature does not fit the content. */
-  | { readonly code: 'signature' }
+  | { readonly code: 'signature' | 'journal-unreadable' | 'time-future' | 'other-content' }
   | { readonly code: 'journal'; readonly line: number }
-  | { readonly code: 'journal-unreadable' }
-  | { readonly code: 'other-course'; readonly found: string; readonly expected: string }
-  | { readonly code: 'other-content' }
-  | { readonly code: 'other-version'; readonly found: string; readonly expected: string }
-  /** The learner's program is older than `grading.minVersion`. */
-  | { readonly code: 'too-old'; readonly found: string; readonly expected: string }
-  | { readonly code: 'earlier-checks'; readonly checks: readonly string[] }
-  /** The instructor's course does not have the version of these experiments that the learner ran. */
-  | { readonly code: 'newer-checks'; readonly checks: readonly string[] }
+  | { readonly code: 'other-course' | 'other-version' | 'too-old'; readonly found: string; readonly expected: string }
+  | {
+      readonly code: 'incomplete' | 'newer-checks' | 'earlier-checks' | 'second-try'
+      readonly checks: readonly string[]
+    }
   | EditedItem
   /** With the instructor's course, these items have other points than at the hand-in. The numbers are the file's credit. */
   | {
@@ -114,7 +109,6 @@ type FindingDetail =
   | { readonly code: 'other-values'; readonly variables: readonly string[] }
   /** These labs were graded on the reference files. `experiments` have points, and never passed on the learner's own files. */
   | { readonly code: 'rebuilt'; readonly labs: readonly string[]; readonly experiments: readonly string[] }
-  | { readonly code: 'time-future' }
   | { readonly code: 'time-order'; readonly what: 'journal' | 'looks' | 'lab'; readonly at: string }
   | { readonly code: 'lab-not-created'; readonly lab: string }
   | { readonly code: 'machine-name'; readonly node: NodeName; readonly found: string }
@@ -127,10 +121,6 @@ type FindingDetail =
   | { readonly code: 'experiment'; readonly check: string }
   | { readonly code: 'drill'; readonly drill: string }
   | { readonly code: 'labs-missing'; readonly labs: readonly string[] }
-  /** These checks could not look, so their points are open. */
-  | { readonly code: 'incomplete'; readonly checks: readonly string[] }
-  /** These experiments have passed only when they were repeated. */
-  | { readonly code: 'second-try'; readonly checks: readonly string[] }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
   /** In a class: why the instructor's machine has no file with this lab. */
@@ -160,15 +150,11 @@ type FindingDetail =
       readonly more?: true
     }
   | { readonly code: 'twice'; readonly counts: string; readonly files: readonly string[] }
-  /** The file has another key than the earlier `file` of the student. It continues that work, or was begun anew. */
-  | { readonly code: 'continues'; readonly file: string }
-  | { readonly code: 'new-start'; readonly file: string }
+  /** The other `file` with this student's id has another key, or comes from another account of the learning platform. */
+  | { readonly code: 'continues' | 'new-start' | 'other-account'; readonly file: string }
   /** The student's other `file` has events that this one lacks, or has with another result. */
   | { readonly code: 'histories-differ'; readonly file: string; readonly events: readonly FinalEvent[] }
-  /** Another account of the learning platform has uploaded `file` under the same student id. */
-  | { readonly code: 'other-account'; readonly file: string }
-  | { readonly code: 'accepted'; readonly reason: string }
-  | { readonly code: 'rejected'; readonly reason: string }
+  | { readonly code: 'accepted' | 'rejected'; readonly reason: string }
   /** The instructor has made an exception for this student. */
   | { readonly code: 'adjusted'; readonly adjustment: Adjustment }
   /** `likely` is on the roster with nearly the same id. */
@@ -183,32 +169,58 @@ export type FindingCode = Finding['code']
  */
 export type Weight = 'refused' | 'withheld' | 'note'
 
-/** Findings that cast no doubt on a file. Each other one holds its grade back. */
-const notes: readonly FindingCode[] = [
-  'other-content',
-  'other-version',
-  'earlier-checks',
-  'second-try',
-  'points-changed',
-  'other-values',
-  'rebuilt',
-  'labs-missing',
-  'no-result',
-  'exam-remark',
-  'fell',
-  'other-total',
-  'adjusted',
-  'twice',
-  'continues',
-  'accepted',
-  'rejected'
-]
+/**
+ * What ends a doubt about a lab. `held-back.ts` decides each.
+ * - `accept`: the instructor has accepted the file
+ * - `credit`: the lab has a `credit` or an excuse
+ * - `other-result`: the result of another file counts
+ * - `no-gain`: the missing verdicts could not change the grade
+ */
+export type Lift = 'accept' | 'credit' | 'other-result' | 'no-gain'
+
+interface FindingRule {
+  readonly weight: Weight
+  /** A doubt is about the whole file, about its results in some labs, or about verdicts that some labs lack. */
+  readonly scope?: 'file' | 'results' | 'verdicts'
+  readonly liftedBy?: readonly Lift[]
+  readonly codes: readonly FindingCode[]
+}
+
+const ofFile = { weight: 'withheld', scope: 'file', liftedBy: ['accept', 'credit'] } as const
+const ofResults = { weight: 'withheld', scope: 'results', liftedBy: ['accept', 'credit', 'other-result'] } as const
+const ofVerdicts = { weight: 'withheld', scope: 'verdicts', liftedBy: ['accept', 'credit', 'no-gain'] } as const
+
+/** The table of docs/reference/grading.md, "Remarks". A row has the findings that an instructor treats alike. */
+export const findingRules = {
+  unreadable: { weight: 'refused', codes: ['refused'] },
+  altered: { ...ofFile, codes: ['signature', 'journal', 'journal-unreadable', 'drill'] },
+  contradicted: { ...ofFile, codes: ['facts', 'outcome', 'points', 'answer', 'experiment'] },
+  times: { ...ofFile, codes: ['time-future', 'time-order', 'lab-not-created'] },
+  machines: { ...ofFile, codes: ['machine-name', 'machine-address', 'machines-alike', 'other-controllers'] },
+  sender: { ...ofFile, codes: ['shared', 'other-account', 'not-in-roster', 'seed-not-assigned'] },
+  course: { ...ofFile, codes: ['other-course', 'too-old'] },
+  history: { ...ofResults, codes: ['new-start', 'histories-differ'] },
+  noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item'] },
+  version: {
+    weight: 'note',
+    codes: ['other-version', 'other-content', 'other-total', 'other-values', 'earlier-checks', 'points-changed']
+  },
+  work: { weight: 'note', codes: ['second-try', 'rebuilt', 'exam-remark', 'labs-missing', 'no-result'] },
+  files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
+} as const satisfies Record<string, FindingRule>
+
+const rulesByCode = new Map<FindingCode, FindingRule>(
+  Object.values(findingRules).flatMap((rule) => rule.codes.map((code) => [code, rule]))
+)
+
+/** The type of the parameter makes a finding without a row a type error. */
+export const ruleOf = (code: (typeof findingRules)[keyof typeof findingRules]['codes'][number]): FindingRule =>
+  rulesByCode.get(code) ?? findingRules.altered
 
 export const weightOf = (finding: Finding): Weight => {
-  if (finding.settled || notes.includes(finding.code)) return 'note'
   // An instructor may give the same seed to all students.
-  if (finding.code === 'shared' && finding.what === 'seed') return 'note'
-  return finding.code === 'refused' ? 'refused' : 'withheld'
+  const isSameSeed = finding.code === 'shared' && finding.what === 'seed'
+  return finding.settled || isSameSeed ? 'note' : ruleOf(finding.code).weight
 }
 
 /** Turns a doubt into a note. */

@@ -1,7 +1,6 @@
-// When a doubt about a file holds a grade back (docs/reference/grading.md, "When a grade is held back").
-// `weightOf` says which findings are doubts. The rules here lift those on which no grade depends.
+// Applies the scope and the lifts of `findingRules` to the files of one student.
 
-import { type Adjustment, type Finding, isAccepted, labOf, settle } from '../finding.ts'
+import { type Adjustment, type Finding, isAccepted, type Lift, labOf, ruleOf, settle, weightOf } from '../finding.ts'
 import type { LabGrade } from '../scoring/score.ts'
 import { givenCredit, isExcused } from './adjustments.ts'
 import { type Counts, findCounted, type GradedFile, listResults } from './counted.ts'
@@ -21,78 +20,72 @@ export interface StudentWork extends CountingRules {
 
 type FileWithFindings = GradedFile & { readonly findings: readonly Finding[] }
 
-/** The labs in which a finding misses verdicts. Such a finding concerns only these labs, and not the whole file. */
-const labsWithoutVerdict = (finding: Finding): readonly string[] => {
-  if (finding.code === 'incomplete' || finding.code === 'newer-checks') return finding.checks.map(labOf)
-  return finding.code === 'edited-item' && !finding.settled ? [labOf(finding.to ?? finding.item)] : []
+const lacksVerdicts = ({ code, settled }: Finding): boolean =>
+  ruleOf(code).scope === 'verdicts' && !(settled && code === 'edited-item')
+
+/** The labs that a finding names. */
+const labsIn = (finding: Finding, hintCost = 0): readonly string[] | undefined => {
+  if ('checks' in finding) return finding.checks.map(labOf)
+  if ('item' in finding) return [labOf(finding.to ?? finding.item)]
+  if (!('events' in finding)) return undefined
+  return finding.events.filter(({ kind }) => kind !== 'hint' || hintCost > 0).map(({ lab }) => lab)
 }
 
-const lacksVerdicts = (finding: Finding): boolean => labsWithoutVerdict(finding).length > 0
-
-/** An excuse or a `credit` decides a lab, whatever its files say. */
-const isDecided = ({ adjustments }: StudentWork, lab: string): boolean =>
-  isExcused(adjustments, lab) || givenCredit(adjustments, lab) !== undefined
-
-const needsFile = (work: StudentWork, lab: string): boolean => work.labs.includes(lab) && !isDecided(work, lab)
-
-const countsFrom = (work: StudentWork, lab: string, file: GradedFile): boolean =>
-  needsFile(work, lab) && findCounted(work.files, lab, work.counts)?.source === file
-
-const isComplete = ({ regraded }: GradedFile, lab: string): boolean =>
-  !regraded.findings.flatMap(labsWithoutVerdict).includes(lab)
+const listGaps = ({ regraded }: GradedFile, lab: string): readonly Finding[] =>
+  regraded.findings.filter((finding) => lacksVerdicts(finding) && labsIn(finding)?.includes(lab))
 
 /** The most credit that a result could have if all its items had a verdict. After an edit, that may be all points. */
-const highestCreditOf = ({ regraded }: GradedFile, { id, credit, possible, items }: LabGrade): number => {
-  const edits = regraded.findings.filter(({ code }) => code === 'edited-item')
-  if (edits.flatMap(labsWithoutVerdict).includes(id)) return possible
+const highestCreditOf = (file: GradedFile, { id, credit, possible, items }: LabGrade): number => {
+  if (listGaps(file, id).some(({ code }) => code === 'edited-item')) return possible
   const undecided = items.filter(({ outcome }) => outcome === 'error' || outcome === 'blocked')
   return undecided.reduce((sum, item) => sum + item.possible, credit)
 }
 
 /** Whether the grade waits for the verdicts that a file lacks in a lab. */
-const waitsForVerdicts = (work: StudentWork, lab: string, file: GradedFile): boolean => {
-  if (!needsFile(work, lab)) return false
+const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boolean => {
   const results = listResults(work.files, lab)
   const place = results.findIndex(({ source }) => source === file)
   const [own, counted] = [results[place], findCounted(work.files, lab, work.counts)]
   if (own === undefined || counted === undefined) return false
   // A newer, complete result settles the lab, even if it is not the best.
-  if (results.slice(0, place).some(({ source }) => isComplete(source, lab))) return false
+  if (results.slice(0, place).some(({ source }) => listGaps(source, lab).length === 0)) return false
   if (counted.source === file) return true
   return work.counts === 'best' && highestCreditOf(file, own.lab) > counted.lab.credit
 }
 
-/** A file with none of the labs that are asked for may be a wrong upload, so it matters until all of them are decided. */
-const areAllLabsDecided = (work: StudentWork, { regraded }: GradedFile): boolean => {
-  const inFile = work.labs.filter((lab) => regraded.handedIn.includes(lab))
-  const labs = inFile.length > 0 ? inFile : work.labs
-  return labs.length > 0 && labs.every((lab) => isDecided(work, lab))
+const lifts: Record<Lift, (work: StudentWork, file: FileWithFindings, lab: string) => boolean> = {
+  accept: (_work, file) => isAccepted(file),
+  credit: ({ adjustments }, _file, lab) => isExcused(adjustments, lab) || givenCredit(adjustments, lab) !== undefined,
+  'other-result': (work, file, lab) => findCounted(work.files, lab, work.counts)?.source !== file,
+  'no-gain': (work, file, lab) => !waitsForVerdicts(work, file, lab)
 }
 
-/** Whether a difference between a student's files changes no points. */
-const isHarmless = (work: StudentWork, file: GradedFile, finding: Finding): boolean => {
-  if (finding.code === 'new-start') return !work.labs.some((lab) => countsFrom(work, lab, file))
-  if (finding.code !== 'histories-differ') return false
-  const costly = finding.events.filter(({ kind }) => kind !== 'hint' || (work.hintCost ?? 0) > 0)
-  return !costly.some(({ lab }) => countsFrom(work, lab, file))
+/** A file with none of the labs that are asked for may be a wrong upload, so a doubt about it concerns all of them. */
+const labsOfFile = ({ labs }: StudentWork, { regraded }: GradedFile): readonly string[] => {
+  const own = labs.filter((lab) => regraded.handedIn.includes(lab))
+  return own.length > 0 ? own : labs
 }
 
-const isSettled = (work: StudentWork, file: FileWithFindings, finding: Finding): boolean =>
-  isAccepted(file) || areAllLabsDecided(work, file) || isHarmless(work, file, finding)
-
-const dropNeedlessVerdicts = (work: StudentWork, file: GradedFile, finding: Finding): readonly Finding[] => {
-  if (!lacksVerdicts(finding)) return [finding]
-  const waitsFor = (item: string): boolean => waitsForVerdicts(work, labOf(item), file)
-  if (!('checks' in finding)) return labsWithoutVerdict(finding).some(waitsFor) ? [finding] : []
-  const checks = finding.checks.filter(waitsFor)
-  return checks.length === 0 ? [] : [{ ...finding, checks }]
+const weigh = (work: StudentWork, file: FileWithFindings, finding: Finding): readonly Finding[] => {
+  if (weightOf(finding) !== 'withheld') return [finding]
+  const { scope, liftedBy = [] } = ruleOf(finding.code)
+  const labs = labsIn(finding, work.hintCost) ?? labsOfFile(work, file)
+  const openDespite = (applied: readonly Lift[]): readonly string[] =>
+    labs.filter((lab) => work.labs.includes(lab) && !applied.some((lift) => lifts[lift](work, file, lab)))
+  const isLifted = work.labs.length === 0 ? isAccepted(file) : openDespite(liftedBy).length === 0
+  const weighed = isLifted ? settle(finding) : finding
+  if (scope !== 'verdicts') return [weighed]
+  // A verdict that no grade needs is not worth a note.
+  const needed = openDespite(liftedBy.filter((lift) => lift !== 'accept'))
+  if (needed.length === 0) return []
+  return [
+    'checks' in weighed ? { ...weighed, checks: weighed.checks.filter((id) => needed.includes(labOf(id))) } : weighed
+  ]
 }
 
 /** The findings of a file as its student's grade has them. A doubt on which no grade depends is only a note there. */
 export const weighFindings = (work: StudentWork, file: FileWithFindings): readonly Finding[] =>
-  file.findings
-    .flatMap((finding) => dropNeedlessVerdicts(work, file, finding))
-    .map((finding) => (isSettled(work, file, finding) ? settle(finding) : finding))
+  file.findings.flatMap((finding) => weigh(work, file, finding))
 
 /**
  * - `counts`: a lab of the grade comes from the file

@@ -60,7 +60,7 @@ const editedItems: Record<EditedItem['why'], (p: EditedItem) => string> = {
     `${p.item} has another result than at the hand-in, and the learner may have seen ${p.variables === undefined ? 'another question, other choices or other values' : `another value of ${p.variables.join(', ')}`}. «keep» counts the old result, and «regrade» the new one.`
 }
 
-type Details = { [C in FindingCode]: Extract<Finding, { code: C }> }
+type Details = { [C in FindingCode]: Finding & { readonly code: C } }
 
 const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   refused: (p) => `Not graded: ${refusals[p.why]}.`,

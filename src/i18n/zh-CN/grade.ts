@@ -58,7 +58,7 @@ const editedItems: Record<EditedItem['why'], (p: EditedItem) => string> = {
     `${p.item} 的结果与提交时不同，而学生当时看到的${p.variables === undefined ? '题目、选项或参数值' : ` ${p.variables.join('、')} 的值`}可能与现在不同。“keep”沿用旧结果，“regrade”采用新结果。`
 }
 
-type Details = { [C in FindingCode]: Extract<Finding, { code: C }> }
+type Details = { [C in FindingCode]: Finding & { readonly code: C } }
 
 const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   refused: (p) => `没有评分：${refusals[p.why]}。`,
