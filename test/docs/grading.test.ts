@@ -1,0 +1,62 @@
+import { marked, type Tokens } from 'marked'
+import { describe, expect, it } from 'vitest'
+import { itemResults } from '../../src/grade/edits/open-items.ts'
+import { findingRules, ruleOf } from '../../src/grade/finding.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { zhCN } from '../../src/i18n/zh-CN/index.ts'
+import { read } from './pages.ts'
+
+const english = {
+  page: 'docs/reference/grading.md',
+  weights: en.grade.weights,
+  comma: ', ',
+  scopes: { file: 'file', results: 'results', verdicts: 'verdicts' },
+  lifts: { accept: 'accept', credit: 'credit', 'other-result': 'other result', 'no-gain': 'no gain' },
+  changes: { same: 'the same', changed: 'changed', unblocked: 'no longer blocked', added: 'added', removed: 'removed' },
+  results: { judged: 'judged', kept: 'as handed in', 'left-out': 'left out' }
+}
+
+const chinese = {
+  page: 'docs/reference/grading.zh-CN.md',
+  weights: zhCN.grade.weights,
+  comma: '、',
+  scopes: { file: '文件', results: '结果', verdicts: '结论' },
+  lifts: { accept: '接受', credit: '给分', 'other-result': '另有结果', 'no-gain': '不影响得分' },
+  changes: { same: '没有变', changed: '改过', unblocked: '不再被挡住', added: '新增', removed: '已删除' },
+  results: { judged: '重新评判', kept: '沿用提交时的结果', 'left-out': '不计入' }
+}
+
+describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lifts, changes, results }) => {
+  const tables = marked
+    .lexer(read(page))
+    .filter((token): token is Tokens.Table => token.type === 'table')
+    .map(({ rows }) => rows.map((cells) => cells.map(({ text }) => text)))
+  const tableWith = (cell: string) => tables.find(([first]) => first?.includes(cell))
+
+  it('gives each finding the weight, scope and lifts that the program does', () => {
+    const rows = Object.values(findingRules).map(({ codes }) => {
+      const { weight, scope, liftedBy = [] } = ruleOf(codes[0])
+      return [
+        codes.map((code) => `\`${code}\``).join(' '),
+        weights[weight],
+        scope ? scopes[scope] : '',
+        liftedBy.map((lift) => lifts[lift]).join(comma)
+      ]
+    })
+    expect(tableWith('`refused`')?.map((cells) => cells.slice(1))).toEqual(rows)
+  })
+
+  it('explains each lift', () => {
+    expect(tableWith(lifts.accept)?.map(([name]) => name)).toEqual(Object.values(lifts))
+  })
+
+  it('gives each edited item the result that the program does', () => {
+    const names: Record<string, string> = changes
+    const rows = Object.entries(itemResults).map(([change, { withEvidence, withoutEvidence }]) => [
+      names[change],
+      results[withEvidence],
+      results[withoutEvidence]
+    ])
+    expect(tableWith(changes.same)).toEqual(rows)
+  })
+})
