@@ -1,14 +1,18 @@
-import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
+import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
+import { readRecordings } from '../../src/drill/run/recordings.ts'
 import { heaviest } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { findResumable } from '../../src/grade/hand-in/resume.ts'
+import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
 import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
+import { en } from '../../src/i18n/en/index.ts'
 import { releaseOfLab } from '../../src/lab/machines/release.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
@@ -144,15 +148,67 @@ describe('the work of a learner of version 0.7.0', () => {
   })
 })
 
+describe('the work of a learner of version 0.8.0', () => {
+  const interrupted = join(released, 'interrupted-0.8.0')
+  const withExam = 'test/fixtures/courses/with-exam'
+  const gradeWith = async (course: string, file: string) => {
+    const grading = { ...(await loadGradingContext(home, course, en, 'en')), now: Date.UTC(2027, 1, 1) }
+    const taken = await gradeSubmission(join(released, file), grading)
+    if (taken.kind !== 'graded') throw new Error('not graded')
+    const { grade, handedIn, findings } = taken.regraded
+    const credits = grade.labs.flatMap(({ id, credit }) => (handedIn.includes(id) ? [[id, credit]] : []))
+    return { credits: Object.fromEntries(credits), weight: heaviest(findings) }
+  }
+
+  it('keeps the points of its submission, also those of a false alarm that has counted', async () => {
+    expect(await gradeWith('labs', 'submission-0.8.0.quorate')).toEqual({
+      credits: { memcached: 20, drills: 10 },
+      weight: 'note'
+    })
+  })
+
+  it('keeps the points of its exam', async () => {
+    expect(await gradeWith(withExam, 'exam-0.8.0.quorate')).toEqual({ credits: { midterm: 7 }, weight: 'note' })
+  })
+
+  it('comes back from its backup, with its hint, answers and drill', async () => {
+    const { files } = await readBackup(join(released, 'backup-0.8.0.quorate-backup'))
+    expect(files['signing-key.json']).toBe(await readFile(join(interrupted, 'signing-key.json'), 'utf8'))
+    await rm(home.record)
+    await mkdir(home.recordings, { recursive: true })
+    for (const [name, text] of Object.entries(planImport({}, files).after))
+      await writeFile(join(home.folder, name), text)
+    const { course, progress } = await openStudy(home, 'labs')
+    expect(progress.get('memcached')).toMatchObject({ points: 20, hints: { size: 1 } })
+    const counted = countedRun(course, listRuns(await readJournal(home)), 'stuck-messages')
+    expect(await readRecordings(home)).toContainEqual(expect.objectContaining({ run: counted?.run, cause: 'all-well' }))
+  })
+
+  it('has its ended exam, and goes on with its interrupted hand-in', async () => {
+    await cp(interrupted, home.folder, { recursive: true })
+    const { course, attempts } = await openStudy(home, withExam)
+    expect(attempts.get('midterm')).toMatchObject({ isEnded: true, stoppedAt: '2027-01-05T02:49:20.401Z' })
+    expect(await findResumable(home, course)).toMatchObject({
+      labs: ['memcached'],
+      startedAt: '2027-01-05T02:52:10.010Z',
+      snapshot: { name: 'hand-in/interrupted', key: 's-e49316246b' }
+    })
+  })
+})
+
 it('every format that was released has a sample', async () => {
   expect((await readdir(released)).sort()).toEqual([
     'backup-0.7.0.quorate-backup',
+    'backup-0.8.0.quorate-backup',
     'backup-1.quorate-backup',
     'class-1',
+    'exam-0.8.0.quorate',
     'interrupted-0.7.0',
+    'interrupted-0.8.0',
     'proof-1',
     'state-1',
     'submission-0.7.0.quorate',
+    'submission-0.8.0.quorate',
     'submission-1-solved.quorate',
     'submission-1.quorate'
   ])
