@@ -1,6 +1,6 @@
 // Joins the journals that one learner has written on two computers. No line is dropped, so nothing is given back.
 
-import { listRuns, type Run } from '../drill/judge/runs.ts'
+import { isFullRun, listRuns, type Run } from '../drill/judge/runs.ts'
 import { splitAtExams } from '../lab/store/attempts.ts'
 import { parseJournal, referenceTo } from '../lab/store/journal.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
@@ -78,7 +78,7 @@ const findSurplusRuns = (sides: readonly (readonly Block[])[]): ReadonlySet<stri
     listRuns(linesOf(entriesIn(blocks, undefined))).filter(({ attempt }) => attempt !== undefined)
   )
   const endOf = (own: readonly Run[], index: number): number =>
-    own.flatMap(({ ended }) => (ended ? Date.parse(ended.at) : []))[index] ?? Number.MAX_SAFE_INTEGER
+    own.filter(isFullRun).flatMap(({ ended }) => (ended ? Date.parse(ended.at) : []))[index] ?? Number.MAX_SAFE_INTEGER
   const surplus = [...new Set(runs.flat().map(({ drill }) => drill))].flatMap((drill) => {
     const [kept = [], other = []] = runs
       .map((side) => side.filter((run) => run.drill === drill))

@@ -62,6 +62,17 @@ describe('joining two journals', () => {
     expect([join(there, here), join(joined, here), join(here, joined)]).toEqual([joined, joined, joined])
   })
 
+  it('does not take a false alarm for the run that counts', () => {
+    const run = (minute: number, mark = {}) =>
+      [
+        [minute, { event: 'drill-begun', drill: 'slow', run: `at-${minute}`, isPractice: false }],
+        [minute + 1, { event: 'drill-ended', drill: 'slow', run: `at-${minute}`, score: 0, digest: '', ...mark }]
+      ] as const
+    const here = extend(start, ...run(1), ...run(3, { isFalseAlarm: true }))
+    const runs = listRuns(parseJournal(String(join(here, extend(start, ...run(5), ...run(7))))).lines)
+    expect(runs.map(({ attempt }) => attempt)).toEqual([undefined, undefined, 0, 1])
+  })
+
   it('does not hide that a line was removed', () => {
     const edited = extend(start, [1, solved], [2, hint]).replace(/.*"solved".*\n/, '')
     expect(parseJournal(String(join(edited, extend(start, [3, answer('a')])))).brokenAt).toBe(2)

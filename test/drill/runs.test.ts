@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodesOfDraw } from '../../src/common/draw.ts'
-import { drawCause } from '../../src/drill/judge/draw.ts'
-import { countedRun, listRuns, nextAttempt } from '../../src/drill/judge/runs.ts'
+import { drawCause, newDraw } from '../../src/drill/judge/draw.ts'
+import { countedRun, countsNext, listRuns, nextAttempt } from '../../src/drill/judge/runs.ts'
 import { changedAnswer } from '../../src/drill/run/live.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { planRehearsals } from '../../src/prove/prove-drills.ts'
@@ -44,6 +44,14 @@ describe('the draw', () => {
       ).toHaveLength(1)
   })
 
+  it('of an exam has each fault in turn, and never a false alarm', () => {
+    for (const own of drills) {
+      const faults = own.causes.filter(({ kind }) => kind !== 'none')
+      const drawn = faults.map((_, attempt) => drawCause(own, newDraw(own, { seed: 'a', attempt, isOfExam: true })))
+      expect(new Set(drawn), own.id).toEqual(new Set(faults))
+    }
+  })
+
   it('of each rehearsal is the cause that its repair is for', () => {
     const rehearsals = drills.flatMap((one) => planRehearsals(one, 5, 'seed'))
     expect(rehearsals.filter((one) => drawCause(one.drill, one.draw) !== one.cause)).toEqual([])
@@ -75,6 +83,24 @@ describe('the run that counts', () => {
   it('is the second that was ended with the own seed, and no later one', () => {
     expect(countedRun(course, runs, drill.id)).toMatchObject({ run: 'b', attempt: 2 })
     expect(nextAttempt(runs, drill.id)).toBe(4)
+  })
+
+  const falseAlarm = (run: string): JournalEvent[] => [
+    begun(run),
+    { event: 'drill-ended', drill: drill.id, run, score: 100, digest: '', isFalseAlarm: true }
+  ]
+
+  it.each([
+    ['in place of the run for practice', [...falseAlarm('none'), begun('a'), ended('a')]],
+    ['after it', [begun('a'), ended('a'), ...falseAlarm('none')]]
+  ])('is not used up by a false alarm %s', (_, before) => {
+    const runsOf = (all: readonly JournalEvent[]) => listRuns(parseJournal(journalOf(all)).lines)
+    expect(countedRun(course, runsOf(before), drill.id)).toBeUndefined()
+    expect(countsNext(course, runsOf(before), drill.id)).toBe(true)
+    expect(countedRun(course, runsOf([...before, begun('b'), ended('b')]), drill.id)).toMatchObject({
+      run: 'b',
+      attempt: 2
+    })
   })
 
   it('is the first in an exam', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { labsOfDrill } from '../../src/course/drills/drills.ts'
 import { loadDrills, readDrills } from '../../src/course/drills/read.ts'
 import { courseInExam, drillSeed, startingLabs } from '../../src/course/grading/exam.ts'
-import { drawCause } from '../../src/drill/judge/draw.ts'
+import { causesInEditions, drawCause, newDraw } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
@@ -118,7 +118,7 @@ describe('a drill in a scheduled exam', () => {
     taught: true
   }
   const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams: [exam] } } }
-  const seed = ['a', 'b', 'c', 'd', 'e', 'f'].find(
+  const earlierSeed = ['a', 'b', 'c', 'd', 'e', 'f'].find(
     (one) => drawCause(drill, { seed: drillSeed(one, exam), attempt: 0 }).id === recording.cause
   )!
   const run = (id: string): JournalEvent[] => [
@@ -129,7 +129,7 @@ describe('a drill in a scheduled exam', () => {
     event,
     exam: exam.id
   }))
-  const gradeOf = async (lab: string, events: readonly (JournalEvent | undefined)[]) => {
+  const gradeOf = async (lab: string, events: readonly (JournalEvent | undefined)[], seed = earlierSeed) => {
     const submission = await honest('s-1', (bare) => {
       const created: JournalEvent = { event: 'lab-created', id: bare.lab.id, engine: 'lxd', prefix: bare.lab.prefix }
       const journal = journalOf([created, ...events.flatMap((event) => event ?? [])])
@@ -146,6 +146,18 @@ describe('a drill in a scheduled exam', () => {
       possible: 10,
       items: [{ id: 'midterm.database-errors', kind: 'drill' }]
     })
+  })
+
+  it('counts with the fault that a learner gets in place of a false alarm', async () => {
+    const causeOf = (seed: string, isOfExam: boolean) =>
+      drawCause(drill, newDraw(drill, { seed: drillSeed(seed, exam), attempt: 0, isOfExam }))
+    const seed = Array.from({ length: 999 }, (_, number) => `${number}`).find(
+      (seed) =>
+        causeOf(seed, true).id === recording.cause &&
+        causesInEditions(drill, { seed: drillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
+    )
+    const graded = await gradeOf('midterm', [begun, ...run(recording.run), stopped, ended], seed ?? expect.unreachable())
+    expect(graded.credit).toBe(9.5)
   })
 
   it('is no run of the homework', async () => {

@@ -131,6 +131,16 @@ describe('two histories', () => {
     }
   )
 
+  it('need a look if they disagree on the run of a drill that counts after a false alarm', () => {
+    const run = (run: string, mark = {}): JournalEvent[] => [
+      { event: 'drill-begun', drill: 'slow', run, isPractice: false },
+      { event: 'drill-ended', drill: 'slow', run, score: 0, digest: '', ...mark }
+    ]
+    const before = [...run('practice'), ...run('none', { isFalseAlarm: true })]
+    const files = [1, 2].map((week) => handIn(week, { drills: 5 }, { events: [...before, ...run(`try-${week}`)] }))
+    expect(compare(files)[1]?.findings).toContainEqual(expect.objectContaining({ code: 'histories-differ' }))
+  })
+
   it('get only a note if they disagree on free hints', () => {
     expect(bookOf(pair([hint], []))).toMatchObject({
       result: ['graded', 9],

@@ -6,12 +6,14 @@ import type { DrillCause, DrillFile } from '../../course/drills/schema.ts'
 export interface DrillDraw extends Draw {
   /** 1 where a stored draw has none. */
   readonly edition?: number | undefined
+  /** An exam has no false alarm: it would not count, and cost only some learners their time. */
+  readonly isOfExam?: boolean | undefined
 }
 
 const editionsOf = ({ causes }: DrillFile): readonly number[] => [...new Set(causes.map(({ since }) => since))]
 
 /** A draw among all causes that the drill has today. */
-export const newDraw = (drill: DrillFile, draw: Draw): DrillDraw => ({
+export const newDraw = (drill: DrillFile, draw: DrillDraw): DrillDraw => ({
   ...draw,
   edition: Math.max(...editionsOf(drill))
 })
@@ -23,11 +25,12 @@ export const sharedDraw = (seed: string): DrillDraw => ({
   edition: Number(/@([1-9]\d{0,3})$/.exec(seed)?.[1] ?? 1)
 })
 
-const causesInOrder = (drill: DrillFile, { seed, edition = 1 }: DrillDraw): readonly DrillCause[] => {
+const causesInOrder = (drill: DrillFile, { seed, edition = 1, isOfExam }: DrillDraw): readonly DrillCause[] => {
   // A whole drill may be newer than the edition of a shared seed.
   const latest = Math.max(edition, Math.min(...editionsOf(drill)))
   const causes = drill.causes.filter(({ since }) => since <= latest)
-  return shuffled(causes, `${seed}\n${drill.id}`, ({ id }) => id)
+  const real = causes.filter(({ kind }) => kind !== 'none')
+  return shuffled(isOfExam && real.length > 0 ? real : causes, `${seed}\n${drill.id}`, ({ id }) => id)
 }
 
 export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
@@ -38,7 +41,7 @@ export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
 }
 
 /** What a draw gives in each edition: a submission does not say with which one its run was made. */
-export const causesInEditions = (drill: DrillFile, draw: Draw): readonly DrillCause[] =>
+export const causesInEditions = (drill: DrillFile, draw: DrillDraw): readonly DrillCause[] =>
   editionsOf(drill).map((edition) => drawCause(drill, { ...draw, edition }))
 
 /** The first attempt with a seed that draws one of the drill's causes. */

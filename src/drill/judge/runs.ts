@@ -9,7 +9,7 @@ export interface Run {
   /** Counts the runs of this drill with the learner's own seed, from 0. Undefined for a run with another seed. */
   readonly attempt: number | undefined
   /** Undefined while it runs, and after it was broken off. */
-  readonly ended: { readonly at: string; readonly score: number; readonly digest: string } | undefined
+  readonly ended: Extract<JournalLine, { event: 'drill-ended' }> | undefined
 }
 
 /** All runs, oldest first. */
@@ -33,10 +33,13 @@ export const nextAttempt = (runs: readonly Run[], drill: string): number => ownR
 
 const practiceRuns = (course: Pick<Course, 'file'>, drill: string): number => (isExamDrill(course, drill) ? 0 : 1)
 
-/** The run that counts for the grade: the second one that was ended, in an exam the first. */
-export const countedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
-  ownRuns(runs, drill).filter(({ ended }) => ended !== undefined)[practiceRuns(course, drill)]
+/** Whether a run brings the one that counts nearer, or is that one. A false alarm would give its points by luck. */
+export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm
 
-/** Whether the next run with the learner's own seed that ends is the one that counts. */
+/** The run that counts for the grade: the second full one, in an exam the first. */
+export const countedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
+  ownRuns(runs, drill).filter(isFullRun)[practiceRuns(course, drill)]
+
+/** Whether the next full run with the learner's own seed is the one that counts. */
 export const countsNext = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): boolean =>
-  ownRuns(runs, drill).filter(({ ended }) => ended !== undefined).length === practiceRuns(course, drill)
+  ownRuns(runs, drill).filter(isFullRun).length === practiceRuns(course, drill)

@@ -124,7 +124,8 @@ export const beginDrill = async (
       (seed === undefined
         ? newDraw(drill, {
             seed: drillSeed(study.seed, study.exam),
-            attempt: nextAttempt(listRuns(await readJournal(home)), drill.id)
+            attempt: nextAttempt(listRuns(await readJournal(home)), drill.id),
+            isOfExam: isExamDrill(study.course, drill.id)
           })
         : sharedDraw(seed))
     const shownAs = incident === undefined ? drill.id : onCall

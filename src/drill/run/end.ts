@@ -162,7 +162,8 @@ export const endDrill = (
       drill: shownName(current),
       run: current.run,
       score,
-      digest: hashRecording(recording)
+      digest: hashRecording(recording),
+      ...(cause.kind === 'none' && { isFalseAlarm: true })
     })
     try {
       await onJudged?.(recording)

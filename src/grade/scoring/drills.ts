@@ -1,6 +1,6 @@
 import type { Course } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { courseInExam, drillSeed, gradedDrills, pointsOfDrill } from '../../course/grading/exam.ts'
+import { courseInExam, drillSeed, gradedDrills, isExamDrill, pointsOfDrill } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { causesInEditions } from '../../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../drill/judge/recording.ts'
@@ -76,7 +76,10 @@ export const gradeDrills = (
     const { run, attempt = 0, ended } = countedRun(course, runs, id) ?? {}
     if (drill === undefined || ended === undefined) return open
     const recording = recordings.find((one) => one.run === run)
-    const cause = causesInEditions(drill, { seed, attempt }).find((one) => one.id === recording?.cause)
+    // Up to version 0.8.0, an exam has drawn like homework.
+    const cause = [false, isExamDrill(course, id)]
+      .flatMap((isOfExam) => causesInEditions(drill, { seed, attempt, isOfExam }))
+      .find((one) => one.id === recording?.cause)
     if (
       recording === undefined ||
       hashRecording(recording) !== ended.digest ||

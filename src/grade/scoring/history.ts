@@ -15,7 +15,7 @@ interface Entry extends FinalEvent {
 
 const keyOf = ({ kind, lab, name, number }: Entry): string => JSON.stringify([kind, lab, name, number])
 
-/** The second run of a drill counts. Later ones are practice. */
+/** The second run of a drill counts. Later ones are practice, and so is a false alarm. */
 const decidingRuns = 2
 
 /**
@@ -26,6 +26,7 @@ export const packHistory = (journal: readonly JournalLine[]): string => {
   const entries = new Map<string, Entry>()
   const exams = new Set<string>()
   const runs = new Map<string, number>()
+  const falseAlarms = journal.flatMap((line) => ('isFalseAlarm' in line ? line.run : []))
   const add = (entry: Entry): void => {
     if (!entries.has(keyOf(entry))) entries.set(keyOf(entry), entry)
   }
@@ -40,7 +41,7 @@ export const packHistory = (journal: readonly JournalLine[]): string => {
       exams.add(line.exam)
       add({ at, kind: 'exam', lab: line.exam, name: '', value: at })
     }
-    if (line.event === 'drill-begun' && !line.isPractice) {
+    if (line.event === 'drill-begun' && !line.isPractice && !falseAlarms.includes(line.run)) {
       const number = (runs.get(line.drill) ?? 0) + 1
       runs.set(line.drill, number)
       if (number <= decidingRuns) add({ at, kind: 'drill', lab: drillsPart, name: line.drill, number, value: line.run })

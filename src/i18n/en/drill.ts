@@ -64,11 +64,11 @@ export const drill = {
     practised: (score: number) => `practice: ${score} of 100`,
     counted: (score: number) => `${score} of 100`,
     brokenOff: 'broken off',
-    rule: 'Your first run of a drill is practice. The second has another cause or controller, and counts.',
+    rule: 'Your first run of a drill is practice. The second has another cause or controller, and counts. A false alarm is an extra run for practice.',
     ruleInExam: 'In the exam, the first run of a drill counts.'
   },
   begin: {
-    counts: 'This run counts for your grade.',
+    counts: 'This run counts for your grade, unless it is a false alarm.',
     practice: 'This run is practice.',
     unpassed: (labs: string) =>
       `You have not passed these labs yet: ${labs}. The drill begins only if their checks pass now.`,

@@ -65,11 +65,11 @@ export const drill = {
     practised: (score: number) => `练习：${score}/100 分`,
     counted: (score: number) => `${score}/100 分`,
     brokenOff: '已中止',
-    rule: '每个演习的第一次是练习。第二次会换一个原因或控制节点，并计入成绩。',
+    rule: '每个演习的第一次是练习。第二次会换一个原因或控制节点，并计入成绩。误报只是练习，不占这两次。',
     ruleInExam: '考试中，演习的第一次就计入成绩。'
   },
   begin: {
-    counts: '本次演习计入成绩。',
+    counts: '本次演习计入成绩，除非它是误报。',
     practice: '本次演习是练习。',
     unpassed: (labs: string) => `你还没有通过这些实验：${labs}。只有它们的检查现在都能通过，演习才会开始。`,
     question: '现在会保存控制节点的状态，演习结束后回滚。开始吗？',

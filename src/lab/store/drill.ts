@@ -13,7 +13,7 @@ const currentSchema = z.object({
   phase: z.enum(['beginning', 'running', 'ending']),
   operations: z.array(z.string()),
   /** The seed that cause and controllers were drawn from; `attempt` counts the learner's own ones from 0. */
-  draw: z.object({ seed: z.string(), attempt: z.int(), edition: z.int().optional() }),
+  draw: z.object({ seed: z.string(), attempt: z.int(), edition: z.int().optional(), isOfExam: z.boolean().optional() }),
   /** The values that steps have kept. */
   kept: z.record(z.string(), z.string()),
   startedAt: z.number(),

@@ -47,7 +47,9 @@ const eventSchema = z.discriminatedUnion('event', [
     run: z.string(),
     score: z.number(),
     /** Of the recording, without the learner's notes. */
-    digest: z.string()
+    digest: z.string(),
+    /** Such a run is practice. Version 0.8.0 and earlier did not mark it, so theirs keep counting. */
+    isFalseAlarm: z.literal(true).optional()
   }),
   z.object({
     event: z.literal('exam-begun'),
