@@ -140,6 +140,10 @@ describe('an incomplete lab', () => {
   }
   const first = incomplete(1, 14)
   const exception = { student: 's-1', lab: 'memcached', reason: 'shown in class' }
+  const withNewKey = (file: SubmissionResult): SubmissionResult =>
+    file.kind === 'graded'
+      ? { ...file, regraded: { ...file.regraded, fingerprints: { ...whole.fingerprints, key: 'new' } } }
+      : file
   const bestOf = (...files: SubmissionResult[]) =>
     buildGradebook(compare(files), undefined, { parts, adjustments: [], counts: 'best' })
 
@@ -147,7 +151,8 @@ describe('an incomplete lab', () => {
     ['alone', bookOf([first])],
     ['after a complete result', bookOf([handIn(0, { memcached: 20 }), first])],
     ['after a newer result of another lab', bookOf([first, handIn(2, { concepts: 20 })])],
-    ['if it could become the best result', bestOf(handIn(0, { memcached: 16 }), first, handIn(2, { concepts: 20 }))]
+    ['if it could become the best result', bestOf(handIn(0, { memcached: 16 }), first, handIn(2, { concepts: 20 }))],
+    ['from a new computer, if it could have been better', bookOf([handIn(0, { memcached: 16 }), withNewKey(first)])]
   ])('withholds the grade %s', (_, book) => {
     expect(book.rows[0]?.standing).toBe('withheld')
     expect(canvas(book)).toEqual(['7', '8', '33'])
@@ -157,6 +162,7 @@ describe('an incomplete lab', () => {
     ['a newer, complete result', bookOf([first, handIn(2, { memcached: 12 })]), 12],
     ['a newer, complete result that is not the best', bestOf(first, handIn(2, { memcached: 12 })), 14],
     ['a best result that it cannot exceed', bestOf(handIn(0, { memcached: 18 }), first), 18],
+    ['a result of another computer that it cannot exceed', bookOf([handIn(0, { memcached: 18 }), withNewKey(first)]), 18],
     ['a credit', bookOf([first], [{ ...exception, kind: 'credit', credit: 19 }]), 19],
     ['an excuse', bookOf([first], [{ ...exception, kind: 'excused' }]), undefined],
     ['a gradebook without it', bookOf([first], [], parts.slice(0, 1)), undefined]

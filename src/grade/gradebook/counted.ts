@@ -41,20 +41,12 @@ export const listResults = <T extends GradedFile>(files: readonly T[], id: strin
 const findBest = <T extends GradedFile>(results: readonly Result<T>[]): Result<T> | undefined =>
   results.toSorted((first, second) => second.lab.credit - first.lab.credit)[0]
 
-/** A result replaces only those with the same key, because a new computer may lack the earlier work. */
-const keepNewestOfEachKey = <T extends GradedFile>(results: readonly Result<T>[]): readonly Result<T>[] =>
-  [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
-
-const noteFall = (newest: LabGrade, { source, lab }: Result<GradedFile>, counts: Counts) =>
-  ({
-    code: 'fell',
-    student: source.regraded.student,
-    lab: lab.id,
-    newest: newest.credit,
-    best: lab.credit,
-    file: source.file,
-    counts
-  }) as const
+/** The results of which the best counts. A newer one replaces only those with its key, because a new computer may lack the earlier work. */
+export const listCandidates = <T extends GradedFile>(
+  results: readonly Result<T>[],
+  counts: Counts | undefined
+): readonly Result<T>[] =>
+  counts === 'best' ? results : [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
 
 /** The result that counts, and a remark if the newest one is not the best. Undefined where no file has the lab. */
 export const findCounted = <T extends GradedFile>(
@@ -64,11 +56,18 @@ export const findCounted = <T extends GradedFile>(
 ): (Result<T> & { readonly findings: readonly Finding[] }) | undefined => {
   const results = listResults(files, id)
   const [newest] = results
-  const best = findBest(results)
-  if (newest === undefined || best === undefined) return undefined
-  if (best === newest) return { ...newest, findings: [] }
-  if (counts === 'best') return { ...best, findings: [noteFall(newest.lab, best, 'best')] }
-  const counted = findBest(keepNewestOfEachKey(results)) ?? newest
-  if (counted === newest) return { ...newest, findings: [noteFall(newest.lab, best, 'newest')] }
-  return { ...counted, findings: [{ ...noteFall(newest.lab, counted, 'best'), hasNewKey: true }] }
+  const counted = findBest(listCandidates(results, counts))
+  const higher = counted === newest ? findBest(results) : counted
+  if (newest === undefined || counted === undefined || higher === undefined) return undefined
+  const fell: Finding = {
+    code: 'fell',
+    student: higher.source.regraded.student,
+    lab: id,
+    newest: newest.lab.credit,
+    best: higher.lab.credit,
+    file: higher.source.file,
+    counts: counted === newest ? 'newest' : 'best',
+    ...(counted !== newest && counts === 'newest' && { hasNewKey: true })
+  }
+  return { ...counted, findings: higher === newest ? [] : [fell] }
 }

@@ -3,7 +3,7 @@
 import { type Adjustment, type Finding, isAccepted, type Lift, labOf, ruleOf, settle, weightOf } from '../finding.ts'
 import type { LabGrade } from '../scoring/score.ts'
 import { givenCredit, isExcused } from './adjustments.ts'
-import { type Counts, findCounted, type GradedFile, listResults } from './counted.ts'
+import { type Counts, findCounted, type GradedFile, listCandidates, listResults } from './counted.ts'
 
 export interface CountingRules {
   readonly counts?: Counts | undefined
@@ -50,7 +50,7 @@ const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boo
   // A newer, complete result settles the lab, even if it is not the best.
   if (results.slice(0, place).some(({ source }) => listGaps(source, lab).length === 0)) return false
   if (counted.source === file) return true
-  return work.counts === 'best' && highestCreditOf(file, own.lab) > counted.lab.credit
+  return listCandidates(results, work.counts).includes(own) && highestCreditOf(file, own.lab) > counted.lab.credit
 }
 
 const lifts: Record<Lift, (work: StudentWork, file: FileWithFindings, lab: string) => boolean> = {
