@@ -2,8 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { Grading } from '../../src/course/schema/course.ts'
 import { compare } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
+import { readSubmission } from '../../src/grade/gradebook/intake.ts'
+import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { computeGrade } from '../../src/grade/scoring/score.ts'
+import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
 import { creditIn } from '../../src/lab/study/credit.ts'
@@ -79,5 +82,28 @@ describe('a hand-in is dated by its start', () => {
     ])
     const { rows } = buildGradebook(files, undefined, { parts: [{ id: 'memcached', points: 24 }], adjustments: [] })
     expect(rows).toMatchObject([{ file: 'between', findings: [{ code: 'twice', counts: 'between' }] }])
+  })
+})
+
+describe('an exam is dated by its end', async () => {
+  const home = homeOf({ QUORATE_HOME: '/nonexistent' })
+  const grading = { ...(await loadGradingContext(home, 'test/fixtures/courses/with-exam', en, 'en')), now: Date.UTC(2100, 0) }
+  const submission = readSubmission('test/fixtures/released/exam-0.8.0.quorate') ?? expect.unreachable()
+  const end = '2027-01-05T02:49:20.401Z'
+  const fileOf = async (file: string, createdAt = submission.createdAt) => {
+    const opened = { submission: { ...submission, createdAt }, key: 'key', isSigned: true }
+    return { kind: 'graded', file, regraded: await regrade(opened, grading) } as const
+  }
+  const scope = { parts: [{ id: 'midterm', points: 32 }], adjustments: [] }
+
+  it('in the gradebook and in its grade, and not by its grading', async () => {
+    const file = await fileOf('exam')
+    expect(buildGradebook(compare([file]), undefined, scope).rows).toMatchObject([{ submittedAt: end }])
+    expect(file.regraded.at).toBe(end)
+  })
+
+  it('and its newest grading counts', async () => {
+    const files = compare([await fileOf('first'), await fileOf('again', '2027-01-06T00:00:00.000Z')])
+    expect(buildGradebook(files, undefined, scope).rows).toMatchObject([{ file: 'again', submittedAt: end }])
   })
 })

@@ -10,7 +10,7 @@ export interface GradedFile {
   readonly file: string
   readonly regraded: Pick<
     Regraded,
-    'student' | 'createdAt' | 'startedAt' | 'handedIn' | 'grade' | 'findings' | 'fingerprints' | 'history'
+    'student' | 'createdAt' | 'datedAt' | 'handedIn' | 'grade' | 'findings' | 'fingerprints' | 'history'
   >
 }
 
@@ -22,7 +22,7 @@ interface Result<T extends GradedFile> {
 
 export const keyOf = ({ regraded }: GradedFile): string => regraded.fingerprints.key
 
-export const handedInAt = ({ regraded }: GradedFile): string => regraded.startedAt ?? regraded.createdAt
+export const handedInAt = ({ regraded }: GradedFile): string => regraded.datedAt ?? regraded.createdAt
 
 export const newestFirst = <T extends GradedFile>(files: readonly T[]): readonly T[] =>
   files.toSorted(

@@ -11,7 +11,7 @@ import { examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { challengesPart, gradeChallenges } from '../../lab/challenge/credit.ts'
-import { hasOtherControllers, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
+import { attemptsOf, hasOtherControllers, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
 import { type ChallengeResult, findBestResults, listChallengeRuns } from '../../lab/store/challenges.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
 import type { Allowance } from '../../lab/study/reductions.ts'
@@ -61,11 +61,11 @@ export const noJournal = JSON.stringify('')
 export interface Regraded {
   readonly student: string
   readonly createdAt: string
-  /** The start of the hand-in. Files of earlier versions, and those with only answers, have none. */
-  readonly startedAt?: string | undefined
+  /** The end of an exam, or the start of another hand-in. Files of earlier versions, and those with only answers, may have none. */
+  readonly datedAt?: string | undefined
   /** The labs that were handed in. The grade has all labs of the course, the others without points. */
   readonly handedIn: readonly string[]
-  /** The start of the hand-in, or else the time of the last probe run on the controllers. */
+  /** The same date, or else the time of the last probe run on the controllers. */
   readonly at: string
   readonly values: Values
   readonly fingerprints: Fingerprints
@@ -173,6 +173,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
       : [])
   )
   const { student, createdAt, lab, seed } = submission
+  const datedAt = z.iso.datetime().safeParse(exam && attemptsOf(journal).get(exam.id)?.stoppedAt).data ?? startedAt
   // Only names of the course get into a gradebook, whatever a journal says.
   const tried = listChallengeRuns(journal).filter((run) => course.labs.some(({ id }) => id === run.lab))
   const fingerprints = {
@@ -186,9 +187,9 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   return {
     student,
     createdAt,
-    startedAt,
+    datedAt,
     handedIn,
-    at,
+    at: datedAt ?? at,
     values,
     fingerprints,
     history: packHistory(original.journal),
