@@ -98,6 +98,8 @@ type FindingDetail =
       readonly checks: readonly string[]
     }
   | EditedItem
+  /** Such items in built-in labs, which an update of Quorate has changed. */
+  | { readonly code: 'updated'; readonly items: readonly string[] }
   /** With the instructor's course, these items have other points than at the hand-in. The numbers are the file's credit. */
   | {
       readonly code: 'points-changed'
@@ -201,10 +203,8 @@ export const findingRules = {
   course: { ...ofFile, codes: ['other-course', 'too-old'] },
   history: { ...ofResults, codes: ['new-start', 'histories-differ'] },
   noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item'] },
-  version: {
-    weight: 'note',
-    codes: ['other-version', 'other-content', 'other-total', 'other-values', 'earlier-checks', 'points-changed']
-  },
+  version: { weight: 'note', codes: ['other-version', 'earlier-checks', 'updated'] },
+  edits: { weight: 'note', codes: ['other-content', 'other-total', 'other-values', 'points-changed'] },
   work: { weight: 'note', codes: ['second-try', 'rebuilt', 'exam-remark', 'labs-missing', 'no-result'] },
   files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
 } as const satisfies Record<string, FindingRule>

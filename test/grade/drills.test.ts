@@ -156,7 +156,11 @@ describe('a drill in a scheduled exam', () => {
         causeOf(seed, true).id === recording.cause &&
         causesInEditions(drill, { seed: drillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
     )
-    const graded = await gradeOf('midterm', [begun, ...run(recording.run), stopped, ended], seed ?? expect.unreachable())
+    const graded = await gradeOf(
+      'midterm',
+      [begun, ...run(recording.run), stopped, ended],
+      seed ?? expect.unreachable()
+    )
     expect(graded.credit).toBe(9.5)
   })
 

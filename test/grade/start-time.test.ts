@@ -87,7 +87,10 @@ describe('a hand-in is dated by its start', () => {
 
 describe('an exam is dated by its end', async () => {
   const home = homeOf({ QUORATE_HOME: '/nonexistent' })
-  const grading = { ...(await loadGradingContext(home, 'test/fixtures/courses/with-exam', en, 'en')), now: Date.UTC(2100, 0) }
+  const grading = {
+    ...(await loadGradingContext(home, 'test/fixtures/courses/with-exam', en, 'en')),
+    now: Date.UTC(2100, 0)
+  }
   const submission = readSubmission('test/fixtures/released/exam-0.8.0.quorate') ?? expect.unreachable()
   const end = '2027-01-05T02:49:20.401Z'
   const fileOf = async (file: string, createdAt = submission.createdAt) => {

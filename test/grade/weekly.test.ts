@@ -162,7 +162,11 @@ describe('an incomplete lab', () => {
     ['a newer, complete result', bookOf([first, handIn(2, { memcached: 12 })]), 12],
     ['a newer, complete result that is not the best', bestOf(first, handIn(2, { memcached: 12 })), 14],
     ['a best result that it cannot exceed', bestOf(handIn(0, { memcached: 18 }), first), 18],
-    ['a result of another computer that it cannot exceed', bookOf([handIn(0, { memcached: 18 }), withNewKey(first)]), 18],
+    [
+      'a result of another computer that it cannot exceed',
+      bookOf([handIn(0, { memcached: 18 }), withNewKey(first)]),
+      18
+    ],
     ['a credit', bookOf([first], [{ ...exception, kind: 'credit', credit: 19 }]), 19],
     ['an excuse', bookOf([first], [{ ...exception, kind: 'excused' }]), undefined],
     ['a gradebook without it', bookOf([first], [], parts.slice(0, 1)), undefined]

@@ -14,6 +14,7 @@ import { findingLines, gradeFiles, listOpenEdits, openEditLines } from './submis
 
 const aboutEdits: readonly Finding['code'][] = [
   'edited-item',
+  'updated',
   'points-changed',
   'other-values',
   'other-total',

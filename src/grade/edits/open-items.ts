@@ -117,14 +117,20 @@ export const withoutLeftOut = (lab: CourseLab, open: readonly OpenItem[]): Cours
   return { ...lab, checks: lab.checks.filter(wasAsked('check')), quiz: lab.quiz.filter(wasAsked('question')) }
 }
 
-/** An open item holds the grade back, unless it has no points, or the instructor keeps it as it was handed in. */
-export const aboutOpenItems = (open: readonly OpenItem[], decisions: readonly EditDecision[]): readonly Finding[] =>
-  open
-    .filter(({ points }) => points > 0)
-    .map(({ id, why, variables }) => {
-      const finding: Finding = { code: 'edited-item', item: id, why, ...(variables && { variables }) }
-      return hasDecision(decisions, 'keep', id) ? settle(finding) : finding
-    })
+/** An open item with points holds the grade back, unless an update has changed it, or the instructor keeps it. */
+export const aboutOpenItems = (
+  open: readonly OpenItem[],
+  decisions: readonly EditDecision[],
+  isOfUpdate: (item: OpenItem) => boolean
+): readonly Finding[] => {
+  const withPoints = open.filter(({ points }) => points > 0)
+  const { updated, edited = [] } = Object.groupBy(withPoints, (item) => (isOfUpdate(item) ? 'updated' : 'edited'))
+  const findings = edited.map(({ id, why, variables }) => {
+    const finding: Finding = { code: 'edited-item', item: id, why, ...(variables && { variables }) }
+    return hasDecision(decisions, 'keep', id) ? settle(finding) : finding
+  })
+  return updated ? [...findings, { code: 'updated', items: updated.map(({ id }) => id) }] : findings
+}
 
 /** An older file has no points for single items, so only a changed outcome shows. */
 const hasChanged = (handedIn: HandedIn, item: Credit): boolean => {

@@ -46,7 +46,9 @@ export const listCandidates = <T extends GradedFile>(
   results: readonly Result<T>[],
   counts: Counts | undefined
 ): readonly Result<T>[] =>
-  counts === 'best' ? results : [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
+  counts === 'best'
+    ? results
+    : [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
 
 /** The result that counts, and a remark if the newest one is not the best. Undefined where no file has the lab. */
 export const findCounted = <T extends GradedFile>(

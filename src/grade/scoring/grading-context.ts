@@ -1,6 +1,7 @@
 import { version } from '../../common/version.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { courseDigest, loadCourse } from '../../course/load/loader.ts'
+import { findUnedited } from '../../course/load/unedited.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
 import type { GradingContext } from './regrade.ts'
@@ -16,5 +17,6 @@ export const loadGradingContext = async (
     loadCourse(courseFolder, { folder: home.cache, version }),
     courseDigest(courseFolder)
   ])
-  return { course, drills: (await loadDrills(course)).all, digest, messages, locale, now: Date.now() }
+  const [{ all: drills }, unedited] = await Promise.all([loadDrills(course), findUnedited(course)])
+  return { course, drills, unedited, digest, messages, locale, now: Date.now() }
 }

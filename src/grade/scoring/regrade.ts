@@ -8,6 +8,7 @@ import { explainerOf } from '../../compare/explainer.ts'
 import { type CourseLab, factsOfCheck, isBehaviour, writtenPointsOf } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
+import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { challengesPart, gradeChallenges } from '../../lab/challenge/credit.ts'
@@ -30,12 +31,13 @@ import { packHistory } from './history.ts'
 import { type Judging, judgeEvidence } from './judge-evidence.ts'
 import { aboutRebuilds } from './rebuilt.ts'
 import { addSums, computeGrade, type Grade } from './score.ts'
-import { aboutEarlierVersions } from './versions.ts'
+import { aboutEarlierVersions, isOfUpdate } from './versions.ts'
 
 /** The instructor's own course, with the language and time of grading. */
 export interface GradingContext extends Judging {
   readonly drills: readonly Drill[]
   readonly digest: string
+  readonly unedited: Unedited
   /** Time of grading, ms since 1970. */
   readonly now: number
   /** Only for the files of one student. */
@@ -85,7 +87,7 @@ const clockTolerance = 10 * 60_000
 /**
  * Grades a submission from its evidence, by the instructor's course: parses the recorded output again, judges checks
  * and answers, and adds up the score. Results that the submission claims are compared. They count only for an item that
- * was edited since, and then the grade is held back.
+ * has changed since.
  */
 export const regrade = async (opened: OpenedSubmission, grading: GradingContext): Promise<Regraded> => {
   const { course, edits: decisions = [] } = grading
@@ -164,7 +166,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     ...(isAsHandedIn ? aboutResults(submission, report, grade, chained.lines) : []),
     ...aboutRebuilds(journal, submission.lab.id, current, grade),
     ...renamed.findings,
-    ...aboutOpenItems(open, decisions),
+    ...aboutOpenItems(open, decisions, (item) => isOfUpdate(item, submission, grading.unedited)),
     ...(isEdited
       ? aboutChangedPoints(
           renamed,

@@ -1,7 +1,10 @@
 // Remarks on a submission whose program or checks are older or newer than the instructor's.
 
+import { version } from '../../common/version.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { Finding } from '../finding.ts'
+import type { Unedited } from '../../course/load/unedited.ts'
+import type { OpenItem } from '../edits/open-items.ts'
+import { type Finding, labOf } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** The experiments that were run in a version which these labs do not have yet. */
@@ -16,6 +19,17 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
 
 export const isAtLeast = (version: string, lowest: string): boolean =>
   /^\d+\.\d+\.\d+/.test(version) && version.localeCompare(lowest, 'en', { numeric: true }) >= 0
+
+/** Whether only an update of Quorate can have changed an item since the hand-in. */
+export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submission, unedited: Unedited): boolean => {
+  const { id, why, variables = unedited.ownVariables } = item
+  if (quorate === version || !isAtLeast(version, quorate)) return false
+  if (why === 'uncertain' && variables.some((name) => unedited.ownVariables.includes(name))) return false
+  const handedIn = asked?.items.map(({ id }) => id) ?? Object.keys(claimed.outcomes)
+  // An exam puts the lab before each name. A lab that the file lacks was added to the exam by the instructor.
+  const prefixes = unedited.labs.map((lab) => `${labOf(id)}.${lab}-`).filter((prefix) => id.startsWith(prefix))
+  return unedited.labs.includes(labOf(id)) || prefixes.some((prefix) => handedIn.some((own) => own.startsWith(prefix)))
+}
 
 /**
  * @param current the submitted labs, as the instructor's course has them

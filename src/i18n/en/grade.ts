@@ -77,6 +77,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'newer-checks': (p) =>
     `The learner ran a newer version of these experiments, so they have no points yet: ${p.checks.join(', ')}. Update your Quorate and your course, and grade the file again.`,
   'edited-item': (p) => editedItems[p.why](p),
+  updated: (p) =>
+    `The built-in labs have changed since the hand-in, and the file cannot be judged again for these items. They keep the result that the file states, or are left out if they are new or never ran: ${p.items.join(', ')}.`,
   'points-changed': (p) =>
     p.items.length === 0
       ? `It had ${p.before} points at the hand-in, and has ${p.now} with your course.`

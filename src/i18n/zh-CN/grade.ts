@@ -74,6 +74,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'newer-checks': (p) =>
     `学生运行的是这些演练的较新版本，因此暂不计分：${p.checks.join('、')}。请更新你的 Quorate 和课程，再为这个文件评分。`,
   'edited-item': (p) => editedItems[p.why](p),
+  updated: (p) =>
+    `内置实验在提交之后有更新，这些项无法根据文件重新评判。它们沿用文件中记录的结果；新增的和当时没有运行的不计入：${p.items.join('、')}。`,
   'points-changed': (p) =>
     `提交时是 ${p.before} 分，按你的课程是 ${p.now} 分。${p.items.length === 0 ? '' : `这些项的分数变了：${p.items.join('、')}。`}`,
   'other-values': (p) => `你的课程生成的参数值与学生当时的不同，评分以学生的为准：${p.variables.join('、')}。`,

@@ -1,0 +1,37 @@
+// What a course has from the built-in one, unedited. The texts are compared, because a class has a copy of its course.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Course } from '../course.ts'
+import { courseSchema } from '../schema/course.ts'
+import { builtInFolder } from './built-in.ts'
+import { readSources, type SourceGroup } from './sources.ts'
+import { readYaml } from './yaml.ts'
+
+export interface Unedited {
+  /** The ids of the labs that are as this Quorate has them. */
+  readonly labs: readonly string[]
+  /** The built-in variables that the course draws in another way. */
+  readonly ownVariables: readonly string[]
+}
+
+const textsOf = ({ text, parts, scripts }: SourceGroup): readonly string[] => [
+  text,
+  ...[...Object.values(parts), ...scripts.values()].map((file) => file.text)
+]
+
+export const findUnedited = async ({ folder, file }: Course): Promise<Unedited> => {
+  const [own, builtIn] = await Promise.all([readSources(folder), readSources(builtInFolder)])
+  const isSame = (group: SourceGroup, original: SourceGroup): boolean =>
+    isDeepStrictEqual(textsOf(group), textsOf(original))
+  // Any lab may take the steps of its experiments from the shared ones.
+  const labs = isSame(own.experiments, builtIn.experiments) ? own.labs : []
+  const original = builtIn.course && readYaml(builtIn.course, courseSchema)
+  return {
+    labs: labs
+      .filter((lab) => builtIn.labs.some((other) => other.id === lab.id && isSame(lab, other)))
+      .map(({ id }) => id),
+    ownVariables: Object.entries(original?.ok ? original.value.variables : {})
+      .filter(([name, definition]) => name in file.variables && !isDeepStrictEqual(file.variables[name], definition))
+      .map(([name]) => name)
+  }
+}
