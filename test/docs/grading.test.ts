@@ -1,7 +1,7 @@
 import { marked, type Tokens } from 'marked'
 import { describe, expect, it } from 'vitest'
 import { itemResults } from '../../src/grade/edits/open-items.ts'
-import { findingRules, ruleOf } from '../../src/grade/finding.ts'
+import { type FindingCode, findingRules, ruleOf } from '../../src/grade/finding.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { read } from './pages.ts'
@@ -34,15 +34,15 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
   const tableWith = (cell: string) => tables.find(([first]) => first?.includes(cell))
 
   it('gives each finding the weight, scope and lifts that the program does', () => {
-    const rows = Object.values(findingRules).map(({ codes }) => {
-      const { weight, scope, liftedBy = [] } = ruleOf(codes[0])
-      return [
-        codes.map((code) => `\`${code}\``).join(' '),
-        weights[weight],
-        scope ? scopes[scope] : '',
-        liftedBy.map((lift) => lifts[lift]).join(comma)
-      ]
-    })
+    const describeRule = (code: FindingCode): string => {
+      const { weight, scope, liftedBy = [] } = ruleOf(code)
+      return [weights[weight], scope && scopes[scope], liftedBy.map((lift) => lifts[lift]).join(comma)].join('|')
+    }
+    const codes = Object.values(findingRules).flatMap((rule): readonly FindingCode[] => rule.codes)
+    const rows = [...Map.groupBy(codes, describeRule)].map(([rule, alike]) => [
+      alike.map((code) => `\`${code}\``).join(' '),
+      ...rule.split('|')
+    ])
     expect(tableWith('`refused`')?.map((cells) => cells.slice(1))).toEqual(rows)
   })
 

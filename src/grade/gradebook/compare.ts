@@ -1,6 +1,5 @@
 import type { Finding } from '../finding.ts'
-import type { Fingerprints } from '../scoring/regrade.ts'
-import { noJournal } from '../scoring/regrade.ts'
+import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
 import type { SubmissionResult } from './intake.ts'
 import { comparable } from './names.ts'
 import { compareOwnFiles } from './own-files.ts'

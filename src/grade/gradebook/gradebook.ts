@@ -1,5 +1,5 @@
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
-import { type Adjustment, type Finding, heaviest } from '../finding.ts'
+import { type Adjustment, type Finding, heaviest, settle } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import type { GradedPart } from '../scoring/parts.ts'
 import type { Grade, LabGrade } from '../scoring/score.ts'
@@ -8,7 +8,7 @@ import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adj
 import { challengeColumns } from './challenge-results.ts'
 import { type ComparedSubmission, studentOf } from './compare.ts'
 import { findCounted, handedInAt, newestFirst } from './counted.ts'
-import { type CountingRules, type FileRole, findingsForRow, weighFindings } from './held-back.ts'
+import { type CountingRules, lacksVerdicts, weighFindings } from './held-back.ts'
 import { comparable } from './names.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
 import { findUngradedOf } from './ungraded.ts'
@@ -150,11 +150,12 @@ const rowOf = (
   const sources = files.filter((file) => results.some(({ source }) => source === file) || isStray(file))
   if (graded.length + sources.length === 0) return { enrolled, files, standing: 'missing', graded, findings: adjusted }
   const lacking = results.flatMap(({ hasResult, lab }) => (hasResult ? [] : lab.id))
-  const roleOf = (file: GradedSubmission): FileRole => {
-    if (isStray(file) || results.some(({ source, isGiven }) => source === file && !isGiven)) return 'counts'
-    return sources.includes(file) ? 'overruled' : 'replaced'
-  }
-  const ofFiles = files.flatMap((file) => findingsForRow(file, roleOf(file)))
+  const ofFiles = files.flatMap((file) => {
+    if (isStray(file) || results.some(({ source, isGiven }) => source === file && !isGiven)) return file.findings
+    // No points come from this file, so only its missing verdicts can hold the grade back.
+    const notes = sources.includes(file) ? file.findings.filter((finding) => !lacksVerdicts(finding)) : []
+    return [...notes.map(settle), ...file.findings.filter(lacksVerdicts)]
+  })
   const findings: readonly Finding[] = [
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
     ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),

@@ -20,7 +20,7 @@ export interface StudentWork extends CountingRules {
 
 type FileWithFindings = GradedFile & { readonly findings: readonly Finding[] }
 
-const lacksVerdicts = ({ code, settled }: Finding): boolean =>
+export const lacksVerdicts = ({ code, settled }: Finding): boolean =>
   ruleOf(code).scope === 'verdicts' && !(settled && code === 'edited-item')
 
 /** The labs that a finding names. */
@@ -86,18 +86,3 @@ const weigh = (work: StudentWork, file: FileWithFindings, finding: Finding): rea
 /** The findings of a file as its student's grade has them. A doubt on which no grade depends is only a note there. */
 export const weighFindings = (work: StudentWork, file: FileWithFindings): readonly Finding[] =>
   file.findings.flatMap((finding) => weigh(work, file, finding))
-
-/**
- * - `counts`: a lab of the grade comes from the file
- * - `overruled`: its labs would count, but the instructor has set their points
- * - `replaced`: none of its results counts
- */
-export type FileRole = 'counts' | 'overruled' | 'replaced'
-
-/** The findings that a file adds to its student's row. Any doubt among them holds the grade back. */
-export const findingsForRow = ({ findings }: FileWithFindings, role: FileRole): readonly Finding[] => {
-  if (role === 'counts') return findings
-  const missingVerdicts = findings.filter(lacksVerdicts)
-  if (role === 'replaced') return missingVerdicts
-  return [...findings.filter((finding) => !lacksVerdicts(finding)).map(settle), ...missingVerdicts]
-}

@@ -1,7 +1,6 @@
 // Compares the files of one student, which may come from several computers.
 
-import type { Finding } from '../finding.ts'
-import { isAccepted } from '../finding.ts'
+import { type Finding, isAccepted } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { findTakenBack, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'
