@@ -61,7 +61,7 @@ describe('a change of the built-in labs', () => {
   const settled = { credit: 26, held: [], updated: ['memcached.running', 'memcached.new'] }
 
   it('holds back no file of 0.1.0 whose other labs were never checked', async () => {
-    expect(await gradeWith(builtIn, 'submissions/unchecked-labs-0.1.0')).toMatchObject({ credit: 31, held: [] })
+    expect(await gradeWith(builtIn, 'released/submission-1-unchecked')).toMatchObject({ credit: 31, held: [] })
   })
 
   it('keeps the points of an older file, with a note', async () => {

@@ -210,6 +210,7 @@ it('every format that was released has a sample', async () => {
     'submission-0.7.0.quorate',
     'submission-0.8.0.quorate',
     'submission-1-solved.quorate',
+    'submission-1-unchecked.quorate',
     'submission-1.quorate'
   ])
 })
