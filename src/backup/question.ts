@@ -27,10 +27,10 @@ type Snapshots = Pick<LabRecord, 'snapshots'> | undefined
 const readProgress = (course: Course, files: ProgressFiles, record: Snapshots) => {
   const journal = homeworkIn(files)
   const progress = computeProgress(course.labs, journal)
-  const { present } = buildTimeline(record ?? { snapshots: [] }, journal)
+  const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
   return (lab: CourseLab) => ({
     reached: progress.get(lab.id)?.points ?? 0,
-    shown: creditIn({ course, journal, progress, briefing: undefined }, lab, present),
+    shown: creditIn({ course, journal, timeline, progress, briefing: undefined }, lab, timeline.present),
     isPassed: hasPassed(journal, lab)
   })
 }

@@ -3,9 +3,10 @@
 import { type Course, isOfQuestions, isStandalone, neededFor } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
-import { appendJournal, type JournalEvent, readJournal } from '../lab/store/journal.ts'
+import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
+import { isOnlySolved } from '../lab/study/earned.ts'
 import { labToResume } from '../lab/study/resume.ts'
 import { findUnsaved, refuseWhileFrozen } from './exam/attempt.ts'
 import { deskHome } from './names.ts'
@@ -112,15 +113,26 @@ export const buildSeat = async (
   await markReady(work, learner)
 }
 
-/** The tasks that `goto` solves on new controllers on its way to a lab. The gradebook shows them as rebuilt. */
-const listRebuilds = (course: Course, target: string | undefined, controllers: string): readonly JournalEvent[] => {
+/**
+ * The tasks that `goto` solves on new controllers on its way to a lab. The gradebook shows them as rebuilt. A task that only `goto`
+ * had done before earns nothing here, too.
+ */
+const listRebuilds = (
+  course: Course,
+  journal: readonly JournalLine[],
+  target: string | undefined,
+  controllers: string
+): readonly JournalEvent[] => {
   const lab = course.labs.find(({ id }) => id === target)
   if (lab === undefined) return []
   const earlier = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isStandalone(course, other))
   return (isStandalone(course, lab) ? neededFor(course, lab) : earlier)
     .filter((other) => !isOfQuestions(other))
-    .flatMap(({ id, tasks }) =>
-      tasks.map((task) => ({ event: 'rebuilt', lab: id, task: task.id, controllers }) as const)
+    .flatMap((other) =>
+      other.tasks.map(({ id: task }): JournalEvent => {
+        const event = isOnlySolved(journal, other, task) ? 'solved' : 'rebuilt'
+        return { event, lab: other.id, task, controllers }
+      })
     )
 }
 
@@ -141,7 +153,8 @@ export const recoverSeat = async (
   await buildDesk(work, seat, learner, building)
   const record = await readRecord(copy).catch(() => undefined)
   const isKept = (await seat.controllers()).filter(({ lab }) => lab === record?.id).length === 3
-  const lab = isKept ? undefined : labToResume(building.course, await readJournal(copy))
+  const journal = await readJournal(copy)
+  const lab = isKept ? undefined : labToResume(building.course, journal)
   if (!isKept) {
     await seat.removeControllers()
     // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.
@@ -155,7 +168,7 @@ export const recoverSeat = async (
     await appendJournal(
       copy,
       { event: 'lab-created', id, engine, prefix },
-      ...listRebuilds(building.course, lab, id),
+      ...listRebuilds(building.course, journal, lab, id),
       ...(lab
         ? ([
             { event: 'snapshot-restored', name: startSnapshotName({ id: lab }) },

@@ -7,11 +7,14 @@ import type { ChallengeKind } from '../course/challenge/kinds.ts'
 import { isOfQuestions } from '../course/course.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { refuseChallenge } from '../lab/challenge/refusal.ts'
+import type { ChangeRequest } from '../lab/rollback/plan.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
+import { findSavedCluster } from '../lab/study/saved-cluster.ts'
 import { challengeRunning, openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
+import type { MachineScreen } from './app-state.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
 import { DrillsGate } from './drills/DrillsGate.tsx'
@@ -225,6 +228,12 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }
 
   const isSmall = isTooSmall(size)
+  const changes: Partial<Record<MachineScreen, ChangeRequest>> = {
+    undo: { kind: 'undo' },
+    start: { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' },
+    'saved-cluster': { kind: 'restore', name: findSavedCluster(study, chosenLab) ?? '' }
+  }
+  const change = state.machineScreen && changes[state.machineScreen]
   const isBaseVisible = !isSmall && state.machineScreen === undefined
   /** The course or a lab. A lab stays mounted while another screen shows, to keep what is known of it. */
   const baseScreen = (): ReactElement | false => {
@@ -284,13 +293,9 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
           onClose={closeMachineScreen}
         />
       )}
-      {(state.machineScreen === 'undo' || state.machineScreen === 'start') && (
+      {change !== undefined && (
         <ChangeScreen
-          request={
-            state.machineScreen === 'undo'
-              ? { kind: 'undo' }
-              : { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' }
-          }
+          request={change}
           shells={loaded?.shells}
           isVisible={!isSmall}
           onClose={(end) => closeMachineScreen(end !== 'cancelled')}

@@ -7,6 +7,7 @@ import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { computeGrade } from '../../src/grade/scoring/score.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
 import { creditIn } from '../../src/lab/study/credit.ts'
@@ -37,9 +38,22 @@ describe('a hand-in is dated by its start', () => {
     ['that starts after the deadline', [handIn(61, 90)], 3.5],
     ['that is resumed after other checks', [checkedLine(70), passed(80), handIn(50, 90)], 7]
   ])('in the grade and on the screens, for a hand-in %s', (_, journal, credit) => {
-    const study = { course: courseWith(late), journal, briefing: undefined, progress: computeProgress([lab], journal) }
+    const study = {
+      course: courseWith(late),
+      journal,
+      timeline: buildTimeline({ snapshots: [] }, journal),
+      briefing: undefined,
+      progress: computeProgress([lab], journal)
+    }
     expect(creditOf(late, ...journal)).toBe(credit)
     expect(creditIn(study, lab, { labs: { ring: { passing, reached: {}, solved: [] } } })).toBe(credit)
+  })
+
+  it('but not by a pass on the files that goto has made', () => {
+    const solved = [...new Set(lab.checks.map(({ task }) => task))]
+    const onSolution = (run: JournalLine) => Object.assign(run, { solved })
+    expect(creditOf(late, onSolution(passed(10)), handIn(61, 90))).toBe(3.5)
+    expect(creditOf(late, passed(10), onSolution(handIn(50, 90)))).toBe(0)
   })
 
   it('in a course that is an exam', () => {

@@ -3,6 +3,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { assert, vi } from 'vitest'
 import { finishImport } from '../../src/backup/import.ts'
+import { run as challenge, runEnd as endChallenge } from '../../src/cli/commands/challenge.ts'
 import { run as check } from '../../src/cli/commands/check.ts'
 import { run as destroy } from '../../src/cli/commands/destroy.ts'
 import { run as exportProgress } from '../../src/cli/commands/export.ts'
@@ -22,6 +23,7 @@ import { forEachNode } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { LabContext } from '../../src/lab/machines/session.ts'
 import { up as createLab } from '../../src/lab/machines/up.ts'
+import { currentView } from '../../src/lab/store/attempts.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { markImported } from '../../src/lab/store/imported.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
@@ -83,7 +85,7 @@ vi.mock('../../src/lab/store/files.ts', async (real) => ({
 }))
 vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
   ...(await real()),
-  readJournal: () => markImported(home, storedLines()),
+  readJournal: async () => currentView(await markImported(home, storedLines())),
   readJournalText: async () => journalText(),
   appendJournal: async (_home, ...events) => {
     await beforeChange()
@@ -210,6 +212,7 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
   if (memory.files.get(home.importing)) await finishImport(home)
   if (command === 'export') return exportProgress(context, first)
   if (command === 'import') return importProgress(context, first)
+  if (command === 'challenge') return first === 'end' ? endChallenge(context) : challenge(context, first, {})
   if (command === 'status') return status(context)
   if (command === 'up') return up(context, { [first.slice(2)]: second })
   if (command === 'destroy') return destroy(context, { lost: second })

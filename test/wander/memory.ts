@@ -72,6 +72,7 @@ export const newControllers = (identity: LabIdentity) => {
   const power = new Machines()
   const plain = power.bound(identity)
   const machines = { controller1: new Machine(), controller2: new Machine(), controller3: new Machine() }
+  const savedAt = new Map<string, string>()
   const running = (node: NodeName) => {
     if (power.states.get(node) !== 'running') throw environmentError('engine-refused', { detail: 'not running' })
     return machines[node]
@@ -101,7 +102,10 @@ export const newControllers = (identity: LabIdentity) => {
     snapshots: {
       restoresFrozen: true,
       keys: async (node) => [...machines[node].snapshots.keys()],
-      save: changing((node, key) => void machines[node].snapshots.set(key, { ...machines[node].files })),
+      save: changing((node, key) => {
+        machines[node].snapshots.set(key, { ...machines[node].files })
+        savedAt.set(key, new Date().toISOString())
+      }),
       restore: changing((node, key) => {
         const saved = machines[node].snapshots.get(key)
         if (saved === undefined) throw new Error('no such snapshot')
@@ -111,7 +115,7 @@ export const newControllers = (identity: LabIdentity) => {
       delete: changing((node, key) => void machines[node].snapshots.delete(key))
     }
   }
-  return { controllers, power, all: () => nodeNames.map(running) }
+  return { controllers, power, savedAt, all: () => nodeNames.map(running) }
 }
 
 /** An engine that makes the controllers of a lab when it is first asked for them. */
@@ -139,7 +143,7 @@ export const newEngine = () => {
       findRemains: async () => {
         const { identity, snapshots } = onlyLab().controllers
         const keys = await snapshots.keys('controller1')
-        return { ...identity, snapshots: keys.map((key) => ({ key, createdAt: new Date().toISOString() })) }
+        return { ...identity, snapshots: keys.map((key) => ({ key, createdAt: onlyLab().savedAt.get(key) ?? '' })) }
       }
     }
   }

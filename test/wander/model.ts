@@ -56,7 +56,15 @@ const newModel = () => ({
   starts: new Map<string, Disk>(),
   /** The labs with work that Quorate has had no chance to see. */
   unseen: new Set<string>(),
+  /** The tasks that `solve` has done. */
   forfeited: new Set<string>(),
+  /** The tasks that have passed on the learner's own files. */
+  passed: new Set<string>(),
+  /** The tasks that a killed command was about to solve. They may count or not, also if the learner does them. */
+  interrupted: new Set<string>(),
+  /** The points of each lab when a snapshot was saved. */
+  pointsIn: new Map<string, Record<string, number>>(),
+  solvedLines: 0,
   /** Whether the store has not worked since its experiment failed, and whether that has ever failed. */
   isStoreFaulty: false,
   wasStoreFaulty: false,
@@ -70,13 +78,21 @@ const labOf = (file: string) => file.split('.')[0] ?? ''
 const isBegun = (disk: Disk, lab: string) => `${lab}.install` in disk
 const passes = (disk: Disk, lab: string) => `${lab}.start` in disk && !(lab === 'store' && 'mistake' in disk)
 
-/** What a hand-in gets: for the plain checks, and in all. */
-const truePoints = ({ disk, forfeited }: Model, lab: string) => {
-  const [isInstalled, isStarted] = [isBegun(disk, lab), passes(disk, lab)].map(
-    (is, at) => is && !forfeited.has(`${lab}.${tasks[at]}`)
-  )
-  const plain = (isInstalled ? 1 : 0) + (isStarted ? 2 : 0)
-  return { plain, all: plain + (lab === 'store' && isStarted ? 4 : 0) }
+const isOwnWork = (disk: Disk, file: string) => disk[file]?.startsWith('own') === true
+
+/**
+ * The points that a lab may have. The learner's own files count. Those of a solution can count only where own files have passed.
+ * @param experiment the points that the experiment may have: it shows them only after it has run
+ */
+const allowedPoints = ({ disk, forfeited, passed, interrupted }: Model, lab: string, experiment: readonly number[]) => {
+  const [ofInstall = [], ofStart = []] = [isBegun(disk, lab), passes(disk, lab)].map((isDone, at) => {
+    const file = `${lab}.${tasks[at]}`
+    const points = at === 0 ? [1] : lab === 'store' ? experiment.map((more) => 2 + more) : [2]
+    if (!isDone || forfeited.has(file)) return [0]
+    if (isOwnWork(disk, file)) return interrupted.has(file) ? [0, ...points] : points
+    return passed.has(file) ? [0, ...points] : [0]
+  })
+  return ofInstall.flatMap((first) => ofStart.map((second) => first + second))
 }
 
 const succeed = async (system: System, ...args: string[]) => {
@@ -94,7 +110,7 @@ const readScreen = async (system: System) => {
 }
 
 /** Holds after each step. @param said what the step has told the learner */
-const verify = async (model: Model, system: System, said: string) => {
+const verify = async (model: Model, system: System, said: string, name: string) => {
   const disk = await system.readDisk()
   for (const [file, author] of Object.entries(model.disk)) {
     const isOwn = author.startsWith('own') && !model.forfeited.has(file)
@@ -105,30 +121,31 @@ const verify = async (model: Model, system: System, said: string) => {
   }
   assert(!('fault' in disk), 'the fault of an experiment is still there')
   model.disk = disk
-  for (const line of await readJournal(system.context.home)) {
-    if (line.event !== 'solved' || model.forfeited.has(`${line.lab}.${line.task}`)) continue
-    assert.match(said, new RegExp(`\\n  ${line.lab}: \\d+ points`), 'points were taken unnamed')
-    model.forfeited.add(`${line.lab}.${line.task}`)
+  const solved = await listSolved(system)
+  for (const file of solved.slice(model.solvedLines)) {
+    if (disk[file] !== 'solution') model.interrupted.add(file)
+    if (!/\bsolve /.test(name) || model.forfeited.has(file)) continue
+    assert.match(said, new RegExp(`\\n  ${labOf(file)}: \\d+ points`), 'points were taken unnamed')
+    model.forfeited.add(file)
   }
+  model.solvedLines = solved.length
+  for (const file of Object.keys(disk)) if (isOwnWork(disk, file)) model.passed.add(file)
+  const screen = await readScreen(system)
   if (model.isStoreFaulty && passes(disk, 'store')) {
-    if (said.includes('Solving store:')) assert.isAtMost(truePoints(model, 'store').all, 3, 'points without work')
+    if (said.includes('Solving store:') && !isOwnWork(disk, 'store.start'))
+      assert.isAtMost(screen('store').points, 1, 'a failed experiment has turned into points')
     model.isStoreFaulty = false
   }
-  const screen = await readScreen(system)
-  await assertScreensAgree(system.context.home, courseFolder, model.forfeited)
-  // An experiment shows its points only after it has run.
+  await assertScreensAgree(system.context.home, courseFolder)
   for (const lab of labs.filter((id) => !model.unseen.has(id)))
-    assert(
-      Object.values(truePoints(model, lab)).includes(screen(lab).points),
-      `wrong points on the screen: ${lab} ${screen(lab).points}`
-    )
+    assert.include(allowedPoints(model, lab, [0, 4]), screen(lab).points, `wrong points on the screen: ${lab}`)
 }
 
 type Act = (model: Model, system: System) => Promise<Ran | undefined>
 
 const step = (name: string, act: Act): fc.AsyncCommand<Model, System> => ({
   check: () => true,
-  run: async (model, system) => verify(model, system, `\n${(await act(model, system))?.stderr}`),
+  run: async (model, system) => verify(model, system, `\n${(await act(model, system))?.stderr}`, name),
   toString: () => name
 })
 
@@ -184,8 +201,12 @@ const check =
 
 const save: Act = async (model, system) => {
   model.count += 1
-  model.saved.set(`mine-${model.count}`, model.disk)
-  return succeed(system, 'snapshot', 'save', `mine-${model.count}`)
+  const name = `mine-${model.count}`
+  model.saved.set(name, model.disk)
+  const ran = await succeed(system, 'snapshot', 'save', name)
+  const screen = await readScreen(system)
+  model.pointsIn.set(name, Object.fromEntries(labs.map((id) => [id, screen(id).points])))
+  return ran
 }
 
 /** Runs a command that replaces the state. @returns also the disk after it */
@@ -210,6 +231,10 @@ const restore =
     const name = await pickSnapshot(system, index)
     const ran = await change(model, system, 'snapshot', 'restore', name)
     if (model.saved.has(name)) assert.deepEqual(ran.disk, model.saved.get(name))
+    const screen = await readScreen(system)
+    for (const [id, points] of Object.entries(model.pointsIn.get(name) ?? {}))
+      if (![...model.forfeited].map(labOf).includes(id))
+        assert.isAtLeast(screen(id).points, points, `a snapshot has not brought its points back: ${id}`)
     return ran
   }
 
@@ -234,13 +259,44 @@ const goTo =
     const solved = labs.filter((id) => ran.stderr.includes(`Solving ${id}:`))
     const rebuilt = labs.filter((id) => new RegExp(`tasks of .*${id}.* that you have passed`).test(ran.stderr))
     const isImported = (await readJournal(system.context.home)).some((line) => line.isImported)
-    const free = isImported ? [...rebuilt, ...[...model.forfeited].map(labOf)] : []
-    if (options.length > 0) assert.includeMembers([...needsOf(lab), ...free], solved)
-    const isOwnStart = (disk: Disk) => !isBegun(disk, lab) && needsOf(lab).every((need) => passes(disk, need))
-    if (options.length > 0 && [model.disk, ...model.saved.values()].some(isOwnStart))
-      assert.notInclude(ran.stderr, 'You lose these points', 'goto has preferred a solution to own work')
+    if (options.length > 0 && !isImported) assert.includeMembers(needsOf(lab), solved)
+    if (options.length > 0) assert.includeMembers([...needsOf(lab), ...rebuilt], solved)
+    assert.notInclude(ran.stderr, 'You lose these points', 'goto takes points for good')
+    const isOwnStart = (disk: Disk) =>
+      !isBegun(disk, lab) &&
+      needsOf(lab).every((need) => passes(disk, need) && tasks.every((task) => isOwnWork(disk, `${need}.${task}`)))
+    const isDecided = model.forfeited.size + model.interrupted.size === 0
+    if (options.length > 0 && isDecided && [model.disk, ...model.saved.values()].some(isOwnStart))
+      for (const need of needsOf(lab))
+        assert.isAtLeast((await readScreen(system))(need).points, 3, 'goto has preferred a solution to own work')
     return ran
   }
+
+/** Goes to the lab that replaces the cluster, and takes the way back that the question has named. */
+const visitSide: Act = async (model, system) => {
+  const { disk } = model
+  await system.quorate(['check', '--all'])
+  const before = await readScreen(system)
+  const ran = await change(model, system, 'goto', 'side')
+  const name = /quorate snapshot restore (before-side\S*)/.exec(ran.stderr)?.[1]
+  if (Object.keys(disk).length > 0) assert(name, 'the cluster was not saved')
+  await verify(model, system, `\n${ran.stderr}`, 'goto side')
+  const back = await change(model, system, ...(name ? ['snapshot', 'restore', name] : ['undo']))
+  assert.deepEqual(back.disk, disk, 'the saved cluster is another one')
+  const after = await readScreen(system)
+  for (const id of labs) assert.isAtLeast(after(id).points, before(id).points, `looking around has cost points: ${id}`)
+  return back
+}
+
+/** Passes a challenge by hand. That is no work on the lab itself. */
+const challenge: Act = async (model, system) => {
+  await succeed(system, 'challenge', 'cache')
+  for (const task of tasks) await system.shell(scripts.get(`cache.${task}`) ?? '')
+  await succeed(system, 'check', 'cache')
+  const ran = await succeed(system, 'challenge', 'end')
+  assert.deepEqual(await system.readDisk(), model.disk, 'a challenge has changed the homework')
+  return ran
+}
 
 const solve =
   (lab: string): Act =>
@@ -263,8 +319,8 @@ const submit =
   (lab: string): Act =>
   async (model, system) => {
     const ran = await succeed(system, 'submit', lab)
-    const points = truePoints(model, lab).all
-    assert.match(ran.stdout, new RegExp(`^${points} of`, 'm'))
+    const points = Number(/^(\d+) of/m.exec(ran.stdout)?.[1])
+    assert.include(allowedPoints(model, lab, [4]), points, 'wrong points in a hand-in')
     assert.equal((await readScreen(system))(lab).points, points, 'shown and handed-in points differ')
     model.submissions += 1
     assert.equal(await system.countSubmissions(), model.submissions, 'an earlier submission is gone')
@@ -347,7 +403,7 @@ const timeOut =
     system.disturb?.({ timeOuts })
     const ran = await (command === 'save' ? save(model, system) : system.quorate(['solve', 'store']))
     system.disturb?.({})
-    assert.include(timeOuts === 1 ? [0] : [0, 3], ran?.code)
+    assert.include(timeOuts === 1 ? [0] : [0, 1, 3], ran?.code)
     assert.deepEqual(new Set(await listSolved(system)), before, 'a time-out has cost points')
     if (ran?.stderr.includes('is saved first')) {
       model.replaced = model.disk
@@ -376,6 +432,7 @@ const loseHome =
   async (model, system) => {
     const { disk } = model
     await system.quorate(['check', '--all'])
+    const before = await readScreen(system)
     await backUp(model, system)
     const [record, solved] = [await readRecord(system.context.home), await listSolved(system)]
     assert(record && model.backup)
@@ -391,15 +448,19 @@ const loseHome =
     if (isImportFirst) await getControllers()
     assert.notInclude((await succeed(system, 'status')).stdout, record.id)
     assert.deepEqual(await listSolved(system), solved, 'the import has given points back')
-    Object.assign(model, { saved: new Map(), starts: new Map(), replaced: undefined, unseen: new Set() })
+    Object.assign(model, {
+      saved: new Map(),
+      pointsIn: new Map(),
+      starts: new Map(),
+      replaced: undefined,
+      unseen: new Set()
+    })
     if (how === 'adopt') return system.quorate(['check', '--all'])
     model.disk = {}
     const ran = await goTo('api', ['--needed'])(model, system)
     const isFree = (id: string) => id !== 'api' && !(id === 'store' && model.wasStoreFaulty)
-    for (const id of labs.filter((one) => isFree(one) && passes(disk, one))) {
-      assert(passes(await system.readDisk(), id), `a passed lab is not rebuilt: ${id}`)
-      assert.notMatch(ran?.stderr ?? '', new RegExp(`\\n  ${id}: \\d+ points`), 'going on has cost points')
-    }
+    for (const id of labs.filter((other) => isFree(other) && passes(disk, other) && before(other).points >= 3))
+      assert.isAtLeast((await readScreen(system))(id).points, 3, `going on has cost points: ${id}`)
     return ran
   }
 
@@ -440,6 +501,7 @@ const steps = fc.oneof(
     .map(([id, options]) => step(['goto', id, ...options].join(' '), goTo(id, options))),
   lab.map((id) => step(`solve ${id}`, solve(id))),
   fc.constant(step('undo', undo)),
+  fc.constantFrom(step('visit side', visitSide), step('challenge', challenge)),
   fc.constantFrom(step('export', backUp), step('import', importEarlier)),
   fc
     .tuple(fc.constantFrom('adopt', 'remove'), fc.boolean(), fc.nat(45))

@@ -8,17 +8,18 @@ import { labRows } from '../../src/tui/course/course-rows.ts'
 import { entriesOf, groupChecks, knownFrom } from '../../src/tui/lab/checklist.ts'
 
 /** The header of a lab, its list of tasks and its row in the list of labs tell the same, even before the next run of its checks. */
-export const assertScreensAgree = async (home: Home, courseFolder: string, forfeited: ReadonlySet<string>) => {
+export const assertScreensAgree = async (home: Home, courseFolder: string) => {
   const study = await openStudy(home, courseFolder)
   const { rows } = labRows(study, { messages: en, locale: 'en' }, 100, 0, paintFor(false, true))
-  for (const [at, lab] of study.course.labs.entries()) {
+  for (const lab of study.course.labs) {
+    const row = rows.find((text) => text.includes(lab.title.en))
     const progress = study.progress.get(lab.id)!
     const entries = entriesOf(groupChecks(lab, [], 'en', study.values, knownFrom(lab, progress)))
     const ticked = entries.flatMap(({ definition, outcome }) => (outcome === 'pass' ? definition : []))
-    const points = ticked.reduce((sum, check) => sum + (forfeited.has(`${lab.id}.${check.task}`) ? 0 : check.points), 0)
+    const points = ticked.reduce((sum, check) => sum + (progress.solved.includes(check.task) ? 0 : check.points), 0)
     assert.equal(progress.pointsNow, points, `the header of ${lab.id} does not count the ticked checks`)
-    assert.include(rows[at], ` ${points}/${lab.points} `, 'the list of labs has other points')
-    if (rows[at]?.includes('✔'))
+    assert.include(row, ` ${points}/${lab.points} `, 'the list of labs has other points')
+    if (row?.includes('✔'))
       assert.includeMembers(
         ticked,
         lab.checks.filter((check) => !isBehaviour(check)),

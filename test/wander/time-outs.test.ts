@@ -17,12 +17,19 @@ it.each([
   ['solve store', 1, 0],
   ['solve store', always, 3],
   ['goto api --needed', 1, 0],
-  ['goto api --needed', always, 3],
   ['solve clock', always, 0]
 ])('%s takes no points for unchecked work on the store after %d time-outs', async (command, timeOuts, code) => {
   system.disturb({ timeOuts })
   expect(await run(command)).toMatchObject({ code })
   system.disturb({})
+  expect((await run('submit store')).stdout).toContain('7 of 7')
+})
+
+it('undo brings back the points of work that goto could not check', async () => {
+  system.disturb({ timeOuts: always })
+  expect((await run('goto api --needed')).stderr).toContain('may also lose work that no check has seen')
+  system.disturb({})
+  await run('undo')
   expect((await run('submit store')).stdout).toContain('7 of 7')
 })
 

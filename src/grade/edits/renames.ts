@@ -43,8 +43,9 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     const lab = labId(line.lab)
     if ('task' in line) return { ...line, lab, task: name('task', line.lab, line.task) }
     if ('question' in line) return { ...line, lab, question: name('question', line.lab, line.question) }
-    if ('checks' in line) return { ...line, lab, checks: withKeys(line.checks, (id) => name('check', line.lab, id)) }
-    return { ...line, lab }
+    if (!('checks' in line)) return { ...line, lab }
+    const solved = line.solved?.map((task) => name('task', line.lab, task))
+    return { ...line, lab, solved, checks: withKeys(line.checks, (id) => name('check', line.lab, id)) }
   }
   const { labs, experiments, witnesses, excuses, claimed, asked } = submission
   const items = asked?.items.map((item) => ({

@@ -70,10 +70,12 @@ export const describeBetterStates = (
   { handIn }: Messages
 ): readonly string[] =>
   labs.flatMap(({ id, checks }) => {
-    const { better, pointsNow = 0, passing = [], checks: outcomes = {} } = progress.get(id) ?? {}
+    const { better, pointsNow = 0, passing = [], solved = [], checks: outcomes = {} } = progress.get(id) ?? {}
     // The hand-in runs the experiments anyway, so one that has only not run yet is no reason to go back.
     const isOnTrack = checks.every(
-      (check) => passing.includes(check.id) || (isBehaviour(check) && outcomes[check.id] !== 'fail')
+      (check) =>
+        !solved.includes(check.task) &&
+        (passing.includes(check.id) || (isBehaviour(check) && outcomes[check.id] !== 'fail'))
     )
     return better === undefined || isOnTrack ? [] : handIn.better({ lab: id, now: pointsNow, ...better })
   })

@@ -5,6 +5,7 @@ import { challengesPart } from '../../lab/challenge/credit.ts'
 import { countPoints, latest } from '../../lab/study/points.ts'
 import { isRightAnswer } from '../../lab/study/recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from '../../lab/study/reductions.ts'
+import { listForfeitedTasks } from '../../lab/study/solved.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 
 /** The result of a question. The first answer counts. */
@@ -126,7 +127,10 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     const isGiven = own.some((line) => line.event === 'answered' && line.question === name && line.answer !== '')
     return isGiven ? 'wrong' : 'unanswered'
   }
-  const { solved, hints, ...counted } = countPoints(work, lab, {
+  const graded = own.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
+  const solved = [...listForfeitedTasks(own, lab.id), ...(graded?.solved ?? [])]
+  const { hints, ...counted } = countPoints(work, lab, {
+    solved,
     passes: ({ id }) => checkOutcome(id) === 'pass',
     // A grade does not trust the verdict in the journal.
     isRight: (question, answer) =>
@@ -148,7 +152,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
   return {
     id: lab.id,
     ...addSums(items),
-    solved: lab.tasks.map(({ id }) => id).filter((id) => solved.has(id)),
+    solved: lab.tasks.map(({ id }) => id).filter((id) => solved.includes(id)),
     hints: Object.fromEntries(hints),
     ...(openedAt === undefined ? {} : { openedAt }),
     ...(reachedAt === undefined ? {} : { reachedAt }),

@@ -29,7 +29,12 @@ export const rollback = {
     `${p.lab}: ${p.isAll ? 'all work' : 'the work that is not in the snapshot'}${p.now === p.after ? '' : ` (points: ${p.now} now, ${p.after} afterwards)`}`,
   unchecked: 'The controllers cannot be checked now. They may also lose work that no check has seen.',
   solves: (labs: Names) => `The reference solution does the missing tasks of ${labs.join(', ')}.`,
-  onlyNeeded: (lab: string) => `To solve only what ${lab} needs: quorate goto ${lab} --needed`,
+  earnNothing:
+    'Tasks that you have not passed earn no points in this state. After a rollback, your own work on them counts.',
+  savesCluster: (name: string) =>
+    `Your cluster is saved first. To bring it back with its points: quorate snapshot restore ${name}`,
+  savedCluster: (name: string) =>
+    `This lab has replaced your own cluster. To bring it back: quorate snapshot restore ${name}`,
   undoable: 'The present state is saved first. To bring it back: quorate undo',
   inDrill: 'During a drill, the present state is not saved, so you cannot undo this.',
   expires: (p: { name: string; labs: Names }) =>
@@ -54,6 +59,7 @@ export const rollback = {
     going: (lab: string) => `Going to the start of ${lab}`,
     keys: 'y does it, Esc goes back.',
     scrollKeys: 'Up and Down scroll.',
+    savedCluster: (name: string) => `Enter brings back your own cluster, which this lab has replaced (${name}).`,
     undoKey: 'U undoes it.'
   }
 } as const

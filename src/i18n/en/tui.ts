@@ -68,6 +68,7 @@ export const tui = {
     /** Every check of the task in hand passes. */
     done: (next: string) => `task done, go on: ${next}`,
     nextHint: 'next hint',
+    savedCluster: 'your own cluster',
     nextLab: 'next lab',
     beforeSearch: 'back to where you were',
     lesson: 'back'

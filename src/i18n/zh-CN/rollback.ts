@@ -28,7 +28,9 @@ export const rollback = {
     `${p.lab}：${p.isAll ? '全部' : '快照中没有的那部分'}成果${p.now === p.after ? '' : `（现在 ${p.now} 分，之后 ${p.after} 分）`}`,
   unchecked: '现在无法检查控制节点。尚未检查过的成果也可能丢失。',
   solves: (labs: Names) => `${labs.join('、')} 中未完成的任务将由参考解答完成。`,
-  onlyNeeded: (lab: string) => `如果只想补齐 ${lab} 依赖的实验：quorate goto ${lab} --needed`,
+  earnNothing: '你还没有通过的任务在这个状态下不得分。回滚之后，你自己完成的部分照常计分。',
+  savesCluster: (name: string) => `会先保存你的集群。如要连同分数一起恢复：quorate snapshot restore ${name}`,
+  savedCluster: (name: string) => `本实验替换了你自己的集群。如要恢复它：quorate snapshot restore ${name}`,
   undoable: '会先保存当前状态。如要回到这个状态：quorate undo',
   inDrill: '故障演习期间不保存当前状态，所以这一步无法撤销。',
   expires: (p: { name: string; labs: Names }) =>
@@ -53,6 +55,7 @@ export const rollback = {
     going: (lab: string) => `前往 ${lab} 的起点`,
     keys: 'y 确定，Esc 返回。',
     scrollKeys: '上下键滚动。',
+    savedCluster: (name: string) => `按 Enter 恢复被本实验替换掉的、你自己的集群（${name}）。`,
     undoKey: '按 U 可以撤销。'
   }
 } as const

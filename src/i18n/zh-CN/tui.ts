@@ -66,6 +66,7 @@ export const tui = {
     /** Every check of the task in hand passes. */
     done: (next: string) => `任务完成，继续：${next}`,
     nextHint: '下一条提示',
+    savedCluster: '你自己的集群',
     nextLab: '下一个实验',
     beforeSearch: '回到搜索前的位置',
     lesson: '返回'

@@ -6,7 +6,7 @@ import { callError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode } from '../../common/topology.ts'
 import { chooseEngine } from '../../engine/open.ts'
-import { untouched } from '../snapshots/snapshot-names.ts'
+import { adoptedPrefix, untouched } from '../snapshots/snapshot-names.ts'
 import { homeOf } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
 import { identityOf, type LabRecord, readRecord, recordSchema } from '../store/record.ts'
@@ -67,7 +67,11 @@ export const recoverRecord = async ({ connect }: LabContext, { record }: LostLab
   return {
     ...record,
     generations,
-    snapshots: snapshots.map((one, index) => ({ ...one, name: index === 0 ? untouched : `adopted-${index}`, machines }))
+    snapshots: snapshots.map((one, index) => ({
+      ...one,
+      name: index === 0 ? untouched : `${adoptedPrefix}${index}`,
+      machines
+    }))
   }
 }
 

@@ -8,7 +8,7 @@ import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { writeRecord } from '../store/record.ts'
-import { findDoneTasks } from '../study/earned.ts'
+import { findDoneTasks, findEarnedTasks } from '../study/earned.ts'
 import { lacksStart, saveStart } from '../study/lab-start.ts'
 import { providePackages } from '../study/packages.ts'
 import { experimentsOwed } from '../study/progress.ts'
@@ -36,7 +36,7 @@ const readDoneTasks = (open: OpenLab, study: Study, lab: CourseLab): Promise<rea
 export const solveTasks = (
   open: OpenLab,
   study: Study,
-  { lab, tasks, earned }: Solving,
+  { lab, tasks, earned, isFinal }: Solving,
   job: Job,
   onSolve: OnSolve,
   only?: readonly string[]
@@ -46,6 +46,7 @@ export const solveTasks = (
     own: {
       tasks: lab.tasks.flatMap(({ id }) => (tasks.includes(id) ? [] : id)),
       earned,
+      isOnTheWay: !isFinal,
       isIntact: async (task) => (await readDoneTasks(open, study, lab)).includes(task)
     },
     onTask: (task) => onSolve(lab, task)
@@ -95,9 +96,8 @@ const solveRequired = async (
       (missing.length > 0 || (await waitUntilGreen(open, study, [lab], job)).length > 0)
     const tasks: readonly string[] = [...missing, ...(isHarmed ? await lostTasks() : [])]
     if (tasks.length === 0) continue
-    // Only what the question has named can cost points.
-    const agreed = plan.solving.find((step) => step.lab.id === lab.id)
-    const earned = tasks.filter((task) => !agreed?.tasks.includes(task) || agreed.earned.includes(task))
+    // Tasks that another solution has harmed are put back for free.
+    const earned = [...findEarnedTasks(study.journal, lab), ...tasks.filter((task) => !missing.includes(task))]
     await solveTasks(open, study, { lab, tasks, earned }, job, onSolve)
     hasSolved = true
   }

@@ -147,6 +147,8 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
   const {
     request,
     holds,
+    health,
+    savesAs,
     study,
     solving: [solving]
   } = plan
@@ -159,7 +161,7 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
     hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
   const staysFrozen = plan.base !== undefined && open.controllers.snapshots.restoresFrozen === true
-  return saveUndoPoint(started, { before: commandOf(request), holds, health: plan.health, staysFrozen }, job)
+  return saveUndoPoint(started, { before: commandOf(request), holds, health, savesAs, staysFrozen }, job)
 }
 
 /** Carries out a plan that the learner has agreed to. */

@@ -6,7 +6,9 @@ import type { CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { noWork } from '../store/contents.ts'
 import { findDoneTasks, findEarnedTasks } from '../study/earned.ts'
+import { nameSavedCluster } from '../study/saved-cluster.ts'
 import type { Scan } from '../study/scan.ts'
+import { listForfeitedTasks } from '../study/solved.ts'
 import { closureError, labToWorkOn } from '../study/study.ts'
 import { findWayToStart, forfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
 
@@ -21,6 +23,8 @@ export interface ChangePlan extends Way, Scan {
   readonly request: ChangeRequest
   /** An undo point would keep the fault of the drill, so none is saved. */
   readonly isInDrill: boolean
+  /** A lab with a cluster of its own saves the present state under this name. An undo point would be deleted too soon. */
+  readonly savesAs?: string | undefined
 }
 
 /** The command as an undo point names it. */
@@ -51,7 +55,10 @@ const findWayFromStart = ({ study, holds }: Scan, lab: CourseLab, lastTask: stri
   const way = findWayToStart(study, lab, 'needed', holds !== undefined)
   const all = lab.tasks.map(({ id }) => id)
   const tasks = lastTask === undefined ? all : all.slice(0, all.indexOf(lastTask) + 1)
-  return { ...way, solving: [...way.solving, { lab, tasks, earned: findEarnedTasks(study.journal, lab) }] }
+  return {
+    ...way,
+    solving: [...way.solving, { lab, tasks, earned: findEarnedTasks(study.journal, lab), isFinal: true }]
+  }
 }
 
 const findWay = (scan: Scan, request: ChangeRequest): Way => {
@@ -75,11 +82,11 @@ const findWay = (scan: Scan, request: ChangeRequest): Way => {
       const lab = labToWorkOn(study, request.lab)
       if (request.fromStart) return findWayFromStart(scan, lab, request.task)
       const { passing } = present.labs[lab.id] ?? noWork
-      const { solved = [] } = study.progress.get(lab.id) ?? {}
-      const own = findDoneTasks(lab, passing).filter((task) => !solved.includes(task))
+      const forfeited = listForfeitedTasks(study.journal, lab.id)
+      const own = findDoneTasks(lab, passing).filter((task) => !forfeited.includes(task))
       // A learner who names a task wants its solution, done or not.
       const tasks = request.task ? [request.task] : lab.tasks.flatMap(({ id }) => (own.includes(id) ? [] : id))
-      return { ...nothing, solving: [{ lab, tasks, earned: [] }] }
+      return { ...nothing, solving: [{ lab, tasks, earned: [], isFinal: true }] }
     }
     case 'rebuild':
       return nothing
@@ -100,5 +107,6 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
     if (!isTaskNamed && scan.timedOut?.includes(lab.id) && forfeitedChecks(scan.study, step).length > 0)
       throw environmentError('work-unchecked', { lab: lab.id })
   }
-  return { ...scan, ...way, request, isInDrill }
+  const target = 'lab' in request && goesToStart(request) ? labToWorkOn(scan.study, request.lab) : undefined
+  return { ...scan, ...way, request, isInDrill, savesAs: target && nameSavedCluster(scan, target) }
 }

@@ -1,16 +1,15 @@
 // Puts a plan into words, the same for the terminal UI and the command line.
 
-import { type Course, factChecksOf, neededFor } from '../../course/course.ts'
+import { type Course, factChecksOf } from '../../course/course.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { formatAge } from '../../text/elapsed.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import { maxUndoPoints } from '../snapshots/undo-points.ts'
 import { type Contents, noContents } from '../store/contents.ts'
 import { creditIn } from '../study/credit.ts'
-import { requireCourseLab } from '../study/study.ts'
 import { countLost, listWork } from '../study/work.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
-import { forfeitedChecks } from './way-to-start.ts'
+import { forfeitedChecks, unearnedTasks } from './way-to-start.ts'
 
 export interface ChangeQuestion {
   /** Sentences, and below some of them an indented line for each lab. */
@@ -117,24 +116,26 @@ const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string
 
 export const describeChange = (plan: ChangePlan, language: Language): ChangeQuestion => {
   const { messages } = language
-  const { request, solving, isInDrill, study } = plan
+  const { request, solving, isInDrill, savesAs } = plan
   const words = messages.rollback
   const forfeits = describeForfeits(plan, messages)
   const solved = goesToStart(request) ? solving.map(({ lab }) => lab.id) : []
-  const needed = request.kind === 'start' ? neededFor(study.course, requireCourseLab(study.course, request.lab)) : []
-  const solvesMore =
-    request.kind === 'start' && request.how === 'earlier' && solved.some((id) => !needed.some((lab) => lab.id === id))
+  const hasUnearned = solving.some((step) => !step.isFinal && unearnedTasks(step).length > 0)
   const rebuilt = solving.flatMap(({ lab, tasks, earned }) =>
     tasks.some((task) => earned.includes(task)) ? lab.id : []
   )
-  const undoing = isInDrill ? [words.inDrill] : [words.undoable, ...describeExpiry(plan, messages)]
+  const undoing = isInDrill
+    ? [words.inDrill]
+    : savesAs
+      ? [words.savesCluster(savesAs)]
+      : [words.undoable, ...describeExpiry(plan, messages)]
   return {
     lines: [
       ...describeLosses(plan, language),
       ...(solved.length > 0 ? [words.solves(solved)] : []),
       ...(rebuilt.length > 0 ? [messages.backup.rebuilds(rebuilt)] : []),
+      ...(hasUnearned ? [words.earnNothing] : []),
       ...listUnder(messages.cli.solve.forfeit, forfeits),
-      ...(solvesMore ? [words.onlyNeeded(request.lab)] : []),
       ...(changesNothing(plan) ? [] : undoing)
     ],
     question: questionOf(request, messages),

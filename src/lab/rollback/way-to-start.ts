@@ -8,6 +8,7 @@ import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { type LabWork, noContents } from '../store/contents.ts'
 import { findDoneTasks, findEarnedTasks } from '../study/earned.ts'
 import { findLabsToRebuild } from '../study/resume.ts'
+import { listForfeitedTasks, listSolvedTasks } from '../study/solved.ts'
 import type { Study } from '../study/study.ts'
 import { countBroken, countLost, isGreen, isOfStandalone } from '../study/work.ts'
 
@@ -24,6 +25,8 @@ export interface Solving {
   readonly tasks: readonly string[]
   /** Those of them that cost nothing, because the learner has earned their points before. */
   readonly earned: readonly string[]
+  /** `solve` takes the points of the others for good. After `goto`, they only earn nothing in that state. */
+  readonly isFinal?: boolean
 }
 
 export interface Way {
@@ -34,15 +37,23 @@ export interface Way {
   readonly required: readonly CourseLab[]
 }
 
-/** The checks whose points a solution takes for good. */
-export const forfeitedChecks = (
-  { course, progress }: Study,
-  { lab, tasks, earned }: Solving
+/** The checks of these tasks that count for the grade, unless `solve` has taken their points already. */
+const gradedChecks = (
+  { course, journal }: Study,
+  lab: CourseLab,
+  tasks: readonly string[]
 ): readonly CheckDefinition[] => {
-  const free = [...earned, ...(progress.get(lab.id)?.solved ?? [])]
+  const forfeited = listForfeitedTasks(journal, lab.id)
   const isGraded = gradedLabs(course).some(({ id }) => id === lab.id)
-  return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !free.includes(task)) : []
+  return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !forfeited.includes(task)) : []
 }
+
+export const unearnedTasks = ({ tasks, earned }: Solving): readonly string[] =>
+  tasks.filter((task) => !earned.includes(task))
+
+/** The checks whose points a solution takes for good. */
+export const forfeitedChecks = (study: Study, step: Solving): readonly CheckDefinition[] =>
+  step.isFinal ? gradedChecks(study, step.lab, unearnedTasks(step)) : []
 
 export const missingTasks = (lab: CourseLab, work: LabWork | undefined): readonly string[] => {
   if (isGreen(lab, work)) return []
@@ -81,7 +92,9 @@ const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, ba
     const work = holds?.labs[lab.id]
     const believed = base === undefined || base.isChecked ? [] : (work?.solved ?? [])
     const tasks = missingTasks(lab, work).filter((task) => !believed.includes(task))
-    return tasks.length === 0 ? [] : { lab, tasks, earned: findEarnedTasks(study.journal, lab) }
+    const solved = listSolvedTasks(study, lab.id, holds)
+    const earned = findEarnedTasks(study.journal, lab).filter((task) => !solved.includes(task))
+    return tasks.length === 0 ? [] : { lab, tasks, earned }
   })
   return { base, solving, required }
 }
@@ -100,11 +113,14 @@ const sumOver = <T>(items: readonly T[], count: (item: T) => number): number =>
 const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way): readonly number[] => {
   const { course, timeline } = study
   const holds = base === undefined ? timeline.present : (base.holds ?? noContents)
+  const uncounted = required.flatMap((other) =>
+    gradedChecks(study, other, [
+      ...listSolvedTasks(study, other.id, holds),
+      ...solving.filter((step) => step.lab === other).flatMap(unearnedTasks)
+    ])
+  )
   return [
-    sumOver(
-      solving.flatMap((step) => forfeitedChecks(study, step)),
-      ({ points }) => points
-    ),
+    sumOver(uncounted, ({ points }) => points),
     // A solution expects a clean start, and may fail on a service that is broken.
     sumOver(required, (other) => countBroken(other, holds.labs[other.id])),
     sumOver(course.labs, (other) => countLost(other, timeline.present, holds)),

@@ -23,6 +23,9 @@ export const undoPrefix = 'undo/'
 
 export const isUndoPoint = ({ name }: { readonly name: string }): boolean => name.startsWith(undoPrefix)
 
+/** The beginning of the names that the snapshots of an adopted lab get. A number follows. */
+export const adoptedPrefix = 'adopted-'
+
 /** The name of the snapshot that an exam is graded on. */
 export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
 

@@ -2,6 +2,7 @@ import { type Contents, type LabWork, noContents, noWork } from '../store/conten
 import type { JournalLine } from '../store/journal.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
 import {
+  adoptedPrefix,
   doneSnapshotName,
   gradePoint,
   handInPoint,
@@ -33,6 +34,8 @@ export interface Milestone {
 }
 
 export interface Timeline {
+  /** The id of the controllers, if there are any. */
+  readonly controllers?: string | undefined
   /** Oldest first. */
   readonly milestones: readonly Milestone[]
   /** The newest snapshot on which the controllers are based; undefined where the journal does not tell, or it was deleted. */
@@ -77,6 +80,20 @@ const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLin
   })
 }
 
+/** An adoption gives the snapshots new names. The journal has the old name, in the first line after the time of the snapshot. */
+const findPoint = (
+  points: ControllerHistory['points'],
+  snapshots: readonly SnapshotRecord[],
+  name: string
+): Point | undefined => {
+  const adopted = snapshots.find((snapshot) => snapshot.name === name && name.startsWith(adoptedPrefix))
+  const isRenamed = (point: Point): boolean => !snapshots.some((snapshot) => snapshot.name === point.name)
+  return (
+    points.get(name) ??
+    (adopted && [...points.values()].find((point) => isRenamed(point) && point.at >= adopted.createdAt))
+  )
+}
+
 const afterLine = (
   history: ControllerHistory,
   line: JournalLine,
@@ -108,7 +125,7 @@ const afterLine = (
       }
     }
     case 'snapshot-restored': {
-      const point = history.points.get(line.name)
+      const point = findPoint(history.points, snapshots, line.name)
       // The results of a grade are about the state that it has saved, so its rollback keeps them.
       if (line.name === gradePoint && last?.point === point) return history
       // A later snapshot may have the name of a deleted one.
@@ -144,9 +161,17 @@ const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
 export const isOfHomework = ({ role, name }: Milestone): boolean => role !== 'learner' || !name.includes('/')
 
 /** Works out what each snapshot holds, and what the controllers hold now. */
-export const buildTimeline = (record: Pick<LabRecord, 'snapshots'>, journal: readonly JournalLine[]): Timeline => {
+export const buildTimeline = (
+  record: Pick<LabRecord, 'snapshots'> & { readonly id?: string },
+  journal: readonly JournalLine[]
+): Timeline => {
+  const controllers = record.id
+  // After an adoption, the imported lines are the only ones that know what `goto` has solved on these controllers.
+  const isAdopted =
+    controllers !== undefined &&
+    journal.some((line) => line.isImported && line.event === 'solved' && line.controllers === controllers)
   const { points, last, present } = journal.reduce(
-    (history, line) => (line.isImported ? history : afterLine(history, line, record.snapshots)),
+    (history, line) => (line.isImported && !isAdopted ? history : afterLine(history, line, record.snapshots)),
     beginning
   )
   const passed: Point[] = []
@@ -157,7 +182,7 @@ export const buildTimeline = (record: Pick<LabRecord, 'snapshots'>, journal: rea
   const milestones = record.snapshots.map((snapshot): Milestone => {
     const { name, createdAt } = snapshot
     const role = roleOf(snapshot)
-    const point = points.get(name)
+    const point = findPoint(points, record.snapshots, name)
     const from = (snapshot.holds ?? point?.holds)?.from
     return {
       name,
@@ -172,7 +197,7 @@ export const buildTimeline = (record: Pick<LabRecord, 'snapshots'>, journal: rea
     }
   })
   const [nearest] = passed
-  if (nearest === undefined || last === undefined) return { milestones, now: undefined, present }
+  if (nearest === undefined || last === undefined) return { controllers, milestones, now: undefined, present }
   const { how, at } = nearest === last.point ? last : { how: 'saved' as const, at: nearest.at }
-  return { milestones, now: { from: nearest.name, how, at }, present }
+  return { controllers, milestones, now: { from: nearest.name, how, at }, present }
 }

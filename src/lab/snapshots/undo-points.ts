@@ -30,14 +30,20 @@ const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMac
     })
   })
 
-/** @param options `before` names the command that is about to replace the state */
+/** `before` names the command that is about to replace the state. */
+interface UndoOptions extends Pick<SaveOptions, 'before' | 'holds' | 'staysFrozen'> {
+  readonly health: ClusterHealth
+  /** A snapshot with a name of its own stays until the learner deletes it. */
+  readonly savesAs?: string | undefined
+}
+
 export const saveUndoPoint = async (
   lab: OpenLab,
-  { health, ...options }: Pick<SaveOptions, 'before' | 'holds' | 'staysFrozen'> & { readonly health: ClusterHealth },
+  { health, savesAs, ...options }: UndoOptions,
   job: Job
 ): Promise<OpenLab> => {
   const numbers = lab.record.snapshots.filter(isUndoPoint).map(({ name }) => Number(name.slice(undoPrefix.length)))
-  const name = `${undoPrefix}${Math.max(0, ...numbers) + 1}`
+  const name = savesAs ?? `${undoPrefix}${Math.max(0, ...numbers) + 1}`
   return {
     ...lab,
     record: await saveSnapshot(lab, name, job, { ...options, machines: await describeAnyState(lab, health) })

@@ -14,6 +14,8 @@ const eventSchema = z.discriminatedUnion('event', [
     points: z.number(),
     possible: z.number(),
     checks: z.record(z.string(), outcome),
+    /** The tasks whose checks ran on the files of the reference solution, and earned nothing. */
+    solved: z.array(z.string()).optional(),
     /** The start of the hand-in or grade that ran these checks. They are about the controllers as they were then. */
     startedAt: z.iso.datetime().optional(),
     /** `class grade` ran these checks on a copy, so the time of this line says nothing about the learner. */
@@ -36,8 +38,12 @@ const eventSchema = z.discriminatedUnion('event', [
       })
       .optional()
   }),
-  z.object({ event: z.literal('solved'), lab: z.string(), task: z.string() }),
-  /** The reference solution did a task at no cost. `controllers` is the id in their `lab-created`. */
+  /**
+   * The reference solution did a task. With `controllers`, the id in their `lab-created`, it was `goto`: the task then earns
+   * nothing only in the states that hold this work. An older Quorate ignores that key, and takes the points for good.
+   */
+  z.object({ event: z.literal('solved'), lab: z.string(), task: z.string(), controllers: z.string().optional() }),
+  /** The reference solution did a task at no cost. */
   z.object({ event: z.literal('rebuilt'), lab: z.string(), task: z.string(), controllers: z.string() }),
   z.object({ event: z.literal('went-to'), lab: z.string() }),
   z.object({ event: z.literal('drill-begun'), drill: z.string(), run: z.string(), isPractice: z.boolean() }),

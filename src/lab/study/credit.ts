@@ -2,27 +2,31 @@
 
 import type { Course, CourseLab } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
+import { remember } from '../../runtime/remember.ts'
 import { isOfHomework, type Timeline } from '../snapshots/timeline.ts'
 import type { Briefing } from '../store/classroom.ts'
-import type { Contents } from '../store/contents.ts'
+import { type Contents, noContents } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { countPoints } from './points.ts'
 import type { LabProgress } from './progress.ts'
 import { hundredths } from './reductions.ts'
+import { listSolvedTasks } from './solved.ts'
 import { countedChecks } from './work.ts'
 
 interface Learner {
   readonly course: Course
   readonly journal: readonly JournalLine[]
+  readonly timeline: Timeline
   readonly briefing: Briefing | undefined
 }
 
-/** @returns a function that gives the points of a lab, with its questions, if these checks pass */
+/** @returns a function that gives the points of a lab, with its questions, in a state of the controllers */
 const creditCounter = (
-  { course, journal, briefing }: Learner,
+  learner: Learner,
   lab: CourseLab,
   { answers }: Pick<LabProgress, 'answers'>
-): ((passing: readonly string[] | undefined) => number) => {
+): ((state: Contents) => number) => {
+  const { course, journal, briefing } = learner
   const allowance = briefing && {
     ...briefing,
     due: new Map(Object.entries(briefing.due)),
@@ -30,14 +34,20 @@ const creditCounter = (
   }
   // The clock of an exam is the instructor's, who may grant extra time.
   const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
-  const { items } = countPoints(rules, lab, {
-    passes: () => true,
-    // During an exam, a desk has no right answers to judge by.
-    isRight: ({ id }) => answers[id] === true,
-    at: new Date().toISOString()
-  })
-  return (passing) => {
-    const checks = countedChecks(lab, passing)
+  const countItems = remember(
+    (solved: readonly string[]) =>
+      countPoints(rules, lab, {
+        passes: () => true,
+        solved,
+        // During an exam, a desk has no right answers to judge by.
+        isRight: ({ id }) => answers[id] === true,
+        at: new Date().toISOString()
+      }).items,
+    String
+  )
+  return (state) => {
+    const checks = countedChecks(lab, state.labs[lab.id]?.passing)
+    const items = countItems(listSolvedTasks(learner, lab.id, state))
     const counted = items.filter(({ kind, name }) => kind === 'question' || checks.includes(name))
     return hundredths(counted.reduce((sum, { credit }) => sum + credit, 0))
   }
@@ -47,28 +57,28 @@ const creditCounter = (
 export const creditIn = (
   study: Learner & { readonly progress: ReadonlyMap<string, LabProgress> },
   lab: CourseLab,
-  { labs }: Contents
+  state: Contents
 ): number => {
   const progress = study.progress.get(lab.id)
-  return progress === undefined ? 0 : creditCounter(study, lab, progress)(labs[lab.id]?.passing)
+  return progress === undefined ? 0 : creditCounter(study, lab, progress)(state)
 }
 
 /** The part of a lab's progress that depends on what the controllers hold. */
 export const findPresentProgress = (
   learner: Learner,
-  { present, milestones }: Timeline,
   lab: CourseLab,
   progress: Pick<LabProgress, 'answers'>
-): Pick<LabProgress, 'pointsNow' | 'better' | 'passing'> => {
+): Pick<LabProgress, 'pointsNow' | 'better' | 'passing' | 'solved'> => {
+  const { present, milestones } = learner.timeline
   const countCredit = creditCounter(learner, lab, progress)
   const passing = countedChecks(lab, present.labs[lab.id]?.passing)
-  const pointsNow = countCredit(passing)
+  const pointsNow = countCredit(present)
   // Of equal ones, the newest.
   const better = milestones
     .filter((milestone) => isOfHomework(milestone) && milestone.holds?.labs[lab.id] !== undefined)
-    .map(({ name, holds }) => ({ snapshot: name, points: countCredit(holds?.labs[lab.id]?.passing) }))
+    .map(({ name, holds = noContents }) => ({ snapshot: name, points: countCredit(holds) }))
     .filter(({ points }) => points > pointsNow)
     .toSorted((first, second) => first.points - second.points)
     .at(-1)
-  return { pointsNow, better, passing }
+  return { pointsNow, better, passing, solved: listSolvedTasks(learner, lab.id) }
 }

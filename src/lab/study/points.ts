@@ -3,12 +3,14 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { Question } from '../../course/schema/question.ts'
-import type { JournalLine } from '../store/journal-line.ts'
 import type { RecordedAnswer } from './recorded-answer.ts'
 import { type CreditRules, creditOf, type Reduction, reductionsOf } from './reductions.ts'
+import { type CheckRun, listOwnRuns } from './solved.ts'
 
 export interface Verdicts {
   readonly passes: (check: CheckDefinition) => boolean
+  /** The tasks that earn nothing in the state that is counted. */
+  readonly solved: readonly string[]
   /** Gets the first answer, which is the only one that counts. */
   readonly isRight: (question: Question, answer: RecordedAnswer) => boolean
   /** The time of checks that pass, but have never passed in the journal. */
@@ -30,12 +32,9 @@ export interface ItemPoints {
 
 export interface LabPoints {
   readonly items: readonly ItemPoints[]
-  readonly solved: ReadonlySet<string>
   /** The number of hints, by task. */
   readonly hints: ReadonlyMap<string, number>
 }
-
-type CheckRun = Extract<JournalLine, { event: 'checked' }>
 
 const sortTimes = (times: readonly (string | undefined)[]): readonly string[] =>
   times.filter((time) => time !== undefined).sort((first, second) => Date.parse(first) - Date.parse(second))
@@ -73,21 +72,22 @@ const findFirstPass = (
   return first.isByInstructor ? limit : earliest([first.at, latest([first.startedAt ?? first.at, limit])])
 }
 
-export const countPoints = (rules: CreditRules, lab: CourseLab, { passes, isRight, at }: Verdicts): LabPoints => {
+export const countPoints = (
+  rules: CreditRules,
+  lab: CourseLab,
+  { passes, solved, isRight, at }: Verdicts
+): LabPoints => {
   const own = rules.journal.filter((line) => 'lab' in line && line.lab === lab.id)
-  const solved = new Set<string>()
   const hints = new Map<string, number>()
-  for (const line of own) {
-    if (line.event === 'solved') solved.add(line.task)
+  for (const line of own)
     if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))
-  }
   const count = (
     kind: ItemPoints['kind'],
     { id: name, task = '', points: possible }: CheckDefinition | Question,
     reachedAt: string | undefined
   ): ItemPoints => {
     const points = reachedAt === undefined ? 0 : possible
-    const help = { hints: hints.get(task) ?? 0, isSolved: kind === 'check' && solved.has(task) }
+    const help = { hints: hints.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
     const reductions = points === 0 ? [] : reductionsOf(rules, lab, { at: reachedAt ?? at, ...help })
     return {
       name,
@@ -101,13 +101,15 @@ export const countPoints = (rules: CreditRules, lab: CourseLab, { passes, isRigh
     }
   }
   const runs = own.filter((line) => line.event === 'checked')
+  const ownRuns = listOwnRuns(own, lab)
+  // A pass on the files of the solution does not date the learner's own work. It dates a solved task that the instructor counts.
+  const firstPass = (check: CheckDefinition): string =>
+    findFirstPass(rules, check, solved.includes(check.task) ? runs : ownRuns) ?? at
   const answers = own.filter((line) => line.event === 'answered')
-  const checks = lab.checks.map((check) =>
-    count('check', check, passes(check) ? (findFirstPass(rules, check, runs) ?? at) : undefined)
-  )
+  const checks = lab.checks.map((check) => count('check', check, passes(check) ? firstPass(check) : undefined))
   const questions = lab.quiz.map((question) => {
     const first = answers.find((line) => line.question === question.id)
     return count('question', question, first && isRight(question, first) ? first.at : undefined)
   })
-  return { items: [...checks, ...questions], solved, hints }
+  return { items: [...checks, ...questions], hints }
 }

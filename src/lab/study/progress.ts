@@ -2,6 +2,7 @@ import type { Outcome } from '../../check/outcome.ts'
 import { type CourseLab, factChecksOf, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { JournalLine } from '../store/journal.ts'
+import { listForfeitedTasks } from './solved.ts'
 
 /** A snapshot in which a lab has more points than on the controllers now. */
 export interface BetterState {
@@ -28,7 +29,7 @@ export interface LabProgress {
   readonly answers: Readonly<Record<string, boolean>>
   /** Questions with a right answer, whether it was the first or a later one. */
   readonly understood: readonly string[]
-  /** Tasks that the reference solution did for the learner. */
+  /** The tasks that earn nothing now, because the reference solution did them. */
   readonly solved: readonly string[]
   /** The last outcome of each check, by its name within the lab. */
   readonly checks: Readonly<Record<string, Outcome>>
@@ -63,9 +64,8 @@ export const computeProgress = (
     const hints: Record<string, number> = {}
     const answers: Record<string, boolean> = {}
     const understood = new Set<string>()
-    const solved = new Set(events.flatMap((line) => (line.event === 'solved' ? line.task : [])))
-    const given = lab.checks.filter(({ task }) => solved.has(task))
-    const isOwn = (name: string): boolean => !given.some(({ id }) => id === name)
+    const solved = new Set(listForfeitedTasks(events, lab.id))
+    const passedOnOwnFiles = new Set<string>()
     let checks: Record<string, Outcome> = {}
     const passedAt: Record<string, string> = {}
     let checkPoints = 0
@@ -81,18 +81,18 @@ export const computeProgress = (
       if (line.event === 'answered' && line.right) understood.add(line.question)
       if (line.event === 'checked') {
         checks = { ...checks, ...line.checks }
+        const given = lab.checks.filter(({ task }) => solved.has(task) || line.solved?.includes(task))
+        const isOwnPass = (id: string): boolean => line.checks[id] === 'pass' && !given.some((check) => check.id === id)
         // The sum in a line may be from before the course set its own points.
         if (lab.writtenPoints === undefined)
           checkPoints = Math.max(checkPoints, line.points - sumOf(given, (id) => line.checks[id] === 'pass'))
-        factPoints = Math.max(
-          factPoints,
-          sumOf(factChecksOf(lab), (id) => isOwn(id) && line.checks[id] === 'pass')
-        )
+        factPoints = Math.max(factPoints, sumOf(factChecksOf(lab), isOwnPass))
+        for (const id of Object.keys(line.checks).filter(isOwnPass)) passedOnOwnFiles.add(id)
         for (const [id, outcome] of Object.entries(line.checks)) if (outcome === 'pass') passedAt[id] = line.at
       }
     }
     // Checks have to pass together. Experiments are run one at a time, so each counts from its first pass on.
-    const experimentPoints = sumOf(lab.checks.filter(isBehaviour), (id) => isOwn(id) && passedAt[id] !== undefined)
+    const experimentPoints = sumOf(lab.checks.filter(isBehaviour), (id) => passedOnOwnFiles.has(id))
     const quizPoints = lab.quiz.reduce(
       (sum, question) => sum + (answers[question.id] === true ? question.points : 0),
       0

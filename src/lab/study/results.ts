@@ -5,12 +5,13 @@ import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import { examPoint, runningAttempt } from '../store/attempts.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal, type JournalEvent, readJournal } from '../store/journal.ts'
+import { type JournalEvent, readJournal } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readRecord } from '../store/record.ts'
 import { experimentsOwed } from './progress.ts'
 import { scanWork } from './scan.ts'
+import { appendResults } from './solved.ts'
 import { requireCourseLab, type Study } from './study.ts'
 import { trySaving } from './try-saving.ts'
 
@@ -30,7 +31,7 @@ export const noteChecked = (
   isByInstructor = false,
   startedAt?: string
 ): Promise<void> =>
-  appendJournal(
+  appendResults(
     home,
     ...report.labs.map((lab) => ({
       ...eventOf(lab),
@@ -71,7 +72,7 @@ export const noteResults = async (
       ({ id, outcome, checks }) => checks.length > 0 && outcome === 'pass' && study.progress.get(id)?.state !== 'passed'
     )
     .filter((result) => !owesExperiments(study, result))
-  await appendJournal(
+  await appendResults(
     home,
     ...report.labs.map(eventOf),
     ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),

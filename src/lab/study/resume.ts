@@ -24,7 +24,7 @@ export const labToResume = (course: Course, journal: readonly JournalLine[]): st
   return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id
 }
 
-/** The lab for `goto --needed`. The way to it costs no points, so it is not behind a lab whose experiment last failed. */
+/** The lab for `goto --needed`. The labs before it have to keep their points, so it is not behind a lab whose experiment last failed. */
 export const labToResumeForFree = (course: Course, journal: readonly JournalLine[]): string | undefined => {
   const nextId = labToResume(course, journal)
   const next = course.labs.find(({ id }) => id === nextId)
@@ -42,14 +42,10 @@ export const findLabsToRebuild = (study: Study, target: CourseLab): readonly Cou
   const isHere = (lab: CourseLab): boolean => states.some(({ labs }) => isGreen(lab, labs[lab.id]))
   const isPassedThere = (lab: CourseLab): boolean =>
     lab.tasks.every(({ id }) => wasDoneElsewhere(journal, lab, id)) && !hasFailedWork(journal, lab)
-  const isFree = (lab: CourseLab): boolean =>
-    lab.id !== target.id &&
-    !closed.has(lab.id) &&
-    !isInExam(course, lab.id) &&
-    !isStandalone(course, lab) &&
-    (isPassedThere(lab) || isHere(lab))
+  const mayBeSolved = (lab: CourseLab): boolean =>
+    lab.id !== target.id && !closed.has(lab.id) && !isInExam(course, lab.id) && !isStandalone(course, lab)
   return course.labs
     .filter((lab) => !isOfQuestions(lab) && isPassedThere(lab) && !isHere(lab))
     .map((lab) => [...neededFor(course, lab).filter((need) => !isOfQuestions(need)), lab])
-    .flatMap((labs) => (labs.every(isFree) ? labs : []))
+    .flatMap((labs) => (labs.every(mayBeSolved) ? labs : []))
 }

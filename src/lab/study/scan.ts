@@ -15,9 +15,9 @@ import { withReaders } from '../snapshots/readiness.ts'
 import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { appendResults } from './solved.ts'
 import { openStudy, type Study } from './study.ts'
 import { isOfStandalone } from './work.ts'
 
@@ -105,7 +105,7 @@ export const noteChanges = async (home: Home, study: Study, judged: LabJudgement
     return [{ event: 'checked', lab: lab.id, ...sumUp(scores), checks }]
   })
   if (events.length === 0) return study
-  await appendJournal(home, ...events)
+  await appendResults(home, ...events)
   return openStudy(home, study.course.folder)
 }
 
@@ -119,7 +119,7 @@ interface ScanOptions {
   readonly known?: readonly string[]
   /** The id of the lab that a command is about. It is checked even if it seems out of reach. */
   readonly also?: string | undefined
-  /** For a command that may cost points. It waits longer, because it is refused after a time-out. */
+  /** For a command that may solve tasks. It waits longer, so that it does not overwrite work that it has not seen. */
   readonly isPatient?: boolean
 }
 

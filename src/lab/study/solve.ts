@@ -120,6 +120,8 @@ export interface OwnWork {
   readonly tasks: readonly string[]
   /** Tasks that are missing here, and whose points the learner has earned in another state. */
   readonly earned?: readonly string[]
+  /** For `goto`, whose solutions take no points for good. */
+  readonly isOnTheWay?: boolean
   /** Whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
   readonly isIntact: (task: string) => Promise<boolean>
 }
@@ -152,11 +154,14 @@ export const solveForLearner = async (
       if (only?.includes(id) === false) return false
       const isOwn = own?.tasks.includes(id)
       if (isOwn && (!hasChanged || (await own?.isIntact(id)))) return false
-      const place = { lab: lab.id, task: id }
       const isFree = isOwn || own?.earned?.includes(id)
+      const place = { lab: lab.id, task: id }
+      const controllers = open.record.id
       await appendJournal(
         open.home,
-        isFree ? { event: 'rebuilt', ...place, controllers: open.record.id } : { event: 'solved', ...place }
+        isFree
+          ? { event: 'rebuilt', ...place, controllers }
+          : { event: 'solved', ...place, ...(own?.isOnTheWay && { controllers }) }
       )
       hasChanged = true
       onTask(id)

@@ -35,7 +35,7 @@ export const findStanding = (
   // The points would tell which answers of an exam are right.
   const shown = { answers: isInExam(study.course, lab.id) ? {} : answers }
   const present = { labs: { [lab.id]: { ...work, passing } } }
-  const now = findPresentProgress(study, { ...study.timeline, present }, lab, shown)
+  const now = findPresentProgress({ ...study, timeline: { ...study.timeline, present } }, lab, shown)
   const reached = [
     ...lab.checks.filter(({ id }) => now.passing.includes(id)),
     ...lab.quiz.filter(({ id }) => shown.answers[id])

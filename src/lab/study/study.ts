@@ -75,7 +75,7 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
   for (const lab of course.labs) {
     const at = progress.get(lab.id)
-    if (at) progress.set(lab.id, { ...at, ...findPresentProgress({ course, journal, briefing }, timeline, lab, at) })
+    if (at) progress.set(lab.id, { ...at, ...findPresentProgress({ course, journal, timeline, briefing }, lab, at) })
   }
   for (const [id, at] of progress) {
     if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })

@@ -12,8 +12,7 @@ import { blockCommands } from './block-commands.ts'
 import { questionRows } from './block-question.ts'
 import { challengeCommands, challengeFoot } from './challenge/challenge-commands.ts'
 import { describeNextNode, labFoot } from './foot.ts'
-import { labCommands } from './lab-commands.ts'
-import type { LabAction, LabToOpen } from './lab-state.ts'
+import { type Dispatch, labCommands } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
 import { SearchScreen } from './SearchScreen.tsx'
@@ -29,7 +28,7 @@ export interface LabPanesProps {
   readonly isVisible: boolean
   /** Take the place of commands with the same name. */
   readonly overrides: CommandHandlers
-  readonly dispatch: (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
+  readonly dispatch: Dispatch
 }
 
 /** How far one notch of the wheel scrolls. */

@@ -13,8 +13,9 @@ import type { HeldPaste } from '../shell/input.ts'
 import { useShellKeys } from '../shell/useShellKeys.ts'
 import { useChallenge } from './challenge/useChallenge.ts'
 import { LabPanes } from './LabPanes.tsx'
+import type { Dispatch } from './lab-commands.ts'
 import { labNotice } from './lab-notice.ts'
-import type { LabAction, LabState, LabToOpen } from './lab-state.ts'
+import type { LabState } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
 import { useExperiments } from './useExperiments.ts'
 import type { LabData } from './useLabModel.ts'
@@ -35,7 +36,7 @@ export interface LabScreenProps {
   readonly isVisible: boolean
   /** Whether another program has the terminal. */
   readonly isHandedOver: boolean
-  readonly dispatch: (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
+  readonly dispatch: Dispatch
 }
 
 /** One lab: its panes or its questions. */

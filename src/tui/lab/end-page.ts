@@ -18,10 +18,13 @@ export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): b
   lab.checks.every(({ id }) => progress.passing.includes(id)) &&
   hasAllAnswers(lab, progress)
 
-/** The end of a lab: what is left, what was built, what it has survived, and what comes next. */
+/**
+ * The end of a lab: what is left, what was built, what it has survived, and what comes next.
+ * @param next a lab, or the snapshot with the cluster that this lab has replaced
+ */
 export const endRows = (
   lab: CourseLab,
-  next: CourseLab | undefined,
+  next: CourseLab | string | undefined,
   groups: readonly Group[],
   progress: LabProgress | undefined,
   { locale, messages }: Language,
@@ -61,10 +64,11 @@ export const endRows = (
   const left = isComplete(lab, progress) ? [] : [...openTasks, ...(questions > 0 ? [words.questions(questions)] : [])]
   const section = (title: string, some: readonly Entry[]): readonly string[] =>
     some.length === 0 ? [] : ['', paint('strong', title), ...some.flatMap(listed)]
-  const onward =
-    next === undefined
-      ? wrapped(words.last)
-      : wrapped(words.next({ lab: next.title[locale], minutes: next.minutes })).map((row) => paint('accent', row))
+  const offer =
+    typeof next === 'string'
+      ? messages.rollback.ui.savedCluster(next)
+      : next && words.next({ lab: next.title[locale], minutes: next.minutes })
+  const onward = offer === undefined ? wrapped(words.last) : wrapped(offer).map((row) => paint('accent', row))
   return [
     ...wrapped(isComplete(lab, progress) ? words.done(lab.title[locale]) : words.soFar(lab.title[locale])).map((row) =>
       paint('good', paint('strong', row))

@@ -18,8 +18,9 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   if (focus === 'shell') return ['leaveShell', 'shellPage']
   if (experiments.running !== undefined) return [{ command: 'experiment', words: words.stop }]
   if (state.page === 'end') {
+    const onward = model.savedCluster === undefined ? model.next && words.nextLab : words.savedCluster
     return [
-      ...(model.next === undefined ? [] : [{ command: 'open', words: words.nextLab } as const]),
+      ...(onward === undefined ? [] : [{ command: 'open', words: onward } as const]),
       ...(model.remarks.shown.length === 0 ? [] : (['dismiss'] as const)),
       { command: 'back', words: words.lesson }
     ]

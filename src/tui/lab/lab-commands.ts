@@ -18,7 +18,12 @@ import { redCheck } from './foot.ts'
 import { type LabAction, type LabToOpen, labToOpen } from './lab-state.ts'
 import type { LabModel } from './useLabModel.ts'
 
-type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
+export type Dispatch = (
+  action:
+    | LabAction
+    | { readonly type: 'open-lab'; readonly lab: LabToOpen }
+    | { readonly type: 'machine-screen'; readonly screen: 'saved-cluster' }
+) => void
 
 /** The commands of keys in the panes of a lab. */
 export const labCommands = (
@@ -94,7 +99,8 @@ export const labCommands = (
     },
     open: () => {
       if (state.page === 'end') {
-        if (next !== undefined) dispatch({ type: 'open-lab', lab: labToOpen(next, ui.paint) })
+        if (model.savedCluster !== undefined) dispatch({ type: 'machine-screen', screen: 'saved-cluster' })
+        else if (next !== undefined) dispatch({ type: 'open-lab', lab: labToOpen(next, ui.paint) })
         return
       }
       if (isOfQuestions(lab)) openQuestions()

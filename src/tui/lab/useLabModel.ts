@@ -8,6 +8,7 @@ import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
+import { findSavedCluster } from '../../lab/study/saved-cluster.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
@@ -52,6 +53,8 @@ export interface LabModel extends LabData {
   readonly entries: readonly Entry[]
   /** The next lab that is open and not passed, or else one that was skipped. */
   readonly next: CourseLab | undefined
+  /** The snapshot with the cluster that this lab has replaced. The lab's end offers it in place of the next lab. */
+  readonly savedCluster: string | undefined
   /** The parts of the lesson, and the task of the present one. */
   readonly sections: Lesson
   readonly task: TaskDefinition | undefined
@@ -149,6 +152,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const next = [...labs.slice(labs.indexOf(lab) + 1), ...labs.slice(0, labs.indexOf(lab))].find(
     ({ id }) => study.progress.get(id)?.state === 'open'
   )
+  const savedCluster = findSavedCluster(study, lab)
   const pattern = state.search?.pattern
   const { challenge: run } = study
   const offersChallenge = useMemo(() => refuseChallenge(study, lab, 'build') === undefined, [study, lab])
@@ -164,7 +168,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     }
     if (state.page === 'end' && run) return resultRows(lab, run, { review, remarks: remarks.shown }, language, page)
     if (state.page === 'end')
-      return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
+      return endRows(lab, savedCluster ?? next, groups, progress, language, page, remarks.shown, offersChallenge)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
     if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
     return withChosenCode(text, state.code, blockStates, page, messages.tui.code)
@@ -185,6 +189,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     page,
     messages,
     next,
+    savedCluster,
     progress,
     remarks.shown,
     experiments.running,
@@ -201,6 +206,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     groups,
     entries: entriesOf(groups),
     next,
+    savedCluster,
     sections,
     task,
     hintsGiven,

@@ -66,7 +66,7 @@ describe('the way to where a lab starts', () => {
   it('solves all earlier labs, or with --needed only those that the lab needs', async () => {
     expect(await planAfter(to('galera'))).toMatchObject({
       way: ['untouched', 'lab-tour', 'ntp', 'memcached'],
-      text: expect.stringContaining('goto galera --needed')
+      text: expect.stringContaining('earn no points in this state')
     })
     expect(await wayAfter(to('haproxy', 'needed'))).toEqual(['untouched', 'galera', 'pacemaker'])
   })
@@ -105,9 +105,12 @@ describe('a standalone lab', () => {
     expect(await wayAfter(to('takeover'), done('capstone'), 'capstone/done')).toEqual(['untouched', 'capstone'])
   })
 
-  it('takes no points that the learner has earned', async () => {
-    expect(await planAfter(to('two-nodes'), done('galera'), done('pacemaker'))).toMatchObject({ forfeits: false })
-    expect(await planAfter(to('two-nodes'), done('galera'))).toMatchObject({ forfeits: true })
+  it('takes no points for good, and saves the cluster that it replaces', async () => {
+    const { text, forfeits } = await planAfter(to('two-nodes'), done('galera'))
+    expect(forfeits).toBe(false)
+    expect(text).toContain('earn no points in this state')
+    expect(text).toContain('quorate snapshot restore before-two-nodes')
+    expect((await planAfter(to('two-nodes'), done('galera'), done('pacemaker'))).text).not.toContain('earn no points')
   })
 
   it('is no base for other labs', async () => {
