@@ -49,6 +49,8 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   const plan = await previewImport(home, backup.files)
   const isOtherCourse = course.folder !== context.courseFolder
   if (changesNothing(plan) && !isOtherCourse) {
+    // An import that was killed may not have told the engine the new values.
+    await noteOwner(context.lab)
     if (context.json) context.printJson({ isChanged: false, labs: [] })
     else context.print(words.nothingNew)
     return 0
