@@ -1,6 +1,7 @@
 // The script of a check (`run`) is a `command(…)` with a short name: `run` in that check, and `run(LAB.CHECK)` in diagnoses.
 
 import { expectationsOfChecks, factChecksOf, isBehaviour } from '../course.ts'
+import type { FactCheck } from '../schema/check.ts'
 import type { DiagnosisDefinition } from '../schema/diagnosis.ts'
 import type { LabFile } from '../schema/lab.ts'
 import type { Expectation } from '../schema/matcher.ts'
@@ -24,11 +25,16 @@ export const expandChecks = (lab: LabFile): LabFile => ({
   })
 })
 
+/** A diagnosis reads today's script. It also explains the failures of earlier ones, which stored output may have. */
 export const expandDiagnosis = (diagnosis: DiagnosisDefinition, labs: readonly LabFile[]): DiagnosisDefinition => {
-  const expand = (fact: string): string => {
+  const findCheck = (fact: string): FactCheck | undefined => {
     const [, labId, checkId] = /^run\(([\w-]+)\.([\w-]+)\)\.\w+$/.exec(fact) ?? []
     const lab = labs.find(({ id }) => id === labId)
-    return withScript(fact, lab && factChecksOf(lab).find(({ id }) => id === checkId)?.run)
+    return lab && factChecksOf(lab).find(({ id }) => id === checkId)
   }
-  return { ...diagnosis, when: mapFacts(diagnosis.when, expand), explains: diagnosis.explains.map(expand) }
+  const expand = (fact: string): string => withScript(fact, findCheck(fact)?.run)
+  const expandEarlier = (fact: string): readonly string[] =>
+    findCheck(fact)?.earlier?.flatMap(({ run }) => (run === undefined ? [] : withScript(fact, run))) ?? []
+  const explains = [...diagnosis.explains.map(expand), ...diagnosis.explains.flatMap(expandEarlier)]
+  return { ...diagnosis, when: mapFacts(diagnosis.when, expand), explains }
 }
