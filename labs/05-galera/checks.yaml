@@ -37,7 +37,10 @@
     start(mariadb).errors: []
     run.exitCode: 0
   points: 1
-  earlier: [{ expect: { galera.enabled: true, galera.socketEnabled: false } }]
+  earlier:
+    - expect: { galera.enabled: true, galera.socketEnabled: false }
+    - run: { file: scripts/next-start-earlier.sh }
+      expect: { galera.enabled: true, galera.socketEnabled: false, start(mariadb).errors: [], run.exitCode: 0 }
 
 - id: client-address
   task: configure
@@ -114,7 +117,10 @@
     run.exitCode: 0
   notBegun: { galera.configuredOn: true, galera.providerLoaded: false }
   points: 1
-  earlier: [{ expect: { galera.binlogFormat: ROW, galera.defaultEngine: InnoDB, galera.autoIncrementLockMode: 2 } }]
+  earlier:
+    - expect: { galera.binlogFormat: ROW, galera.defaultEngine: InnoDB, galera.autoIncrementLockMode: 2 }
+    - run: { file: scripts/other-engines-earlier.sh }
+      expect: { galera.binlogFormat: ROW, galera.defaultEngine: InnoDB, galera.autoIncrementLockMode: 2, run.exitCode: 0 }
 
 - id: durable
   task: configure

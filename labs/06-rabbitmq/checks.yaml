@@ -38,7 +38,10 @@
     start(rabbitmq-server).errors: []
     run.exitCode: 0
   points: 1
-  earlier: [{ expect: { rabbitmq.enabled: true } }]
+  earlier:
+    - expect: { rabbitmq.enabled: true }
+    - run: { file: scripts/next-start-earlier.sh }
+      expect: { rabbitmq.enabled: true, start(rabbitmq-server).errors: [], run.exitCode: 0 }
 
 - id: same-cookie
   task: cookie

@@ -275,6 +275,8 @@
   points: 2
   earlier:
     - expect: { pacemaker.fenceReady: [controller1, controller2, controller3], pacemaker.fenceFailed: [] }
+    - run: { file: scripts/fencing-earlier.sh }
+      expect: { pacemaker.fenceReady: [controller1, controller2, controller3], pacemaker.fenceFailed: [], run.exitCode: 0 }
 
 - id: properties
   task: properties
@@ -435,7 +437,10 @@
     run.exitCode: 0
   within: 10s
   points: 1
-  earlier: [{ expect: { pacemaker.leftoverConstraints: [] } }]
+  earlier:
+    - expect: { pacemaker.leftoverConstraints: [] }
+    - run: { file: scripts/failover-earlier.sh }
+      expect: { pacemaker.leftoverConstraints: [], run.exitCode: 0 }
 
 - id: reach
   task: reach

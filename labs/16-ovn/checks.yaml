@@ -64,10 +64,16 @@
     zh-CN: 集群 ID
   run: |
     for pair in nb:OVN_Northbound sb:OVN_Southbound; do
-      echo "${pair#*:}: $(ovn-appctl -T 2 -t "/run/ovn/ovn${pair%:*}_db.ctl" cluster/cid "${pair#*:}" | cut -c 1-8)"
+      echo "${pair#*:}: $(ovn-appctl -t "/run/ovn/ovn${pair%:*}_db.ctl" cluster/cid "${pair#*:}" | cut -c 1-8)"
     done
   expect: { run.lines: { same: true } }
   points: 2
+  earlier:
+    - run: |
+        for pair in nb:OVN_Northbound sb:OVN_Southbound; do
+          echo "${pair#*:}: $(ovn-appctl -T 2 -t "/run/ovn/ovn${pair%:*}_db.ctl" cluster/cid "${pair#*:}" | cut -c 1-8)"
+        done
+      expect: { run.lines: { same: true } }
 
 - id: three-servers
   task: cluster
@@ -100,14 +106,17 @@
   finds:
     en: the Raft addresses that are not as this lab asks
     zh-CN: 不符合本实验要求的 Raft 地址
-  run: |
-    for triple in nb:OVN_Northbound:6643 sb:OVN_Southbound:6644; do
-      IFS=: read -r db name port <<< "$triple"
-      ovn-appctl -T 2 -t "/run/ovn/ovn${db}_db.ctl" cluster/status "$name" | sed -n 's/^Address: //p' |
-        grep -vE "^tcp:({{controller1Cluster}}|{{controller2Cluster}}|{{controller3Cluster}}):$port$"
-    done
+  run: { file: scripts/raft-addresses.sh }
   expect: { run.lines: [] }
   points: 1
+  earlier:
+    - run: |
+        for triple in nb:OVN_Northbound:6643 sb:OVN_Southbound:6644; do
+          IFS=: read -r db name port <<< "$triple"
+          ovn-appctl -T 2 -t "/run/ovn/ovn${db}_db.ctl" cluster/status "$name" | sed -n 's/^Address: //p' |
+            grep -vE "^tcp:({{controller1Cluster}}|{{controller2Cluster}}|{{controller3Cluster}}):$port$"
+        done
+      expect: { run.lines: [] }
 
 - id: client-ports
   task: cluster
@@ -159,10 +168,13 @@
   finds:
     en: the state of ovn-northd
     zh-CN: ovn-northd 的状态
-  run: ovn-appctl -T 2 -t ovn-northd status
+  run: ovn-appctl -t ovn-northd status
   expect: { run.lines: ['Status: active'] }
   within: 30s
   points: 1
+  earlier:
+    - run: ovn-appctl -T 2 -t ovn-northd status
+      expect: { run.lines: ['Status: active'] }
 
 - id: switch
   task: clients

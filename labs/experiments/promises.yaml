@@ -497,5 +497,6 @@
         en: The services of other labs have had time to start
         zh-CN: 其他实验的服务已有足够的时间启动
       id: boot-ends
+      internal: true
       run: timeout 50 bash -c 'while systemctl list-jobs --no-legend | grep -q " start "; do sleep 1; done'; true
       within: 3m

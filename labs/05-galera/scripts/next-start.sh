@@ -16,5 +16,5 @@ refuse "$(as_server find /var/lib/mysql/{,mysql,ibdata1,ib_logfile0,aria_log_con
 
 # The server has accepted the files that are older than its start.
 [ -n "$(find -L /etc/mysql -type f -newerct "$started" -print -quit)" ] || exit 0
-refuse "$(as_server timeout 3 mariadbd --help --verbose 2>&1 >/dev/null |
+refuse "$(as_server mariadbd --help --verbose 2>&1 >/dev/null |
   grep -m 1 -oE '(unknown (variable|option)|Error while setting value|Unknown suffix|Wrong group definition|Found option without).*')"

@@ -12,8 +12,9 @@ refuse "$(as_broker find /var/lib/rabbitmq/mnesia/{,rabbit@*} /var/log/rabbitmq/
 # The broker has accepted the files that are older than its start.
 started=$(systemctl show rabbitmq-server -P ExecMainStartTimestamp)
 [ -n "$(find -L /etc/rabbitmq -type f -newerct "$started" -print -quit)" ] || exit 0
+address=$(ss -4 -Hltn 'sport = :25672' | awk '{ print $4; exit }')
 # erl_call reads the cookie from HOME. Cuttlefish is RabbitMQ's parser; without a schema of a plugin, its keys are unknown.
-refuse "$(HOME=/var/lib/rabbitmq timeout 3 erl_call -address 127.0.0.1:25672 -fetch_stdout -no_result_term -e 2>/dev/null <<'ERLANG' | grep -m 1 '^/etc/'
+said=$(HOME=/var/lib/rabbitmq erl_call -address "${address:-127.0.0.1:25672}" -fetch_stdout -no_result_term -e <<'ERLANG'
 Schema = cuttlefish_schema:files(filelib:wildcard(filename:dirname(code:lib_dir(rabbit)) ++ "/*/priv/schema/*.schema")),
 Say = fun(Place, Error) -> io:format("~s: ~ts~n", [Place, cuttlefish_error:xlate(Error)]) end,
 case cuttlefish_conf:files(filelib:wildcard("/etc/rabbitmq/rabbitmq.conf") ++ filelib:wildcard("/etc/rabbitmq/conf.d/*.conf")) of
@@ -28,4 +29,5 @@ case file:consult("/etc/rabbitmq/advanced.config") of
   _ -> ok
 end.
 ERLANG
-)"
+) || exit 124
+refuse "$(grep -m 1 '^/etc/' <<<"$said")"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Lets Pacemaker's scheduler work out what it would do if this controller failed now. Nothing changes.
-plan=$(timeout 3 crm_simulate --live-check --simulate --node-fail "$HOSTNAME" 2>/dev/null) || exit 0
+systemctl is-active --quiet pacemaker || { echo 'Pacemaker does not run'; exit 2; }
+plan=$(crm_simulate --live-check --simulate --node-fail "$HOSTNAME" 2>/dev/null) || exit 124
 # Clones have no line for each instance, and need no other place.
 stranded=$(awk -v here="$HOSTNAME" '
   /^Revised/ { after = 1 }
