@@ -119,6 +119,13 @@ describe('facts about what an author names', runsProbes, () => {
     expect({ ...lookUpEvidence(fact, await observe([fact])) }).toEqual({ command: 'echo filled', output: 'filled\n' })
   })
 
+  it('have no value where a script says that it got no answer', async () => {
+    await expectFacts({
+      'command(exit 124).exitCode': { kind: 'unknown', reason: 'time-out' },
+      'command(exit 3).exitCode': 3
+    })
+  })
+
   it('lose only a command that hangs, and cut one that writes megabytes or the marks of the script', async () => {
     const [hangs, floods] = ['command(sleep 100).exitCode', "command(printf '\\035\\n'; seq 2000000).output"]
     const facts = await observe([hangs, floods, 'file(/).exists'], 1)
