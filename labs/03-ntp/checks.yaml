@@ -63,6 +63,7 @@
       有了 `local`，chronyd 即使只跟随它自己，也会报告 `Leap status: Normal`。要看的是参考源和层级：层级小于 10，而且参考源有地址。
   tier: service
   needs: [running]
+  uses: [time]
   expect:
     chrony.reference: { oneOf: [time-source, controller] }
     chrony.stratum: { lte: 9 }
@@ -84,6 +85,7 @@
     zh-CN: 只从其他控制节点得到时间的节点，就依赖于它们。它们一旦宕机或失去时间源，这个节点就得不到正确的时间了。所以每个控制节点都必须自己连上时间源。
   tier: service
   needs: [synchronised]
+  uses: [time]
   expect: { chrony.sourceState: { oneOf: [selected, combined, not-combined] } }
   within: 30s
   points: 3
@@ -147,6 +149,7 @@
     zh-CN: 客户端得到允许，不等于一定有应答：防火墙可能丢弃请求，链路可能中断，服务器自己也可能没有同步。所以这项检查会真的发出请求。
   tier: cluster
   needs: [synchronised, serves]
+  uses: [time]
   expect: { chrony.servedBy: [controller1, controller2, controller3] }
   within: 10s
   points: 2
@@ -198,6 +201,7 @@
     zh-CN: >-
       如果整个站点在时间源中断时启动，就必须有一个控制节点领头，另外两个跟随。对令牌、证书和日志来说，时钟一致比准确更重要。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
+  uses: [time]
   disturbs: [ntp, monitoring]
   needs: [source, peers, orphan, answers]
   points: 4

@@ -263,6 +263,7 @@
     zh-CN: 登录不上 BMC 的设备，要到需要隔离时才会被发现。那时故障节点一直是 UNCLEAN，它的资源一直停着，直到有人干预。
   tier: cluster
   needs: [fence-devices, fencing-enabled]
+  uses: [bmc]
   finds:
     en: the devices that would fence a failed controller
     zh-CN: 会用来隔离故障节点的设备
@@ -649,6 +650,7 @@
       其他节点看不出它是不是宕机了。于是先把它关掉，确保它真的停了，然后才接管它的地址。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [fence-ready, vip]
+  uses: [bmc]
   experiment:
     - says:
         en: One controller holds the virtual address

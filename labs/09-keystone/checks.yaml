@@ -555,6 +555,7 @@
       控制节点宕机后用户还能继续工作，控制平面才算高可用。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [same-keys, endpoints, placement-at-vip]
+  uses: [bmc]
   points: 3
   experiment:
     - *login

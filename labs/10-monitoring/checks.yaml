@@ -8,6 +8,7 @@
     en: The heartbeat shows that the whole path from a rule to the pager works, before a real failure depends on it.
     zh-CN: 心跳能在真正出故障之前，证明从规则到寻呼器的整条路径是通的。
   tier: service
+  uses: [pager]
   expect: { pager.heartbeatAge: { lte: 30 } }
   notBegun: { pager.answers: true, pager.contacted: false, prometheus.installed: false }
   # Prometheus sends a firing alert again only after a minute, also to an Alertmanager that has just started.
@@ -53,6 +54,7 @@
     en: If the monitoring sends pages all the time, you cannot tell a real fault from a false alert.
     zh-CN: 如果监控一直在发通知，你就分不清真正的故障和误报。
   tier: behaviour
+  uses: [pager]
   disturbs: []
   needs: [heartbeat]
   points: 2
@@ -117,6 +119,7 @@
     en: Without quorum, Pacemaker stops the VIP while all three machines still answer pings.
     zh-CN: 票数不足时 Pacemaker 会停掉虚拟 IP，而三台机器仍然 ping 得通。
   tier: behaviour
+  uses: [pager]
   disturbs: [pacemaker]
   needs: [heartbeat]
   points: 3
@@ -205,6 +208,7 @@
     en: HAProxy keeps clients away from that node, so users notice nothing until another node fails.
     zh-CN: HAProxy 不会让客户端连到这个节点，所以在下一个节点出故障之前，用户毫无察觉。
   tier: behaviour
+  uses: [pager]
   disturbs: [galera]
   needs: [heartbeat]
   points: 3
@@ -253,6 +257,7 @@
     en: The requests in such a queue time out, and the queue grows until the broker runs out of disk space or memory.
     zh-CN: 这种队列里的请求会超时，而队列会一直增长，直到 broker 的磁盘或内存耗尽。
   tier: behaviour
+  uses: [pager]
   disturbs: [rabbitmq]
   needs: [heartbeat]
   points: 2
@@ -311,6 +316,7 @@
     en: An alarm on one broker blocks the publishers on all three.
     zh-CN: 一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
   tier: behaviour
+  uses: [pager]
   disturbs: [rabbitmq]
   needs: [heartbeat]
   points: 2
@@ -359,6 +365,7 @@
       outage.
     zh-CN: 预备密钥错了，要到下次轮换才有影响。有了这条通知，你就能在服务中断之前修好密钥。
   tier: behaviour
+  uses: [pager]
   disturbs: [keystone]
   needs: [heartbeat]
   points: 2
@@ -399,6 +406,7 @@
     en: Only a request like the ones that users send shows that all parts work together.
     zh-CN: 只有像用户那样发出请求，才能证明各个部分在一起正常工作。
   tier: behaviour
+  uses: [pager]
   disturbs: [keystone]
   needs: [heartbeat]
   points: 0
@@ -433,6 +441,7 @@
     en: Users notice neither fault, but the next failure causes an outage.
     zh-CN: 这两种故障用户都察觉不到，但下一次故障就会造成服务中断。
   tier: behaviour
+  uses: [pager]
   disturbs: [pacemaker]
   needs: [heartbeat]
   points: 0
@@ -488,6 +497,7 @@
     en: Standby does not stop RabbitMQ, and an alarm on one broker blocks the publishers on all three.
     zh-CN: standby 不会停止 RabbitMQ，而一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
   tier: behaviour
+  uses: [pager]
   disturbs: [rabbitmq, pacemaker]
   needs: [alarm]
   points: 0
@@ -519,6 +529,7 @@
       ignore pages.
     zh-CN: 之前会触发通知的故障，这次属于计划维护。如果计划维护也发出通知，人们就会学会无视通知。
   tier: behaviour
+  uses: [pager]
   disturbs: [galera, pacemaker]
   needs: [non-primary]
   points: 2
@@ -543,6 +554,7 @@
       只跑在一台机器上的监控，恰恰报不出这台机器的故障。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
   tier: behaviour
   needs: [heartbeat]
+  uses: [bmc, pager]
   points: 3
   experiment:
     - says:

@@ -43,6 +43,7 @@
     zh-CN: 存储接受任何文件。文件名对了，不一定就是备份。
   tier: service
   on: [controller2]
+  uses: [store]
   finds:
     en: the newest backup in the store
     zh-CN: 存储中最新的备份
@@ -94,6 +95,7 @@
     zh-CN: 否则要到恢复的那一天，你才发现最近的备份全是坏的。
   tier: behaviour
   needs: [stored]
+  uses: [store]
   points: 2
   experiment:
     - &newest
@@ -146,6 +148,7 @@
     zh-CN: 只有恢复一次，才知道备份里确实有数据。
   tier: behaviour
   needs: [stored]
+  uses: [store]
   points: 3
   experiment:
     - *newest
@@ -197,6 +200,7 @@
     en: Without these files you cannot rebuild a controller, and nobody can read the credentials in the database.
     zh-CN: 没有这些文件，就无法重建控制节点，也无法解密数据库里的凭据。
   tier: service
+  uses: [store]
   finds:
     en: the archive of this controller in the store
     zh-CN: 存储中该控制节点的归档
@@ -224,6 +228,7 @@
     zh-CN: 其他服务只通过 ID 识别项目。
   tier: cluster
   on: [controller2]
+  uses: [store]
   finds:
     en: the project accounting
     zh-CN: 项目 accounting
@@ -254,6 +259,7 @@
     en: If you restore only the backup, you lose all later changes. The log brings them back.
     zh-CN: 只恢复备份，会丢失备份之后的所有变更。日志能找回这些变更。
   tier: cluster
+  uses: [store]
   finds:
     en: the data after the restore
     zh-CN: 恢复之后的数据
@@ -278,6 +284,7 @@
   tier: cluster
   on: [controller2]
   needs: [turned-back]
+  uses: [store]
   finds:
     en: the file lost-rows
     zh-CN: 文件 lost-rows
@@ -304,6 +311,7 @@
     zh-CN: 缺少软件包，往往要到这个控制节点接管服务时才被发现。软件包列表在旧 controller3 的归档里。如果没有保存归档，请恢复重建之前的快照（第一次重建时是 `before-rebuild-1`），备份文件，再重建一次。
   tier: foundation
   on: [controller3]
+  uses: [store]
   finds:
     en: the new machine and its packages
     zh-CN: 新机器及其软件包

@@ -439,6 +439,7 @@
     zh-CN: 证书一过期，所有客户端会同时失败。
   tier: behaviour
   needs: [https]
+  uses: [pager]
   points: 2
   experiment:
     - &no-page

@@ -221,6 +221,7 @@
     zh-CN: 如果都没被隔离，两边可能同时运行服务；如果都被隔离，就没有谁在运行了。
   tier: behaviour
   needs: [one-is-enough, fence-delay, together]
+  uses: [bmc]
   points: 3
   experiment:
     - &online

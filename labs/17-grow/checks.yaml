@@ -128,6 +128,7 @@
     zh-CN: 那些让你能不中断地添加节点的设置，同时也关掉了集群的保护。
   tier: cluster
   needs: [nodes]
+  uses: [bmc]
   on: [controller1]
   expect:
     pacemaker.fencing: true

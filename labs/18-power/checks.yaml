@@ -40,6 +40,7 @@
     zh-CN: 第二级会掩盖第一级的故障，直到有一天两级都失效。
   tier: service
   needs: [agent]
+  uses: [bmc]
   expect: { 'connect({{labHost}}:{{bmcPort}}).open': true }
   points: 1
 
@@ -75,6 +76,7 @@
     zh-CN: 第二级很少用到。只有它的监视操作能及时告诉你它坏了。
   tier: cluster
   needs: [outlets]
+  uses: [strip]
   on: [controller1]
   finds:
     en: the state of the device
@@ -115,6 +117,7 @@
     zh-CN: 真实的 BMC 与它的机器使用同一个电源。
   tier: behaviour
   needs: [levels, strip-works, bmc-reached]
+  uses: [strip]
   points: 3
   experiment:
     - &online
@@ -166,6 +169,7 @@
     zh-CN: 只有这样才能证明插排确实切断了正确那台机器的电源。
   tier: behaviour
   needs: [levels, strip-works, bmc-reached]
+  uses: [strip]
   points: 2
   experiment:
     - *online

@@ -306,6 +306,7 @@
     zh-CN: 每个被接受的卷都必须变为可用或显示错误，而且恰好存在一份。只有故障那一刻正在处理的卷才允许卡住。
   tier: behaviour
   needs: [lock-holds]
+  uses: [bmc]
   points: 4
   experiment:
     - *client

@@ -81,7 +81,8 @@ describe('the checks of a grade', () => {
     ['memcached.management-address', undefined],
     ['pacemaker.fence-ready', 'bmc'],
     ['monitoring.heartbeat', 'pager'],
-    ['recovery.stored', 'store']
+    ['recovery.stored', 'store'],
+    ['power.strip-works', 'strip']
   ] as const)('are excused only by the port of a service that they use: %s', async (id, used) => {
     const failed = tryWith(0, 'fail', false, id)
     for (const blocked of hostServices) {

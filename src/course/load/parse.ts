@@ -7,6 +7,7 @@ import { type CourseFile, courseSchema } from '../schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema, type SharedExperiments } from '../schema/experiments.ts'
 import { labSchema } from '../schema/lab.ts'
+import { withServicesOfCluster } from '../used-services.ts'
 import { assembleLab } from './assemble-lab.ts'
 import { expandChecks, expandDiagnosis } from './check-scripts.ts'
 import type { Problem } from './problem.ts'
@@ -119,10 +120,11 @@ export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
   if (parsed.file === undefined || parsed.problems.length > 0) return undefined
   const { content } = parsed.file
   const { grading, assumedZone } = content.grading ? withOffsets(content.grading) : {}
+  const labs = parsed.labs.map(({ lab }) => withWeights(lab, grading))
   return {
     folder: parsed.folder,
     file: { ...content, ...(grading && { grading }) },
-    labs: parsed.labs.map(({ lab }) => withWeights(lab, grading)),
+    labs: labs.map((lab) => withServicesOfCluster(lab, labs)),
     diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions),
     ...(assumedZone && { assumedZone })
   }

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { hostServices } from '../../common/topology.ts'
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { bound, expectation } from './matcher.ts'
 import { duration, form, id, nodeName, quorateVersion, script, text } from './values.ts'
@@ -10,6 +11,10 @@ const common = {
   title: text.describe('The claim that is checked, as a statement'),
   why: text.describe('Why it matters; shown when the check fails'),
   needs: z.array(id).default([]).describe('Checks of this lab that must pass before this one is run'),
+  uses: z
+    .array(z.enum(hostServices))
+    .optional()
+    .describe('Services of the lab host that it needs. While one is out of order, a grade gives the check no verdict'),
   promises: z
     .array(id)
     .optional()
@@ -35,7 +40,7 @@ const factCheck = z.strictObject({
     .max(16_000)
     .optional()
     .describe(
-      'A bash script that only reads. Its results are the facts run.exitCode, run.output, run.lines and run.number'
+      'A bash script that only reads. Its results are the facts run.exitCode, run.output, run.lines and run.number. Exit code 124: no answer'
     ),
   finds: text
     .optional()
@@ -92,7 +97,7 @@ export const clientSchema = <Port extends z.ZodType>(port: Port) => {
 }
 
 /**
- * One step of an experiment. Its script ends with 0 for success, with 3, 126 or 127 (no such command) where it could
+ * One step of an experiment. Its script ends with 0 for success, with 124 for no answer, with 3, 126 or 127 (no such command) where it could
  * not look, or with another code for a failure, whose reason is the last printed line.
  */
 export const step = z.strictObject({
@@ -110,7 +115,9 @@ export const step = z.strictObject({
     )
     .default('each')
     .describe('each controller (default), a list, the one whose name was kept ({ kept: NAME }), or { others: NAME }'),
-  run: script.describe('A bash script, run as root. Exit code 0: success; 3: it could not look; any other: failure'),
+  run: script.describe(
+    'A bash script, run as root. Exit code 0: success; 124: no answer; 3: it could not look; any other: failure'
+  ),
   client: z
     .union([z.literal('stop'), clientSchema(bound).partial()])
     .optional()

@@ -1,13 +1,14 @@
 // The first half of a grade: the checks that change nothing, with their evidence.
 
 import type { HostTrouble } from '../../check/experiment.ts'
-import { type Excuse, servicesOfCheck, withExcuses } from '../../check/host-services.ts'
+import { type Excuse, withExcuses } from '../../check/host-services.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type HostService } from '../../common/topology.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { servicesOfCheck } from '../../course/used-services.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { HostWatch, isEngineLost } from '../../lab/experiment/host-watch.ts'

@@ -1,8 +1,8 @@
 // What a learner should know about this machine before a grade begins, while there is time to mend it.
 
-import { servicesOfSteps } from '../../check/host-services.ts'
-import { hostPorts } from '../../common/topology.ts'
+import { hostPorts, hostServices } from '../../common/topology.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { servicesOfCheck, servicesOfSteps } from '../../course/used-services.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 
@@ -13,9 +13,13 @@ export const findHostWarnings = async (
   { handIn, check }: Messages
 ): Promise<{ readonly isBusy: boolean; readonly lines: readonly string[] }> => {
   const [programs, services] = await Promise.all([host?.findBusyPrograms?.(), host?.readServices()])
-  const steps = labs.flatMap(({ checks }) => checks.filter(isBehaviour).flatMap(({ experiment }) => experiment))
-  const ports = servicesOfSteps(steps, labs)
-    .filter((service) => services?.blocked?.includes(service))
+  const used = labs
+    .flatMap(({ checks }) => checks)
+    .flatMap((definition) =>
+      isBehaviour(definition) ? servicesOfSteps(definition, definition.experiment) : servicesOfCheck(definition)
+    )
+  const ports = hostServices
+    .filter((service) => used.includes(service) && services?.blocked?.includes(service))
     .map((service) =>
       handIn.portTaken({ what: check.experiment.troubles[`${service}-port`], port: hostPorts[service] })
     )

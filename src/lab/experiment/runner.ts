@@ -33,7 +33,6 @@ import { afterTry, maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportBehaviour } from '../../check/report.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { neededFor } from '../../course/course.ts'
 import { acquire, type Lock } from '../store/lock.ts'
 import { type OpenLab, reread } from '../store/open-lab.ts'
 import { estimateGrade, readDurations, storeDurations } from './durations.ts'
@@ -230,7 +229,6 @@ class Runner {
         ...progressOf(this.#progress, experiment).result?.kept,
         ...this.#progress.victims[round ?? id]
       }),
-      labsUnderTest: ({ experiment: { lab } }) => [lab, ...neededFor(this.#checked.course, lab)],
       onStep: ({ experiment }, index, { victim }) => {
         const step = experiment.check.experiment[index]
         if (step === undefined) return

@@ -1,10 +1,9 @@
 import type { HostTrouble, Kept } from '../../check/experiment.ts'
-import { servicesOfSteps } from '../../check/host-services.ts'
 import type { Part } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { Interrupted } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
-import type { CourseLab } from '../../course/course.ts'
+import { servicesOfSteps } from '../../course/used-services.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { findFencings } from '../inspect/fencings.ts'
 import { type HostWatch, isEngineLost } from './host-watch.ts'
@@ -17,8 +16,6 @@ export interface TryContext extends Omit<StepContext, 'round'> {
   /** A grade can roll back, so it need not wait until a damaged cluster comes back. */
   readonly isGrade: boolean
   readonly keptFor: (part: Part) => Kept
-  /** The lab of a part, and those that it builds on. */
-  readonly labsUnderTest: (part: Part) => readonly CourseLab[]
 }
 
 type Damage = 'of-part' | 'anywhere'
@@ -52,7 +49,7 @@ export const tryParts = async (context: TryContext, parts: readonly Part[]): Pro
   const findExcuse = ({ outcome, part }: StepRunner): HostTrouble | undefined => {
     if (hasPassed(outcome)) return undefined
     const stepsRun = part.steps.slice(0, outcome.result.steps.length)
-    const defect = watch.findDefect(servicesOfSteps(stepsRun, context.labsUnderTest(part)))
+    const defect = watch.findDefect(servicesOfSteps(part.experiment.check, stepsRun))
     const mayBeLoad = isGrade && (outcome.trouble !== undefined || watch.wasOverloadedSince(began))
     return defect ?? (mayBeLoad ? 'overload' : undefined)
   }
