@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/lab.json#/properties/mistakes
 - { name: scheduler-not-at-boot, on: [controller2], fails: [running], shows: cinder-scheduler }
 - { name: service-password, on: [controller3], fails: [accepts-tokens], diagnosis: volumes.cannot-log-in }
-- { name: other-port, on: [controller2], fails: [accepts-tokens], diagnosis: volumes.api-silent }
+- { name: other-port, on: [controller2], fails: [accepts-tokens], diagnosis: volumes.api-silent, alone: true }
 - { name: line-copied, on: [controller3], fails: [at-vip], diagnosis: volumes.servers-missing }
 - name: left-in-creating
   on: [controller1]
