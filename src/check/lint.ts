@@ -20,6 +20,7 @@ import {
 } from '../course/variables.ts'
 import { locales } from '../i18n/messages.ts'
 import { describeFact, describeProbe, type FactType, facts, findGeneralProbe } from '../probe/registry.ts'
+import { lintAnswers } from './lint-answers.ts'
 
 /**
  * Finds the mistakes in a course that show without controllers, ordered by file and line.
@@ -45,6 +46,7 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
   for (const { lab, source } of parsed.labs) {
     const places = locateValues(source)
     for (const [index, check] of lab.checks.entries()) {
+      for (const problem of lintAnswers(check)) report(places.of(['checks', index, 'id']), problem)
       if (isBehaviour(check)) continue
       for (const key of expectationsOfChecks) {
         lintExpectation(check[key] ?? {}, variables, places, ['checks', index, key], report)

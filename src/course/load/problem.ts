@@ -154,6 +154,8 @@ export type ProblemDetail =
   | { readonly code: 'unproved-check'; readonly check: string }
   | { readonly code: 'few-hints'; readonly task: string }
   | { readonly code: 'unnamed-script'; readonly check: string }
+  | { readonly code: 'time-out-passes'; readonly check: string; readonly command: string }
+  | { readonly code: 'time-out-ignored'; readonly check: string; readonly command: string }
   | { readonly code: 'no-client' }
   | { readonly code: 'no-route'; readonly lab: string }
   | { readonly code: 'unchecked-task'; readonly task: string }
@@ -164,9 +166,16 @@ export type Problem = ProblemDetail & { readonly place: SourceLocation }
 
 /** A draft works without these parts. */
 export const isWarning = ({ code }: Problem): boolean =>
-  ['few-hints', 'no-route', 'unproved-check', 'unnamed-script', 'lab-unread', 'misspelt', 'gap-given-away'].includes(
-    code
-  )
+  [
+    'few-hints',
+    'no-route',
+    'unproved-check',
+    'unnamed-script',
+    'lab-unread',
+    'misspelt',
+    'gap-given-away',
+    'time-out-ignored'
+  ].includes(code)
 
 /** Removes control characters, which names and values from a foreign file may contain. */
 const sanitized = (problem: Problem): Problem => {

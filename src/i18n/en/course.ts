@@ -181,6 +181,10 @@ const problems = {
   'work-in-outcome': () => 'A learner needs this block before the outcome shows. Move it out of the outcome.',
   'gap-given-away': (p) =>
     `The answer to this gap, «${p.answer}», stands in the same block. Make that a gap, too, or choose another gap.`,
+  'time-out-passes': (p) =>
+    `The check «${p.check}» passes if «${p.command} …» gets no answer in time. End the script with exit 124 in that case: the check then has no verdict, and is repeated. If students have handed it in, keep its old script under earlier.`,
+  'time-out-ignored': (p) =>
+    `The check «${p.check}» may pass if «${p.command} …» gets no answer in time, because the script ignores that exit code. Write answer=$(…) || exit 124, and then judge the answer.`,
   'no-client': () => 'No client runs here. Start one with at least one service, and stop it in a later step.',
   'no-route': (p) =>
     `The lab ${p.lab} has no route: nothing proves that its checks accept another legitimate way than the solution's.`,
