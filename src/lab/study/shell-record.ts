@@ -77,8 +77,11 @@ export const runOf = (
   return { ...run, failure: { command: cut(command.replace(/ {2,}/g, ' '), limits.command), errorOutput } }
 }
 
+/** A lost run would look like a block that was left out, so a write gets more time than a read. */
+const writeLimit = 20_000
+
 const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = ''): Promise<string | undefined> => {
-  const signal = AbortSignal.timeout(limits.milliseconds * slownessOf(lab))
+  const signal = AbortSignal.timeout((stdin ? writeLimit : limits.milliseconds) * slownessOf(lab))
   const result = await lab.controllers.exec(node, ['sh', '-c', script], { stdin, signal }).catch(() => undefined)
   return result?.stdout
 }
@@ -86,8 +89,9 @@ const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = '
 /** A controller that is off or full loses the run. That only makes a later explanation poorer. */
 const writeRun = async (lab: OpenLab, node: NodeName, run: ShellRun): Promise<void> => {
   const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
-  const script = `mkdir -p ${folder} && cd ${folder} && umask 077 &&
-    { tail -n ${keptLines[file]} ${file}; cat; } >new.$$ && sync new.$$ && mv new.$$ ${file}`
+  // The run is appended first, because on a busy disk the time limit may end the script in `sync`.
+  const script = `mkdir -p ${folder} && cd ${folder} && umask 077 && cat >>${file} &&
+    tail -n ${keptLines[file]} ${file} >new.$$ && sync new.$$ && mv new.$$ ${file}`
   await runScript(lab, node, script, `${JSON.stringify(run)}\n`)
 }
 
