@@ -84,7 +84,10 @@ export const shellFinderOf = (seen: SeenInLab): ((check: CheckResult) => readonl
       return sharesName(texts, observed) || listUnits(failedFacts).some((unit) => texts.join().includes(unit))
     }
     const ofOthers = all.filter((found) => found.task !== task && recent.includes(found.task) && isRelated(found))
-    const own = all.filter((found) => found.task === task)
+    // With two mistakes in one task, each check begins with the one that names what it has found.
+    const own = all
+      .filter((found) => found.task === task)
+      .toSorted((first, second) => Number(isRelated(second)) - Number(isRelated(first)))
     return outcome === 'fail'
       ? [...own, ...ofOthers.map((found) => ({ ...found, isOfOtherTask: true as const }))]
       : outcome === 'not-yet'

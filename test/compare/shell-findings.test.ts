@@ -72,6 +72,12 @@ const wrongLoad = 'crm configure property load-threshold=1000 % node-action-limi
 const withWrongLoad = [...followTo(load), refused(run(load)[0], wrongLoad)]
 
 describe('a refused command', () => {
+  it('stands before a left-out block of its task at the check that it names', () => {
+    const events = withWrongLoad.filter(({ block }) => block !== blockWith('resource-stickiness=100').id)
+    expect(found(events, 'properties', { observed: 'load-threshold (%): 80' })?.[0]).toBe('refused-command controller1')
+    expect(found(events, 'properties', { observed: 'resource-stickiness: 0' })?.[0]).toBe('missing-block controller1')
+  })
+
   it('is the first thing that an open check of its task says, and that check is the one that shows', () => {
     const diagnoses = [{ code: 'load', message: 'Look at the load.' }]
     const check = checkOf(withWrongLoad, 'properties', { diagnoses, state: 'failed' })
