@@ -30,7 +30,7 @@ export const rollback = {
   unchecked: 'The controllers cannot be checked now. They may also lose work that no check has seen.',
   solves: (labs: Names) => `The reference solution does the missing tasks of ${labs.join(', ')}.`,
   earnNothing:
-    'Tasks that you have not passed earn no points in this state. After a rollback, your own work on them counts.',
+    'Tasks that you have not passed, with all their experiments, earn no points in this state. After a rollback, your own work on them counts.',
   savesCluster: (name: string) =>
     `Your cluster is saved first. To bring it back with its points: quorate snapshot restore ${name}`,
   savedCluster: (name: string) =>
