@@ -11,7 +11,6 @@ import type { ChangeRequest } from '../lab/rollback/plan.ts'
 import { toggleHand } from '../lab/store/classroom.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
-import { findSavedCluster } from '../lab/study/saved-cluster.ts'
 import { challengeRunning, openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import type { MachineScreen } from './app-state.ts'
@@ -231,7 +230,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const changes: Partial<Record<MachineScreen, ChangeRequest>> = {
     undo: { kind: 'undo' },
     start: { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' },
-    'saved-cluster': { kind: 'restore', name: findSavedCluster(study, chosenLab) ?? '' }
+    'saved-cluster': { kind: 'restore', name: study.progress.get(chosenLab.id)?.savedCluster ?? '' }
   }
   const change = state.machineScreen && changes[state.machineScreen]
   const isBaseVisible = !isSmall && state.machineScreen === undefined

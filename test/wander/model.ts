@@ -281,6 +281,7 @@ const visitSide: Act = async (model, system) => {
   const name = /quorate snapshot restore (before-side\S*)/.exec(ran.stderr)?.[1]
   if (Object.keys(disk).length > 0) assert(name, 'the cluster was not saved')
   await verify(model, system, `\n${ran.stderr}`, 'goto side')
+  if (name) assert.equal((await openStudy(system.context.home, courseFolder)).progress.get('side')?.savedCluster, name)
   const back = await change(model, system, ...(name ? ['snapshot', 'restore', name] : ['undo']))
   assert.deepEqual(back.disk, disk, 'the saved cluster is another one')
   const after = await readScreen(system)

@@ -21,7 +21,6 @@ import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/study/lab-sta
 import { learnerReporterOf } from '../../lab/study/learner-report.ts'
 import { requireAnyRunning, requireRunning } from '../../lab/study/require-running.ts'
 import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/study/results.ts'
-import { findSavedCluster } from '../../lab/study/saved-cluster.ts'
 import { takeSecondLook } from '../../lab/study/second-look.ts'
 import { readShellRecord } from '../../lab/study/shell-record.ts'
 import { lacksDefects } from '../../lab/study/solve.ts'
@@ -204,7 +203,7 @@ const record = async (
     context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
     if (!isInExam(study.course, id) && labToWorkOn(study, id).hasSheet)
       context.print(context.messages.challenge.offer(id))
-    const cluster = findSavedCluster(study, labToWorkOn(study, id))
+    const cluster = study.progress.get(id)?.savedCluster
     if (cluster !== undefined) context.print(context.messages.rollback.savedCluster(cluster))
   }
   const owing = report.outcome === 'pass' ? report.labs.filter((result) => owesExperiments(study, result)) : []

@@ -108,5 +108,6 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
       throw environmentError('work-unchecked', { lab: lab.id })
   }
   const target = 'lab' in request && goesToStart(request) ? labToWorkOn(scan.study, request.lab) : undefined
-  return { ...scan, ...way, request, isInDrill, savesAs: target && nameSavedCluster(scan, target) }
+  const savesAs = target && nameSavedCluster(scan.study.course, scan.study.timeline, scan.holds, target)
+  return { ...scan, ...way, request, isInDrill, savesAs }
 }

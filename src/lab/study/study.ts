@@ -22,6 +22,7 @@ import { readRecord } from '../store/record.ts'
 import { findPresentProgress } from './credit.ts'
 import { computeProgress, type LabProgress } from './progress.ts'
 import { isRightAnswer } from './recorded-answer.ts'
+import { findSavedCluster } from './saved-cluster.ts'
 import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 
 /** A course with the values and progress of one learner. */
@@ -75,7 +76,9 @@ export const openStudy = async (home: Home, courseFolder: string): Promise<Study
   const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
   for (const lab of course.labs) {
     const at = progress.get(lab.id)
-    if (at) progress.set(lab.id, { ...at, ...findPresentProgress({ course, journal, timeline, briefing }, lab, at) })
+    if (at === undefined) continue
+    const present = findPresentProgress({ course, journal, timeline, briefing }, lab, at)
+    progress.set(lab.id, { ...at, ...present, savedCluster: findSavedCluster(timeline, lab) })
   }
   for (const [id, at] of progress) {
     if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })

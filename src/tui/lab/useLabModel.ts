@@ -8,7 +8,6 @@ import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
-import { findSavedCluster } from '../../lab/study/saved-cluster.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
@@ -152,7 +151,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const next = [...labs.slice(labs.indexOf(lab) + 1), ...labs.slice(0, labs.indexOf(lab))].find(
     ({ id }) => study.progress.get(id)?.state === 'open'
   )
-  const savedCluster = findSavedCluster(study, lab)
+  const savedCluster = progress?.savedCluster
   const pattern = state.search?.pattern
   const { challenge: run } = study
   const offersChallenge = useMemo(() => refuseChallenge(study, lab, 'build') === undefined, [study, lab])
