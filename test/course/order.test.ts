@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest'
+import { gradedLabs } from '../../src/course/grading/exam.ts'
+import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal } from '../../src/lab/store/journal.ts'
+import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import { folderWith } from '../dev/folder.ts'
+
+const openNewStudy = async () => {
+  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
+  const machines = { controller1: machine, controller2: machine, controller3: machine }
+  const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
+  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: [untouched] })
+  await appendJournal(home, { event: 'snapshot-saved', name: 'untouched' })
+  return openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
+}
+
+const basics = 'lab-tour ntp memcached galera rabbitmq pacemaker'
+const forKeystone = 'memcached galera rabbitmq pacemaker haproxy'
+
+/** As released in 0.8: points, state for a new learner, and the labs that `goto` and `goto --needed` solve. */
+const released = [
+  ['concepts', 23, 'open', '', ''],
+  ['lab-tour', 23, 'open', '', ''],
+  ['ntp', 38, 'open', 'lab-tour', ''],
+  ['memcached', 32, 'open', 'lab-tour ntp', ''],
+  ['galera', 41, 'open', 'lab-tour ntp memcached', ''],
+  ['rabbitmq', 40, 'open', 'lab-tour ntp memcached galera', ''],
+  ['pacemaker', 55, 'open', 'lab-tour ntp memcached galera rabbitmq', ''],
+  ['haproxy', 43, 'locked', basics, 'galera pacemaker'],
+  ['keystone', 47, 'locked', `${basics} haproxy`, forKeystone],
+  ['monitoring', 27, 'locked', `${basics} haproxy keystone`, `${forKeystone} keystone`],
+  ['recovery', 32, 'locked', `${basics} haproxy keystone monitoring`, `${forKeystone} keystone`],
+  ['maintenance', 28, 'locked', `${basics} haproxy keystone monitoring recovery`, `${forKeystone} keystone`],
+  ['capstone', 47, 'open', '', ''],
+  ['takeover', 20, 'open', 'capstone', 'capstone'],
+  ['two-nodes', 31, 'open', 'galera pacemaker', 'galera pacemaker'],
+  ['ovn', 29, 'open', '', ''],
+  ['grow', 31, 'open', '', ''],
+  ['power', 16, 'open', 'pacemaker', 'pacemaker'],
+  ['volumes', 34, 'open', `${forKeystone} keystone`, `${forKeystone} keystone`]
+] as const
+
+describe('the order of the built-in course', () => {
+  it.each(released)(
+    'leaves the points, the lock and the start of %s as they were released',
+    async (id, ...expected) => {
+      const study = await openNewStudy()
+      const lab = requireCourseLab(study.course, id)
+      const solved = (['earlier', 'needed'] as const).map((kind) =>
+        findWayToStart(study, lab, kind, false)
+          .solving.map((step) => step.lab.id)
+          .join(' ')
+      )
+      expect([lab.points, study.progress.get(id)?.state, ...solved]).toEqual(expected)
+    }
+  )
+
+  it('leaves the graded labs in their released order, with 369 points', async () => {
+    const graded = gradedLabs((await openNewStudy()).course)
+    expect(graded.map(({ id }) => id)).toEqual(released.slice(0, 10).map(([id]) => id))
+    expect(graded.reduce((sum, { points }) => sum + points, 0)).toBe(369)
+  })
+})
