@@ -13,20 +13,20 @@ labs:
   - rabbitmq
   - pacemaker
   - haproxy
+  - power
+  - two-nodes
+  - grow
   - keystone
+  - volumes
   - monitoring
   - recovery
   - maintenance
+  - ovn
   - capstone
   - takeover
-  - two-nodes
-  - ovn
-  - grow
-  - power
-  - volumes
 
 # Remove a lab from this list to make it count for the grade.
-ungraded: [recovery, maintenance, capstone, takeover, two-nodes, ovn, grow, power, volumes]
+ungraded: [power, two-nodes, grow, volumes, recovery, maintenance, ovn, capstone, takeover]
 
 drills:
   - api-trouble

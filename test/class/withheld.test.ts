@@ -30,7 +30,7 @@ describe('the course on desks', () => {
     const { folder, onDesks } = await forDesks(openExam('takeover'), 'midterm', linkLabs)
     const names = onDesks.labs.find(({ id }) => id === 'takeover')?.mistakes.map(({ name }) => `mistakes/${name}.sh`)
     expect(names).toHaveLength(20)
-    expect(globSync('**/*.sh', { cwd: join(folder, '14-takeover') }).sort()).toEqual(names?.sort())
+    expect(globSync('**/*.sh', { cwd: join(folder, '19-takeover') }).sort()).toEqual(names?.sort())
   })
 
   it('has no solution, hint or right answer of the exam that is held, nor has the built program', async () => {
@@ -61,7 +61,7 @@ describe('the course on desks', () => {
   it('has the gaps of a lesson in an exam, without their answers', async () => {
     const { folder } = await forDesks(openExam('keystone'), 'midterm', linkLabs)
     for (const lesson of ['lesson.en.md', 'lesson.zh-CN.md']) {
-      const text = readFileSync(join(folder, '09-keystone', lesson), 'utf8')
+      const text = readFileSync(join(folder, '12-keystone', lesson), 'utf8')
       expect(text).toContain('____')
       expect(text).not.toMatch(/\[\?|^```.* hint$/m)
     }

@@ -22,7 +22,7 @@ const namesIn = (jobs: readonly ProofJob[]) => jobs.flatMap(({ names }) => names
 describe('npm run prove', () => {
   it('takes a lab with the labs and drills that need it', async () => {
     const { labs, drills } = withDependants(original, (await loadDrills(original)).all, ['keystone'])
-    expect(labs.map(({ id }) => id)).toEqual(['keystone', 'monitoring', 'recovery', 'maintenance', 'volumes'])
+    expect(labs.map(({ id }) => id)).toEqual(['keystone', 'volumes', 'monitoring', 'recovery', 'maintenance'])
     expect(drills.map(({ id }) => id)).toEqual(['failed-logins'])
   })
 
