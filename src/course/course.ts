@@ -84,3 +84,7 @@ export const languagesOf = (file: Pick<CourseFile, 'languages'> | undefined): re
 /** Whether a lab does not continue on the controllers of the labs before it. That also holds if it needs such a lab. */
 export const isStandalone = (course: Pick<Course, 'labs'>, lab: CourseLab): boolean =>
   [lab, ...neededFor(course, lab)].some(({ standalone, defects }) => standalone === true || defects !== undefined)
+
+/** Whether a lab does not count for the grade, unless an exam names it. */
+export const isOptional = ({ file }: Pick<Course, 'file'>, lab: string): boolean =>
+  file.ungraded?.includes(lab) === true

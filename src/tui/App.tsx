@@ -257,6 +257,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
             left={state.left}
             notice={state.notice}
             State={loaded?.HomeState}
+            ProductionPage={loaded?.ProductionPage}
             dispatch={dispatch}
           />
         )

@@ -20,7 +20,10 @@ describe('an exam', () => {
     const course = await loadCourse(linkedWith(openExam('ntp, memcached')))
     const graded = gradedLabs(course)
     const pointsOf = (id: string) => graded.find((lab) => lab.id === id)?.points ?? 0
-    expect(graded.map(({ id }) => id)).toEqual([...course.file.labs.slice(0, 10), 'midterm'])
+    expect(graded.map(({ id }) => id)).toEqual([
+      ...course.file.labs.filter((id) => !course.file.ungraded?.includes(id)),
+      'midterm'
+    ])
     expect(pointsOf('midterm')).toBe(pointsOf('ntp') + pointsOf('memcached'))
     const { checks = [] } = graded.at(-1) ?? {}
     expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(checks.flatMap(({ needs }) => needs)))

@@ -1,9 +1,15 @@
+import { cpSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
 import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { findNextLab } from '../../src/lab/study/next-lab.ts'
+import { computeProgress } from '../../src/lab/study/progress.ts'
+import { labToResume } from '../../src/lab/study/resume.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -62,5 +68,59 @@ describe('the order of the built-in course', () => {
     const graded = gradedLabs((await openNewStudy()).course)
     expect(graded.map(({ id }) => id)).toEqual(released.slice(0, 10).map(([id]) => id))
     expect(graded.reduce((sum, { points }) => sum + points, 0)).toBe(369)
+  })
+})
+
+describe('the next lab', () => {
+  const offerAfter = async (passed: string) => {
+    const { course } = await openNewStudy()
+    const ids = passed.split(' ')
+    const journal = ids.map((lab) => ({ event: 'passed', lab, at: '', previous: '' }) as const)
+    const next = findNextLab(course, computeProgress(course.labs, journal), requireCourseLab(course, ids.at(-1) ?? ''))
+    return [next?.lab, ...(next?.optional ?? [])].map((lab) => lab?.id).join(' ')
+  }
+  const toHaproxy = `concepts ${basics} haproxy`
+
+  it('is a skipped one for a beginner, and never one that only is not locked', async () => {
+    expect(await offerAfter('pacemaker')).toBe('concepts')
+    expect(await offerAfter('concepts lab-tour ntp memcached pacemaker')).toBe('galera')
+    expect(await offerAfter('concepts ovn')).toBe('lab-tour')
+  })
+
+  it('is a graded one, with the optional labs on the way to it', async () => {
+    expect(await offerAfter(toHaproxy)).toBe('keystone power two-nodes grow')
+    expect(await offerAfter(`${toHaproxy} keystone`)).toBe('monitoring volumes')
+  })
+
+  it('is the capstone only after the labs that prepare for it', async () => {
+    expect(await offerAfter(`${toHaproxy} keystone monitoring ovn`)).not.toContain('capstone')
+    expect(await offerAfter(`${toHaproxy} keystone monitoring recovery maintenance ovn`)).toBe('capstone')
+  })
+})
+
+describe('a learner with new controllers', () => {
+  it('goes on with the course, and not with an optional lab that was only opened', async () => {
+    const { course } = await openNewStudy()
+    const events = [
+      { event: 'passed', lab: 'haproxy' },
+      { event: 'opened', lab: 'power' }
+    ] as const
+    expect(
+      labToResume(
+        course,
+        events.map((event) => ({ ...event, at: '', previous: '' }))
+      )
+    ).toBe('keystone')
+  })
+})
+
+describe('a lab that got another number', () => {
+  it('loads although its old folder is left with a file of an editor', async () => {
+    const folder = folderWith({
+      'course.yaml': 'extends: built-in\nid: own\ntitle: Own\nlabs: [concepts]\n',
+      '07-concepts/.lab.yaml.swp': ''
+    })
+    cpSync('labs/01-concepts', join(folder, '08-concepts'), { recursive: true })
+    expect((await loadCourse(folder)).labs.map((lab) => basename(lab.folder))).toEqual(['08-concepts'])
   })
 })

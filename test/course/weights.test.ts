@@ -56,7 +56,7 @@ describe('the memory of a seat', () => {
   it('follows from the labs, and is cautious about an unknown one', async () => {
     const { labs } = await loadCourse('labs')
     const own = labs.slice(0, 2).map((lab) => ({ ...lab, folder: '/own/01-lab' }))
-    expect([labs.slice(0, 8), labs.slice(0, 9), labs, own].map((some) => seatMemoryFor({ labs: some }))).toEqual([
+    expect([labs.slice(0, 8), labs.slice(0, 12), labs, own].map((some) => seatMemoryFor({ labs: some }))).toEqual([
       2.5, 4.5, 5, 5
     ])
   })

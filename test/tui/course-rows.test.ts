@@ -17,8 +17,12 @@ describe('the list of labs', () => {
     expect(text).not.toContain('░')
   })
 
-  it('has the optional labs apart from the course', async () => {
-    expect(await draw(study, 80)).toMatch(/Monitoring.*\n\n {2}Optional labs.*\n.*Recovery/)
+  it.each([60, 80, 120])('marks the optional labs at %i columns, and ends with the last page', async (columns) => {
+    const rows = (await draw(study, columns)).split('\n')
+    expect(study.course.labs.flatMap(({ id }, at) => (rows[at]?.includes('optional') ? id : []))).toEqual(
+      study.course.file.ungraded
+    )
+    expect(rows.at(-1)).toContain('From here to production')
   })
 
   it('shows the dates of an exam, and not the deadline of the homework', async () => {

@@ -1,4 +1,4 @@
-import type { CourseLab } from '../../course/course.ts'
+import { type CourseLab, isOptional } from '../../course/course.ts'
 import { shownDate } from '../../course/grading/due.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
@@ -7,6 +7,7 @@ import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
 import { showState } from '../../lab/study/progress.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
+import { offersProductionPage } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { table } from '../output/table.ts'
@@ -31,6 +32,7 @@ export const run: CommandHandler<[]> = async (context) => {
         pointsNow: at?.pointsNow ?? 0,
         better: at?.better,
         possible: lab.points,
+        isOptional: isOptional(course, lab.id),
         due,
         opens: course.file.grading?.opens?.[lab.id],
         ...(lab.hasSheet && { challenges: resultsOf(study, lab.id) })
@@ -89,6 +91,7 @@ export const run: CommandHandler<[]> = async (context) => {
     [
       `${paint('strong', localization.text(course.file.title))} ${paint('quiet', `(${describeSource(course.folder, messages)})`)}`,
       ...lines,
+      ...(offersProductionPage(study) ? [paint('quiet', texts.production)] : []),
       ...better,
       ...examLines
     ].join('\n')

@@ -3,16 +3,17 @@ import { classFile } from '../../class/store.ts'
 import { deskPrefix, isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
-import type { Lesson } from '../../course/course.ts'
+import type { CourseLab, Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
+import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
 import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
-import { labToWorkOn, requireCourseLab } from '../../lab/study/study.ts'
+import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import type { CommandHandler } from '../context.ts'
+import type { CliContext, CommandHandler } from '../context.ts'
 import { withOutcomesAtEnd, withOwnOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -26,45 +27,36 @@ interface Options {
   readonly lesson?: true
 }
 
+/** A text to show, with the learner's values or placeholders in it. */
+interface Reading {
+  readonly id: string
+  readonly title: string
+  readonly sections: Lesson
+  readonly lab?: CourseLab
+}
+
 /** `quorate read [LAB]`: shows the lesson, or the sheet of a challenge, in a pager, or prints it as Markdown for a file or a pipe. */
 export const run: CommandHandler<[string | undefined, Options?]> = async (context, labId, options = {}) => {
-  const { html, handout, page } = options
-  const { locale, columns, paint } = context
+  const { html, handout } = options
+  const { columns, paint } = context
   const study = await openStudyToRead(context)
-  // An instructor prepares a handout before the lab opens.
-  const lab =
-    handout && !isInDesk()
-      ? requireCourseLab(study.course, labId ?? study.current.id)
-      : labToWorkOn(study, labId ?? study.current.id)
-  const isForOthers = handout || html !== undefined
-  const values = isForOthers
-    ? withPlaceholders(study.values, study.course.file.variables, handout ? 'all' : 'secrets')
-    : study.values
-  const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
-  if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
-  const isSheet = lab.challenge !== undefined && !options.lesson
-  const isHelp = lab.challenge !== undefined && !isSheet
-  if (isHelp) refuseHelpInExam(study, lab)
-  const written = onPage(await (isSheet ? readSheet : readLesson)(lab, locale), page, lab.id)
-  if (isHelp) await askForHelp(context.home, study, lab, 'lesson')
-  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
-  const sections = asked.map((section) => ({
-    ...section,
-    heading: fill(section.heading, values),
-    markdown: fill(asShown(section, lab.tasks, hints).markdown, values)
-  }))
+  const { course } = study
+  const isLastPage = labId === productionId && hasProductionPage(course) && !course.labs.some(({ id }) => id === labId)
+  const { id, title, sections, lab } = isLastPage
+    ? await readLastPage(context, study, options)
+    : await readLab(context, study, labId ?? study.current.id, options)
   const markdown = sections.map((section) => section.markdown).join('\n')
-  const title = new Localization({ ...context, values }).text(lab.title)
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../course/lesson-page.ts')).lessonPage({ id: lab.id, title }, markdown, context)
+      (await import('../course/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context)
     )
   // A learner without the UI runs the lesson's commands next.
-  const problem = isForOthers || context.json ? undefined : await tryProvidingPackages(context, lab)
+  const isOnlyRead = lab === undefined || handout || html !== undefined || context.json
+  const problem = isOnlyRead ? undefined : await tryProvidingPackages(context, lab)
   if (problem !== undefined && !process.stdout.isTTY) context.remark(problem)
   if (context.json) {
-    context.printJson({ lab: lab.id, title, sections })
+    context.printJson({ lab: id, title, sections })
   } else if (html !== undefined) {
     context.print(context.messages.grade.written({ file: html }))
   } else if (process.stdout.isTTY) {
@@ -80,6 +72,35 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
     context.print(markdown.trimEnd())
   }
   return 0
+}
+
+const readLastPage = async ({ locale }: CliContext, { course }: Study, { page }: Options): Promise<Reading> => {
+  const sections = await readProductionPage(course, locale)
+  return { id: productionId, title: sections[0]?.heading ?? '', sections: onPage(sections, page, productionId) }
+}
+
+const readLab = async (context: CliContext, study: Study, id: string, options: Options): Promise<Reading> => {
+  const { html, handout, page } = options
+  // An instructor prepares a handout before the lab opens.
+  const lab = handout && !isInDesk() ? requireCourseLab(study.course, id) : labToWorkOn(study, id)
+  const isForOthers = handout || html !== undefined
+  const values = isForOthers
+    ? withPlaceholders(study.values, study.course.file.variables, handout ? 'all' : 'secrets')
+    : study.values
+  const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
+  if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
+  const isSheet = lab.challenge !== undefined && !options.lesson
+  const isHelp = lab.challenge !== undefined && !isSheet
+  if (isHelp) refuseHelpInExam(study, lab)
+  const written = onPage(await (isSheet ? readSheet : readLesson)(lab, context.locale), page, lab.id)
+  if (isHelp) await askForHelp(context.home, study, lab, 'lesson')
+  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
+  const sections = asked.map((section) => ({
+    ...section,
+    heading: fill(section.heading, values),
+    markdown: fill(asShown(section, lab.tasks, hints).markdown, values)
+  }))
+  return { id, title: new Localization({ ...context, values }).text(lab.title), sections, lab }
 }
 
 /** One page, by the number that the UI shows or by its task; without a page, all. @throws call error `page-unknown` */

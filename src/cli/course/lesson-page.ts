@@ -38,7 +38,7 @@ const diagram = (text: string): Markup => {
 
 /** HTML in a lesson stays text, as it does in the terminal. */
 export const lessonPage = (
-  lab: { readonly id: string; readonly title: string },
+  lab: { readonly id: string | undefined; readonly title: string },
   markdown: string,
   { locale, messages }: Language
 ): string => {
@@ -71,7 +71,7 @@ export const lessonPage = (
   const lesson = marked.parse(markdown, { async: false }).replace(/(?<=[，。；：！？]<\/strong>) /g, '')
   const links = headings.map((heading, index) => html`<li><a href="#part-${index + 1}">${heading}</a></li>`)
   const contents = links.length > 1 ? html`<nav><ul>${links}</ul></nav>`.text : ''
-  const note = html`<p class="less">${words.placeholders(lab.id)}</p>`.text
+  const note = lab.id === undefined ? '' : html`<p class="less">${words.placeholders(lab.id)}</p>`.text
   const content = `${note}\n${lesson.replace('</h1>', (end) => end + contents)}`
   const body = content.replace(/<[^>]*>|‹[\p{L}\d]+›/gu, (found) =>
     found.startsWith('<') ? found : `<mark>${found}</mark>`

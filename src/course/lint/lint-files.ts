@@ -17,6 +17,7 @@ import {
   recordingsFolder,
   scriptsFolder
 } from '../load/sources.ts'
+import { productionFiles } from '../production.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { mistakeScript, scriptFolders, taskOfScript } from '../scripts.ts'
 import { builtInVariables, findPlaceholders } from '../variables.ts'
@@ -39,6 +40,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     if (isExtending && lab === undefined) continue
     const belongs =
       ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, experimentsFolder, 'drills'].includes(name) ||
+      productionFiles.includes(name) ||
       isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }

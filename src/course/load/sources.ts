@@ -64,6 +64,7 @@ interface LabListing {
   readonly parts: readonly string[]
   readonly scripts: readonly string[]
   readonly hasSheet: boolean
+  readonly hasLabFile: boolean
 }
 
 const listLab = async (folder: string, name: string, id: string, keys: readonly string[]): Promise<LabListing> => {
@@ -74,7 +75,8 @@ const listLab = async (folder: string, name: string, id: string, keys: readonly 
     id,
     parts: keys.filter((key) => names.includes(`${key}.yaml`)),
     scripts: scripts.filter((script) => /^[^.].*\.sh$/.test(script)).map((script) => `${scriptsFolder}/${script}`),
-    hasSheet: names.some((file) => /^sheet\.[\w-]+\.md$/.test(file))
+    hasSheet: names.some((file) => /^sheet\.[\w-]+\.md$/.test(file)),
+    hasLabFile: names.includes('lab.yaml')
   }
 }
 
@@ -97,13 +99,16 @@ const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefi
   return base === undefined ? undefined : Array.isArray(labs) ? labs : []
 }
 
-const listLabs = async (folder: string, isWanted: (id: string) => boolean): Promise<readonly LabListing[]> =>
-  Promise.all(
+const listLabs = async (folder: string, isWanted: (id: string) => boolean): Promise<readonly LabListing[]> => {
+  const all = await Promise.all(
     (await namesIn(folder)).flatMap((name) => {
       const id = labFolder.exec(name)?.groups?.['id']
       return id === undefined || !isWanted(id) ? [] : [listLab(folder, name, id, labParts)]
     })
   )
+  // After a lab got another number, Git keeps its old folder if an editor has left a file there.
+  return all.filter((lab) => lab.hasLabFile || !all.some((other) => other.id === lab.id && other.hasLabFile))
+}
 
 const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
   (await namesIn(join(folder, 'diagnoses')))

@@ -164,7 +164,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     adopt: 'go on with the controllers of a lab whose data is gone',
     destroyLost: 'remove a lab whose data is gone, and not the present one',
     destroyAll: 'also image, template, package archive, pool and project, which all labs share',
-    checkAll: 'all labs that share one cluster, except ungraded ones that you have not opened',
+    checkAll: 'all labs that share one cluster, except optional ones that you have not opened',
     only: 'show one check, or run one experiment',
     behaviour: 'run the experiments too: they disturb the cluster, and put it back',
     watch: 'check again whenever something changes, until all checks pass',
@@ -323,7 +323,8 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     points: (points: number, possible: number) => `${points}/${possible} points`,
     minutes: (minutes: number) => `${minutes} min`,
     excused: 'excused',
-    ungraded: 'ungraded',
+    optional: 'optional',
+    production: 'The last page, "From here to production": quorate read production',
     inExam: 'in an exam',
     opens: (time: string) => `opens ${time}`,
     due: (time: string) => `due ${time}`

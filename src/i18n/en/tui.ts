@@ -16,7 +16,7 @@ export const tui = {
     snapshots: 'Snapshots: '
   },
   course: {
-    optional: 'Optional labs, which are not graded',
+    production: 'From here to production: press A',
     locked: (needs: string) =>
       `Locked until you have passed: ${needs}. To skip ahead with reference solutions, press R.`
   },
@@ -97,7 +97,8 @@ export const tui = {
     survived: 'What it has survived',
     at: (p: { title: string; time: string }) => `${p.title} (${p.time})`,
     next: (p: { lab: string; minutes: number }) => `Next: ${p.lab}, ${p.minutes} min. Enter opens it.`,
-    last: 'No other lab is open.'
+    optional: 'Before it, the list of labs has these optional ones:',
+    last: 'There is no next lab now. Press q twice for the list of labs.'
   },
   hints: {
     title: (task: string) => `Hints: ${task}`,
@@ -390,6 +391,7 @@ export const tui = {
     toStart: { brief: 'reset', long: 'reset the lab, or go to its start' },
     undo: { brief: 'undo', long: 'undo the last rollback or solution' },
     handIn: { brief: 'hand in', long: 'hand in: submit your work for a grade' },
+    production: { brief: 'last page', long: 'read the last page: from here to production' },
     drills: { brief: 'drills', long: 'drills: find and repair a fault in your cluster' },
     onCall: { brief: 'on call', long: 'take the next incident of a shift on call' },
     beginDrill: { brief: 'begin', long: 'begin the chosen drill' },

@@ -313,7 +313,8 @@ export const cli = {
     points: (points: number, possible: number) => `${points}/${possible} 分`,
     minutes: (minutes: number) => `${minutes} 分钟`,
     excused: '免做',
-    ungraded: '不计分',
+    optional: '选做',
+    production: '最后一页“从这里走向生产环境”：quorate read production',
     inExam: '用于考试',
     opens: (time: string) => `${time} 开放`,
     due: (time: string) => `${time} 截止`

@@ -16,7 +16,7 @@ export const tui = {
     snapshots: '快照：'
   },
   course: {
-    optional: '选做实验，不计入成绩',
+    production: '从这里走向生产环境：按 A',
     locked: (needs: string) => `尚未解锁，需要先通过：${needs}。如要借助参考解答跳到这里，请按 R。`
   },
   lab: {
@@ -94,7 +94,8 @@ export const tui = {
     survived: '它经受住了什么',
     at: (p: { title: string; time: string }) => `${p.title}（${p.time}）`,
     next: (p: { lab: string; minutes: number }) => `下一个实验：${p.lab}，${p.minutes} 分钟。按 Enter 打开。`,
-    last: '没有其他可做的实验了。'
+    optional: '在它之前，实验列表里还有这些选做实验：',
+    last: '现在没有下一个实验。按两次 q 回到实验列表。'
   },
   hints: {
     title: (task: string) => `提示：${task}`,
@@ -368,6 +369,7 @@ export const tui = {
     toStart: { brief: '重置', long: '重置实验，或前往它的起点' },
     undo: { brief: '撤销', long: '撤销上一次回滚或参考解答' },
     handIn: { brief: '提交', long: '提交作业以供评分' },
+    production: { brief: '最后一页', long: '阅读最后一页：从这里走向生产环境' },
     drills: { brief: '故障演习', long: '故障演习：在你的集群中查找并修复故障' },
     onCall: { brief: '值班', long: '处理值班班次中的下一起事件' },
     beginDrill: { brief: '开始', long: '开始所选的演习' },

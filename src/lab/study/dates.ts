@@ -1,3 +1,4 @@
+import { isOptional } from '../../course/course.ts'
 import { dueOf, shownDate } from '../../course/grading/due.ts'
 import { findExam, isInExam } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -18,6 +19,6 @@ export const dateOfLab = (study: Study, lab: string, { messages, locale }: Langu
   if (exam) return messages.exam.period({ from: shown(exam.opens), to: shown(exam.closes) })
   if (closure?.why === 'exam') return messages.cli.labs.inExam
   if (closure) return messages.cli.labs.opens(shown(closure.until))
-  if (study.course.file.ungraded?.includes(lab) && !isInExam(study.course, lab)) return messages.cli.labs.ungraded
+  if (isOptional(study.course, lab) && !isInExam(study.course, lab)) return messages.cli.labs.optional
   return due && messages.cli.labs.due(shown(due))
 }

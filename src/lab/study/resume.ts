@@ -19,6 +19,8 @@ export const labToResume = (course: Course, journal: readonly JournalLine[]): st
       (!isStandalone(course, lab) || progress.get(lab.id)?.opened) &&
       !all.slice(0, index + 1).some(({ id }) => closed.has(id))
   )
+  // A look at a lab with a cluster of its own must not keep a learner from the labs behind it.
+  labs.sort((first, second) => Number(isStandalone(course, first)) - Number(isStandalone(course, second)))
   const next = labs.findLastIndex((lab) => hasPassed(journal, lab)) + 1
   const exam = labs.findIndex(({ id }) => isInExam(course, id))
   return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id

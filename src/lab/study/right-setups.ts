@@ -88,10 +88,12 @@ export const readRightSetups = async (course: Course, lab: CourseLab, release: R
   const setups = isCompared(course, lab) ? await readSetups(course, lab, release) : []
   if (setups.length === 0) return { setups, isToFind: () => false }
   const lesson = await readWholeLesson(lab)
-  // A recording has only the labs that its lab needs. A learner has done others, too.
+  // A recording has only the labs that its lab needs. A learner has done others on the same cluster, too.
   const recorded = [lab, ...neededFor(course, lab)]
   const mayBeDone = (one: CourseLab): boolean =>
-    course.labs.indexOf(one) < course.labs.indexOf(lab) ? !recorded.includes(one) : neededFor(course, one).includes(lab)
+    course.labs.indexOf(one) < course.labs.indexOf(lab)
+      ? !recorded.includes(one) && !isStandalone(course, one)
+      : neededFor(course, one).includes(lab)
   const otherLabs = course.labs.filter((one) => isCompared(course, one) && mayBeDone(one))
   const others = (await Promise.all(otherLabs.map((one) => readSetups(course, one, release, { most: 1 })))).flat()
   const [all, shown] = [wordsIn(lesson), wordsIn(hideAnswers(lesson))]

@@ -6,6 +6,7 @@ import { courseInChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { courseInExam, examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
+import { hasProductionPage } from '../../course/production.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
@@ -135,6 +136,10 @@ export const labToWorkOn = (study: Study, id: string): CourseLab => {
   if (error !== undefined) throw error
   return requireCourseLab(study.course, id)
 }
+
+/** An exam and a challenge show only their own labs. */
+export const offersProductionPage = ({ course, exam, challenge }: Study): boolean =>
+  exam === undefined && challenge === undefined && hasProductionPage(course)
 
 export const examRunning = ({ id, labs, drills = [] }: ScheduledExam): QuorateError =>
   callError('exam-running', { exam: id, labs: [...labs, ...drills].join(', ') })

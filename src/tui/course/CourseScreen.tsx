@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
 import { describeSource } from '../../course/load/origin.ts'
-import { closureError } from '../../lab/study/study.ts'
+import { closureError, offersProductionPage } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { type Size, windowStart } from '../frame/layout.ts'
@@ -23,6 +23,8 @@ export interface CourseScreenProps {
   readonly notice: string | undefined
   /** Shows machines and snapshots, once it is loaded. */
   readonly State: ((props: { readonly size: Size }) => ReactElement) | undefined
+  /** The last page of the course, once it is loaded. */
+  readonly ProductionPage: (() => ReactElement) | undefined
   readonly dispatch: (
     action:
       | { readonly type: 'choose-lab'; readonly by: number; readonly count: number }
@@ -34,8 +36,15 @@ export interface CourseScreenProps {
 const stateRows = { most: 13, least: 3 } as const
 
 /** The home of the learner: where to go on, the labs with their progress, the machines and the snapshots. */
-export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseScreenProps): ReactElement => {
-  const { paint, language, size, study, say, sayProblem } = useUi()
+export const CourseScreen = ({
+  chosen,
+  left,
+  notice,
+  State,
+  ProductionPage,
+  dispatch
+}: CourseScreenProps): ReactElement => {
+  const { paint, language, size, study, say, sayProblem, overlay: opened, setOverlay } = useUi()
   const { locale, messages } = language
   const { labs, file } = study.course
   const lab = labs[chosen]
@@ -59,8 +68,10 @@ export const CourseScreen = ({ chosen, left, notice, State, dispatch }: CourseSc
   const overlay = useScreen('course', {
     move: (by) => dispatch({ type: 'choose-lab', by, count: labs.length }),
     edge: (by) => dispatch({ type: 'choose-lab', by: by * labs.length, count: labs.length }),
-    open
+    open,
+    ...(offersProductionPage(study) && { production: () => setOverlay('production') })
   })
+  if (opened === 'production' && ProductionPage) return <ProductionPage />
   if (overlay !== undefined) return overlay
 
   const { columns } = size

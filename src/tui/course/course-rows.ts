@@ -4,7 +4,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab } from '../../lab/study/dates.ts'
 import { showState } from '../../lab/study/progress.ts'
-import type { Study } from '../../lab/study/study.ts'
+import { offersProductionPage, type Study } from '../../lab/study/study.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -25,7 +25,7 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
 const describeChallenges = (lab: CourseLab, study: Study, language: Language): string =>
   describeResults(study.challenge ? [study.challenge] : resultsOf(study, lab.id), language)
 
-/** The exams that count in the total, as labs. They follow the graded labs, and cannot be chosen. */
+/** The exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
 const examsIn = ({ course, exam, challenge }: Study, { messages }: Language): readonly CourseLab[] =>
   (exam === undefined && challenge === undefined ? examsOf(course) : []).map((one) => {
     const lab = examAsLab(course, one)
@@ -48,22 +48,19 @@ const [margin, gap] = [4, 2]
 
 /**
  * The columns beside the titles, as a row for each lab. Titles get room first: the bars go, then the word "points", the states,
- * which the signs show too, and the minutes. A date always stays.
+ * which the signs show too, and the minutes. A date and the mark of an optional lab always stay.
  */
-const chooseColumns = (
-  study: Study,
-  language: Language,
-  room: number,
-  optionalFrom: number,
-  paint: Paint
-): readonly string[] => {
+const chooseColumns = (study: Study, language: Language, room: number, paint: Paint): readonly string[] => {
   const { labs: words } = language.messages.cli
-  const all = study.course.labs.map((lab, index) => {
+  const all = study.course.labs.map((lab) => {
     const [state = '', time = '', points = ''] = factsOf(lab, study, language)
     const minutes = words.minutes(lab.minutes)
-    const date = time === minutes || (time === words.ungraded && index >= optionalFrom) ? '' : time
+    const date = time === minutes ? '' : time
+    const isOptional = time === words.optional
     const count = `${study.progress.get(lab.id)?.pointsNow ?? 0}/${lab.points}`
-    return { state, time: date || minutes, date, points, count, bar: barOf(lab, study, paint) }
+    // Where there is room, an optional lab shows its minutes, too.
+    const [mark, length] = isOptional ? [date, minutes] : ['', date || minutes]
+    return { state, mark, length, time: date || minutes, date, points, count, bar: barOf(lab, study, paint) }
   })
   const layOut = (names: readonly (keyof (typeof all)[number])[]): readonly string[] =>
     all.map((cells) =>
@@ -73,26 +70,26 @@ const chooseColumns = (
           const padding = ' '.repeat(width - widthOf(cells[name]))
           if (width === 0) return []
           if (name === 'bar') return cells.bar + padding
-          return paint('quiet', name === 'state' ? cells.state + padding : padding + cells[name])
+          return paint('quiet', name === 'state' || name === 'mark' ? cells[name] + padding : padding + cells[name])
         })
         .join(' '.repeat(gap))
     )
   const choices = [
-    ['state', 'time', 'points', 'bar'],
-    ['state', 'time', 'points'],
-    ['state', 'time', 'count'],
+    ['mark', 'state', 'length', 'points', 'bar'],
+    ['mark', 'state', 'length', 'points'],
+    ['mark', 'state', 'length', 'count'],
+    ['mark', 'length', 'count'],
     ['time', 'count']
   ] as const
   return choices.map(layOut).find(([first = '']) => widthOf(first) <= room) ?? layOut(['date', 'count'])
 }
 
-/** A row for each lab. The exams follow the graded labs, and the optional labs at the end of a course stand apart. */
+/** A row for each lab. The exams and the last page of the course follow. */
 export const labRows = (study: Study, language: Language, columns: number, chosen: number, paint: Paint): ListRows => {
   const { locale, messages } = language
-  const { labs, file } = study.course
-  const optionalFrom = study.exam ? labs.length : labs.findLastIndex(({ id }) => !file.ungraded?.includes(id)) + 1
+  const { labs } = study.course
   const longest = Math.max(...labs.map(({ title }) => widthOf(title[locale])))
-  const asides = chooseColumns(study, language, columns - margin - longest - gap, optionalFrom, paint)
+  const asides = chooseColumns(study, language, columns - margin - longest - gap, paint)
   const room = columns - margin - gap - widthOf(asides[0] ?? '')
   const rows = labs.map((lab, index) => {
     const { sign, tone } = labIcons[showState(lab, study.progress.get(lab.id))]
@@ -109,13 +106,12 @@ export const labRows = (study: Study, language: Language, columns: number, chose
   const exams = examsIn(study, language).flatMap((exam) =>
     wrapText([exam.title[locale], ...factsOf(exam, study, language)].filter(Boolean).join(' · '), columns - margin)
   )
-  const between = [
-    ...exams.map((row) => ' '.repeat(margin) + row),
-    ...(optionalFrom < labs.length ? ['', paint('quiet', fit(`  ${messages.tui.course.optional}`, columns))] : [])
-  ]
+  const last = offersProductionPage(study)
+    ? [paint('quiet', fit(messages.tui.course.production, columns - margin))]
+    : []
   return {
-    rows: rows.toSpliced(optionalFrom, 0, between).flat(),
-    chosenRow: rows.slice(0, chosen).flat().length + (chosen < optionalFrom ? 0 : between.length)
+    rows: [...rows.flat(), ...[...exams, ...last].map((row) => ' '.repeat(margin) + row)],
+    chosenRow: rows.slice(0, chosen).flat().length
   }
 }
 
@@ -129,5 +125,6 @@ export const spokenLabs = (study: Study, { locale, messages }: Language, columns
     ]),
     isChosen: index === chosen
   }))
-  return spokenList(items, columns, messages)
+  const last = offersProductionPage(study) ? [{ text: messages.tui.course.production, isChosen: false }] : []
+  return spokenList([...items, ...last], columns, messages)
 }

@@ -50,6 +50,7 @@ export type UiCommand =
   | 'handIn'
   | 'setup'
   | 'begin'
+  | 'production'
   | 'drills'
   | 'beginDrill'
   | 'onCall'
@@ -151,6 +152,7 @@ export const bindings: readonly Binding[] = [
   { command: 'repair', keys: { P: 0 }, shown: 'P', scopes: outsideQuiz },
   { command: 'explain', keys: { i: 0 }, shown: 'i', scopes: ['lab'] },
   { command: 'lesson', keys: { L: 0 }, shown: 'L', scopes: ['lab'] },
+  { command: 'production', keys: { A: 0 }, shown: 'A', scopes: ['course'] },
   { command: 'drills', keys: { d: 0 }, shown: 'd', scopes: outsideQuiz },
   { command: 'snapshots', keys: { s: 0 }, shown: 's', scopes: [...outsideQuiz, 'drill'] },
   { command: 'toStart', keys: { R: 0 }, shown: 'R', scopes: outsideQuiz },

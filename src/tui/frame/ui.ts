@@ -142,7 +142,7 @@ export interface KeyTarget {
 }
 
 /** Shows instead of a screen: its keys, its commands by name, or the messages of the instructor. */
-export type Overlay = 'help' | 'palette' | 'messages'
+export type Overlay = 'help' | 'palette' | 'messages' | 'production'
 
 /**
  * The React context of all components. It holds only values that seldom change, because each change redraws the whole UI.

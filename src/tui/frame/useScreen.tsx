@@ -19,7 +19,7 @@ export const useScreen = (
 ): ReactElement | undefined => {
   const { overlay, keyTarget } = useUi()
   useCommands(scope, overlay === undefined ? commands : undefined, takeFirst)
-  if (overlay === undefined || commands === undefined) return undefined
+  if (overlay === undefined || overlay === 'production' || commands === undefined) return undefined
   if (overlay === 'messages') return <MessageList />
   return overlay === 'help' ? (
     <Help scope={scope} />

@@ -2,6 +2,7 @@ import type { Remark } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour, isOfQuestions } from '../../course/course.ts'
 import { secondLookRows } from '../../failure/remark-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
+import type { NextLab } from '../../lab/study/next-lab.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import type { MarkdownPage } from '../../markdown/render.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -24,7 +25,7 @@ export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): b
  */
 export const endRows = (
   lab: CourseLab,
-  next: CourseLab | string | undefined,
+  next: NextLab | string | undefined,
   groups: readonly Group[],
   progress: LabProgress | undefined,
   { locale, messages }: Language,
@@ -67,8 +68,13 @@ export const endRows = (
   const offer =
     typeof next === 'string'
       ? messages.rollback.ui.savedCluster(next)
-      : next && words.next({ lab: next.title[locale], minutes: next.minutes })
-  const onward = offer === undefined ? wrapped(words.last) : wrapped(offer).map((row) => paint('accent', row))
+      : next && words.next({ lab: next.lab.title[locale], minutes: next.lab.minutes })
+  const optional = typeof next === 'object' ? next.optional.map(({ title }) => title[locale]) : []
+  const onward = [
+    ...(offer === undefined ? wrapped(words.last) : wrapped(offer).map((row) => paint('accent', row))),
+    ...(optional.length === 0 ? [] : wrapped(words.optional)),
+    ...optional.flatMap((title) => item(title, outcomeIcons['not-yet']))
+  ]
   return [
     ...wrapped(isComplete(lab, progress) ? words.done(lab.title[locale]) : words.soFar(lab.title[locale])).map((row) =>
       paint('good', paint('strong', row))

@@ -100,7 +100,7 @@ export const labCommands = (
     open: () => {
       if (state.page === 'end') {
         if (model.savedCluster !== undefined) dispatch({ type: 'machine-screen', screen: 'saved-cluster' })
-        else if (next !== undefined) dispatch({ type: 'open-lab', lab: labToOpen(next, ui.paint) })
+        else if (next !== undefined) dispatch({ type: 'open-lab', lab: labToOpen(next.lab, ui.paint) })
         return
       }
       if (isOfQuestions(lab)) openQuestions()

@@ -8,6 +8,7 @@ import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { refuseChallenge } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
+import { findNextLab, type NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
@@ -50,8 +51,7 @@ export interface LabModel extends LabData {
   /** The checks by task, and all of them as one list. */
   readonly groups: readonly Group[]
   readonly entries: readonly Entry[]
-  /** The next lab that is open and not passed, or else one that was skipped. */
-  readonly next: CourseLab | undefined
+  readonly next: NextLab | undefined
   /** The snapshot with the cluster that this lab has replaced. The lab's end offers it in place of the next lab. */
   readonly savedCluster: string | undefined
   /** The parts of the lesson, and the task of the present one. */
@@ -147,10 +147,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     const runs = placeRuns(shellRecord, lab.id, lesson.kind === 'lesson' ? lesson.blocks : [])
     return listBlockStates(text.code, runs, { section: state.section, typedOn: state.typedOn })
   }, [shellRecord, lab, lesson, text, state.section, state.typedOn])
-  const { labs } = study.course
-  const next = [...labs.slice(labs.indexOf(lab) + 1), ...labs.slice(0, labs.indexOf(lab))].find(
-    ({ id }) => study.progress.get(id)?.state === 'open'
-  )
+  const next = useMemo(() => findNextLab(study.course, study.progress, lab), [study, lab])
   const savedCluster = progress?.savedCluster
   const pattern = state.search?.pattern
   const { challenge: run } = study

@@ -8,6 +8,7 @@ type LabModule = typeof import('./lab-module.ts')
 export interface LoadedLab {
   readonly LabScreen: LabModule['LabScreen']
   readonly HomeState: LabModule['HomeState']
+  readonly ProductionPage: LabModule['ProductionPage']
   /** The shells on the controllers. They stay open when the lab is closed. */
   readonly shells: ShellDeck
 }
@@ -39,6 +40,7 @@ export const useLabModule = (
       module && {
         LabScreen: module.LabScreen,
         HomeState: module.HomeState,
+        ProductionPage: module.ProductionPage,
         shells: new module.ShellDeck({
           open: async (node, size, switchesOn) =>
             (await machines.get()).openShell(

@@ -1,0 +1,20 @@
+// The last page of a course, which leads from its labs to real clouds. It belongs to no lab.
+
+import { existsSync } from 'node:fs'
+import { type Locale, locales } from '../i18n/locales.ts'
+import type { Lesson } from './course.ts'
+import { parseLesson, readInLanguage } from './lesson/lesson.ts'
+import { type CoursePlace, pathInCourse } from './load/built-in.ts'
+
+/** Stands in place of a lab's id in `quorate read`. */
+export const productionId = 'production'
+
+const nameOf = (locale: Locale): string => `${productionId}.${locale}.md`
+
+export const productionFiles: readonly string[] = locales.map(nameOf)
+
+export const hasProductionPage = (course: CoursePlace): boolean =>
+  productionFiles.some((name) => existsSync(pathInCourse(course, name)))
+
+export const readProductionPage = async (course: CoursePlace, locale: Locale): Promise<Lesson> =>
+  parseLesson(await readInLanguage((language) => pathInCourse(course, nameOf(language)), locale))

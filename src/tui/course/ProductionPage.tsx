@@ -1,0 +1,33 @@
+import { type ReactElement, useEffect, useMemo, useState } from 'react'
+import { readProductionPage } from '../../course/production.ts'
+import { renderMarkdown } from '../../markdown/render.ts'
+import { fit } from '../../terminal/cells.ts'
+import { Rows } from '../frame/Rows.tsx'
+import { useUi } from '../frame/ui.ts'
+import { useOverlayScroll } from '../frame/useOverlayScroll.ts'
+import { markdownPage } from '../lab/details.ts'
+
+/** Longer lines are hard to read. */
+const maxColumns = 100
+
+/** The last page of the course. It scrolls, and any other key closes it. */
+export const ProductionPage = (): ReactElement => {
+  const { paint, language, size, study, sayProblem } = useUi()
+  const { locale, messages } = language
+  const { course } = study
+  const [text, setText] = useState('')
+  useEffect(() => {
+    readProductionPage(course, locale).then(
+      (page) => setText(page.map(({ markdown }) => markdown).join('\n')),
+      sayProblem
+    )
+  }, [course, locale, sayProblem])
+  const rows = useMemo(
+    () => renderMarkdown(text, markdownPage(Math.min(size.columns, maxColumns), paint, messages, undefined)),
+    [text, size.columns, paint, messages]
+  )
+  const room = size.rows - 1
+  const { first, last } = useOverlayScroll(rows.length, room)
+  const keys = last > 0 ? messages.tui.keys.more(last - first) : messages.tui.keys.close
+  return <Rows size={size} rows={[...rows.slice(first, first + room), paint('accent', fit(keys, size.columns))]} />
+}
