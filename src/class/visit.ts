@@ -22,7 +22,7 @@ export interface Visit {
   readonly learner: Learner
   /** The instructor's. */
   readonly context: LabContext
-  /** Shown in the learner's terminals, if no terminal UI is open to show it. */
+  /** Shown in the learner's terminals. */
   readonly announcement: string
 }
 

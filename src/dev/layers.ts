@@ -65,7 +65,10 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'opens the terminal UI and its screens',
     imports: ['tui', 'drill', 'lab', 'check', 'course', 'probe', 'engine', 'process', 'markdown', 'terminal']
   },
-  'tui/class': { job: 'shows the room of a class', imports: ['tui/frame', 'class/room', 'terminal'] },
+  'tui/class': {
+    job: "shows the room of a class, and a learner's screen",
+    imports: ['tui/shell', 'tui/frame', 'class/room', 'terminal']
+  },
   'tui/course': {
     job: 'has the list of labs, and the total of labs and drills',
     imports: ['tui/lab/lab-state.ts', 'tui/frame', 'drill/judge/runs.ts', 'lab', 'course', 'terminal']

@@ -5,6 +5,7 @@ import { render } from 'ink'
 import type { Job, Report } from '../common/job.ts'
 import type { LabConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
+import { noteUiDrawing } from '../lab/store/classroom.ts'
 import type { Home } from '../lab/store/home.ts'
 import { canCopy, copyToClipboard } from '../process/clipboard.ts'
 import { attachShell, stopAsJob } from '../process/terminal.ts'
@@ -88,8 +89,10 @@ export const openUi = async (
       keyboard.release()
       leaveMouse()
       try {
+        await noteUiDrawing(home, false)
         await use()
       } finally {
+        await noteUiDrawing(home, true)
         takeMouse()
         keyboard.regain()
       }
@@ -168,7 +171,7 @@ export const openUi = async (
   takeMouse()
   // After a crash, too.
   process.on('exit', leaveMouse)
-  await instance.waitUntilRenderFlush()
+  await Promise.all([instance.waitUntilRenderFlush(), noteUiDrawing(home, true)])
   // The UI stays open for hours, and V8 would let garbage grow to a hundred megabytes. These flags keep the space for new
   // objects at the size that the first frame needed, and collect old ones early.
   setFlagsFromString('--semi-space-growth-factor=1')
@@ -186,7 +189,7 @@ export const openUi = async (
     process.off('exit', leaveMouse)
     leaveMouse()
     keyboard.close()
-    await places.close()
+    await Promise.all([places.close(), noteUiDrawing(home, false)])
     if (isWorkLeft) options.forceEnd?.(interruptedCode)
     await machines.drop().catch(() => undefined)
   }

@@ -88,7 +88,7 @@ describe('an assistant', () => {
       'ta.pub': `command="sh" ${key} ta\n${key}\n`
     }
     expect((await run(['class', 'assistant', 'ta.pub'], files)).document.line).toMatch(
-      new RegExp(`^restrict,pty,command="env [^"]+ class assist" ${key} quorate-assistant$`)
+      new RegExp(`^restrict,pty,command="env [^"]+ class assist ta" ${key} quorate-assistant$`)
     )
   })
 

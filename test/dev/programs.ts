@@ -26,6 +26,7 @@ const packageOf = {
   socat: 'socat',
   ss: 'iproute2',
   ssh: 'openssh-client',
+  tmux: 'tmux',
   vim: 'vim'
 } as const
 

@@ -207,11 +207,21 @@ describe.skipIf(browserProgram === undefined)('a learner of a class, with nothin
     await foreign.close()
   })
 
-  it('is shown in the room, which has a link of its own', async () => {
+  it('is shown and watched in the room, which has a link of its own, and lets the instructor type', async () => {
     const room = await newPage()
     await desk('quorate ask is this right')
     await room.goto(await linkOf('--room'))
     await see(/ada.*HAND/, room)
+    await room.keyboard.press('w')
+    await see('set 43', room)
+    await room.keyboard.press('Control+g')
+    await see('Your instructor is watching. Ctrl-G')
+    await page.keyboard.press('Control+g')
+    await see('You are typing', room)
+    await room.keyboard.type('echo helped $kept\r')
+    await see('helped 42')
+    await page.keyboard.press('Control+g')
+    await see('has ended your typing', room)
     await room.close()
   })
 

@@ -22,7 +22,7 @@ import {
   newToken
 } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'
-import { environment, program } from '../dev/program.ts'
+import { environment, program, quorate } from '../dev/program.ts'
 
 let instructor: Instructor
 let desk: Desk
@@ -261,6 +261,22 @@ describe('an instructor', () => {
     expect(await desk('true')).toMatchObject({ code: 255 })
     desk = await instructor.deskOf('ada')
     expect((await desk('quorate messages')).stdout).toContain('look at $(the log)')
+  })
+
+  it('watches a learner who has logged in with ssh, as an assistant does, and as no learner can', async () => {
+    expect(await instructor.json('class', 'watch', 'ada')).toMatchObject({ error: { code: 'class-no-screen' } })
+    await desk.logIn(async ({ type, see }) => {
+      type('echo stuck $((6 * 7))\r')
+      await see('stuck 42')
+      const assistant = { ...instructor.environment, SSH_ORIGINAL_COMMAND: 'watch ada' }
+      expect((await quorate(['class', 'assist', 'Li'], assistant)).stdout).toContain('stuck 42')
+      await see('The assistant Li is watching')
+    })
+    expect(JSON.parse((await desk('quorate --json class watch ada')).stdout).error.code).toBe('desk-option')
+    const { id, learners } = await requireClass(homeOf(instructor.environment))
+    const ofDesk = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${classProject(id)}`
+    expect(await call('POST', ofDesk, { command: ['tmux', 'capture-pane'] })).toBe('403')
+    await desk('tmux -L quorate kill-server')
   })
 
   it('warns a learner who is logged in before the desk closes, and no other', async () => {

@@ -13,17 +13,13 @@ import { deskHome } from '../names.ts'
 import { fetchedHome, type Learner, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
 import type { SeatOnSite } from './seat.ts'
+import { sessionScript } from './session-script.ts'
 
 type Desk = Pick<SeatOnSite, 'run'>
 
-/** Writes a text to the learner's terminals, unless the terminal UI is open: it would be drawn over. */
+/** Shows a text in each of the learner's terminals. */
 export const tellTerminals = (desk: Desk, text: string): Promise<unknown> =>
-  desk.run(
-    `text=$(sed 's/$/\r/'); [ -e ${deskHome.uiLock} ] || for terminal in /dev/pts/[0-9]*; do
-  [ ! -c "$terminal" ] || printf '\r\n%s\n' "$text" | timeout 1 tee "$terminal" >/dev/null || true
-done`,
-    { stdin: `${stripControl(text)}\n` }
-  )
+  desk.run(sessionScript('tell', deskHome.uiDrawing), { stdin: `${stripControl(text)}\n`, seconds: 30 })
 
 /** sshd names the terminal of a login in the title of its process. A desk also has a terminal for its console. */
 export const isLoggedIn = async (desk: Desk): Promise<boolean> =>

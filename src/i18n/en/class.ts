@@ -7,6 +7,14 @@ const newToken = 'Run on the server: lxc config trust add --name quorate (Incus:
 const makeRoom =
   'Remove graded exams (quorate class remove --exam EXAM), or free disk on that server and run `doctor --fix` there.'
 
+const noScreen = {
+  absent: (name: string) => `${name} is not logged in, or works in a shell outside the desk's tmux.`,
+  outdated: (name: string) =>
+    `The screen of ${name} is from an older release. After quorate class add, the learner has to type exit and log in again.`,
+  taken: (name: string) => `Somebody else is watching ${name}. Only one person can do that at a time.`,
+  silent: (name: string) => `The desk of ${name} has stopped answering.`
+}
+
 export const classes = {
   steps: {
     'ship-packages': 'Fetching packages for the server',
@@ -194,13 +202,32 @@ export const classes = {
     sent: 'Sent.',
     passed: 'passed',
     asking: 'Asking…',
-    watching: (name: string) => `The lab of ${name}, read-only. The learner is told that you look.`,
-    keys: '↑↓ choose  Enter look  r reply  a say to all  h lower the hand  q quit',
-    keysInLab: '↑↓ scroll  r reply  h lower the hand  q back'
+    looking: (name: string) => `The lab of ${name}, read-only. The learner is told that you look.`,
+    keys: '↑↓ choose  Enter checks  w watch  r reply  a say to all  h lower hand  q quit',
+    keysInLab: '↑↓ scroll  w watch  r reply  h lower hand  q back'
+  },
+  watch: {
+    instructor: 'Your instructor',
+    assistant: (name: string | undefined) => (name === undefined ? 'An assistant' : `The assistant ${name}`),
+    /** In the last row of the learner's screen. The key comes early, because a narrow window cuts the row. */
+    notices: (who: string) => ({
+      off: `${who} is watching this screen.`,
+      asked: `${who} is watching. Ctrl-G lets them type.`,
+      allowed: `${who} can type here. Ctrl-G ends that.`
+    }),
+    modes: {
+      off: (name: string) => `${name}, read-only  Ctrl-G ask to type  q leave`,
+      asked: (name: string) => `Waiting for ${name} to agree  Ctrl-G cancel  q leave`,
+      allowed: (name: string) => `You are typing on the desk of ${name}  Ctrl-G stop`,
+      ended: (name: string) => `${name} has ended your typing  Ctrl-G go on watching`
+    },
+    loggedOut: (name: string) => `${name} is not logged in, and has left this screen  q leave`,
+    cut: (p: { columns: number; rows: number }) => `←↑↓→ see all ${p.columns}x${p.rows}`,
+    noScreen
   },
   desk: {
     welcome:
-      'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers.\nIf this desk breaks, ask your instructor for a new one.',
+      'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers.\nThe last row tells you when somebody watches this screen.\nIf this desk breaks, ask your instructor for a new one.',
     openElsewhere:
       'Your desk is open in another window. Press Enter to move it here. For a second shell, type s and press Enter.',
     unread: 'Your instructor has sent you a message. Read it with: quorate messages',
@@ -313,6 +340,10 @@ export const classErrors = {
     message: `The desk of ${p.name} does not run.`,
     fix: `Start it: quorate class open ${p.name}`
   }),
+  'class-no-screen': (p: { name: string; why: keyof typeof noScreen }) => ({
+    message: noScreen[p.why](p.name),
+    fix: `Try again later, or read the learner's last commands: quorate class history ${p.name}`
+  }),
   'class-script-failed': (p: { name: string; why: 'failed' | 'too-long' | 'too-much'; detail: string }) => ({
     message: `A command in ${p.name} ${{ failed: `failed: ${p.detail.replace(/\.?$/, '.')}`, 'too-long': 'did not end in time.', 'too-much': 'printed far more than it should.' }[p.why]}`,
     fix: 'Repeat the command. If the learner has damaged the desk, replace it: quorate class recover LEARNER'
@@ -362,7 +393,7 @@ export const classErrors = {
   }),
   'class-assist': (_: object) => ({
     message: 'An assistant cannot run this command.',
-    fix: 'Give none to see the room, or one of: look LEARNER, history LEARNER, restore LEARNER [SNAPSHOT], reply LEARNER TEXT, say TEXT, grade [LAB…], gradebook [LAB…]'
+    fix: 'Give none to see the room, or one of: watch LEARNER, look LEARNER, history LEARNER, restore LEARNER [SNAPSHOT], reply LEARNER TEXT, say TEXT, grade [LAB…], gradebook [LAB…]'
   }),
   'class-adjustment-student': (p: { path: string; line: number; student: string }) => ({
     message: `${p.path}, line ${p.line}: the key «student» names ${p.student}, who is not in the class.`,

@@ -75,6 +75,7 @@ export const cli = {
     classAdd: 'add learners or servers; without names, complete all seats and update program and course',
     classList: 'show how each learner reaches the desk',
     classOpen: 'start desks and controllers, a few at a time',
+    classWatch: "show a learner's terminal as it is now; the learner sees that, and can allow you to type",
     classLook: 'run the checks of the lab that a learner has open, and change nothing',
     classFetch: "copy the learners' progress to this machine",
     classClose: 'fetch the progress, and stop desks and controllers',

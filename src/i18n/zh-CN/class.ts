@@ -6,6 +6,13 @@ const newToken = '请在服务器上运行：lxc config trust add --name quorate
 const makeRoom =
   '请删除已评分的考试（quorate class remove --exam 考试），或者在该服务器上腾出磁盘空间，再在那里运行 `doctor --fix`。'
 
+const noScreen: Messages['class']['watch']['noScreen'] = {
+  absent: (name) => `${name} 没有登录，或者正在课桌的 tmux 之外的 shell 里操作。`,
+  outdated: (name) => `${name} 的屏幕是旧版本打开的。运行 quorate class add 之后，学生需要输入 exit 并重新登录。`,
+  taken: (name) => `已经有人在观看 ${name}。同一时间只能有一个人观看。`,
+  silent: (name) => `${name} 的课桌不再应答。`
+}
+
 export const classes: Messages['class'] = {
   steps: { 'ship-packages': '正在为服务器获取软件包', 'copy-program': '正在把程序和课程复制到服务器' },
   joined: (server) => `服务器 ${server} 已信任本机。`,
@@ -172,13 +179,31 @@ export const classes: Messages['class'] = {
     sent: '已发送。',
     passed: '已通过',
     asking: '正在询问…',
-    watching: (name) => `${name} 的实验（只读）。学生会看到你正在查看。`,
-    keys: '↑↓ 选择  Enter 查看实验  r 回复  a 通知全体  h 放下举手  q 退出',
-    keysInLab: '↑↓ 滚动  r 回复  h 放下举手  q 返回'
+    looking: (name) => `${name} 的实验（只读）。学生会看到你正在查看。`,
+    keys: '↑↓ 选择  Enter 检查结果  w 观看  r 回复  a 通知全体  h 放下举手  q 退出',
+    keysInLab: '↑↓ 滚动  w 观看  r 回复  h 放下举手  q 返回'
+  },
+  watch: {
+    instructor: '教师',
+    assistant: (name) => (name === undefined ? '助教' : `助教 ${name} `),
+    notices: (who) => ({
+      off: `${who}正在观看这个屏幕。`,
+      asked: `${who}正在观看。按 Ctrl-G 允许对方输入。`,
+      allowed: `${who}可以在这里输入。按 Ctrl-G 收回。`
+    }),
+    modes: {
+      off: (name) => `${name}（只读）  Ctrl-G 请求输入  q 离开`,
+      asked: (name) => `正在等待 ${name} 同意  Ctrl-G 取消  q 离开`,
+      allowed: (name) => `你正在 ${name} 的课桌上输入  Ctrl-G 停止`,
+      ended: (name) => `${name} 收回了你的输入权限  Ctrl-G 继续观看`
+    },
+    loggedOut: (name) => `${name} 没有登录，这是留下的屏幕  q 离开`,
+    cut: (p) => `←↑↓→ 查看完整的 ${p.columns}x${p.rows}`,
+    noScreen
   },
   desk: {
     welcome:
-      '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令。\n课桌损坏时，请让教师换一张新的。',
+      '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令。\n有人观看这个屏幕时，最后一行会告诉你。\n课桌损坏时，请让教师换一张新的。',
     openElsewhere: '你的课桌已在另一个窗口中打开。按回车把它移到这里；要另开一个 shell，请输入 s 再按回车。',
     unread: '教师给你发了消息。阅读消息：quorate messages',
     message: (text) => `来自教师：${text}`,
@@ -277,6 +302,10 @@ export const classErrors = {
     fix: '用最近取回的进度新建一张：quorate class recover 学生'
   }),
   'class-desk-stopped': (p) => ({ message: `${p.name} 的课桌没有运行。`, fix: `启动它：quorate class open ${p.name}` }),
+  'class-no-screen': (p) => ({
+    message: noScreen[p.why](p.name),
+    fix: `请稍后再试，或者查看这名学生最近的命令：quorate class history ${p.name}`
+  }),
   'class-script-failed': (p) => ({
     message: `${p.name} 里的一条命令${{ failed: `失败了：${p.detail}。`, 'too-long': '没有按时结束。', 'too-much': '输出的内容远超预期。' }[p.why]}`,
     fix: '请再运行一次。如果学生弄坏了课桌，请更换：quorate class recover 学生'
@@ -322,7 +351,7 @@ export const classErrors = {
   }),
   'class-assist': (_) => ({
     message: '助教不能运行这条命令。',
-    fix: '不带命令可查看班级，也可以使用：look 学生、history 学生、restore 学生 [快照]、reply 学生 内容、say 内容、grade [实验…]、gradebook [实验…]'
+    fix: '不带命令可查看班级，也可以使用：watch 学生、look 学生、history 学生、restore 学生 [快照]、reply 学生 内容、say 内容、grade [实验…]、gradebook [实验…]'
   }),
   'class-adjustment-student': (p) => ({
     message: `${p.path} 第 ${p.line} 行：键“student”写的 ${p.student} 不在班级里。`,

@@ -72,6 +72,7 @@ export const cli = {
     classAdd: '添加学生或服务器；不指明学生时，补全所有座位并更新程序和课程',
     classList: '显示每名学生如何登录课桌',
     classOpen: '分批启动课桌和控制节点',
+    classWatch: '实时显示某名学生的终端；学生会看到你在观看，也可以允许你输入',
     classLook: '运行某名学生当前实验的检查，不做任何改动',
     classFetch: '把学生的进度复制到本机',
     classClose: '取回进度，然后停止课桌和控制节点',

@@ -2,6 +2,7 @@
 
 import { stat } from 'node:fs/promises'
 import * as z from 'zod'
+import { isInDesk } from '../../common/desk.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 import { machinesSchema } from './record.ts'
@@ -25,6 +26,12 @@ export const lowerHand = (home: Home): Promise<void> => removeFile(home.hand)
 
 export const toggleHand = async (home: Home): Promise<unknown> =>
   (await readHand(home)) === undefined ? raiseHand(home, '') : lowerHand(home)
+
+/** Tells the instructor's program whether it may write a message to the terminal of this process. It never fails. */
+export const noteUiDrawing = async (home: Home, isDrawing: boolean): Promise<void> => {
+  if (isInDesk())
+    await (isDrawing ? writeJson(home.uiDrawing, process.pid) : removeFile(home.uiDrawing)).catch(() => undefined)
+}
 
 /** The instructor's program writes its note again within this time as long as it looks, in milliseconds. */
 export const watchedFor = 15_000

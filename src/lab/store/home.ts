@@ -55,6 +55,8 @@ export interface Home {
   readonly student: string
   /** Held by an open terminal UI. */
   readonly uiLock: string
+  /** In a desk: the process id of the UI while it draws on its terminal, where a message would be drawn over it. */
+  readonly uiDrawing: string
   /** The folder of the lab host's services. */
   readonly hostServices: string
   /** The pages that the learner's monitoring has sent. */
@@ -112,6 +114,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     gradeLock: file('grade.lock'),
     student: file('student.json'),
     uiLock: file('ui.lock'),
+    uiDrawing: file('ui-drawing'),
     hostServices: file('host-services'),
     pager: file('host-services/pager.json'),
     deadBmcs: file('host-services/dead-bmcs.json'),

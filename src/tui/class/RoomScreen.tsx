@@ -17,7 +17,9 @@ export interface RoomAccess {
   /** Sends a message to one learner, or to all. */
   say(text: string, student: string | undefined): Promise<void>
   /** Shows the checks of a learner's lab, again and again until the signal aborts. */
-  watch(student: string, signal: AbortSignal, show: (text: string) => void): Promise<void>
+  check(student: string, signal: AbortSignal, show: (text: string) => void): Promise<void>
+  /** Shows a learner's screen. It has the terminal until it ends. */
+  watch(student: string): Promise<void>
 }
 
 interface RoomProps {
@@ -55,7 +57,7 @@ const useLab = ({ access, messages }: RoomProps, student: string | undefined, co
     const stop = new AbortController()
     const show = (shown: string): void => void (stop.signal.aborted || setText(shown))
     access
-      .watch(student, stop.signal, show)
+      .check(student, stop.signal, show)
       .catch((error) => show(wrapText(formatError(error, messages), columns).join('\n')))
     return () => stop.abort()
   }, [access, messages, student, columns])
@@ -72,18 +74,18 @@ interface Draft {
 const RoomScreen = (props: RoomProps): ReactElement => {
   const { access, messages, paint } = props
   const words = messages.class.room
-  const { exit } = useApp()
+  const { exit, suspendTerminal } = useApp()
   const { columns, rows: height } = useWindowSize()
   const { learners: rows, warnings = [] } = useView(access, exit) ?? {}
   // The learners keep most of the window.
   const warningRows = warnings.flatMap((warning) => wrapText(warning, columns)).slice(0, Math.floor(height / 3))
   // By name: the order changes when a hand goes up.
   const [chosen, setChosen] = useState<string>()
-  const [watched, setWatched] = useState<string>()
+  const [opened, setOpened] = useState<string>()
   const [scrolled, setScrolled] = useState(0)
   const [problem, setProblem] = useState<string>()
   const [draft, setDraft] = useState<Draft>()
-  const lab = useLab(props, watched, columns)?.split('\n') ?? [words.asking]
+  const lab = useLab(props, opened, columns)?.split('\n') ?? [words.asking]
   const index = Math.max(0, rows?.findIndex(({ student }) => student === chosen) ?? 0)
   const row = rows?.[index]
   const room = Math.max(1, height - 4 - warningRows.length)
@@ -118,17 +120,22 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     const step = keys.reduce((sum, name) => sum + (steps[name] ?? 0), 0)
     const isBack = keys.includes('q') || keys.includes('escape')
     setProblem(undefined)
-    if (keys.includes('ctrl+c') || (isBack && watched === undefined)) exit()
-    else if (isBack) setWatched(undefined)
+    if (keys.includes('ctrl+c') || (isBack && opened === undefined)) exit()
+    else if (isBack) setOpened(undefined)
     else if (input === 'a') setDraft({ to: undefined, text: '' })
-    else if (input === 'r' && row !== undefined) setDraft({ to: watched ?? row.student, text: '' })
-    else if (keys.includes('h') && row !== undefined)
-      access.lowerHand(watched ?? row.student).catch((error) => setProblem(formatError(error, messages)))
-    else if (watched !== undefined) setScrolled(Math.max(0, Math.min(scrolled + step, lab.length - room - 1)))
+    else if (input === 'r' && row !== undefined) setDraft({ to: opened ?? row.student, text: '' })
+    else if (input === 'w' && row !== undefined) {
+      setChosen(row.student)
+      suspendTerminal(() => access.watch(opened ?? row.student)).catch((error) =>
+        setProblem(formatError(error, messages))
+      )
+    } else if (keys.includes('h') && row !== undefined)
+      access.lowerHand(opened ?? row.student).catch((error) => setProblem(formatError(error, messages)))
+    else if (opened !== undefined) setScrolled(Math.max(0, Math.min(scrolled + step, lab.length - room - 1)))
     else if (keys.includes('return')) {
       setScrolled(0)
       setChosen(row?.student)
-      setWatched(row?.student)
+      setOpened(row?.student)
     } else setChosen(rows?.[Math.max(0, Math.min(index + step, rows.length - 1))]?.student)
   })
 
@@ -141,21 +148,21 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   }
   const count = (is: (one: RoomRow) => unknown): number => rows?.filter(is).length ?? 0
   const title =
-    watched === undefined
+    opened === undefined
       ? words.title({
           learners: count(Boolean),
           running: count(({ desk }) => desk === 'running'),
           hands: count(({ hand }) => hand)
         })
-      : words.watching(watched)
-  const body = watched === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
+      : words.looking(opened)
+  const body = opened === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
   const lines = [
     paint('strong', fit(title, columns)),
     ...warningRows.map((warning) => paint('bad', warning)),
     ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
     paint('warning', fit(problem ?? row?.hand?.question ?? '', columns)),
     draft === undefined
-      ? paint('quiet', fit(watched === undefined ? words.keys : words.keysInLab, columns))
+      ? paint('quiet', fit(opened === undefined ? words.keys : words.keysInLab, columns))
       : (wrapText(`${words.draft(draft.to)}${draft.text}_`, columns).at(-1) ?? '')
   ].join('\n')
   return (

@@ -54,16 +54,28 @@ const styleOf = (cell: IBufferCell, depth: ColorDepth): string => {
     .join(';')
 }
 
-const glyphsOf = (line: IBufferLine, columns: number, cell: IBufferCell, { depth }: Capabilities): Glyph[] => {
+/** So many columns, from the left edge or from another column on. */
+interface Span {
+  readonly columns: number
+  readonly left?: number
+}
+
+const glyphsOf = (
+  line: IBufferLine,
+  { columns, left = 0 }: Span,
+  cell: IBufferCell,
+  { depth }: Capabilities
+): Glyph[] => {
   const glyphs: Glyph[] = []
-  let column = 0
-  while (column < columns) {
+  const end = left + columns
+  let column = left
+  while (column < end) {
     line.getCell(column, cell)
     const characters = cell.isInvisible() ? '' : cell.getChars()
     const style = styleOf(cell, depth)
     const cells = cell.getWidth()
     // A wide character is followed by a cell of width 0. Once that was overwritten, only half of the character is left.
-    const width = cells === 2 && column + 1 < columns && line.getCell(column + 1, cell)?.getWidth() === 0 ? 2 : 1
+    const width = cells === 2 && column + 1 < end && line.getCell(column + 1, cell)?.getWidth() === 0 ? 2 : 1
     glyphs.push({ text: cells === width ? shownIn(characters, width) : ' '.repeat(width), width, style })
     column += width
   }
@@ -95,8 +107,8 @@ const painted = (glyphs: readonly Glyph[]): string => {
   return shown === '' ? row : `${row}\u001b[0m`
 }
 
-const rowOf = (line: IBufferLine, columns: number, cell: IBufferCell, capabilities: Capabilities): string => {
-  const glyphs = glyphsOf(line, columns, cell, capabilities)
+const rowOf = (line: IBufferLine, span: Span, cell: IBufferCell, capabilities: Capabilities): string => {
+  const glyphs = glyphsOf(line, span, cell, capabilities)
   if (capabilities.unicode) keepApart(glyphs)
   else for (const glyph of glyphs) glyph.text = asciiInPlace(glyph.text)
   return painted(glyphs)
@@ -109,12 +121,12 @@ const rowOf = (line: IBufferLine, columns: number, cell: IBufferCell, capabiliti
 export const screenRows = (
   buffer: IBuffer,
   from: number,
-  size: { readonly columns: number; readonly rows: number },
+  size: Span & { readonly rows: number },
   capabilities: Capabilities
 ): readonly string[] => {
   const cell = buffer.getNullCell()
   return Array.from({ length: size.rows }, (_, row) => {
     const line = buffer.getLine(from + row)
-    return line === undefined ? ' '.repeat(size.columns) : rowOf(line, size.columns, cell, capabilities)
+    return line === undefined ? ' '.repeat(size.columns) : rowOf(line, size, cell, capabilities)
   })
 }

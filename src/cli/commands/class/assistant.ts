@@ -10,8 +10,9 @@ import { run as gradebook } from '../gradebook.ts'
 import { shellWord } from './common.ts'
 import { run as grade } from './grade.ts'
 import { run as restore } from './restore.ts'
-import { look, run as room } from './room.ts'
+import { look, showRoom } from './room.ts'
 import { history, say } from './talk.ts'
+import { watchAs } from './watch.ts'
 
 /** `quorate class assistant FILE`: prints the line of `authorized_keys` for an assistant's public key. */
 export const add: CommandHandler<[string]> = async (context, path) => {
@@ -20,6 +21,9 @@ export const add: CommandHandler<[string]> = async (context, path) => {
     throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
   })
   const { home, lab, locale } = context
+  const key = publicKeyIn(content, path)
+  // Learners see the comment of the key when the assistant watches them.
+  const name = /^ +([\p{L}\p{N}][\p{L}\p{N} @._-]{0,29})/u.exec(content.split(key)[1] ?? '')?.[1]?.trim()
   const words = [
     'env',
     `QUORATE_HOME=${home.folder}`,
@@ -28,10 +32,11 @@ export const add: CommandHandler<[string]> = async (context, path) => {
     '--lang',
     locale,
     'class',
-    'assist'
+    'assist',
+    ...(name === undefined ? [] : [name])
   ]
   const command = words.map(shellWord).join(' ').replaceAll('"', '\\"')
-  const line = `restrict,pty,command="${command}" ${publicKeyIn(content, path)} quorate-assistant`
+  const line = `restrict,pty,command="${command}" ${key} quorate-assistant`
   if (context.json) context.printJson({ line })
   else context.print(line)
   context.remark(context.messages.class.assistant)
@@ -39,11 +44,13 @@ export const add: CommandHandler<[string]> = async (context, path) => {
 }
 
 /** `quorate class assist`: runs what an assistant has asked ssh for. Its words are never options, paths or shell text. */
-export const assist: CommandHandler<[]> = async (context) => {
+export const assist: CommandHandler<[string?]> = async (context, assistant) => {
+  const watcher = context.messages.class.watch.assistant(assistant)
   const [command = '', ...words] = (process.env['SSH_ORIGINAL_COMMAND'] ?? '').trim().split(/\s+/)
   const [name, ...rest] = words
   const out = join(context.home.folder, 'class', 'grades')
-  if (command === '') return room(context)
+  if (command === '') return showRoom(context, watcher)
+  if (command === 'watch' && name !== undefined) return watchAs(context, words.join(' '), watcher)
   if (command === 'look' && name !== undefined) return look(context, words.join(' '))
   if (command === 'history' && name !== undefined) return history(context, words.join(' '))
   if (command === 'restore' && name !== undefined) return restore(context, name, rest[0])

@@ -38,6 +38,7 @@ export const classCommand: CommandDefinition = {
       load: async () => (await import('./day.ts')).open
     },
     { syntax: 'look <learner>', help: 'classLook', load: async () => (await import('./room.ts')).look },
+    { syntax: 'watch <learner>', help: 'classWatch', load: async () => (await import('./watch.ts')).run },
     { syntax: 'fetch [learner...]', help: 'classFetch', load: async () => (await import('./day.ts')).fetch },
     {
       syntax: 'close [learner...]',
@@ -79,7 +80,12 @@ export const classCommand: CommandDefinition = {
       load: async () => (await import('./link.ts')).run
     },
     { syntax: 'assistant <file>', help: 'classAssistant', load: async () => (await import('./assistant.ts')).add },
-    { syntax: 'assist', help: 'classAssist', hidden: true, load: async () => (await import('./assistant.ts')).assist },
+    {
+      syntax: 'assist [name]',
+      help: 'classAssist',
+      hidden: true,
+      load: async () => (await import('./assistant.ts')).assist
+    },
     {
       syntax: 'exam <exam>',
       help: 'classExam',

@@ -24,15 +24,16 @@ import { canShowUi } from '../learn.ts'
 import { learnerNamed, loadRules, lookingAtClass } from './common.ts'
 import { tell } from './talk.ts'
 import { listWarnings } from './warnings.ts'
+import { watchLearner } from './watch.ts'
 
 /** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
-const watchPause = 10_000
+const checkPause = 10_000
 
 /**
  * Runs the checks of the lab that a learner has open, as long as `show` returns true. They only read: no experiment, no lock, and
  * nothing that another command has left is completed.
  */
-const watchLab = (
+const checkLab = (
   context: CliContext,
   work: ClassWork,
   learner: Learner,
@@ -59,7 +60,7 @@ const watchLab = (
             const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
             const { columns } = windowSizeOf(process.stdout)
             if (!show(checkText({ ...context, columns }, report, labs, study.values), report)) return
-            await pause(watchPause, signal)
+            await pause(checkPause, signal)
           }
         } finally {
           checker.close()
@@ -72,7 +73,7 @@ const watchLab = (
 /** `quorate class look LEARNER`: the checks of the lab that a learner has open. */
 export const look: CommandHandler<[string]> = (context, name) =>
   lookingAtClass(context, async (work) => {
-    await watchLab(context, work, learnerNamed(work, name), (text, report) => {
+    await checkLab(context, work, learnerNamed(work, name), (text, report) => {
       if (context.json) context.printJson(report ? toJson(report) : { labs: [] })
       else context.print(text)
       return false
@@ -80,8 +81,8 @@ export const look: CommandHandler<[string]> = (context, name) =>
     return 0
   })
 
-/** `quorate class`: shows the room; without a terminal, once. */
-export const run: CommandHandler<[]> = (context) =>
+/** Shows the room; without a terminal, once. @param watcher as a learner reads it while being watched */
+export const showRoom = (context: CliContext, watcher: string): Promise<number> =>
   lookingAtClass(context, async (work) => {
     const { messages, paint, job } = context
     const room = new Room(
@@ -102,8 +103,8 @@ export const run: CommandHandler<[]> = (context) =>
     try {
       if (canShowUi(context)) {
         const { openRoom } = await import('../../../tui/class/RoomScreen.tsx')
-        const watch = (student: string, signal: AbortSignal, show: (text: string) => void): Promise<void> => {
-          const visiting = watchLab(
+        const check = (student: string, signal: AbortSignal, show: (text: string) => void): Promise<void> => {
+          const visiting = checkLab(
             context,
             { ...work, job: { ...job, signal } },
             learnerNamed(work, student),
@@ -124,7 +125,8 @@ export const run: CommandHandler<[]> = (context) =>
           )
           for (const done of results) if ('error' in done) throw done.error
         }
-        await openRoom({ access: { look, lowerHand, watch, say }, messages, paint }, job.signal)
+        const watch = (student: string) => watchLearner(context, work, learnerNamed(work, student), watcher)
+        await openRoom({ access: { look, lowerHand, check, watch, say }, messages, paint }, job.signal)
       } else if (context.json) context.printJson(await look())
       else {
         const columns = context.interactive ? context.columns : 200
@@ -140,3 +142,6 @@ export const run: CommandHandler<[]> = (context) =>
       room.close()
     }
   })
+
+/** `quorate class` */
+export const run: CommandHandler<[]> = (context) => showRoom(context, context.messages.class.watch.instructor)

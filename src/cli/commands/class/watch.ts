@@ -1,0 +1,47 @@
+import { watchScreen } from '../../../class/room/screen.ts'
+import type { Learner } from '../../../class/store.ts'
+import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { environmentError } from '../../../common/errors.ts'
+import { channelOver } from '../../../engine/channel.ts'
+import { stripControl } from '../../../text/control.ts'
+import type { CliContext } from '../../context.ts'
+import { canShowUi } from '../learn.ts'
+import { learnerNamed, lookingAtClass } from './common.ts'
+
+/**
+ * Shows the screen of a learner; without a terminal, once and as plain text.
+ * @param watcher as the learner reads it
+ */
+export const watchLearner = (context: CliContext, work: ClassWork, learner: Learner, watcher: string): Promise<void> =>
+  atSeat(work, learner.seat, async (seat) => {
+    const { messages, paint, job } = context
+    const { student } = learner
+    if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: student })
+    const channel = channelOver(await seat.startSession(['sh']))
+    const watch = watchScreen(channel, messages.class.watch.notices(watcher))
+    try {
+      if (canShowUi(context)) {
+        const { openWatchView } = await import('../../../tui/class/watch-view.ts')
+        if (await openWatchView({ watch, student, messages, paint, signal: job.signal })) return
+        throw environmentError('class-no-screen', { name: student, why: 'silent' })
+      }
+      // The notice stays until it ends by itself, so that the learner can read it.
+      const screen = await watch.read()
+      if (typeof screen === 'string') throw environmentError('class-no-screen', { name: student, why: screen })
+      const rows = screen.untrustedText.split('\n').map((row) => stripControl(row).trimEnd())
+      if (context.json) context.printJson({ student, rows })
+      else context.print(rows.join('\n').trimEnd())
+    } finally {
+      channel.close()
+    }
+  })
+
+/** `quorate class watch LEARNER`: shows the learner's terminal as it is now. */
+export const watchAs = (context: CliContext, name: string, watcher: string): Promise<number> =>
+  lookingAtClass(context, async (work) => {
+    await watchLearner(context, work, learnerNamed(work, name), watcher)
+    return 0
+  })
+
+export const run = (context: CliContext, name: string): Promise<number> =>
+  watchAs(context, name, context.messages.class.watch.instructor)
