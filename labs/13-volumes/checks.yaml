@@ -225,13 +225,19 @@
     en: the alarms of etcd
     zh-CN: etcd 的告警
   # Unlike the list of alarms, the status needs no majority.
-  run: curl -s -m 3 -d '{}' http://127.0.0.1:2379/v3/maintenance/status | grep -oP 'alarm:\K\w+' | sort -u
+  run: |
+    systemctl is-active --quiet etcd || exit 0
+    status=$(curl -sS -d '{}' http://127.0.0.1:2379/v3/maintenance/status) || exit
+    grep -oP 'alarm:\K\w+' <<< "$status" | sort -u
   expect: { unit(etcd).active: true, unit(etcd).enabled: true, run.lines: [] }
   notBegun: { package(etcd-server).installed: false }
   failsAtOnce: { run.lines: { not: [] } }
   within: 20s
   points: 1
-  earlier: [{ expect: { unit(etcd).active: true, unit(etcd).enabled: true } }]
+  earlier:
+    - expect: { unit(etcd).active: true, unit(etcd).enabled: true }
+    - run: curl -s -m 3 -d '{}' http://127.0.0.1:2379/v3/maintenance/status | grep -oP 'alarm:\K\w+' | sort -u
+      expect: { unit(etcd).active: true, unit(etcd).enabled: true, run.lines: [] }
 
 - id: three-members
   task: locks

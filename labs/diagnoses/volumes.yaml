@@ -130,7 +130,7 @@
   look: etcdctl alarm list; etcdctl endpoint status --write-out table
 
 - code: volumes.etcd-alarm
-  when: { run(volumes.etcd).output: { matches: '^(?!NOSPACE\s*$)\w' } }
+  when: { run(volumes.etcd).output: { matches: '^(?!NOSPACE\s*$)[A-Z]' } }
   explains: *needs-locks
   rank: 1
   message:

@@ -36,8 +36,7 @@ describe('a course with nothing wrong', () => {
   })
 
   it('is the one that Quorate ships', async () => {
-    // The warning is right. The script can be mended only together with a new recording of its lab.
-    expect(await lintCourse('labs')).toMatchObject([{ code: 'time-out-ignored', check: 'etcd' }])
+    expect(await lintCourse('labs')).toEqual([])
   })
 
   it('is not an empty folder', async () => {
