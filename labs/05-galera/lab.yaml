@@ -93,6 +93,7 @@ tasks:
           uuid 不同的两个数据库无法合并。uuid 不同的那个节点必须放弃自己的数据，作为新节点加入。没有 `grastate.dat` 的节点会报告自己没有数据，于是得到一次全量同步。
 
   - id: accounts
+    endsSitting: true
     title:
       en: Accounts, and why one node gets all writes
       zh-CN: 账户，以及为什么所有写入只给一个节点

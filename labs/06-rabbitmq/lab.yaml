@@ -116,6 +116,7 @@ tasks:
           节点加入之前要先停止应用，而且一次只加入一个；加入的节点会丢弃自己的数据。网络恢复后如果分区仍在，就重启其中一边的 broker，这一边单独做过的改动会丢失。消除起因之后，资源告警就会结束。
 
   - id: access
+    endsSitting: true
     title:
       en: Give the services access to all three brokers
       zh-CN: 让服务通过全部三个 broker 登录

@@ -119,6 +119,7 @@ tasks:
           设备能登录 BMC 才会启动：地址、端口、用户和密码都要正确，隔离代理还要接受 BMC 的证书。已启动的设备仍可能关错机器，或者根本不关机。请比较三个设备的参数：它们应当只有控制节点的编号不同。
 
   - id: properties
+    endsSitting: true
     title:
       en: Set the cluster's properties
       zh-CN: 设置集群属性

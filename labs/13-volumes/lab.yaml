@@ -43,6 +43,7 @@ tasks:
       - en: Take the id from the answer to the POST, and store it with `openstack volume set --property`.
         zh-CN: 从 POST 的响应里取出 ID，再用 `openstack volume set --property` 保存。
   - id: failures
+    endsSitting: true
     title:
       en: Create volumes during failures
       zh-CN: 在故障期间创建卷

@@ -116,6 +116,8 @@ export const commands: readonly CommandDefinition[] = [
     options: [
       { flags: '--page <page>', help: 'onePage' },
       { flags: '--html <file>', help: 'lessonPage' },
+      { flags: '--all', help: 'wholeCourse', conflicts: ['page', 'lesson'] },
+      { flags: '--answers', help: 'instructorEdition' },
       { flags: '--handout', help: 'handout' },
       { flags: '--lesson', help: 'lessonInChallenge' }
     ],

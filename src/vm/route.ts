@@ -48,7 +48,8 @@ export const routeCommand = (command: string, args: readonly string[]): Place =>
   if (command === 'exec') return 'prefers-vm'
   const has = (option: string): boolean => args.some((arg) => arg.split('=')[0] === option)
   const isOfFile = command === 'drill' && ['replay', 'review'].includes(args[1] ?? '') && existsSync(args[2] ?? '')
-  if (localCommands.includes(command) || has('--replay') || has('--box') || isOfFile) return 'here'
+  const isSite = command === 'read' && has('--all')
+  if (localCommands.includes(command) || has('--replay') || has('--box') || isOfFile || isSite) return 'here'
   return ['start', 'learn', 'up'].includes(command) || (command === 'doctor' && has('--fix'))
     ? 'needs-vm'
     : 'prefers-vm'

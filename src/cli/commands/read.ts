@@ -21,6 +21,8 @@ import { writeOut } from '../output/out.ts'
 import { printPaged } from '../output/paged.ts'
 
 interface Options {
+  readonly all?: true
+  readonly answers?: true
   readonly html?: string
   readonly handout?: true
   readonly page?: string
@@ -40,6 +42,10 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   const { html, handout } = options
   const { columns, paint } = context
   const study = await openStudyToRead(context)
+  if (options.all || options.answers) {
+    if (!options.all || html === undefined || labId !== undefined) throw callError('site-call', {})
+    return (await import('../site/write-site.ts')).writeSite(context, study, html, options.answers === true)
+  }
   const { course } = study
   const isLastPage = labId === productionId && hasProductionPage(course) && !course.labs.some(({ id }) => id === labId)
   const { id, title, sections, lab } = isLastPage

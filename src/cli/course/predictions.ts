@@ -12,7 +12,7 @@ import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
 /** With the letters that `quiz --answer` takes. */
-const listChoices = (question: Question, locale: Locale): string =>
+export const listChoices = (question: Question, locale: Locale): string =>
   question.kind === 'choice'
     ? question.choices.map(({ text }, index) => `- ${choiceLetter(index)}) ${text[locale]}`).join('\n')
     : ''

@@ -16,6 +16,10 @@ const task = z.strictObject({
     .literal(true)
     .optional()
     .describe('The learner only watches something here. A challenge lists its checks under the task before it'),
+  endsSitting: z
+    .literal(true)
+    .optional()
+    .describe("A sitting can end after this task. The instructor's edition says so"),
   hints: hintLadder.describe('Three hints: what the task is about; where to look; the idea of the solution')
 })
 

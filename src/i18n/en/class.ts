@@ -144,7 +144,8 @@ export const classes = {
   list: {
     columns: ['learner', 'name', 'login', 'fetched'] as readonly string[],
     unfinished: 'not finished',
-    passwords: 'With passwords and links: quorate class list --out logins.csv',
+    passwords:
+      'With passwords and links: quorate class list --out logins.csv, or to print: quorate class list --slips logins.html',
     written: (file: string) => `Written, with passwords: ${file}. Give each learner only their own line.`
   },
   recover: {

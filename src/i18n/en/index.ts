@@ -20,6 +20,7 @@ import { predictions, predictionsErrors } from './predictions.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
+import { site, siteErrors } from './site.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
@@ -48,6 +49,7 @@ export const en = {
   lessonRun,
   remarks,
   rollback,
+  site,
   tui,
   vm,
   web,
@@ -70,6 +72,7 @@ export const en = {
     ...recordingsErrors,
     ...remarksErrors,
     ...rollbackErrors,
+    ...siteErrors,
     ...vmErrors,
     ...webErrors
   }

@@ -120,7 +120,8 @@ export const classes: Messages['class'] = {
   list: {
     columns: ['学生', '姓名', '登录', '取回时间'],
     unfinished: '尚未建完',
-    passwords: '连同密码和链接一起导出：quorate class list --out logins.csv',
+    passwords:
+      '连同密码和链接一起导出：quorate class list --out logins.csv；用于打印：quorate class list --slips logins.html',
     written: (file) => `已写入 ${file}，其中有密码。请只把每名学生自己的那一行发给本人。`
   },
   recover: {

@@ -239,6 +239,8 @@ export const course = {
   page: {
     placeholders: (lab: string) =>
       `像 ‹这样› 的名称代表你自己的取值，在 Quorate 中打开实验 ${lab} 就能看到。每个 ____ 都需要你自己填写。`,
+    command: '如果 shell 找不到命令 `quorate`，请在克隆的目录里改用 `npm start --`。',
+    hiddenBlock: '学员看过最后一条提示之后才能看到这段代码',
     onHost: '在你自己的电脑或课桌上'
   },
   example,

@@ -21,6 +21,7 @@ import { predictions, predictionsErrors } from './predictions.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
+import { site, siteErrors } from './site.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
@@ -49,6 +50,7 @@ export const zhCN = {
   lessonRun,
   remarks,
   rollback,
+  site,
   tui,
   vm,
   web,
@@ -71,6 +73,7 @@ export const zhCN = {
     ...recordingsErrors,
     ...remarksErrors,
     ...rollbackErrors,
+    ...siteErrors,
     ...vmErrors,
     ...webErrors
   }

@@ -11,7 +11,7 @@ export type Closure =
   | { readonly why: 'not-yet'; readonly until: string }
   | { readonly why: 'exam'; readonly exam: string }
 
-const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean =>
+export const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean =>
   Date.parse(opens) <= now && now < Date.parse(closes)
 
 /** By the id of the lab. While an exam is open, its labs would show hints and right answers. */

@@ -28,7 +28,10 @@ export const classCommand: CommandDefinition = {
     {
       syntax: 'list',
       help: 'classList',
-      options: [{ flags: '--out <file>', help: 'outLogins' }],
+      options: [
+        { flags: '--out <file>', help: 'outLogins' },
+        { flags: '--slips <file>', help: 'loginSlips' }
+      ],
       load: async () => (await import('./list.ts')).run
     },
     {

@@ -6,9 +6,10 @@ import type { CommandHandler } from '../../context.ts'
 import { writeOut } from '../../output/out.ts'
 import { table } from '../../output/table.ts'
 import { lookingAtClass } from './common.ts'
+import { slipsPage } from './slips.ts'
 
-/** `quorate class list`: how each learner reaches the desk. Passwords and links go only into the file of `--out`. */
-export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out }) =>
+/** `quorate class list`: how each learner reaches the desk. Passwords and links go only into the files of `--out` and `--slips`. */
+export const run: CommandHandler<[{ readonly out?: string; readonly slips?: string }]> = (context, { out, slips }) =>
   lookingAtClass(context, async ({ open: { record } }) => {
     const texts = context.messages.class.list
     const origin = (await readWebSettings(context.home))?.origin
@@ -30,7 +31,11 @@ export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out 
         fetchedAt,
         gradedAt
       }
-      return { shown, line: [student, name, shown.ssh, password, hostKey, seed, email, link] }
+      return {
+        shown,
+        slip: { ...shown, password, link },
+        line: [student, name, shown.ssh, password, hostKey, seed, email, link]
+      }
     })
     if (out !== undefined) {
       const header = ['student', 'name', 'ssh', 'password', 'host key', 'seed', 'email', 'link']
@@ -43,6 +48,15 @@ export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out 
         0o600
       )
     }
+    if (slips !== undefined)
+      await writeOut(
+        slips,
+        slipsPage(
+          rows.map(({ slip }) => slip),
+          context
+        ),
+        0o600
+      )
     if (context.json) context.printJson({ learners: rows.map(({ shown }) => shown) })
     else {
       const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'short', timeStyle: 'short' })
@@ -53,7 +67,9 @@ export const run: CommandHandler<[{ readonly out?: string }]> = (context, { out 
         isReady && fetchedAt ? time.format(new Date(fetchedAt)) : texts.unfinished
       ])
       context.print(table([texts.columns, ...lines]).join('\n'))
-      context.remark(out === undefined ? texts.passwords : texts.written(out))
+      if (out !== undefined) context.remark(texts.written(out))
+      if (slips !== undefined) context.remark(context.messages.site.slips.written(slips))
+      if ((out ?? slips) === undefined) context.remark(texts.passwords)
     }
     return 0
   })

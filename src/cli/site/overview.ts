@@ -1,0 +1,71 @@
+// The first page of a lab in the instructor's edition. It has to fit on one sheet of paper.
+
+import { marked } from 'marked'
+import { type CourseLab, isOptional, type Lesson } from '../../course/course.ts'
+import { listPredictions } from '../../course/lesson/predictions.ts'
+import { fill } from '../../course/variables.ts'
+import { html, type Markup, withCode } from '../../grade/report/markup.ts'
+import { renderLesson } from '../course/lesson-page.ts'
+import type { Edition } from './edition.ts'
+import { rightAnswerOf } from './lab-texts.ts'
+import { chooseUsual, type Mistake, mistakeList } from './mistakes.ts'
+
+/** A lab of at most this many minutes needs no break. */
+const oneSitting = 60
+
+/** The number of predictions and mistakes that fit on the page together, and the least of mistakes. */
+const [maxItems, minMistakes] = [10, 4]
+
+/** Time, points and needed labs in one line. */
+export const describeLab = (lab: CourseLab, { course, messages }: Edition): string =>
+  [
+    messages.cli.labs.minutes(lab.minutes),
+    messages.site.points(lab.points),
+    isOptional(course, lab.id) && messages.cli.labs.optional,
+    lab.needs.length > 0 && messages.site.needs(messages.check.list(lab.needs))
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+/** A lesson begins with a list of its goals. */
+const findGoals = (lesson: Lesson): string | undefined =>
+  marked.lexer(lesson[0]?.markdown ?? '').find(({ type }) => type === 'list')?.raw
+
+/** The pages after which a sitting can end: those that the author has marked, or else the one in the middle of the text. */
+const describeStops = (lab: CourseLab, lesson: Lesson, { messages, values }: Edition): readonly string[] => {
+  const words = messages.site.stops
+  const pages = lesson.map(({ task, heading }, index) => ({
+    task,
+    page: index + 1,
+    heading: fill(heading, values),
+    end: lesson.slice(0, index + 1).reduce((sum, { markdown }) => sum + markdown.length, 0)
+  }))
+  const chosen = pages.filter(({ task }) => lab.tasks.some(({ id, endsSitting }) => id === task && endsSitting))
+  if (chosen.length > 0) return chosen.map(words.marked)
+  const half = (pages.at(-1)?.end ?? 0) / 2
+  const [middle] = pages
+    .filter(({ task }) => task !== undefined && task !== lab.tasks.at(-1)?.id)
+    .sort((first, second) => Math.abs(first.end - half) - Math.abs(second.end - half))
+  return [middle === undefined || lab.minutes <= oneSitting ? words.none : words.middle(middle)]
+}
+
+export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mistake[], edition: Edition): Markup => {
+  const { locale, messages, values } = edition
+  const words = messages.site
+  const render = (markdown: string): Markup => renderLesson(fill(markdown, values), edition)
+  const predictions = lesson.flatMap(({ markdown }, index) =>
+    listPredictions(markdown, lab.quiz).map((question) => {
+      const right = question.kind === 'choice' ? question.choices.filter(({ correct }) => correct) : []
+      const answer = right.map(({ text }) => text[locale]).join(' ') || `\`${rightAnswerOf(question)}\``
+      return html`<li>${render(`${words.onPage(index + 1)} ${question.question[locale].trim()} **→ ${answer}**`)}</li>`
+    })
+  )
+  const usual = chooseUsual(mistakes, Math.max(minMistakes, maxItems - predictions.length))
+  return html`<div class="overview"><h1>${fill(lab.title[locale], values)}</h1>
+<p class="less">${describeLab(lab, edition)} · ${words.size({ pages: lesson.length, tasks: lab.tasks.length })}</p>
+<h2>${words.goals}</h2>${render(findGoals(lesson) ?? lab.summary[locale])}
+<h2>${words.stops.title}</h2>${describeStops(lab, lesson, edition).map((stop) => html`<p>${withCode(stop)}</p>`)}
+<h2>${words.predictions}</h2>${predictions.length === 0 ? html`<p>${words.noPredictions}</p>` : html`<ol>${predictions}</ol>`}
+${usual.length === 0 ? undefined : html`<h2>${words.usualMistakes}</h2><p class="less">${words.aboutMistakes}</p>${mistakeList(usual)}`}
+</div>`
+}

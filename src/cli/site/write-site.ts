@@ -1,0 +1,78 @@
+// `quorate read --all --html FOLDER`
+
+import { existsSync } from 'node:fs'
+import { mkdir, readFile, rm } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { isInDesk } from '../../common/desk.ts'
+import { callError, messageOf } from '../../common/errors.ts'
+import { examsOf } from '../../course/grading/exam.ts'
+import { namesIn } from '../../course/load/sources.ts'
+import { withPlaceholders } from '../../course/variables.ts'
+import { locales } from '../../i18n/locales.ts'
+import { isOpenAt } from '../../lab/study/schedule.ts'
+import { challengeRunning, type Study } from '../../lab/study/study.ts'
+import type { CliContext } from '../context.ts'
+import { writeOut } from '../output/out.ts'
+import { buildSite, indexFile, listUntaught, markOfEdition } from './site.ts'
+
+/** @throws call errors where a learner would get what an exam, a challenge or a class holds back */
+const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boolean): void => {
+  if (isInDesk()) throw callError('site-on-desk', {})
+  if (challenge !== undefined) throw challengeRunning(challenge)
+  const open = exam ?? examsOf(course).find((other) => hasAnswers && isOpenAt(other, Date.now()))
+  if (open !== undefined) throw callError('site-in-exam', { exam: open.id })
+  if (hasAnswers && course.file.grading?.exam !== undefined) throw callError('site-of-exam', {})
+}
+
+/** The pages in a folder that an earlier call has written, by edition. */
+const findEarlierPages = async (folder: string): Promise<readonly { path: string; hasAnswers: boolean }[]> => {
+  const inLanguages = locales.map(async (locale) =>
+    (await namesIn(join(folder, locale))).map((name) => join(locale, name))
+  )
+  const paths = [indexFile, ...(await Promise.all(inLanguages)).flat()].filter((path) => path.endsWith('.html'))
+  const pages = paths.map(async (path) => {
+    const text = await readFile(join(folder, path), 'utf8').catch(() => '')
+    return [true, false].flatMap((hasAnswers) => (text.includes(markOfEdition(hasAnswers)) ? { path, hasAnswers } : []))
+  })
+  return (await Promise.all(pages)).flat()
+}
+
+export const writeSite = async (
+  context: CliContext,
+  study: Study,
+  folder: string,
+  hasAnswers: boolean
+): Promise<number> => {
+  const { course } = study
+  const words = context.messages.site
+  refuseWhereHeldBack(study, hasAnswers)
+  const files = await buildSite(
+    course,
+    withPlaceholders(study.values, course.file.variables, 'all'),
+    context.locale,
+    hasAnswers
+  )
+  const earlier = await findEarlierPages(folder)
+  // The learners' folder may be published, so the two editions never share one.
+  if (earlier.some((page) => page.hasAnswers !== hasAnswers)) throw callError('site-other-edition', { folder })
+  const foreign = [...files.keys()].find(
+    (path) => existsSync(join(folder, path)) && !earlier.some((page) => page.path === join(path))
+  )
+  if (foreign !== undefined) throw callError('site-would-replace', { file: join(folder, foreign) })
+  for (const [path, text] of files) {
+    await mkdir(dirname(join(folder, path)), { recursive: true }).catch((error: unknown) => {
+      throw callError('file-unwritable', { path: folder, detail: messageOf(error) }, error)
+    })
+    await writeOut(join(folder, path), text)
+  }
+  // A lab may have left the course, or have become part of an exam.
+  const written = [...files.keys()].map((path) => join(path))
+  for (const { path } of earlier) if (!written.includes(path)) await rm(join(folder, path))
+  const index = join(folder, indexFile)
+  const leftOut = hasAnswers ? [] : listUntaught(course)
+  if (context.json) context.printJson({ index, files: [...files.keys()], hasAnswers, leftOut })
+  else context.print(words.written({ pages: files.size, index }))
+  if (leftOut.length > 0) context.remark(words.leftOut(leftOut.join(', ')))
+  if (hasAnswers) context.remark(words.keepPrivate)
+  return 0
+}

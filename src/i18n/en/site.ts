@@ -1,0 +1,92 @@
+/** The course as web pages, and the slips with logins. Texts that say so are Markdown. */
+export const site = {
+  language: 'English',
+  forInstructor: "Instructor's edition",
+  about:
+    'These pages are for reading. You do the labs in Quorate, which has your own values, the checks and the hints.',
+  aboutInstructor:
+    'This edition has the answers and the solutions, so do not give it to learners. Each lab begins with one page for your preparation.',
+  aboutAnswers:
+    'A name like ‹this› stands for a value that differs between learners. Bold text in a block is what learners have to fill in.',
+  pages: {
+    overview: 'Overview',
+    lesson: 'Lesson',
+    questions: 'Questions',
+    sheet: 'Challenge sheet',
+    solutions: 'Solutions',
+    mistakes: 'All mistakes'
+  },
+  pageOfLab: (p: { lab: string; page: string }) => `${p.lab} · ${p.page}`,
+  points: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
+  needs: (labs: string) => `builds on ${labs}`,
+  size: (p: { pages: number; tasks: number }) =>
+    `${p.tasks} ${p.tasks === 1 ? 'task' : 'tasks'} on ${p.pages} ${p.pages === 1 ? 'page' : 'pages'}`,
+  goals: 'Goals',
+  stops: {
+    title: 'Where to stop',
+    marked: (p: { page: number; heading: string }) => `A sitting can end after page ${p.page}, "${p.heading}".`,
+    middle: (p: { page: number; heading: string }) =>
+      `The lesson marks no stop. About half of its text is done after page ${p.page}, "${p.heading}".`,
+    none: 'This lab is meant for one sitting.'
+  },
+  predictions: 'Predictions: ask the class before anybody runs the commands',
+  noPredictions: 'This lesson has no predictions.',
+  /** Markdown. */
+  onPage: (page: number) => `*Page ${page}.*`,
+  usualMistakes: 'Usual mistakes',
+  aboutMistakes:
+    'First the check that fails, then the cause. The authors of the course wrote these mistakes; no class was counted.',
+  aboutQuestions: 'Answers count only in Quorate, where each learner has the choices in another order.',
+  question: (p: { number: number; points: number }) =>
+    `Question ${p.number} (${p.points} ${p.points === 1 ? 'point' : 'points'})`,
+  right: '✔ Right.',
+  wrong: 'Wrong.',
+  /** Markdown. */
+  answer: (p: { answer: string; tolerance: number }) =>
+    `**✔ Answer:** \`${p.answer}\`${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}.`,
+  /** Markdown. */
+  wrongAnswer: (answer: string) => `Wrong: \`${answer}\`.`,
+  hints: 'Hints',
+  script: 'Reference solution',
+  aboutScripts: 'Each script runs as root on all three controllers.',
+  written: (p: { pages: number; index: string }) => `Wrote ${p.pages} pages. Open ${p.index} in a browser.`,
+  leftOut: (labs: string) => `These labs exist only in an exam, and were left out: ${labs}`,
+  keepPrivate: 'This edition has all answers and solutions. Do not publish its folder.',
+  slips: {
+    title: 'Logins',
+    about: 'Print this page, and cut it along the lines. Give each learner only their own slip.',
+    terminal: 'In a terminal',
+    password: 'Password',
+    hostKey: 'Key of the server',
+    browser: 'In a browser',
+    note: 'At the first login, ssh shows a key. Answer yes only if it is this one. Keep this slip to yourself.',
+    written: (file: string) => `Written, with passwords: ${file}. Print it from a browser, and cut it into slips.`
+  }
+} as const
+
+export const siteErrors = {
+  'site-call': (_: object) => ({
+    message: 'The whole course needs --all and --html together, and no lab.',
+    fix: "Run: quorate read --all --html FOLDER. Add --answers for the instructor's edition."
+  }),
+  'site-on-desk': (_: object) => ({
+    message: 'A desk of a class does not write the whole course.',
+    fix: 'Ask your instructor for these pages. To write one lesson, run: quorate read LAB --html FILE'
+  }),
+  'site-in-exam': (p: { exam: string }) => ({
+    message: `These pages cannot be written during the exam ${p.exam}, because they would help in it.`,
+    fix: 'Write them after the exam. To see when it closes, run: quorate labs'
+  }),
+  'site-of-exam': (_: object) => ({
+    message: 'This course is an exam (grading.exam), so it shows no answers.',
+    fix: 'As its instructor, write the edition from a copy of the course without that key.'
+  }),
+  'site-other-edition': (p: { folder: string }) => ({
+    message: `${p.folder} has the other edition of the course. The answers must not lie beside the pages for learners, so nothing was written.`,
+    fix: 'Name another folder.'
+  }),
+  'site-would-replace': (p: { file: string }) => ({
+    message: `${p.file} exists, and is no page of a course. Nothing was written.`,
+    fix: 'Name another folder, or move that file away.'
+  })
+} as const
