@@ -251,8 +251,10 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   /** Writes a file in an instance, owned by root. Works on stopped and frozen instances too. */
   async writeFile(instance: string, path: string, content: Buffer, mode: number): Promise<void> {
     const meta = { type: 'file', uid: '0', gid: '0', mode: `0${mode.toString(8)}`, write: 'overwrite' }
-    // Incus reads X-Incus-* and X-LXD-*, LXD only the latter.
-    const headers = Object.fromEntries(Object.entries(meta).map(([key, value]) => [`X-LXD-${key}`, value]))
+    // Each engine ignores the headers of the other without an error; Incus does so since 7.0.1.
+    const headers = Object.fromEntries(
+      ['LXD', 'Incus'].flatMap((engine) => Object.entries(meta).map(([key, value]) => [`X-${engine}-${key}`, value]))
+    )
     await this.#request('POST', `/1.0/instances/${instance}/files?path=${encodeURIComponent(path)}`, content, headers)
   }
 
