@@ -58,7 +58,8 @@ const settings = '[boot]\\nsystemd=true\\n[interop]\\nappendWindowsPath=false\\n
 /** WSL 2, for Windows: a copy of Debian's own distribution, beside those that the user has. */
 export const wsl: VmManager = {
   kind: 'wsl',
-  leastVersion: '2.4.4',
+  // The kernel of earlier versions cannot filter ARP or whole frames, which some experiments do.
+  leastVersion: '2.5.7',
   leastMemory: 4,
   version: async (run) => versionIn((await ask(run, '--version')) ?? ''),
   // Without any distribution, the list fails. One that is stopped starts with its first command.

@@ -244,6 +244,7 @@ describe('the self-test of the template', () => {
 
   it.each([
     ['filter Error: Could not process rule: Operation not supported', 'sudo modprobe nf_tables'],
+    ['frames Error: Could not process rule: Operation not supported', 'wsl --update'],
     ['network Error: Unknown device type.', 'sudo modprobe veth'],
     ['boot starting', 'may only be very busy'],
     ['sandbox Job failed.', 'QUORATE_VM=lima']

@@ -50,7 +50,13 @@ filter() {
     add rule inet test in tcp dport 1 counter drop; delete table inet test'
 }
 
-for part in boot journal network sandbox filter; do
+# Experiments cut a controller off with these two families.
+frames() {
+  nft 'add table arp test; add chain arp test in { type filter hook input priority 0; }; delete table arp test
+    add table netdev test; add chain netdev test in { type filter hook ingress device lo priority 0; }; delete table netdev test'
+}
+
+for part in boot journal network sandbox filter frames; do
   said=$($part 2>&1) && continue
   echo "$part $(grep -m 1 -v '^active$' <<<"$said")"
   [ $part != boot ] || break

@@ -8,7 +8,7 @@ import { rootFolder } from '../../../common/root.ts'
 import { shownLines, troubledUnits, unitStatusScript } from '../../unit-trouble.ts'
 import { areSignalsDenied, signalTrial, stackedRules } from '../apparmor.ts'
 
-const parts = ['boot', 'journal', 'network', 'sandbox', 'filter'] as const
+const parts = ['boot', 'journal', 'network', 'sandbox', 'filter', 'frames'] as const
 
 const selfTestSchema = z.object({
   /** Whether containers need `stackedRules` on this host. */
@@ -38,6 +38,7 @@ export const mendFor = ({ isStacked, failures, units }: SelfTest): ErrorParamete
   const says = (part: (typeof parts)[number], words: RegExp): boolean =>
     failures.some((one) => one.part === part && words.test(one.detail))
   if (says('filter', /not supported|No such file/)) return 'nf_tables'
+  if (says('frames', /not supported|No such file/)) return 'kernel'
   if (says('network', /Unknown device type|not supported/)) return 'veth'
   const isOnlyLate = says('boot', /^(?:starting|initializing)$/) && units.every((one) => one.endsWith(' activating'))
   if (isStacked) return 'apparmor'

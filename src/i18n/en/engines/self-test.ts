@@ -5,7 +5,7 @@ export interface FailedSelfTest {
   readonly units: readonly string[]
   /** Undefined where the kernel's log could not be read. */
   readonly denials?: readonly string[] | undefined
-  readonly mend: 'apparmor' | 'nf_tables' | 'veth' | 'wait' | 'unknown'
+  readonly mend: 'apparmor' | 'nf_tables' | 'kernel' | 'veth' | 'wait' | 'unknown'
 }
 
 const parts = {
@@ -13,7 +13,8 @@ const parts = {
   journal: 'Its journal does not work',
   network: 'It gets no network address',
   sandbox: 'A service with a sandbox does not start or stop',
-  filter: 'Its packet filter does not work'
+  filter: 'Its packet filter does not work',
+  frames: 'It cannot filter ARP or whole frames'
 } as const
 
 const load = (module: string): string =>
@@ -32,6 +33,9 @@ export const apparmorSwitch = (p: { server?: string }): { message: string; fix: 
 const mends = {
   apparmor: orInVm(switchOff),
   nf_tables: load('nf_tables'),
+  kernel: orInVm(
+    'The kernel lacks the families arp and netdev of nftables. In WSL, run wsl --update in PowerShell. Elsewhere, boot the standard kernel of your distribution. Then repeat the command.'
+  ),
   veth: load('veth'),
   wait: 'No unit has failed, so this machine may only be very busy. Repeat the command.',
   unknown: orInVm('Please report this machine with the output of: quorate doctor --report')

@@ -6,7 +6,8 @@ const parts = {
   journal: '它的日志不能工作',
   network: '它没有获得网络地址',
   sandbox: '带沙箱的服务无法启动或停止',
-  filter: '它的包过滤不能工作'
+  filter: '它的包过滤不能工作',
+  frames: '它无法过滤 ARP 或整个以太网帧'
 } as const
 
 const load = (module: string): string =>
@@ -22,6 +23,9 @@ export const apparmorSwitch = (p: { server?: string }): { message: string; fix: 
 const mends = {
   apparmor: orInVm(switchOff),
   nf_tables: load('nf_tables'),
+  kernel: orInVm(
+    '内核缺少 nftables 的 arp 和 netdev 两个协议族。在 WSL 中，请在 PowerShell 里运行 wsl --update；在其他系统上，请用发行版的标准内核启动。然后重新运行同一条命令。'
+  ),
   veth: load('veth'),
   wait: '没有单元失败，可能只是本机负载太高。请重新运行同一条命令。',
   unknown: orInVm('请报告这个问题，并附上这条命令的输出：quorate doctor --report')
