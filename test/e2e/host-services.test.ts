@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { request } from 'node:https'
+import { createServer } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { hostPorts, topologyOf } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
@@ -148,6 +149,23 @@ describe('the lab host', () => {
     expect(await quorate(['exec', 'controller1', '--', 'true'])).toMatchObject({ code: 0 })
     await untilRunning()
     expect(await fence('status')).toMatchObject({ code: 0 })
+  })
+
+  it('names a taken port and its program in `up` and `doctor`, and takes the port when it is free', async () => {
+    expect(await quorate(['down'])).toMatchObject({ code: 0 })
+    const other = createServer().listen(hostPorts.pager, topology.labHost)
+    await once(other, 'listening')
+    const named = new RegExp(`needs: ${hostPorts.pager}/tcp \\(\\w+\\)`)
+    try {
+      const up = await quorate(['up'])
+      expect(`${up.stdout}${up.stderr}`.replace(/\s+/g, ' ')).toMatch(named)
+      expect((await json(['doctor']))['findings']).toContainEqual(
+        expect.objectContaining({ id: 'lab.port', level: 'warn', message: expect.stringMatching(named) })
+      )
+    } finally {
+      other.close()
+    }
+    await untilRunning()
   })
 
   it('stops with the lab, starts with a rollback or `up`, and forgets who was fenced when the lab is removed', async () => {

@@ -114,7 +114,11 @@ vi.mock(import('../../src/lab/store/progress-files.ts'), async (real) => {
   }
 })
 vi.mock('../../src/lab/machines/addresses.ts', () => ({ claimPrefix: async () => ({ release() {} }) }))
-vi.mock('../../src/lab/machines/notices.ts', () => ({ firewallNotices: async () => [], afterDown: async () => [] }))
+vi.mock('../../src/lab/machines/notices.ts', () => ({
+  firewallNotices: async () => [],
+  portNotices: async () => [],
+  afterDown: async () => []
+}))
 vi.mock('../../src/lab/store/lock.ts', () => {
   const acquire = async (path: string) => {
     assert(!memory.locks.has(path), 'a command takes a lock twice')

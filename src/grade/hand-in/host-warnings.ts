@@ -1,6 +1,6 @@
 // What a learner should know about this machine before a grade begins, while there is time to mend it.
 
-import { hostPorts, hostServices } from '../../common/topology.ts'
+import { hostServices } from '../../common/topology.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import { servicesOfCheck, servicesOfSteps } from '../../course/used-services.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -20,9 +20,7 @@ export const findHostWarnings = async (
     )
   const ports = hostServices
     .filter((service) => used.includes(service) && services?.blocked?.includes(service))
-    .map((service) =>
-      handIn.portTaken({ what: check.experiment.troubles[`${service}-port`], port: hostPorts[service] })
-    )
+    .map((service) => handIn.portTaken(check.experiment.troubles[`${service}-port`]))
   const busy = programs === undefined ? [] : [handIn.busy(check.list(programs.map(handIn.busyProgram)))]
   return { isBusy: programs !== undefined, lines: [...ports, ...busy] }
 }

@@ -25,8 +25,8 @@ export const handIn = {
     `Other programs keep this machine busy${programs && `, most of all ${programs}`}. Close them if you can. While they run, a failed step is repeated, and may end without a verdict.`,
   busyProgram: (p: { name: string; isContainer: boolean; percent: number }) =>
     `${p.isContainer ? 'the container ' : ''}${p.name} (${p.percent} %)`,
-  portTaken: (p: { what: string; port: number }) =>
-    `Warning: ${p.what}. Checks that need it get no verdict. End the program that has the port; this shows it: sudo ss -lntup 'sport = :${p.port}'`,
+  portTaken: (what: string) =>
+    `Warning: ${what}. Checks that need it get no verdict. To see which program has the port, and how to move it, run: quorate doctor`,
   withoutExperiments: 'No experiment can run yet. Saving and checking the controllers can still take a few minutes.',
   interrupted: (words: readonly string[]) =>
     `Your hand-in was interrupted, and no file was written. Run: ${['quorate submit', ...words].join(' ')}`,

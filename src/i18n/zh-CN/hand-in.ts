@@ -24,8 +24,8 @@ export const handIn = {
     `其他程序使本机很忙${programs && `，占用最多的是：${programs}`}。请尽量关闭它们。只要它们还在运行，失败的步骤就会重做，而且可能得不出结论。`,
   busyProgram: (p: { name: string; isContainer: boolean; percent: number }) =>
     `${p.isContainer ? '容器 ' : ''}${p.name}（${p.percent}%）`,
-  portTaken: (p: { what: string; port: number }) =>
-    `警告：${p.what}。需要它的检查不会有结论。请结束占用该端口的程序；可以这样查找：sudo ss -lntup 'sport = :${p.port}'`,
+  portTaken: (what: string) =>
+    `警告：${what}。需要它的检查不会有结论。要查看哪个程序占用了端口以及如何让出端口，请运行：quorate doctor`,
   withoutExperiments: '目前还没有可以运行的演练。保存并检查控制节点仍可能需要几分钟。',
   interrupted: (words: readonly string[]) =>
     `你的提交被中断了，没有生成文件。请运行：${['quorate submit', ...words].join(' ')}`,

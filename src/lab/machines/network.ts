@@ -1,4 +1,4 @@
-// Whether a firewall of the lab host stands in the way. Nothing on the host shows that, so a controller tries it.
+// Whether a firewall or another program of the lab host stands in the way. Nothing on the host shows a firewall, so a controller tries it.
 
 import { randomInt } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -8,7 +8,9 @@ import { QuorateError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
 import { hostPorts, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
+import { runProgram } from '../../process/run.ts'
 import { readHostServices } from '../host-services/host-services.ts'
+import { findTakenPorts } from '../host-services/taken-ports.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { identityOf, readRecord } from '../store/record.ts'
 import type { LabContext } from './session.ts'
@@ -63,6 +65,9 @@ export const tryNetwork = async (lab: OpenLab): Promise<readonly DoctorFinding[]
   ]
 }
 
+export const examinePorts = async ({ home, controllers }: OpenLab): Promise<readonly DoctorFinding[]> =>
+  findTakenPorts(await readHostServices(home), controllers.identity.topology.labHost, runProgram)
+
 /** Whether the learner has put a packet filter on one of the controllers that `tryNetwork` uses. */
 export const hasOwnFilter = async ({ controllers }: OpenLab): Promise<boolean> => {
   const lists = await Promise.all(
@@ -71,13 +76,14 @@ export const hasOwnFilter = async ({ controllers }: OpenLab): Promise<boolean> =
   return lists.some(({ stdout }) => /\b(?:drop|reject)\b/.test(stdout))
 }
 
-/** The same for `doctor`, which changes nothing and has other findings for an engine that does not answer. */
+/** The ports and the network for `doctor`, which changes nothing and has other findings for an engine that does not answer. */
 export const examineNetwork = async ({ home, connect }: LabContext): Promise<readonly DoctorFinding[]> => {
   try {
     const record = await readRecord(home)
     if (record === undefined) return []
     const controllers = await (await connect(record.engine)).controllers(identityOf(record))
-    return await tryNetwork({ home, record, controllers }).finally(() => controllers.close())
+    const lab = { home, record, controllers }
+    return (await Promise.all([tryNetwork(lab), examinePorts(lab)]).finally(() => controllers.close())).flat()
   } catch (error) {
     if (error instanceof QuorateError) return []
     throw error

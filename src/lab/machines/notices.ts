@@ -13,7 +13,7 @@ import { readJson, removeFile } from '../store/files.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { machinesSchema } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
-import { hasOwnFilter, tryNetwork } from './network.ts'
+import { examinePorts, hasOwnFilter, tryNetwork } from './network.ts'
 
 export type LabNotice =
   /** This machine was restarted while the controllers ran. `failed` are the services that are not back. */
@@ -55,11 +55,18 @@ export const afterDown = async (lab: OpenLab, job: Job): Promise<readonly LabNot
 /** Milliseconds for the services of the lab host to listen. */
 const listenLimit = 5000
 
-/** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
-export const firewallNotices = async (lab: OpenLab, { signal }: Job): Promise<readonly LabNotice[]> => {
+const toNotice = (finding: DoctorFinding): LabNotice => ({ kind: 'finding', finding })
+
+/** Waits until the services of the lab host listen, and names those whose port is taken. */
+export const portNotices = async (lab: OpenLab, { signal }: Job): Promise<readonly LabNotice[]> => {
   if (isInDesk()) return []
   const hasStarted = async () => ['running', 'blocked'].includes((await readHostServices(lab.home)).bmc) || undefined
   await waitFor(hasStarted, { limit: listenLimit * slownessOf(lab), interval: 50, signal })
+  return (await examinePorts(lab)).map(toNotice)
+}
+
+/** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
+export const firewallNotices = async (lab: OpenLab): Promise<readonly LabNotice[]> => {
   const failed = (await tryNetwork(lab)).filter(({ level }) => level !== 'ok')
-  return failed.length === 0 || (await hasOwnFilter(lab)) ? [] : failed.map((finding) => ({ kind: 'finding', finding }))
+  return failed.length === 0 || (await hasOwnFilter(lab)) ? [] : failed.map(toNotice)
 }

@@ -24,7 +24,7 @@ import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefi
 import { finishDestroy } from './destroy.ts'
 import { prepareEmulated } from './emulated.ts'
 import { noteOwner } from './lost.ts'
-import { afterDown, afterRestart, firewallNotices, type LabNotice } from './notices.ts'
+import { afterDown, afterRestart, firewallNotices, type LabNotice, portNotices } from './notices.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
 import { boxesOfCourse, releaseOfNewLab } from './release.ts'
 import { type LabContext, requireRecord } from './session.ts'
@@ -161,18 +161,20 @@ const startLab = async (
   const ofEmulation = await prepareEmulated(controllers, job)
   const measured = await withSpeed(lab)
   if (!isNew) {
+    const ofPorts = await portNotices(measured, job)
     const [damage, ofFirewall, ofServices] = await Promise.all([
       findDamage(measured),
-      isStarting || isAfterRestart ? firewallNotices(measured, job) : [],
+      isStarting || isAfterRestart ? firewallNotices(measured) : [],
       isAfterRestart ? afterRestart(measured).then((notice) => [notice]) : afterDown(measured, job)
     ])
     // A damaged controller can fail the trial of the network, for which the firewall of this machine would get the blame.
-    return [...(damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall), ...ofServices, ...ofEmulation]
+    const ofNetwork = damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall
+    return [...ofPorts, ...ofNetwork, ...ofServices, ...ofEmulation]
   }
   await trustEachOther(controllers)
   await saveSnapshot(measured, untouched, job)
   await ensureHostServices(home, record.id, program)
-  return [...(await firewallNotices(measured, job)), ...ofEmulation]
+  return [...(await portNotices(measured, job)), ...(await firewallNotices(measured)), ...ofEmulation]
 }
 
 /** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */

@@ -41,7 +41,21 @@ export const hostFindings = {
     () => ({ message: 'The controllers reach one another with TCP and UDP, on both networks.' }),
     ({ detail }) => ({
       message: `The controllers do not reach one another: controller1 gets no answer from ${detail}.`,
-      fix: 'If you did not cause that in a lab, the firewall of this machine drops their packets. These rules hold for every lab, also after a restart. With ufw: sudo ufw route allow in on qr+ out on qr+. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+, then sudo firewall-cmd --reload. With Docker: run sudo systemctl edit docker, enter the lines [Service] and ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT, and restart Docker.'
+      fix: 'If you did not cause that in a lab, the firewall of this machine drops their packets. These rules hold for every lab, also after a restart. With ufw: sudo ufw route allow in on qr+ out on qr+. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+, then sudo firewall-cmd --reload. With Docker: run sudo systemctl edit docker, enter the lines [Service] and ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT, and restart Docker. In WSL, all distributions share one network: put the rule into the distribution that has Docker or ufw.'
+    })
+  ),
+  'lab.port': finding(
+    ({ detail }) => ({ message: `The lab host has its port ${detail}.` }),
+    ({ detail }) => ({
+      message: `Another program listens on a port that the lab host needs: ${detail}. Checks that need this port get no verdict.`,
+      fix: 'Give that program another port, or let it listen on one address instead of all. Quorate takes the port as soon as it is free. This command shows the program: sudo ss -lntup'
+    })
+  ),
+  'lab.engine-port': finding(
+    () => ({ message: 'The API of the engine leaves the port 8443 to the virtual BMC.' }),
+    ({ detail }) => ({
+      message: 'The API of the engine listens on the port 8443, which the virtual BMC needs. So fencing cannot work.',
+      fix: `Move the API, and tell its clients the new port: ${detail} config set core.https_address=:8444`
     })
   ),
   'lab.host': finding(

@@ -41,7 +41,21 @@ export const hostFindings = {
     () => ({ message: '控制节点之间在两个网络上都能用 TCP 和 UDP 互通。' }),
     ({ detail }) => ({
       message: `控制节点之间无法互通：controller1 得不到 ${detail} 的应答。`,
-      fix: '如果不是你在实验中造成的，那就是本机的防火墙丢弃了它们的数据包。下列规则对所有实验环境都有效，重启后也不会失效。使用 ufw 时：sudo ufw route allow in on qr+ out on qr+。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+，然后 sudo firewall-cmd --reload。使用 Docker 时：运行 sudo systemctl edit docker，写入 [Service] 和 ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT 两行，再重启 Docker。'
+      fix: '如果不是你在实验中造成的，那就是本机的防火墙丢弃了它们的数据包。下列规则对所有实验环境都有效，重启后也不会失效。使用 ufw 时：sudo ufw route allow in on qr+ out on qr+。使用 firewalld 时：sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+，然后 sudo firewall-cmd --reload。使用 Docker 时：运行 sudo systemctl edit docker，写入 [Service] 和 ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT 两行，再重启 Docker。在 WSL 中，所有发行版共用一个网络：请把规则写进装有 Docker 或 ufw 的那个发行版。'
+    })
+  ),
+  'lab.port': finding(
+    ({ detail }) => ({ message: `实验主机可以使用端口 ${detail}。` }),
+    ({ detail }) => ({
+      message: `另一个程序占用了实验主机需要的端口：${detail}。需要该端口的检查不会有结论。`,
+      fix: '请给那个程序换一个端口，或让它只监听一个地址而不是所有地址。端口一空出来，Quorate 就会使用它。这条命令可以显示该程序：sudo ss -lntup'
+    })
+  ),
+  'lab.engine-port': finding(
+    () => ({ message: '引擎的 API 没有占用虚拟 BMC 的端口 8443。' }),
+    ({ detail }) => ({
+      message: '引擎的 API 占用了虚拟 BMC 需要的端口 8443，因此隔离（fencing）无法工作。',
+      fix: `请给 API 换一个端口，并把新端口告诉它的客户端：${detail} config set core.https_address=:8444`
     })
   ),
   'lab.host': finding(
