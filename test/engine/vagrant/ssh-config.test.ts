@@ -76,7 +76,7 @@ describe('asRoot', () => {
   const asThere = (line: string): { status: number | null; stdout: string; stderr: string } => {
     writeFileSync(join(folder, 'sudo'), '#!/bin/sh\nshift 2\nexec "$@"\n', { mode: 0o755 })
     const env = { ...process.env, PATH: `${folder}:${process.env['PATH']}` }
-    return spawnSync('bash', ['-c', line], { encoding: 'utf8', env })
+    return spawnSync('bash', ['--norc', '-c', line], { encoding: 'utf8', env })
   }
 
   it('passes every argument on unchanged', () => {

@@ -34,8 +34,11 @@ describe('a script on a slow machine', () => {
     const folder = folderWith({})
     for (const name of ['timeout', 'curl', 'mariadb', 'nc', 'ssh', 'rabbitmqctl'])
       writeFileSync(join(folder, name), `#!/bin/sh\necho ${name} "$@"\n`, { mode: 0o755 })
-    const env = { PATH: `${folder}:${process.env['PATH']}` }
-    return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], { env, encoding: 'utf8' }).trim()
+    const env = { ...process.env, PATH: `${folder}:${process.env['PATH']}` }
+    return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], {
+      env,
+      encoding: 'utf8'
+    }).trim()
   }
 
   it.each([
