@@ -30,7 +30,7 @@ export const endLab = (): Promise<void> => quorate('destroy')
 let atKeystone: Promise<void> | undefined
 let solved: Promise<void> | undefined
 
-const goToKeystone = (): Promise<void> => {
+export const goToKeystone = (): Promise<void> => {
   atKeystone ??= quorate('goto', 'keystone')
   return atKeystone
 }
@@ -84,6 +84,8 @@ const saveSnapshot = (): Promise<void> => quorate('snapshot', 'save', snapshot)
 
 /** Saves the snapshot for the rollbacks, if it is not there yet. */
 const makeSnapshot = (): Promise<void> => saveSnapshot().catch(() => undefined)
+
+const endChallenge = (): Promise<void> => quorate('challenge', 'end').catch(() => undefined)
 
 interface RollBack {
   /** Until a login on each controller works. */
@@ -234,6 +236,16 @@ export const commandRows: readonly BenchRow[] = [
   },
   {
     ...onLab,
+    what: 'start of the challenge galera, whole process',
+    budget: 10_000,
+    runs: 2,
+    isLong: true,
+    prepare: endChallenge,
+    run: timed(() => quorate('challenge', 'galera')),
+    after: endChallenge
+  },
+  {
+    ...onLab,
     what: 'three controllers, reachable and with a first snapshot, from the template',
     budget: 6000,
     runs: 2,
@@ -249,7 +261,11 @@ export const commandRows: readonly BenchRow[] = [
     isLong: true,
     isOnlyByName: true,
     run: timed(goToKeystone)
-  },
+  }
+]
+
+/** These solve the rest of the course. */
+export const solvedCourseRows: readonly BenchRow[] = [
   ...['galera', 'pacemaker', 'haproxy'].map(
     (id): BenchRow => ({
       ...onLab,

@@ -3,12 +3,12 @@
 // removed at the end.
 
 import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
-import { allChecksRows } from './bench-all-checks.ts'
 import { classRows, endClass } from './bench-class.ts'
-import { commandRows, endLab, makeLab, openSolved, startEngine } from './bench-commands.ts'
+import { commandRows, endLab, makeLab, openSolved, solvedCourseRows, startEngine } from './bench-commands.ts'
 import { examRows } from './bench-exam.ts'
 import { handInRows } from './bench-hand-in.ts'
 import { liveRows } from './bench-live.ts'
+import { allChecksRows, galeraCheckRows } from './bench-passed-checks.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
 import { rollbackRows } from './bench-rollback.ts'
 import { startRows } from './bench-start.ts'
@@ -23,6 +23,8 @@ const rows = [
   ...startRows,
   ...uiRows,
   ...commandRows,
+  ...galeraCheckRows,
+  ...solvedCourseRows,
   ...probeRunRows(openSolved),
   ...liveRows(openSolved),
   ...rollbackRows,
