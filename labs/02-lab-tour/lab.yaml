@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../docs/schemas/lab.json
 id: lab-tour
 title:
-  en: 'The lab: three machines, two networks and snapshots'
+  en: 'The controllers: three machines, two networks and snapshots'
   zh-CN: 实验环境：三台机器、两个网络与快照
 summary:
   en: >-
     Get to know the three controllers, measure the latency between them, and give the cloud's address a name. Then break
-    a machine on purpose, and roll back the whole lab.
+    a machine on purpose, and roll all three back.
   zh-CN: 熟悉三个控制节点，测量它们之间的延迟，给云的入口地址起一个名称，然后故意弄坏一台机器，再回滚整个实验环境。
 minutes: 45
 points: 23

@@ -11,7 +11,7 @@ summary:
 minutes: 110
 needs: [memcached, rabbitmq, haproxy]
 packages: [keystone, placement-api, cinder-volume]
-room: { memory: 700, disk: 900 }
+resources: { memory: 700, disk: 900 }
 tools: [crmsh]
 points: 47
 

@@ -12,8 +12,8 @@ minutes: 130
 standalone: true
 needs: [keystone]
 packages: [cinder-api, cinder-scheduler, etcd-server, etcd-client]
-# The room of keystone includes a worker on each controller.
-room: { memory: 230, disk: 300 }
+# The resources of keystone include a worker on each controller.
+resources: { memory: 230, disk: 300 }
 tools: [crmsh]
 files: [/etc/cinder/cinder.conf.d/*, /etc/default/cinder-*, /etc/default/etcd]
 needsExperiments: true

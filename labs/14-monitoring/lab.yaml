@@ -12,7 +12,7 @@ minutes: 120
 needs: [keystone]
 needsExperiments: true
 packages: [prometheus, prometheus-alertmanager, prometheus-blackbox-exporter, prometheus-hacluster-exporter, prometheus-mysqld-exporter, prometheus-node-exporter, monitoring-plugins-basic, monitoring-plugins-contrib]
-room: { memory: 200, disk: 500 }
+resources: { memory: 200, disk: 500 }
 points: 27
 
 tasks:

@@ -12,7 +12,7 @@ minutes: 480
 standalone: true
 needsExperiments: true
 packages: [keystone, monitoring-plugins-basic, prometheus, prometheus-alertmanager, prometheus-blackbox-exporter]
-room: { memory: 700, disk: 900 }
+resources: { memory: 700, disk: 900 }
 points: 47
 
 tasks:

@@ -180,7 +180,7 @@
   message:
     en: >-
       chronyd on {{node}} uses Debian's pool ({{chrony.strangers}}) instead of the lab host. These names cannot be
-      resolved, because the lab has no DNS server and no access to the Internet. chronyd keeps trying and reports no
+      resolved, because the controllers have no DNS server and no access to the Internet. chronyd keeps trying and reports no
       error.
     zh-CN: >-
       {{node}} 上的 chronyd 询问的是 Debian 的 pool（{{chrony.strangers}}），而不是实验主机。实验环境没有 DNS 服务器，也不通互联网：这些名称解析不了，chronyd 只会不声不响地一直尝试。

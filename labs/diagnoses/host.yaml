@@ -68,7 +68,7 @@
     - rabbitmq.state
   message:
     en: >-
-      On {{node}}, these names cannot be resolved: {{host.unresolved}}. The lab has no DNS server, so /etc/hosts must
+      On {{node}}, these names cannot be resolved: {{host.unresolved}}. There is no DNS server, so /etc/hosts must
       list all three controllers.
     zh-CN: >-
       {{node}} 无法解析这些名称：{{host.unresolved}}。实验环境没有 DNS 服务器，/etc/hosts 里必须列出全部三个控制节点。

@@ -103,7 +103,7 @@
   when: { site.api: unresolved }
   message:
     en: >-
-      On {{node}}, the name api cannot be resolved. The lab has no DNS server, so each controller knows only the names
+      On {{node}}, the name api cannot be resolved. There is no DNS server, so each controller knows only the names
       in its own /etc/hosts. Each line of that file has an address first, and then its names.
     zh-CN: >-
       {{node}} 无法解析名称 api。实验环境没有 DNS 服务器，每个控制节点只知道自己的 /etc/hosts 里的名称。这个文件的每一行都是先写地址，后写名称。

@@ -48,7 +48,10 @@ export const isBehaviour = (check: CheckDefinition): check is BehaviourCheck => 
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
 
 /** Packages that are fetched together, and the name of their archive. */
-type PackageSet = Pick<LabFile, 'id' | 'packages' | 'room'>
+type PackageSet = Pick<LabFile, 'id' | 'packages' | 'resources' | 'room'>
+
+/** The free memory and disk that each controller needs for a lab, in MB. */
+export const resourcesOf = (lab: Pick<LabFile, 'resources' | 'room'>): LabFile['resources'] => lab.resources ?? lab.room
 
 /** All packages of a lab. The optional ones have an archive of their own, so that the lab works without them. */
 export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>

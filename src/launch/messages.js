@@ -17,7 +17,7 @@ const english = {
     `Quorate could not be set up: \`${p.program}\` cannot be started here. Install Node with npm (https://nodejs.org) and try again.`,
   /** @type {(p: { folder: string }) => string} */
   diskFull: (p) =>
-    `Quorate could not be set up: the disk of ${p.folder} is full. Make room, 1 GB is enough for this step, and try again: nothing half-made is left behind.`,
+    `Quorate could not be set up: the disk of ${p.folder} is full. Free some space, 1 GB is enough for this step, and try again: nothing half-made is left behind.`,
   /** @type {(p: { folder: string }) => string} */
   notWritable: (p) =>
     `Quorate could not be set up: you may not write to ${p.folder}, or to something that an earlier start made in it. It is read-only or belongs to another user. Clone Quorate into a folder of your own and start it there, or let the owner run \`npm start\` here once.`,

@@ -47,7 +47,7 @@ it('regrade shows the remarks of the second look as plain text', async () => {
   writeFileSync(file, seal({ ...(await honest('s')), secondLook: { memcached: [remark] } }, newKey()))
   const run = async (...more: string[]) =>
     (await quorate(['regrade', file, ...more], { QUORATE_HOME: folderWith({}) })).stdout
-  expect(await run()).toMatch(/memcached\nA second look.*\nabcde {2}\/etc\/a \.conf, added on controller2\n +x = 1/)
+  expect(await run()).toMatch(/memcached\nA remark.*\nabcde {2}\/etc\/a \.conf, added on controller2\n +x = 1/)
   expect(JSON.parse(await run('--json')).submissions[0].secondLook).toEqual({ memcached: [remark] })
 })
 
@@ -104,7 +104,7 @@ it('lint and gradebook print the line that settles an edit for the whole class, 
   writeFileSync(lab, readFileSync(lab, 'utf8').replace('grep -c started', 'grep -c -w started'))
   const files = 'test/fixtures/submissions'
   const run = (...args: string[]) => quorate(args, { QUORATE_HOME: folderWith({}) })
-  const remark = /^2 files: look first: .* locks\.members .*\n(- \{ keep: .*)$/m
+  const remark = /^2 files: held back: .* locks\.members .*\n(- \{ keep: .*)$/m
   const linted = await run('lint', course, '--submissions', files)
   expect(linted).toMatchObject({ code: 1, stdout: expect.stringMatching(remark) })
   const held = await run('gradebook', files, '--course', course)

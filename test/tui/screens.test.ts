@@ -376,7 +376,7 @@ describe('a lab of questions', () => {
       /Tasks ─+ 0\/3/
     )
     await vi.waitFor(async () => expect((await readJournal(window.home)).map(({ event }) => event)).toEqual(['opened']))
-    expect(window.screen.text).not.toContain('There is no lab yet')
+    expect(window.screen.text).not.toContain('There are no controllers yet')
     window.press(key.tab, key.down)
     await window.shows('Read, then answer.')
   })
@@ -502,10 +502,10 @@ describe('machines that cannot be reached', () => {
   it('leave the lesson readable, and are reached for again', async () => {
     const window = await Window.open({ lab: 'quorum' })
     window.unreachable = environmentError('lab-absent', {})
-    await window.shows('Three nodes can lose one', 'There is no lab yet. Press u, in a lab')
+    await window.shows('Three nodes can lose one', 'There are no controllers yet. Press u, in a lab')
     window.unreachable = undefined
     await window.shows('○ Debian runs here')
-    expect(window.screen.text).not.toContain('There is no lab yet')
+    expect(window.screen.text).not.toContain('There are no controllers yet')
   })
 
   it('say what is finished first, such as a restore that was interrupted', async () => {
@@ -538,7 +538,7 @@ describe('machines that cannot be reached', () => {
     window.unreachable = environmentError('lab-absent', {})
     await window.shows('A course')
     window.press('1')
-    await window.shows('There is no lab yet. Press u, in a lab')
+    await window.shows('There are no controllers yet. Press u, in a lab')
     expect(window.screen.isAlternate).toBe(true)
   })
 })

@@ -105,7 +105,7 @@ describe('the timeline', () => {
     const window = await Window.open()
     await window.shows('A course to look at')
     window.press('s')
-    await window.shows('There is no lab yet. Press u, in a lab')
+    await window.shows('There are no controllers yet. Press u, in a lab')
     window.press('s', key.enter, 'd', 'q')
     await window.shows('A course to look at')
     expect(window.acts).toEqual([])
@@ -257,7 +257,7 @@ describe('restoring', () => {
     window.press('y')
     await window.shows(
       '✖ Waiting until the controllers are up',
-      'controller2: still booting. To roll the lab',
+      'controller2: still booting. To roll the controllers',
       'press s, then'
     )
     window.press(key.escape)

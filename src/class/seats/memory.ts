@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { nodeNames } from '../../common/topology.ts'
-import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, neededFor, resourcesOf } from '../../course/course.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 
 /** GiB for a desk and for controllers with the labs up to `haproxy`. They use about 1.3 GiB; the rest is for caches and peaks. */
@@ -9,12 +9,12 @@ const baseMemory = 2.25
 /** GiB for a course with a lab whose needs are unknown. */
 const cautiousMemory = 5
 
-/** The GiB to reserve for a learner, from the `room` of the labs that can be on the controllers together. */
+/** The GiB to reserve for a learner, from the `resources` of the labs that can be on the controllers together. */
 export const seatMemoryFor = (course: Pick<Course, 'labs'>): number => {
   const { labs } = course
   const memoryOf = (together: readonly CourseLab[]): number =>
-    baseMemory + (nodeNames.length * together.reduce((sum, { room }) => sum + (room?.memory ?? 0), 0)) / 1024
-  const isUnknown = labs.some(({ folder, room }) => room === undefined && dirname(folder) !== builtInFolder)
+    baseMemory + (nodeNames.length * together.reduce((sum, lab) => sum + (resourcesOf(lab)?.memory ?? 0), 0)) / 1024
+  const isUnknown = labs.some((lab) => resourcesOf(lab) === undefined && dirname(lab.folder) !== builtInFolder)
   const most = Math.max(
     isUnknown ? cautiousMemory : 0,
     memoryOf(labs.filter((lab) => !isStandalone(course, lab))),

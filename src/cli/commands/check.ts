@@ -45,7 +45,7 @@ import { writeOut } from '../output/out.ts'
 interface Options {
   readonly all?: boolean
   readonly watch?: boolean
-  readonly behaviour?: boolean
+  readonly experiments?: boolean
   readonly only?: string
   readonly junit?: string
   readonly explain?: boolean
@@ -161,9 +161,9 @@ const narrow = (session: CheckSession, whole: CheckReport): CheckReport => {
 }
 
 /** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
-const experimentsOf = (session: CheckSession, behaviour: boolean): CheckRun['experiments'] => {
+const experimentsOf = (session: CheckSession, runsAll: boolean): CheckRun['experiments'] => {
   const { context, open, study, single, concealed } = session
-  if (single === undefined) return behaviour ? runAndTell(context, open, study, concealed) : undefined
+  if (single === undefined) return runsAll ? runAndTell(context, open, study, concealed) : undefined
   const last = study.progress.get(single.lab.id)?.passing ?? []
   const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
   return runAndTell(context, open, study, concealed, { only: [single.check.id], passed })
@@ -252,11 +252,11 @@ const printLab = ({ context, study, printed }: CheckSession, result: LabResult):
   else context.remark(line)
 }
 
-const checkOnce = async (session: CheckSession, { behaviour = false }: Options): Promise<CheckReport> => {
+const checkOnce = async (session: CheckSession, options: Options): Promise<CheckReport> => {
   const { context, open, study, checker, labs } = session
   const texts = context.messages.cli.check
   const isConcealed = session.concealed.length > 0
-  const asked = experimentsOf(session, behaviour)
+  const asked = experimentsOf(session, options.experiments === true)
   // Which experiments have to wait would tell where the mistake of a repair is.
   const mustWait =
     asked &&

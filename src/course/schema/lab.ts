@@ -66,6 +66,8 @@ const liveRow = z.strictObject({
 })
 
 /** `labs/NN-<id>/lab.yaml` */
+const resources = z.strictObject({ memory: z.int().min(0), disk: z.int().min(0) }).optional()
+
 export const labSchema = z.strictObject({
   id: id.describe('As in the name of the folder, NN-<id>'),
   title: text,
@@ -103,10 +105,8 @@ export const labSchema = z.strictObject({
     .array(packageName)
     .optional()
     .describe('Packages that the solution uses, but that no check asks for. `solve` installs them first'),
-  room: z
-    .strictObject({ memory: z.int().min(0), disk: z.int().min(0) })
-    .optional()
-    .describe('The MB that each controller must have free for these packages and their services'),
+  resources: resources.describe('The MB that each controller must have free for these packages and their services'),
+  room: resources.describe('Another name of `resources`'),
   points: z.int().min(0).describe('The sum of the points of all checks and questions'),
   tasks: z.array(task).min(1).describe('The steps of the lab; each has a section in the lesson'),
   checks: z

@@ -18,7 +18,7 @@ export const createNetworks = async (
     'ipv4.nat': 'false',
     'ipv4.dhcp': 'false',
     'ipv4.firewall': 'false',
-    // Otherwise the engine turns on forwarding for the whole computer.
+    // Otherwise the engine turns on forwarding for the whole computer. Networks of early versions do, until they are destroyed.
     'ipv4.routing': 'false',
     // LXD starts dnsmasq in spite of `dns.mode`, and fails where another resolver has port 53.
     'raw.dnsmasq': 'port=0',

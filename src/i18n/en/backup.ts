@@ -39,15 +39,16 @@ export const backup = {
     `The tasks of ${labs.join(', ')} that you have passed before cost no points. The controllers get the reference files for them, not the files that you wrote.`,
   lost: {
     found: (p: { id: string; prefix: string; home: string }) => ({
-      message: `The controllers of your lab ${p.id} (addresses ${p.prefix}) still exist, but its data in ${p.home} is gone.`,
+      message: `Your controllers ${p.id} (addresses ${p.prefix}) still exist, but their data in ${p.home} is gone.`,
       fix: `If you have moved that folder, move it back. To go on with these controllers: quorate up --adopt ${p.id}. To remove them: quorate destroy --lost ${p.id}`
     }),
-    question: 'Adopt them (a), remove them (r), or leave them and make a new lab (l)?',
-    replaces: 'That lab has other values than your progress here, which would be set aside in a file. Adopt it?',
-    adopted: (id: string) => `The lab ${id} is adopted, with its values. Its snapshots have new names.`,
+    question: 'Adopt them (a), remove them (r), or leave them and make new ones (l)?',
+    replaces:
+      'Those controllers have other values than your progress here, which would be set aside in a file. Adopt them?',
+    adopted: (id: string) => `The controllers ${id} are adopted, with their values. Their snapshots have new names.`,
     withoutProgress:
       'Your answers and results were in the lost folder. To get them from a backup or a hand-in: quorate import FILE',
-    removed: (id: string) => `The lab ${id} is removed.`
+    removed: (id: string) => `The controllers ${id} are removed.`
   }
 } as const
 
@@ -108,11 +109,12 @@ export const backupErrors = {
   }),
   'lab-lost': backup.lost.found,
   'lab-not-lost': (p: { id: string; known: Names }) => ({
-    message: `«${p.id}» is not a lab of yours whose data is gone. Nothing was changed.`,
-    fix: p.known.length > 0 ? `Name one of these: ${p.known.join(', ')}` : 'To look for such labs: quorate doctor'
+    message: `«${p.id}» names no controllers of yours whose data is gone. Nothing was changed.`,
+    fix:
+      p.known.length > 0 ? `Name one of these: ${p.known.join(', ')}` : 'To look for such controllers: quorate doctor'
   }),
   'adopt-has-lab': (p: { id: string }) => ({
-    message: `You have other controllers already, so the lab ${p.id} cannot be adopted.`,
+    message: `You have other controllers already, so the controllers ${p.id} cannot be adopted.`,
     fix: `To remove the present ones first: quorate destroy. To remove the old ones instead: quorate destroy --lost ${p.id}`
   })
 } as const

@@ -45,7 +45,7 @@ export const challenge = {
   waiting: 'The checks run again, because a system is still changing.',
   patience: 'After a change, some checks need up to a minute to pass.',
   help: 'Help is counted. The causes: quorate check --explain\nA hint: quorate hint. The lesson: quorate read --lesson',
-  experimentsLeft: 'The experiments have to pass, too: quorate check --behaviour',
+  experimentsLeft: 'The experiments have to pass, too: quorate check --experiments',
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
   howToEnd: 'Get your own cluster back: quorate challenge end',
   whatItWas: (nodes: string) => `This was done on ${nodes}:`,

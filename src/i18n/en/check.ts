@@ -213,7 +213,7 @@ export const check = {
       `${p.points} of ${p.possible} points: ${p.counts.join(', ')}`,
     left: {
       experiments: (p: { points: number; lab: string }) =>
-        `Experiments give ${p.points} more: quorate check ${p.lab} --behaviour`,
+        `Experiments give ${p.points} more: quorate check ${p.lab} --experiments`,
       questions: (p: { points: number; lab: string }) => `Questions give ${p.points} more: quorate quiz ${p.lab}`
     },
     counts: {

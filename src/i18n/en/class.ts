@@ -291,7 +291,7 @@ export const classErrors = {
     fits: number | undefined
     machines: readonly { name: string; left: number; lacks: 'memory' | 'disk' }[]
   }) => ({
-    message: `There is no room for ${learners(p.count)} with ${p.memory} GiB of memory and ${p.disk} GiB of disk each. ${p.machines
+    message: `The servers have no space for ${learners(p.count)} with ${p.memory} GiB of memory and ${p.disk} GiB of disk each. ${p.machines
       .map(({ name, left, lacks }) => `${name} has ${lacks} for ${left} more.`)
       .join(' ')}`,
     fix: [
@@ -363,7 +363,7 @@ export const classErrors = {
     fix: 'Wait until it is done, or stop it with Ctrl-C. The results that it has written are kept.'
   }),
   'class-lab-busy': (_: object) => ({
-    message: 'A command or a drill is at work on this lab, or its desk does not answer.',
+    message: 'A command or a drill is at work on these controllers, or its desk does not answer.',
     fix: 'Repeat the command later, or after: quorate class close LEARNER'
   }),
   'class-remains': (p: { servers: string }) => ({
@@ -412,7 +412,7 @@ export const classErrors = {
     each: number
     machines: readonly { server: string; free: number; needed: number }[]
   }) => ({
-    message: `The exam has not begun, because there is no room to save it with ${p.each} GiB for each learner. ${p.machines.map(({ server, free, needed }) => `${server} has ${free.toFixed(1)} GiB free, and needs ${needed.toFixed(1)}.`).join(' ')}`,
+    message: `The exam has not begun, because there is no space to save it with ${p.each} GiB for each learner. ${p.machines.map(({ server, free, needed }) => `${server} has ${free.toFixed(1)} GiB free, and needs ${needed.toFixed(1)}.`).join(' ')}`,
     fix: `${makeRoom} An exam with few services needs less; give its size with --disk.`
   }),
   'class-exam-removed': (p: { exam: string }) => ({

@@ -20,7 +20,7 @@ export const cli = {
     doctor: 'show what this machine has and lacks',
     up: 'create or start the three controllers',
     down: 'stop the three controllers',
-    destroy: 'remove the lab',
+    destroy: 'remove the controllers and their snapshots',
     status: 'show engine, Debian release, controllers, addresses and snapshots',
     shell: 'open a login shell on a controller',
     exec: 'run a command as root on a controller, or on `all`: quorate exec all -- CMD',
@@ -90,13 +90,13 @@ export const cli = {
     classGrade: 'grade the real controllers from this machine, and write a submission for each learner',
     classReopen: 'let one learner continue an exam that has ended',
     classRestore: 'roll a learner back, by default to the newest snapshot',
-    classShell: "open a shell in a copy of a learner's lab or saved exam",
+    classShell: "open a shell in a copy of a learner's controllers or saved exam",
     course: 'show or choose the course',
     courseUse: "use an instructor's course from now on; built-in goes back",
     classRecover: 'give learners a new desk; without names, move those whose server does not answer',
     classRemove: 'remove the seats of learners; without names, the whole class',
     classGate: 'run the gate of a desk (Quorate starts this itself)',
-    classHold: 'keep a lab unchanged while it is graded (Quorate starts this itself)',
+    classHold: 'keep controllers unchanged while they are graded (Quorate starts this itself)',
     ask: 'raise your hand in a class, with a short question if you like',
     messages: 'read the messages and the feedback of your instructor',
     gradeWorker: 'grade submissions for another process (Quorate starts this itself)',
@@ -140,7 +140,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     brightspace: 'fill in grades that Brightspace has exported',
     lintSubmissions: 'also say what the course does to the grades of these files, folders or ZIP archives',
     newLab: 'write a small, complete lab to start from; if the folder does not exist, also a course',
-    prefix: "first two numbers of the lab's addresses; 10.77 by default, or the next free ones",
+    prefix: "first two numbers of the controllers' addresses; 10.77 by default, or the next free ones",
     keepRecorded: 'with --record: keep its controllers, so that the next recording begins sooner',
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
     lesson: 'type the blocks of the lesson on new controllers, and check each task',
@@ -162,12 +162,12 @@ It completes the command quorate; in a clone, npm link creates that command.`
     speed: 'seconds of the recording in one second; 4 by default',
     rounds: 'how often each right repair is rehearsed, each time with another seed',
     clearPages: 'forget all pages, also open ones',
-    adopt: 'go on with the controllers of a lab whose data is gone',
-    destroyLost: 'remove a lab whose data is gone, and not the present one',
-    destroyAll: 'also image, template, package archive, pool and project, which all labs share',
+    adopt: 'go on with controllers whose data is gone',
+    destroyLost: 'remove controllers whose data is gone, and not the present ones',
+    destroyAll: 'also image, template, package archive, pool and project, which all controllers share',
     checkAll: 'all labs that share one cluster, except optional ones that you have not opened',
     only: 'show one check, or run one experiment',
-    behaviour: 'run the experiments too: they disturb the cluster, and put it back',
+    experiments: 'run the experiments too: they disturb the cluster, and put it back',
     watch: 'check again whenever something changes, until all checks pass',
     junit: 'also write the result as JUnit XML',
     answer: 'answer a question without a terminal: ID=VALUE',
@@ -199,7 +199,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
     examDisk: 'disk that one saved exam needs (default: 4)',
     reopenMinutes: 'the time from the moment when the learner continues',
     reason: 'the reason, which the gradebook shows',
-    savedExam: 'copy this saved exam instead of the present lab',
+    savedExam: 'copy this saved exam instead of the present controllers',
     shellNode: 'the controller (default: controller1)',
     removeExam: 'remove only the saved controllers of this graded exam',
     onePage: 'only this page: its number, or the id of its task',
@@ -240,7 +240,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
       "exec starts one program, without a shell. For a line of shell, write: quorate exec NODE -- bash -c 'LINE'"
   },
   status: {
-    lab: 'Lab: ',
+    lab: 'Controllers: ',
     snapshots: 'Snapshots: ',
     labStates: { absent: 'absent', stopped: 'stopped', running: 'running', partial: 'incomplete' },
     services: (time: string, bmc: string, pager: string, store: string, strip: string) =>
@@ -249,7 +249,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
       running: 'running',
       starting: 'starting',
       stopped: 'stopped',
-      waiting: 'waiting for the network of the lab',
+      waiting: 'waiting for the network of the controllers',
       blocked: 'cannot listen on its port'
     },
     fencing: (count: number) => (count === 1 ? 'Fencing:' : `Fencing, the last ${count}:`),
@@ -267,8 +267,8 @@ It completes the command quorate; in a clone, npm link creates that command.`
         restore: 'Restoring a snapshot was interrupted; the next command completes it.',
         rebuild: 'Rebuilding a controller was interrupted; the next command completes it.',
         delete: 'Deleting a snapshot was interrupted; the next command completes it.',
-        experiment: 'A behaviour check was interrupted; the next command puts back what it disturbed.',
-        destroy: 'Removing the lab was interrupted. Complete it with: quorate destroy'
+        experiment: 'An experiment was interrupted; the next command puts back what it disturbed.',
+        destroy: 'Removing the controllers was interrupted. Complete it with: quorate destroy'
       })[action]
   },
   box: {
@@ -300,7 +300,7 @@ It completes the command quorate; in a clone, npm link creates that command.`
   check: {
     passed: (lab: string) => `${lab} is passed.`,
     otherCluster: (lab: string) => `${lab} needs a prepared cluster. Build it with: quorate goto ${lab}`,
-    owesExperiments: (lab: string) => `To pass ${lab}, run its experiments: quorate check ${lab} --behaviour`,
+    owesExperiments: (lab: string) => `To pass ${lab}, run its experiments: quorate check ${lab} --experiments`,
     passedAndKept: (lab: string) => `${lab} is passed. The controllers are kept as they are now: snapshot ${lab}/done.`,
     everything: (lab: string) => `Every check with all its evidence: quorate check ${lab} --verbose`,
     readLesson: (lab: string) => `The lesson has the next steps: quorate read ${lab}`,
@@ -505,7 +505,7 @@ export const cliErrors = {
       : 'Give the letter of a choice (several as a,c) or a number, as the question asks.'
   }),
   'snapshot-kept': (p: { name: string }) => ({
-    message: `The snapshot ${p.name} is the lab's own: \`quorate goto\` and \`quorate reset\` need it.`,
+    message: `The snapshot ${p.name} is one of Quorate's own: \`quorate goto\` and \`quorate reset\` need it.`,
     fix: 'Nothing was deleted. It takes hardly any disk space.'
   })
 } as const

@@ -224,7 +224,7 @@ export const drillErrors = {
     fix: 'Choose one: quorate drill list'
   }),
   'drill-broken-off': (p: { drill: string }) => ({
-    message: `The drill ${p.drill} was broken off before it was judged, as happens after two hours, or when the lab or this machine is stopped. The run does not count, and the controllers are rolled back before their next use.`,
+    message: `The drill ${p.drill} was broken off before it was judged, as happens after two hours, or when the controllers or this machine are stopped. The run does not count, and the controllers are rolled back before their next use.`,
     fix: `Begin it again: quorate drill ${p.drill}`
   }),
   'drill-unanswered': (_: Record<string, never>) => ({

@@ -88,8 +88,8 @@ export const engineErrors = {
     fix: 'On a busy machine this passes: wait a little, look with quorate status, and repeat the command.'
   }),
   'machine-not-ours': (p: { name: string }) => ({
-    message: `There is a machine named ${p.name} that this lab did not make.`,
-    fix: 'Nothing was changed. Remove or rename that machine, or make a new lab: quorate destroy, then quorate up.'
+    message: `There is a machine named ${p.name} that is not one of your controllers.`,
+    fix: 'Nothing was changed. Remove or rename that machine, or make new ones: quorate destroy, then quorate up.'
   }),
   ...vagrant.errors
 } as const

@@ -91,8 +91,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'time-order': (p) =>
     ({
       journal: `The times of the journal run backwards, or past the submission, at ${p.at}.`,
-      looks: `The controllers were checked at ${p.at}, before the lab was created or after the submission.`,
-      lab: `By the journal, the lab was created at another time, ${p.at}.`
+      looks: `The controllers were checked at ${p.at}, before they were created or after the submission.`,
+      lab: `By the journal, the controllers were created at another time, ${p.at}.`
     })[p.what],
   'lab-not-created': (p) => `The journal does not say that the lab ${p.lab} was created.`,
   'machine-name': (p) => `The machine submitted as ${p.node} has the name «${p.found}».`,
@@ -214,10 +214,10 @@ export const grade = {
     journal: (p: { percent: number }) =>
       `Your journal fills ${p.percent}% of the size that a submission may have, mostly with results of checks. Hand in soon, and end quorate check --watch when you do not need it.`,
     journalTooLong:
-      'Your journal is longer than a submission may have, so this file will be refused. Tell your instructor, who can grade your lab itself: quorate grade',
+      'Your journal is longer than a submission may have, so this file will be refused. Tell your instructor, who can grade your controllers directly: quorate grade',
     written: (p: { file: string; student: string }) => `Written for ${p.student}: ${p.file}`,
     content:
-      'It holds your journal, what the probes printed on the three controllers, your configuration files without their secrets, the recordings of your drills with the commands in them, and the seed of your lab, from which the passwords of the lab can be worked out. Hand it to nobody but your instructor.'
+      'It holds your journal, what the probes printed on the three controllers, your configuration files without their secrets, the recordings of your drills with the commands in them, and your seed, from which the passwords of the lab can be worked out. Hand it to nobody but your instructor.'
   },
   names: (names: readonly string[]) => names.join(', '),
   evidence: {
@@ -227,26 +227,26 @@ export const grade = {
       `step ${p.step} on ${p.node}, exit code ${p.exitCode ?? '-'}`
   },
   none: 'No contradictions.',
-  weights: { refused: 'refused', withheld: 'look first', note: 'note' },
+  weights: { refused: 'refused', withheld: 'held back', note: 'note' },
   finding,
   edits: {
     decide:
-      'Below each "look first", copy one line into adjustments.yaml, and fill in the reason. A line about an edit holds for the whole class. Then repeat the command with --adjustments adjustments.yaml.',
+      'Below each "held back", copy one line into adjustments.yaml, and fill in the reason. A line about an edit holds for the whole class. Then repeat the command with --adjustments adjustments.yaml.',
     mark: (p: { before: number; now: number }) => `edits changed ${p.before} to ${p.now}`,
     lint: (p: { files: number; changed: number; held: number }) =>
       `${plural(p.files, 'submission', 'submissions')} graded with this course: ${p.changed} with other points than at the hand-in, ${p.held} held back by edits.`
   },
   proof:
-    'What this proves: each score comes from the raw outputs in the file, judged by your own course with the values of the seed that it names, and a file without a remark about its signature was not changed after it was signed. In a class on your servers, your own program read the controllers. What it cannot prove for a file that a learner sent: that the outputs came from real controllers. Learners are root on their own machines and could make them up. Values that differ per learner, the comparison of submissions, and grading on your own servers make that harder.',
+    'What this proves: each score comes from the raw outputs in the file, judged by your own course with the values of the seed that it names, and a file without a finding about its signature was not changed after it was signed. In a class on your servers, your own program read the controllers. What it cannot prove for a file that a learner sent: that the outputs came from real controllers. Learners are root on their own machines and could make them up. Values that differ per learner, the comparison of submissions, and grading on your own servers make that harder.',
   sum: (p: { graded: number; withheld: number; refused: number }) =>
     [
       `${plural(p.graded, 'submission', 'submissions')} graded`,
-      `${p.withheld} of them to look at first`,
+      `${p.withheld} of them held back`,
       `${p.refused} refused`
     ].join(', '),
   class: {
     title: 'Class',
-    standings: { graded: 'graded', withheld: 'look first', missing: 'missing', excused: 'excused' },
+    standings: { graded: 'graded', withheld: 'held back', missing: 'missing', excused: 'excused' },
     fell: (p: { newest: number; best: number; counts: string }) =>
       p.counts === 'best' ? `a later result has ${p.newest}` : `fell from ${p.best} to ${p.newest}`,
     rebuilt: (labs: readonly string[]) => `rebuilt: ${labs.join(' ')}`,
@@ -271,7 +271,7 @@ export const grade = {
     creditOf: (possible: number) => `Credit of ${possible}`,
     matrix: 'Students by checks',
     signs: { good: 'passed or right', bad: 'failed or wrong', open: 'not reached', unknown: 'could not be checked' },
-    remarks: 'Remarks'
+    remarks: 'Findings'
   }
 } as const
 
@@ -310,7 +310,7 @@ const adjustmentMistakes: Record<
   ],
   'file-id': (key, value) => [
     `the value «${value}» of «${key}» is not the id of a file.`,
-    'Copy the line that gradebook prints below its remark on the file. regrade shows the id of every file.'
+    'Copy the line that gradebook prints below its finding on the file. regrade shows the id of every file.'
   ],
   true: (key, value) => [
     `the value of «${key}» is «${value}», but can only be true.`,
@@ -325,7 +325,7 @@ export const gradeErrors = {
   }),
   'lab-ungraded': (p: { lab: string }) => ({
     message: `The lab ${p.lab} does not count for the grade of this course.`,
-    fix: `To see its points, run: quorate check ${p.lab} --behaviour. To make it count, the instructor removes it from \`ungraded\` in course.yaml.`
+    fix: `To see its points, run: quorate check ${p.lab} --experiments. To make it count, the instructor removes it from \`ungraded\` in course.yaml.`
   }),
   'exam-other-lab': (p: { lab: string; known: string }) => ({
     message: `${p.lab} is not part of the exam of this course, so it cannot be graded.`,

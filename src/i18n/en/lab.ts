@@ -18,7 +18,7 @@ export const lab = {
   notPrepared: (nodes: string) =>
     `Quorate could not prepare ${nodes} for running without KVM, so fence devices may not start there. To try again: quorate up`,
   notBack: (services: string) =>
-    `These services ran before the lab was stopped, and are not back: ${services}. A service starts by itself only if it is enabled. To see what is wrong: quorate check. To roll back: quorate reset`,
+    `These services ran before the controllers were stopped, and are not back: ${services}. A service starts by itself only if it is enabled. To see what is wrong: quorate check. To roll back: quorate reset`,
   overloaded: 'This machine is overloaded, so the controllers answer late. End other programs, or wait.',
   overloadedInUi:
     'This machine is overloaded. Checks and cluster keep their last state; ? marks a check that fails meanwhile.',
@@ -77,24 +77,27 @@ export const labErrors = {
         message: `Quorate is already open in another terminal (process ${p.pid}).`,
         fix: `Go on in that terminal, or leave Quorate there with q. If you cannot find it, run: kill ${p.pid}`
       },
-      'this-process': { message: 'Quorate is still busy with the lab.', fix: 'Wait until it is done, then try again.' },
+      'this-process': {
+        message: 'Quorate is still busy with the controllers.',
+        fix: 'Wait until it is done, then try again.'
+      },
       other: {
-        message: `Another Quorate is working on this lab: «${p.command}», process ${p.pid}, since ${p.since}.`,
+        message: `Another Quorate is working on these controllers: «${p.command}», process ${p.pid}, since ${p.since}.`,
         fix: 'Wait until it is done, or end that process; what it leaves unfinished is finished by the next command.'
       }
     })[p.holder ?? 'other'],
-  'lab-absent': (_: object) => ({ message: 'There is no lab yet.', fix: 'Run: quorate up' }),
+  'lab-absent': (_: object) => ({ message: 'There are no controllers yet.', fix: 'Run: quorate up' }),
   'lab-broken-off': (p: { name: string }) => ({
-    message: `The removal of the lab was interrupted: parts of lab ${p.name} still exist.`,
+    message: `The removal of the controllers was interrupted: parts of the set ${p.name} still exist.`,
     fix: 'Run: quorate destroy'
   }),
   'lab-elsewhere': (p: { engine: string; asked: string }) => ({
-    message: `The lab of this home runs on ${p.engine}, not on ${p.asked}.`,
+    message: `The controllers of this home run on ${p.engine}, not on ${p.asked}.`,
     fix: `Leave out --engine, or use another home: QUORATE_HOME=… quorate --engine ${p.asked} up`
   }),
   'lab-otherwise': (p: { option: string; has: string; asked: string }) => ({
-    message: `The lab exists already, with ${p.option} ${p.has}, not ${p.asked}.`,
-    fix: `Leave out ${p.option}, or remove the lab first: quorate destroy`
+    message: `The controllers exist already, with ${p.option} ${p.has}, not ${p.asked}.`,
+    fix: `Leave out ${p.option}, or remove the controllers first: quorate destroy`
   }),
   'size-of-containers': (p: { size: string }) => ({
     message: `Controllers that are containers share the memory and the processors of this machine: none of them has a size, so --size ${p.size} would change nothing.`,
@@ -106,19 +109,19 @@ export const labErrors = {
   }),
   'box-too-late': (_: object) => ({
     message: 'The controllers exist already, so another box would not change them.',
-    fix: 'Leave out --box, or remove the lab first: quorate destroy'
+    fix: 'Leave out --box, or remove the controllers first: quorate destroy'
   }),
   'prefix-invalid': (p: { prefix: string }) => ({
-    message: `${p.prefix} is not a prefix for the lab's networks.`,
+    message: `${p.prefix} is not a prefix for the networks of the controllers.`,
     fix: 'Give the first two numbers of a private network, from 10.0 to 10.255, such as 10.78.'
   }),
   'prefix-taken': (p: { prefix: string; by: string | undefined; free: string }) => ({
-    message: `This machine uses addresses that begin with ${p.prefix} already (${p.by ?? 'a lab that is just being made'}).`,
+    message: `This machine uses addresses that begin with ${p.prefix} already (${p.by ?? 'controllers that are just being made'}).`,
     fix: `Choose another prefix: quorate up --prefix ${p.free}`
   }),
   'controllers-gone': (p: { nodes: string }) => ({
     message: `Somebody removed ${p.nodes} from the engine, and its snapshots with it.`,
-    fix: 'This lab cannot be repaired. Make a new one: quorate destroy, then quorate up. Your progress is kept.'
+    fix: 'These controllers cannot be repaired. Make new ones: quorate destroy, then quorate up. Your progress is kept.'
   }),
   'controllers-not-running': (p: { nodes: string }) => ({
     message: `Not running: ${p.nodes}.`,
@@ -154,7 +157,7 @@ export const labErrors = {
   }),
   'snapshot-wrong-machine': (p: { node: string; expected: string; observed: string }) => ({
     message: `After the restore, ${p.node} is not the machine that was saved: expected ${p.expected}, found ${p.observed}.`,
-    fix: 'Do not go on with this lab. Restore again, or make a new one: quorate destroy, then quorate up.'
+    fix: 'Do not go on with these controllers. Restore again, or make new ones: quorate destroy, then quorate up.'
   }),
   'host-trouble': (p: { trouble: keyof typeof check.experiment.troubles }) => ({
     message: `There is no verdict, because ${check.experiment.troubles[p.trouble]} in each try. Your cluster is not the cause.`,
@@ -211,6 +214,6 @@ export const labErrors = {
   }),
   'script-failed': (p: { script: string; node: string; exitCode: number; detail: string }) => ({
     message: `${p.script} failed on ${p.node} with exit code ${p.exitCode}: ${p.detail}`,
-    fix: 'Look at the controller, or roll the lab back and try again: quorate reset'
+    fix: 'Look at the controller, or roll back and try again: quorate reset'
   })
 } as const

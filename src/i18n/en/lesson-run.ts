@@ -2,7 +2,7 @@ import type { CheckProblem } from '../../prove/lesson/fault.ts'
 
 /** `verify --lesson` */
 export const lessonRun = {
-  question: 'Three new controllers are created for the lesson; your own lab is not touched. Go on?',
+  question: 'Three new controllers are created for the lesson; your own are not touched. Go on?',
   noBlocks: (lab: string) => `${lab}: the lesson has no blocks to type.`,
   green: 'green after the blocks of the lesson',
   counts: (p: { blocks: number; skipped: number; faults: number }) =>

@@ -4,7 +4,7 @@ import type { StatusCounts } from '../../prove/recording/status.ts'
 /** Recorded proofs: `verify --record` and `verify --replay`. */
 export const recordings = {
   question: (count: number) =>
-    `${count === 1 ? 'One state has' : `${count} states have`} to be recorded. Three new controllers are created for that; your own lab is not touched. Go on?`,
+    `${count === 1 ? 'One state has' : `${count} states have`} to be recorded. Three new controllers are created for that; your own are not touched. Go on?`,
   title: (lab: string, release: number) => `${lab} on Debian ${release}`,
   fault: (fault: RecordingFault) =>
     fault.kind === 'stale'

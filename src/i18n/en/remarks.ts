@@ -6,8 +6,8 @@ interface Where {
 export const remarks = {
   title: (count: number) =>
     count === 1
-      ? 'A second look: no check has judged this setting. It may be fine.'
-      : `A second look: no check has judged these ${count} settings. They may be fine.`,
+      ? 'A remark: no check has judged this setting. It may be fine.'
+      : `Remarks: no check has judged these ${count} settings. They may be fine.`,
   kinds: {
     differs: ({ place, nodes }: Where) => `${place}, only on ${nodes}`,
     lacks: ({ place, nodes }: Where) => `${place}, missing on ${nodes}`,

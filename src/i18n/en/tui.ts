@@ -257,9 +257,9 @@ export const tui = {
     'engine-lost':
       'Press u, in a lab or in the list of labs, to start it again. The interrupted command is finished or undone then.',
     'engine-full': 'Delete snapshots that you no longer need: press s to see them, and d to delete the chosen one.',
-    'controllers-not-up': 'To roll the lab back, press s, then Enter on a snapshot.',
+    'controllers-not-up': 'To roll the controllers back, press s, then Enter on a snapshot.',
     'controller-silent':
-      'Press 1, 2 or 3 to look inside in a shell. To roll the lab back, press s, then Enter on a snapshot.',
+      'Press 1, 2 or 3 to look inside in a shell. To roll the controllers back, press s, then Enter on a snapshot.',
     'services-not-back': 'Look at one of them in a shell: systemctl status SERVICE',
     'lab-ungraded': 'To hand in the labs that count, press H in the list of labs.',
     'nothing-to-undo': 'To see the states that you can restore, press Esc, then s.',
@@ -349,8 +349,8 @@ export const tui = {
     zoom: { brief: 'zoom', long: 'enlarge the pane to the whole window, or undo it' },
     split: {
       brief: 'split',
-      long: 'less or more room for the lesson above the shell',
-      each: { [-1]: 'less room for the lesson above the shell', 1: 'more room for the lesson above the shell' }
+      long: 'less or more space for the lesson above the shell',
+      each: { [-1]: 'less space for the lesson above the shell', 1: 'more space for the lesson above the shell' }
     },
     hide: { brief: 'hide', long: 'hide the pane' },
     unhide: { brief: 'show all', long: 'show all panes again' },
@@ -384,7 +384,7 @@ export const tui = {
     skip: { brief: 'skip', long: 'skip the prediction, and show its outcome' },
     dismiss: { brief: 'hide a remark', long: 'hide a remark until its line changes' },
     summary: { brief: 'what you built', long: 'what is left, what you built, and what comes next' },
-    snapshots: { brief: 'snapshots', long: 'snapshots of the lab: save, restore, delete' },
+    snapshots: { brief: 'snapshots', long: 'snapshots of the controllers: save, restore, delete' },
     saveSnapshot: { brief: 'save', long: 'save a snapshot of all three controllers' },
     restoreSnapshot: { brief: 'restore', long: 'restore all controllers to the chosen snapshot' },
     deleteSnapshot: { brief: 'delete', long: 'delete the chosen snapshot' },

@@ -31,7 +31,7 @@ That downloads about 1 GB, and takes up to 12 GB of disk and 6 GB of memory. Eac
     fix: 'Run: quorate up'
   }),
   labIsHere:
-    'This computer has a lab of its own, so the command runs here. To move into the virtual machine, first run: quorate destroy. Your progress is kept.',
+    'This computer has controllers of its own, so the command runs here. To move into the virtual machine, first run: quorate destroy. Your progress is kept.',
   lowDisk: (p: { folder: string; free: number }) =>
     `Only ${p.free} GB are free on the disk of ${p.folder}. Free some space now: if it gets full, the virtual machine may not start again, and your progress is in there.`,
   localProxy:
@@ -59,7 +59,7 @@ export const vmErrors = {
     } Then repeat the command. If you have Vagrant: quorate --engine vagrant`
   }),
   'vm-manager-gone': (p: { kind: Kind; file: string }) => ({
-    message: `Your lab and your progress are in a virtual machine of ${names[p.kind]}, which is not found on this computer.`,
+    message: `Your controllers and your progress are in a virtual machine of ${names[p.kind]}, which is not found on this computer.`,
     fix: `Install ${names[p.kind]} again, or add its folder to PATH. If you have removed that machine yourself, delete ${p.file}`
   }),
   'vm-memory-small': (p: { memory: number; needed: number }) => ({

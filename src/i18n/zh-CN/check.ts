@@ -191,7 +191,7 @@ export const check = {
       `得分 ${p.points}，满分 ${p.possible}：${p.counts.join('，')}`,
     left: {
       experiments: (p: { points: number; lab: string }) =>
-        `演练还可得 ${p.points} 分：quorate check ${p.lab} --behaviour`,
+        `演练还可得 ${p.points} 分：quorate check ${p.lab} --experiments`,
       questions: (p: { points: number; lab: string }) => `答题还可得 ${p.points} 分：quorate quiz ${p.lab}`
     },
     counts: {

@@ -54,7 +54,7 @@ export const classes: Messages['class'] = {
     `${p.of} 名学生中有 ${p.count} 名失败：${p.names}。原因见上文${p.canRepeat ? '；这条命令可以重复运行' : ''}。`,
   nextAdd: '添加学生：quorate class add --roster 文件',
   nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
-  nextGradebook: (words) => `生成成绩表：quorate gradebook ${words}`,
+  nextGradebook: (words) => `生成成绩册：quorate gradebook ${words}`,
   copyLeft: '有一份副本还留在服务器上，下一条班级命令会删除它。已经写出的成绩仍然有效。',
   anyLearner: '学生',
   sameReason: '因同样的原因失败',
@@ -100,7 +100,7 @@ export const classes: Messages['class'] = {
     question: '重新开放考试吗？',
     told: (p) =>
       `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。请在 ${p.within} 分钟内继续：在界面中按 E，或使用 exam 命令。`,
-    done: (p) => `${p.name} 可以在 ${p.within} 分钟内继续，之后有 ${p.minutes} 分钟作答。成绩表会显示你写的原因。`,
+    done: (p) => `${p.name} 可以在 ${p.within} 分钟内继续，之后有 ${p.minutes} 分钟作答。成绩册会显示你写的原因。`,
     next: (exam) => `考试需要由你的电脑计时，请现在运行：quorate class exam ${exam}`
   },
   restore: {
@@ -211,7 +211,7 @@ export const classes: Messages['class'] = {
     newMessage: '有新消息：按 m',
     noMessages: '没有来自教师的消息。',
     historyRead: '教师查看了你最近在课桌和控制节点上输入的命令。',
-    raised: '你已举手，教师会在班级列表里看到。要放下，请运行：quorate ask --done',
+    raised: '你已举手，教师会在全班列表里看到。要放下，请运行：quorate ask --done',
     lowered: '你的手已放下。',
     handUp: '你已举手',
     watched: '教师正在查看你的实验'

@@ -138,7 +138,7 @@ const problems = {
     '英文与中文完全相同：没有翻译。如果课程只用一种语言，请在 course.yaml 里写上 `languages: [en]` 或 `languages: [zh-CN]`。',
   'one-language-variable': (p) => `{{${p.name}}} 只出现在 ${p.locale} 的文字里。`,
   'section-missing': (p) => `讲义没有任务“${p.task}”的小节：## … {#${p.task}}`,
-  'sheet-lacks': (p) => `检查“${p.check}”用到了 {{${p.name}}}，但任务单没有给出这个值，学员无从得知。`,
+  'sheet-lacks': (p) => `检查“${p.check}”用到了 {{${p.name}}}，但任务单没有给出这个值，学生无从得知。`,
   'repair-unseen': (p) => `只有演练能发现错误“${p.name}”，排障挑战开始时所有检查都会通过。请把它从“repairs”中去掉。`,
   'review-missing': (p) => `复盘没有原因“${p.cause}”的小节：## … {#${p.cause}}`,
   'sections-differ': (p) => `各小节与 ${p.other} 的小节不同，或顺序不同。`,
@@ -194,7 +194,7 @@ const example = {
   course: '新课程',
   title: '新实验',
   summary: '用一两句话说明这个实验要搭建什么，显示在实验列表里。',
-  introduction: '在这里介绍这个实验：没有它会出什么问题，它又是怎样工作的。学员最先读到的就是这一段。',
+  introduction: '在这里介绍这个实验：没有它会出什么问题，它又是怎样工作的。学生最先读到的就是这一段。',
   task: '在每个控制节点上安装 memcached',
   section: '每个任务都有这样一个小节，说明要做什么、为什么这样做；随后由检查来查看控制节点。在每个控制节点上执行：',
   hints: {
@@ -217,7 +217,7 @@ const example = {
   diagnosis: '{{node}} 上的 memcached 没有运行，它保存的键已经丢失。',
   /** Comments in `lab.yaml`, for its author. */
   comments: {
-    tasks: '学员要逐步完成的任务。每个任务在讲义里有一个小节，在 solution/ 里有一个脚本。',
+    tasks: '学生要逐步完成的任务。每个任务在讲义里有一个小节，在 solution/ 里有一个脚本。',
     checks: '任务完成后，控制节点必须满足的条件。',
     quiz: '与讲义内容有关的题目。',
     mistakes: '检查必须能发现的错误配置：脚本在 mistakes/ 里，在参考解答之后运行。',
@@ -240,7 +240,7 @@ export const course = {
     placeholders: (lab: string) =>
       `像 ‹这样› 的名称代表你自己的取值，在 Quorate 中打开实验 ${lab} 就能看到。每个 ____ 都需要你自己填写。`,
     command: '如果 shell 找不到命令 `quorate`，请在克隆的目录里改用 `npm start --`。',
-    hiddenBlock: '学员看过最后一条提示之后才能看到这段代码',
+    hiddenBlock: '学生看过最后一条提示之后才能看到这段代码',
     onHost: '在你自己的电脑或课桌上'
   },
   example,

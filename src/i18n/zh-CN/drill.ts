@@ -183,7 +183,7 @@ export const drill = {
     unhealthy: (checks: string) => `之前或之后未通过：${checks}`
   },
   noRun: '还没有计入成绩的演习。',
-  quoted: (notes: string) => `学员的总结：${notes}`,
+  quoted: (notes: string) => `学生的总结：${notes}`,
   ui: {
     beginning: '正在开始演习',
     ending: '正在为演习评分',

@@ -77,7 +77,7 @@ export const examErrors = {
   }),
   'exam-not-taken': (p) => ({
     message: `没有参加考试 ${p.exam}，因此没有可评分的内容。`,
-    fix: '成绩表里对应的单元格会留空，除非教师在调整文件里给分。'
+    fix: '成绩册里对应的单元格会留空，除非教师在调整文件里给分。'
   }),
   'exam-graded-by-instructor': (_) => ({
     message: '在班级里，考试由教师保存和评分。',

@@ -256,7 +256,7 @@ export const grade = {
     creditOf: (possible: number) => `得分（满分 ${possible}）`,
     matrix: '学生与检查对照',
     signs: { good: '通过或正确', bad: '未通过或错误', open: '尚未做到', unknown: '无法检查' },
-    remarks: '备注'
+    remarks: '核对结果'
   }
 } as const
 
@@ -286,7 +286,7 @@ const adjustmentMistakes: Record<
   date: (key, value) => [`“${key}”的值“${value}”不是日期。`, '请把年份写在前面，例如 2027-03-08 或 2027-03-08 12:00。'],
   'file-id': (key, value) => [
     `“${key}”的值“${value}”不是文件的编号。`,
-    '请复制 gradebook 在该文件的备注下面给出的那一行。regrade 会显示每个文件的编号。'
+    '请复制 gradebook 在该文件的核对结果下面给出的那一行。regrade 会显示每个文件的编号。'
   ],
   true: (key, value) => [`“${key}”的值是“${value}”，但它只能是 true。`, '要撤销一条调整，请删除这一项。']
 }
@@ -298,7 +298,7 @@ export const gradeErrors = {
   }),
   'lab-ungraded': (p: { lab: string }) => ({
     message: `实验 ${p.lab} 不计入这门课程的成绩。`,
-    fix: `要查看它的得分，请运行：quorate check ${p.lab} --behaviour。如果要计入成绩，教师需要把它从 course.yaml 的 \`ungraded\` 中删除。`
+    fix: `要查看它的得分，请运行：quorate check ${p.lab} --experiments。如果要计入成绩，教师需要把它从 course.yaml 的 \`ungraded\` 中删除。`
   }),
   'exam-other-lab': (p: { lab: string; known: string }) => ({
     message: `${p.lab} 不在这门课程的考试范围内，没有可以评分的内容。`,

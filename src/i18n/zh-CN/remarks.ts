@@ -4,7 +4,7 @@ interface Where {
 }
 
 export const remarks = {
-  title: (count: number) => `复查：以下 ${count} 项设置没有经过任何检查。它们可能没有问题。`,
+  title: (count: number) => `复查意见：以下 ${count} 项设置没有经过任何检查。它们可能没有问题。`,
   kinds: {
     differs: ({ place, nodes }: Where) => `${place}，只有 ${nodes} 上有`,
     lacks: ({ place, nodes }: Where) => `${place}，${nodes} 上缺少`,

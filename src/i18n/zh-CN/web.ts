@@ -2,9 +2,9 @@ import type { Messages } from '../messages.ts'
 
 export const web: Messages['web'] = {
   serving: (url) =>
-    `班级的地址是 ${url}。按 Ctrl-C 停止服务，各课桌的屏幕内容会保留。\n学生的链接：quorate class list --out logins.csv\n你的班级列表的链接：quorate class link --room`,
+    `班级的地址是 ${url}。按 Ctrl-C 停止服务，各课桌的屏幕内容会保留。\n学生的链接：quorate class list --out logins.csv\n你的全班列表的链接：quorate class link --room`,
   selfSigned: '证书是自签名的，浏览器会发出警告，而且只有本机能连接。正式上课请看 docs/classes.zh-CN.md。',
-  room: '班级列表',
+  room: '全班列表',
   opened: '已连接',
   closed: '已断开',
   notReloaded: (file, detail) => `${file} 有改动但无法使用，继续使用原来的内容：${detail}`,

@@ -8,7 +8,7 @@ import { defect, environmentError, Interrupted, QuorateError } from '../../commo
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import type { CourseLab } from '../../course/course.ts'
+import { type CourseLab, resourcesOf } from '../../course/course.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions } from '../../engine/engine.ts'
 import { availableMemory } from '../../engine/host.ts'
@@ -21,7 +21,7 @@ import { findDamage } from '../inspect/damage.ts'
 import { machineLock } from '../store/machine-lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 
-type Lab = Pick<CourseLab, 'id' | 'packages' | 'room'>
+type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources' | 'room'>
 
 const archiveOf = ({ id }: Lab): string => `/srv/packages-${id}`
 
@@ -58,26 +58,27 @@ export const lackingPackages = async (controllers: Controllers, lab: Lab): Promi
 }
 
 /** Prints the available memory and disk space, in KiB. */
-const printRoom = `awk '/^MemAvailable/ { print $2 }' /proc/meminfo; df --output=avail -k / | tail -n 1`
+const printResources = `awk '/^MemAvailable/ { print $2 }' /proc/meminfo; df --output=avail -k / | tail -n 1`
 
 /** @throws environment error `lab-no-room` where a controller or the lab host lacks the memory or disk for a lab */
-const requireRoom = async (
+const requireResources = async (
   controllers: Controllers,
-  { id, room }: Lab,
+  lab: Lab,
   nodes: readonly NodeName[],
   { signal }: Job
 ): Promise<void> => {
-  if (room === undefined) return
+  const resources = resourcesOf(lab)
+  if (resources === undefined) return
   const require = (kind: 'memory' | 'disk', bytes: number, node?: NodeName): void => {
-    const needed = room[kind] * (node === undefined ? nodes.length : 1)
+    const needed = resources[kind] * (node === undefined ? nodes.length : 1)
     const free = Math.floor(bytes / megabyte)
-    if (free < needed) throw environmentError('lab-no-room', { lab: id, kind, node: node ?? '', needed, free })
+    if (free < needed) throw environmentError('lab-no-room', { lab: lab.id, kind, node: node ?? '', needed, free })
   }
   // A desk sees only its own memory. That of its controllers is reserved.
   if (!isInDesk()) require('memory', availableMemory())
   require('disk', (await controllers.space()).free)
   for (const node of nodes) {
-    const [memory, disk] = (await demand(controllers, node, printRoom, { signal })).split('\n')
+    const [memory, disk] = (await demand(controllers, node, printResources, { signal })).split('\n')
     require('memory', Number(memory) * 1024, node)
     require('disk', Number(disk) * 1024, node)
   }
@@ -112,7 +113,7 @@ const provideOn = async (
   job: Job
 ): Promise<void> => {
   if (nodes.length === 0) return
-  await requireRoom(controllers, lab, nodes, job)
+  await requireResources(controllers, lab, nodes, job)
   const { signal } = job
   const copy = async (archive: string, to: readonly NodeName[]): Promise<void> => {
     for (const node of to) {

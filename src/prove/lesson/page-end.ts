@@ -63,7 +63,7 @@ export const judgePageEnd = (
   })
 
 /**
- * In the middle of a lab, `quorate check --behaviour` fails in any case. So the results of its experiments are judged.
+ * In the middle of a lab, `quorate check --experiments` fails in any case. So the results of its experiments are judged.
  * @param journal the lines that were written during the last page
  */
 export const judgeExperiments = (

@@ -58,11 +58,17 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[
   ]
 }
 
+/** Both names of this option are one command, so the choice between them makes no recording stale. */
+const withFirstNames = (text: string): string => text.replaceAll('--experiments', '--behaviour')
+
 /** Without the prose, the numbers of lines and the ids of blocks. A comment in a block counts, because it is typed. */
 const stampOfPages = (pages: readonly Page[]): string =>
   digest(
     pages.flatMap(({ task, steps, later }) => [
-      ...steps.flatMap(({ line, ...step }) => (step.kind === 'skip' ? [] : { ...step, id: undefined })),
+      ...steps.flatMap(({ line, ...step }) => {
+        if (step.kind === 'skip') return []
+        return { ...step, ...(step.kind === 'host' && { text: withFirstNames(step.text) }), id: undefined }
+      }),
       ...(task === undefined ? [] : [{ task, later }])
     ])
   )

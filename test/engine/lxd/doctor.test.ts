@@ -517,9 +517,9 @@ describe('groupName', () => {
 })
 
 describe('the words of findings', () => {
-  it('promise a missing image or box only to a new lab, because controllers that exist do not need it', () => {
+  it('promise a missing image or box only to new controllers, because those that exist do not need it', () => {
     for (const id of ['lxd.image', 'vagrant.box'] as const) {
-      expect(en.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/controllers that exist .*for a new lab,/i)
+      expect(en.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/controllers that exist .*for new controllers,/i)
       expect(zhCN.doctor.findings[id].warn({ detail: '' }).fix).toMatch(/已有的控制节点.*新建实验环境时，/)
     }
   })

@@ -63,7 +63,7 @@ describe('a lock', () => {
     const refused = (await acquire(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
     expect(refused.code).toBe('lab-busy')
     expect(refused.render(await loadMessages('en'))).toMatchObject({
-      message: 'Quorate is still busy with the lab.',
+      message: 'Quorate is still busy with the controllers.',
       fix: 'Wait until it is done, then try again.'
     })
     await lock.release()

@@ -23,14 +23,14 @@ describe('a notice', () => {
 
   it('says what an error says, and what to do', () => {
     expect(formatError(environmentError('prefix-invalid', { prefix: 'x' }), en)).toBe(
-      "x is not a prefix for the lab's networks. Give the first two numbers of a private network, from 10.0 to 10.255, such as 10.78."
+      'x is not a prefix for the networks of the controllers. Give the first two numbers of a private network, from 10.0 to 10.255, such as 10.78.'
     )
     expect(formatError(environmentError('engine-permission', {}), zhCN)).toMatch(/。[^ ]/)
   })
 
   it('names a key where there is one for it, and not the command that does the same', () => {
     expect(formatError(environmentError('lab-absent', {}), en)).toBe(
-      'There is no lab yet. Press u, in a lab or in the list of labs, to set up three controllers.'
+      'There are no controllers yet. Press u, in a lab or in the list of labs, to set up three controllers.'
     )
     expect(formatError(environmentError('lab-absent', {}), zhCN)).toBe(
       '实验环境还没有创建。在实验或实验列表里按 u，创建三个控制节点。'

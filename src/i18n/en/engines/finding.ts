@@ -10,6 +10,6 @@ export const disk = (needed: string) =>
     ({ detail }) => ({ message: `${detail} of disk are free.` }),
     ({ detail }) => ({
       message: `Only ${detail} of disk are free where the controllers live; a whole course with snapshots takes ${needed}.`,
-      fix: 'Free some space, or make the disk larger. If you have a lab, you can delete snapshots: quorate snapshot list, quorate snapshot delete NAME'
+      fix: 'Free some space, or make the disk larger. If you have controllers, you can delete snapshots: quorate snapshot list, quorate snapshot delete NAME'
     })
   )

@@ -41,7 +41,7 @@ export const hostFindings = {
     () => ({ message: 'The controllers reach one another with TCP and UDP, on both networks.' }),
     ({ detail }) => ({
       message: `The controllers do not reach one another: controller1 gets no answer from ${detail}.`,
-      fix: 'If you did not cause that in a lab, the firewall of this machine drops their packets. These rules hold for every lab, also after a restart. With ufw: sudo ufw route allow in on qr+ out on qr+. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+, then sudo firewall-cmd --reload. With Docker: run sudo systemctl edit docker, enter the lines [Service] and ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT, and restart Docker. In WSL, all distributions share one network: put the rule into the distribution that has Docker or ufw.'
+      fix: 'If you did not cause that in a lab, the firewall of this machine drops their packets. These rules hold for all controllers, also after a restart. With ufw: sudo ufw route allow in on qr+ out on qr+. With firewalld: sudo firewall-cmd --permanent --zone=trusted --add-interface=qr+, then sudo firewall-cmd --reload. With Docker: run sudo systemctl edit docker, enter the lines [Service] and ExecStartPost=iptables -I FORWARD -i qr+ -o qr+ -j ACCEPT, and restart Docker. In WSL, all distributions share one network: put the rule into the distribution that has Docker or ufw.'
     })
   ),
   'lab.port': finding(

@@ -88,14 +88,14 @@ export const lxd = {
     'lxd.watchers': finding(
       ({ detail }) => ({ message: `Enough inotify instances are allowed for the controllers (${detail}).` }),
       ({ detail }) => ({
-        message: `Only ${detail} inotify instances are allowed, which all controllers of all labs share: with another lab, controllers would come up without addresses.`,
+        message: `Only ${detail} inotify instances are allowed, which all controllers on this machine share: further controllers would come up without addresses.`,
         fix: 'Run: quorate doctor --fix, which raises fs.inotify.max_user_instances for now and for later starts.'
       })
     ),
     'lxd.keys': finding(
       ({ detail }) => ({ message: `The kernel's quota of keys is enough for the controllers (${detail}).` }),
       ({ detail }) => ({
-        message: `The kernel's quota of keys (${detail}), which all controllers of all labs share, is too low: mounts such as /tmp may fail when a controller boots.`,
+        message: `The kernel's quota of keys (${detail}), which all controllers on this machine share, is too low: mounts such as /tmp may fail when a controller boots.`,
         fix: 'Run: quorate doctor --fix, which raises kernel.keys.maxkeys or maxbytes for now and for later starts.'
       })
     ),
@@ -150,7 +150,7 @@ export const lxd = {
       () => ({ message: 'The controller image and its template are ready.' }),
       () => ({
         message: 'There is no controller image of this version of Quorate yet.',
-        fix: 'Nothing to do: controllers that exist go on without it. For a new lab, `quorate up` builds it, which takes one to three minutes and a network.'
+        fix: 'Nothing to do: controllers that exist go on without it. For new controllers, `quorate up` builds it, which takes one to three minutes and a network.'
       })
     ),
     'lxd.self-test': finding(

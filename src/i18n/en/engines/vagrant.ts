@@ -37,7 +37,7 @@ export const vagrant = {
     'vagrant.provider': finding(
       ({ detail }) => ({ message: `Vagrant runs the machines on ${detail}.` }),
       () => ({
-        message: 'Vagrant has no provider here that can run three machines with the networks of a lab.',
+        message: 'Vagrant has no provider here that can run three machines with the networks that controllers need.',
         fix: 'Install libvirt (quorate doctor --engine vagrant --fix) or VirtualBox. If you have set VAGRANT_DEFAULT_PROVIDER, check its value.'
       })
     ),
@@ -75,26 +75,26 @@ export const vagrant = {
       () => ({ message: 'The programs that build a box are installed.' }),
       ({ detail }) => ({
         message: `Programs that build a box are missing. Their packages: ${detail}`,
-        fix: 'Only a new lab needs them. Run: quorate doctor --engine vagrant --fix'
+        fix: 'Only new controllers need them. Run: quorate doctor --engine vagrant --fix'
       })
     ),
     'vagrant.box': finding(
       ({ detail }) => ({ message: `The box for the controllers is ${detail}.` }),
       ({ detail }) => ({
         message: `The box for new controllers, ${detail}, is not in Vagrant yet.`,
-        fix: 'Controllers that exist go on without it. For a new lab, quorate up builds it.'
+        fix: 'Controllers that exist go on without it. For new controllers, quorate up builds it.'
       })
     ),
     'vagrant.box-source': finding(
       () => ({ message: 'This machine can build a box.' }),
       ({ detail }) => ({
-        message: `A new lab needs a box for ${detail}, and this machine cannot build one.`,
+        message: `New controllers need a box for ${detail}, and this machine cannot build one.`,
         fix: boxWays
       })
     ),
     'vagrant.range': finding(
-      () => ({ message: 'VirtualBox allows the addresses of labs.' }),
-      () => ({ message: 'VirtualBox does not allow the addresses of labs.', fix: allowRange })
+      () => ({ message: 'VirtualBox allows the addresses of the controllers.' }),
+      () => ({ message: 'VirtualBox does not allow the addresses of the controllers.', fix: allowRange })
     ),
     'vagrant.disk': disk('40 GiB'),
     'vagrant.memory': finding(
@@ -128,7 +128,7 @@ export const vagrant = {
     }),
     'vagrant-encoding': encoding,
     'vagrant-range': (p: { detail: string }) => ({
-      message: `VirtualBox does not allow the addresses of the lab: ${p.detail}`,
+      message: `VirtualBox does not allow the addresses of the controllers: ${p.detail}`,
       fix: allowRange
     }),
     'vagrant-box': (p: { detail: string }) => ({
@@ -136,7 +136,7 @@ export const vagrant = {
       fix: boxWays
     }),
     'box-needed': (p: { provider: string; release: number }) => ({
-      message: `A new lab needs a box with Debian ${p.release} for ${p.provider}, and this machine cannot build one.`,
+      message: `New controllers need a box with Debian ${p.release} for ${p.provider}, and this machine cannot build one.`,
       fix: boxWays
     }),
     'box-not-as-user': (p: { provider: string; release: number }) => ({
@@ -152,7 +152,7 @@ export const vagrant = {
       fix: 'Check the file, URL or name, and that the box is made for your provider and processor. A server has to send a metadata.json as application/json. A name needs a catalogue in VAGRANT_SERVER_URL, because HashiCorp has announced the end of its public one. An instructor makes a file with: quorate box build --provider virtualbox'
     }),
     'vagrant-locked': (p: { detail: string }) => ({
-      message: `Another Vagrant process is working on this machine of the lab: ${p.detail}`,
+      message: `Another Vagrant process is working on this controller: ${p.detail}`,
       fix: 'Wait until it has ended, then repeat the command.'
     }),
     'vagrant-version': (p: { detail: string }) => ({
@@ -160,8 +160,8 @@ export const vagrant = {
       fix: 'Install a newer Vagrant (2.3 or later; 2.4.9 or later for VirtualBox 7.2) and a provider that it supports.'
     }),
     'vagrant-name-taken': (p: { detail: string }) => ({
-      message: `The name or the addresses of the lab are already in use on this machine: ${p.detail}`,
-      fix: 'Nothing was changed. Remove what uses them, or make the lab with other addresses: quorate destroy, then quorate up --prefix 10.N'
+      message: `The name or the addresses of the controllers are already in use on this machine: ${p.detail}`,
+      fix: 'Nothing was changed. Remove what uses them, or make the controllers with other addresses: quorate destroy, then quorate up --prefix 10.N'
     }),
     'vagrant-disk-full': (p: { detail: string }) => ({
       message: `The disk is full: ${p.detail}`,
@@ -176,7 +176,7 @@ export const vagrant = {
       fix: 'Repeat the command: it continues where it stopped. If it fails again: quorate doctor --engine vagrant'
     }),
     'vagrant-provider': (p: { provider: string; known: string }) => ({
-      message: `Vagrant would make the machines with ${p.provider}, which cannot give a machine the networks that a lab needs.`,
+      message: `Vagrant would make the machines with ${p.provider}, which cannot give a machine the networks that a controller needs.`,
       fix: `Install one of these and name it in VAGRANT_DEFAULT_PROVIDER: ${p.known}`
     }),
     'vagrant-memory': (p: { size: string; needed: string; has: string }) => ({
@@ -185,7 +185,7 @@ export const vagrant = {
     }),
     'vagrant-setup': (p: { detail: string }) => ({
       message: `A new machine could not be set up as a controller: ${p.detail}`,
-      fix: 'The box has to be the Debian release of the lab, and its first machine needs a network to download the packages of the labs. Check both, then repeat the command. It can use a mirror (quorate --mirror URL), and a proxy in http_proxy unless that has a loopback address. A box from quorate box build needs no network.'
+      fix: 'The box has to be the Debian release of the controllers, and its first machine needs a network to download the packages of the labs. Check both, then repeat the command. It can use a mirror (quorate --mirror URL), and a proxy in http_proxy unless that has a loopback address. A box from quorate box build needs no network.'
     }),
     'vagrant-links': (_: object) => ({
       message: 'This provider of Vagrant cannot disconnect the networks of a running machine.',
