@@ -221,7 +221,7 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
   if (command === 'up') return up(context, { [first.slice(2)]: second })
   if (command === 'destroy') return destroy(context, { lost: second })
   if (command === 'check')
-    return check(context, first === '--all' ? [] : [first], { all: first === '--all', behaviour: second !== '' })
+    return check(context, first === '--all' ? [] : [first], { all: first === '--all', experiments: second !== '' })
   if (command === 'goto') return goTo(context, first, { needed: second !== '' })
   if (command === 'snapshot') return (first === 'save' ? save : restore)(context, second)
   if (command === 'submit') return submit(context, [first], { student: 's1', out: '/out/work.quorate' })

@@ -10,7 +10,7 @@ import type { HostServices } from './host-services.ts'
  * The program in the output of `ss --processes --extended`. Only root sees the processes of other users, but everybody sees
  * the unit of a socket.
  */
-export const findListener = (printed: string, address: string): string | undefined => {
+const findListener = (printed: string, address: string): string | undefined => {
   const line = printed.split('\n').find((row) => {
     const local = row.split(/\s+/)[3]?.replace(/:\d+$/, '') ?? ''
     return ['*', '0.0.0.0', '[::]', address].includes(local)
