@@ -130,6 +130,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'probe/json.ts',
       'drill/judge',
       'lab',
+      'check/outcome.ts',
       'host-services/certificate.ts',
       'host-services/rate.ts',
       'course',

@@ -102,13 +102,14 @@ const startDesks = withWork(async (work) => {
 })
 
 /** Asks the room as its screen does, while `measure` runs. */
-const inRoom = (measure: (work: ClassWork, room: Room) => Promise<number>) =>
+const inRoom = (measure: (work: ClassWork, look: () => Promise<unknown>) => Promise<number>) =>
   withWork(async (work) => {
-    const room = new Room(work, await loadCourse(join(rootFolder, 'labs')))
-    const running = (await room.look()).filter(({ desk, lab }) => desk === 'running' && lab !== undefined)
+    const [room, course] = [new Room(work), await loadCourse(join(rootFolder, 'labs'))]
+    const look = () => room.look({ course, adjustmentsOf: () => [] })
+    const running = (await look()).learners.filter(({ desk, lab }) => desk === 'running' && lab !== undefined)
     if (running.length !== desks) throw new Error(`${running.length} desks answer`)
-    const timer = setInterval(() => room.look(), 5000)
-    return measure(work, room).finally(() => {
+    const timer = setInterval(look, 5000)
+    return measure(work, look).finally(() => {
       clearInterval(timer)
       room.close()
     })
@@ -149,7 +150,7 @@ export const classRows: readonly BenchRow[] = [
   row(
     `${desks}: one update of the room`,
     'ms',
-    inRoom((_work, room) => timed(() => room.look())())
+    inRoom((_work, look) => timed(look)())
   ),
   row(`${desks}: processor use each second, room open`, 'ms', inRoom(load))
 ]

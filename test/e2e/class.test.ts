@@ -271,6 +271,7 @@ describe('an instructor', () => {
       const assistant = { ...instructor.environment, SSH_ORIGINAL_COMMAND: 'watch ada' }
       expect((await quorate(['class', 'assist', 'Li'], assistant)).stdout).toContain('stuck 42')
       await see('The assistant Li is watching')
+      expect((await instructor.json('class')).learners).toMatchObject([{ activeAt: expect.any(String) }])
     })
     expect(JSON.parse((await desk('quorate --json class watch ada')).stdout).error.code).toBe('desk-option')
     const { id, learners } = await requireClass(homeOf(instructor.environment))

@@ -1,22 +1,26 @@
 // Asks the desks of a class what their learners do, each over a shell that stays open.
 
-import * as z from 'zod'
+import { isDeepStrictEqual } from 'node:util'
+import type { CheckReport } from '../../check/outcome.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
+import type { ScheduledExam } from '../../course/schema/course.ts'
 import { channelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
-import { allowanceOf } from '../../grade/gradebook/adjustments.ts'
-import { currentView, runningAttempt } from '../../lab/store/attempts.ts'
-import { type Hand, handSchema } from '../../lab/store/classroom.ts'
-import { type JournalLine, parseJournal, readJournal } from '../../lab/store/journal.ts'
-import { stripControl } from '../../text/control.ts'
+import type { Adjustment } from '../../grade/finding.ts'
+import { allowanceOf, isExcused } from '../../grade/gradebook/adjustments.ts'
+import { runningAttempt } from '../../lab/store/attempts.ts'
+import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
+import { type JournalLine, readJournal } from '../../lab/store/journal.ts'
+import { checkedEvent } from '../../lab/study/results.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
 import { endOfSitting } from '../exam/clock.ts'
-import { deskHome, inside } from '../names.ts'
+import { deskHome } from '../names.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
+import { type DeskStatus, emptyStatus, journalBytes, readStatus, statusScript } from './desk-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
 
 /** `silent`: the desk runs, and does not answer. `damaged`: files of Quorate are missing in it. `unreachable`: its machine does not. */
@@ -31,6 +35,13 @@ export interface RoomRow extends Standing {
   readonly desk: DeskState
   readonly drill?: string | undefined
   readonly hand?: Hand | undefined
+  readonly failed?: FailedCommand | undefined
+  /** The time of the learner's last key. Undefined unless the learner is logged in. */
+  readonly activeAt?: string | undefined
+  /** The learner works without the UI, and has run no check for some time. */
+  readonly isUnchecked?: boolean
+  /** The exam that is open, and that the learner has not begun. */
+  readonly notBegun?: string | undefined
   /** From the start of an exam until the homework is back; by the instructor's clock. */
   readonly exam?: { readonly id: string; readonly endsAt: string; readonly isSaved: boolean } | undefined
   /** The latest exam that has ended, until the learner is graded. `why` says what keeps it from being saved. */
@@ -41,121 +52,115 @@ export interface RoomRow extends Standing {
 
 export interface RoomView {
   readonly learners: readonly RoomRow[]
+  /** The exam that the instructor holds. */
+  readonly exam?: Pick<ScheduledExam, 'id' | 'opens' | 'closes'> | undefined
   readonly warnings: readonly string[]
 }
 
-/** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
-const most = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
+/** The instructor may change both while the room is open. */
+export interface RoomRules {
+  readonly course: Course
+  readonly adjustmentsOf: AdjustmentsOf
+}
+
 const timeout = 5000
 
-/** Prints hand, drill and the size of the journal on a line each, and then the journal from a byte on. A damaged desk has the size -1. */
-const question = (offset: number): string => `for file in ${deskHome.hand} ${deskHome.drill}; do
-  [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo
-done
-size=$(stat -c %s ${deskHome.journal}) || size=0
-[ -f ${deskHome.learner} ] && [ -x ${inside.command} ] || size=-1; echo "$size"
-[ "$size" -le ${offset} ] || tail -c +${offset + 1} ${deskHome.journal} | head -c ${most.atOnce}`
-
-const parsed = <T>(schema: z.ZodType<T>, text = ''): T | undefined => {
-  try {
-    return schema.parse(JSON.parse(text))
-  } catch {
-    return undefined
-  }
-}
-
-const linesIn = (line: string): readonly JournalLine[] => {
-  try {
-    return parseJournal(line).lines
-  } catch {
-    return []
-  }
-}
-
-const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
-
-/** The state of one desk, from its answers so far. */
-export interface Heard {
-  readonly journal: readonly JournalLine[]
-  /** The bytes of the journal that have been read. */
-  readonly offset: number
-  readonly hand?: Hand | undefined
-  readonly drill?: string | undefined
-}
-
-export const nothingHeard: Heard = { journal: [], offset: 0 }
-
-/** Adds the answer of a desk to its state. It is the learner's text: whatever is not understood is left out. */
-export const hear = (before: Heard, answer: string): Heard => {
-  const [hand, drill, size, ...lines] = answer.split('\n')
-  if (Number(size) < before.offset) return nothingHeard
-  // The last line is still being written, or was cut.
-  const whole = before.offset < most.whole ? lines.slice(0, -1) : []
-  const raised = parsed(handSchema, hand)
-  return {
-    journal: whole.length === 0 ? before.journal : [...before.journal, ...whole.flatMap(linesIn)],
-    offset: whole.reduce((sum, line) => sum + Buffer.byteLength(line) + 1, before.offset),
-    hand: raised && { ...raised, question: stripControl(raised.question).replace(/\s+/g, ' ') },
-    drill: parsed(drillSchema, drill)?.name
-  }
-}
+/** A learner without the UI who has typed so long after the last check may have got further, in milliseconds. */
+const uncheckedTime = 60_000
 
 export class Room {
-  /** For extra time, which the instructor may give while the room is open. */
-  adjustmentsOf: AdjustmentsOf = () => []
   readonly #work: ClassWork
-  readonly #course: Course
   readonly #channels = new Map<string, Channel>()
-  readonly #heard = new Map<string, Heard>()
+  readonly #statuses = new Map<string, DeskStatus>()
+  /** The checks that the instructor ran last for each learner. They count only in the room. */
+  readonly #ownChecks = new Map<string, readonly JournalLine[]>()
+  /** Counting points takes long, so it is repeated only for other inputs. */
+  readonly #standings = new Map<string, { readonly inputs: unknown; readonly standing: Standing }>()
 
-  constructor(work: ClassWork, course: Course) {
+  constructor(work: ClassWork) {
     this.#work = work
-    this.#course = course
   }
 
   /** One row for each learner. A desk that does not answer keeps what it said last. */
-  async look(): Promise<readonly RoomRow[]> {
-    return Promise.all(
-      this.#work.open.record.learners.map(async (learner): Promise<RoomRow> => {
-        const { desk, journal, hand, drill } = await this.ask(learner)
-        const now = desk === 'running' && { hand, drill }
-        const standing = summarizeLearner(this.#course, currentView(journal))
-        const attempts = await listClassAttempts(this.#work.open.home, learner)
-        const exam = this.#examOf(
-          learner,
-          attempts.find((attempt) => attempt.exam === runningAttempt(journal)?.exam)
-        )
-        const { student, name, ungraded } = learner
-        return {
-          student,
-          name,
-          desk,
-          ...standing,
-          ...now,
-          exam,
-          handedIn: this.#handedIn(learner, attempts[0]),
-          ungraded
-        }
-      })
+  async look(rules: RoomRules): Promise<Omit<RoomView, 'warnings'>> {
+    const { learners, exam: held } = this.#work.open.record
+    const exam = findExam(rules.course, held)
+    return {
+      learners: await Promise.all(learners.map((learner) => this.#rowOf(learner, rules, exam))),
+      exam: exam && { id: exam.id, opens: exam.opens, closes: exam.closes }
+    }
+  }
+
+  noteChecks(learner: Learner, report: CheckReport): void {
+    const at = new Date().toISOString()
+    this.#ownChecks.set(
+      learner.id,
+      report.labs.map((lab) => ({ ...checkedEvent(lab), at, previous: '' }))
     )
   }
 
-  async ask(learner: Learner): Promise<Heard & { readonly desk: DeskState }> {
+  async ask(learner: Learner): Promise<DeskStatus & { readonly desk: DeskState }> {
     const desk = await this.#ask(learner).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error
       this.#work.serverPool.forget(learner.seat.server)
       return 'unreachable' as const
     })
-    return { ...(this.#heard.get(learner.id) ?? (await this.#fetched(learner))), desk }
+    return { ...(this.#statuses.get(learner.id) ?? (await this.#fetched(learner))), desk }
   }
 
-  #examOf(learner: Learner, attempt: ListedAttempt | undefined): RoomRow['exam'] {
-    const exam = findExam(this.#course, attempt?.exam)
+  async #rowOf(learner: Learner, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
+    const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
+    const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(journal)]
+    const standing = this.#standingOf(learner, course, journal, own)
+    const attempts = await listClassAttempts(this.#work.open.home, learner)
+    const attempt = attempts.find(({ exam }) => exam === running?.exam)
+    const isAwaited =
+      held !== undefined &&
+      now >= Date.parse(held.opens) &&
+      !isExcused(own, held.id) &&
+      !attempts.some(({ exam }) => exam === held.id)
+    const activeAt = login && now - Math.max(0, login.idle) * 1000
+    const isCurrent =
+      failed?.lab === standing.lab && !standing.isPassed && (failed?.at ?? '') > (running?.begunAt ?? '')
+    const checkedAt = standing.checkedAt === undefined ? 0 : Date.parse(standing.checkedAt)
+    const { student, name, ungraded } = learner
+    return {
+      student,
+      name,
+      desk,
+      ...standing,
+      ...(desk === 'running' && {
+        hand,
+        drill,
+        failed: isCurrent ? failed : undefined,
+        activeAt: activeAt === undefined ? undefined : new Date(activeAt).toISOString(),
+        isUnchecked: standing.lab !== undefined && login?.hasUi === false && (activeAt ?? 0) > checkedAt + uncheckedTime
+      }),
+      exam: this.#examOf(findExam(course, attempt?.exam), attempt, own),
+      notBegun: isAwaited ? held.id : undefined,
+      handedIn: this.#handedIn(learner, attempts[0]),
+      ungraded
+    }
+  }
+
+  #standingOf(learner: Learner, course: Course, journal: readonly JournalLine[], own: readonly Adjustment[]): Standing {
+    const checks = this.#ownChecks.get(learner.id) ?? []
+    const [known, inputs] = [this.#standings.get(learner.id), [course, journal, checks, own]]
+    if (known !== undefined && isDeepStrictEqual(known.inputs, inputs)) return known.standing
+    const place = journal.findLastIndex(({ at }) => at <= (checks[0]?.at ?? '')) + 1
+    const due = Object.fromEntries(allowanceOf(own)?.due ?? [])
+    const standing = summarizeLearner(course, journal.toSpliced(place, 0, ...checks), due)
+    this.#standings.set(learner.id, { inputs, standing })
+    return standing
+  }
+
+  #examOf(
+    exam: ScheduledExam | undefined,
+    attempt: ListedAttempt | undefined,
+    own: readonly Adjustment[]
+  ): RoomRow['exam'] {
     if (exam === undefined || attempt === undefined) return undefined
-    const extraMinutes = Math.max(
-      attempt.extraMinutes ?? 0,
-      allowanceOf(this.adjustmentsOf(learner))?.extraMinutes ?? 0
-    )
+    const extraMinutes = Math.max(attempt.extraMinutes ?? 0, allowanceOf(own)?.extraMinutes ?? 0)
     const endsAt = attempt.endsAt ?? new Date(endOfSitting(exam, { ...attempt, extraMinutes })).toISOString()
     return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
   }
@@ -170,10 +175,10 @@ export class Room {
       : { exam, state: isLost ? 'lost' : 'saved' }
   }
 
-  async #fetched(learner: Learner): Promise<Heard> {
-    const heard = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)).catch(() => []), offset: 0 }
-    this.#heard.set(learner.id, heard)
-    return heard
+  async #fetched(learner: Learner): Promise<DeskStatus> {
+    const status = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)).catch(() => []), offset: 0 }
+    this.#statuses.set(learner.id, status)
+    return status
   }
 
   async #ask(learner: Learner): Promise<DeskState> {
@@ -186,15 +191,19 @@ export class Room {
       }))
     if (typeof channel === 'string') return channel
     this.#channels.set(id, channel)
-    const known = this.#heard.get(id)
-    const before = known?.offset ? known : nothingHeard
-    const answer = await channel.ask(question(before.offset), { milliseconds: timeout, bytes: most.atOnce + 10_000 })
+    const known = this.#statuses.get(id)
+    const before = known?.offset ? known : emptyStatus
+    const answer = await channel.ask(statusScript(before.offset), {
+      milliseconds: timeout,
+      bytes: journalBytes.atOnce + 15_000
+    })
     if (answer.kind === 'silent') {
       this.#channels.delete(id)
       return 'silent'
     }
-    if (answer.text.split('\n')[2] === '-1') return 'damaged'
-    this.#heard.set(id, hear(before, answer.text))
+    const status = readStatus(before, answer.text)
+    if (status === 'damaged') return status
+    this.#statuses.set(id, status)
     return 'running'
   }
 

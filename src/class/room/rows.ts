@@ -3,97 +3,137 @@
 import type { Messages } from '../../i18n/messages.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
-import type { RoomRow } from './room.ts'
+import type { RoomRow, RoomView } from './room.ts'
 
-/** A check that has been red for this many minutes is marked. */
+/** A check that has been red for this many minutes is marked, and so is a learner who has pressed no key. */
 const stuckAfter = 10
 
 const minutesSince = (at: string, now: number): number => Math.max(0, Math.floor((now - Date.parse(at)) / 60_000))
 
-/** Damaged desks and raised hands come first, the oldest first; then those who have been stuck longest; then the order of the roster. */
+const minutesUntil = (at: string, now: number): number => Math.max(0, Math.ceil((Date.parse(at) - now) / 60_000))
+
+const isLongAgo = (at: string | undefined, now: number): boolean =>
+  at !== undefined && minutesSince(at, now) >= stuckAfter
+
+/**
+ * Damaged desks and raised hands come first, the oldest first. Then come those who have not begun the exam, those who are stuck,
+ * those who are idle, and the others in the order of the roster.
+ */
 export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
-  const keyOf = ({ hand, red, desk }: RoomRow): string => {
+  const keyOf = ({ hand, red, desk, notBegun, activeAt }: RoomRow): string => {
     if (desk === 'damaged') return '0'
     if (hand !== undefined) return `0${hand.at}`
-    return desk === 'running' && red !== undefined && minutesSince(red.since, now) >= stuckAfter ? `1${red.since}` : '2'
+    if (notBegun !== undefined) return '1'
+    if (desk === 'running' && isLongAgo(red?.since, now)) return `2${red?.since}`
+    return isLongAgo(activeAt, now) ? `3${activeAt}` : '4'
   }
   return rows.toSorted((one, other) => keyOf(one).localeCompare(keyOf(other)))
 }
 
 type Cell = readonly [text: string, tone?: Tone]
 
+const stateCell = (row: RoomRow, now: number, messages: Messages): Cell => {
+  const words = messages.class.room
+  const { desk, drill, hand, exam, notBegun, handedIn, failed, ungraded = {} } = row
+  const ago = (at: string): string => words.minutes(minutesSince(at, now))
+  const clock = exam && words.exam(words.minutes(minutesUntil(exam.endsAt, now)))
+  const ofExam = notBegun ? words.notBegun : handedIn ? words.handedIn[handedIn.state](handedIn) : clock
+  const [failure] = Object.values(ungraded)
+  const withExam = (text: string): string => [ofExam, text].filter(Boolean).join(', ')
+  if (hand !== undefined) return [withExam(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
+  if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withExam(''), 'bad']
+  if (failure !== undefined) return [withExam(words.ungraded(failure)), 'bad']
+  if (desk !== 'running') return [withExam(words.desks[desk]), desk === 'stopped' && !notBegun ? 'quiet' : 'bad']
+  if (drill !== undefined) return [withExam(words.drill(drill)), 'accent']
+  if (row.challenge !== undefined) return [withExam(messages.challenge.inRoom(row.challenge)), 'accent']
+  if (failed !== undefined) return [withExam(words.failed(failed.command)), 'warning']
+  return [withExam(''), notBegun ? 'warning' : 'accent']
+}
+
 const cellsOf = (row: RoomRow, now: number, messages: Messages): readonly Cell[] => {
   const words = messages.class.room
-  const {
-    student,
-    name,
-    desk,
-    lab,
-    task,
-    isPassed,
-    green,
-    red,
-    hints,
-    drill,
-    hand,
-    exam,
-    handedIn,
-    ungraded = {}
-  } = row
+  const { student, name, desk, lab, task, isPassed, points, solved, green, red, hints, activeAt } = row
   const ago = (at: string): string => words.minutes(minutesSince(at, now))
-  const state = (): Cell => {
-    const left = exam && Math.max(0, Math.ceil((Date.parse(exam.endsAt) - now) / 60_000))
-    const clock = handedIn
-      ? words.handedIn[handedIn.state](handedIn)
-      : left !== undefined && words.exam(words.minutes(left))
-    const [failure] = Object.values(ungraded)
-    const withClock = (text: string): string => [clock, text].filter(Boolean).join(', ')
-    if (hand !== undefined) return [withClock(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
-    if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withClock(''), 'bad']
-    if (failure !== undefined) return [withClock(words.ungraded(failure)), 'bad']
-    if (desk !== 'running') return [withClock(words.desks[desk]), desk === 'stopped' ? 'quiet' : 'bad']
-    if (row.challenge !== undefined) return [withClock(messages.challenge.inRoom(row.challenge)), 'accent']
-    return [withClock(drill === undefined ? '' : words.drill(drill)), 'accent']
-  }
+  const isSolved = solved?.some((one) => one.lab === lab) === true
+  const score = points && `${points.reached}/${points.possible}${row.isUnchecked ? '?' : ''}`
+  const absence = desk === 'running' ? words.offline : ''
   return [
     [name === undefined ? student : `${student} ${name}`],
-    [[lab, task ?? (isPassed ? words.passed : undefined)].filter(Boolean).join('/')],
+    [[lab, task ?? (isPassed ? words[isSolved ? 'solved' : 'passed'] : undefined)].filter(Boolean).join('/')],
+    isSolved ? [`${score} ${words.solved}`, 'warning'] : [score ?? ''],
     [green === undefined ? '' : `${ago(green.at)} ${green.check}`, 'good'],
-    [
-      red === undefined ? '' : `${ago(red.since)} ${red.check}`,
-      red && minutesSince(red.since, now) >= stuckAfter ? 'bad' : 'warning'
-    ],
+    [red === undefined ? '' : `${ago(red.since)} ${red.check}`, isLongAgo(red?.since, now) ? 'bad' : 'warning'],
     [hints === 0 ? '' : String(hints)],
-    state()
+    [activeAt === undefined ? absence : ago(activeAt), isLongAgo(activeAt, now) ? 'warning' : 'quiet'],
+    stateCell(row, now, messages)
   ]
 }
 
 const gap = '  '
 
-/** The heading and a line for each row, none wider than `columns`. The widest columns give way first. */
+/** The column of the last green check, which a narrow window leaves out. */
+const leastNeeded = 3
+
+/** The heading and a line for each row, none wider than `columns`. Empty columns give way first, and in the end the widest. */
 export const roomLines = (
   rows: readonly RoomRow[],
   { messages, paint, columns }: { readonly messages: Messages; readonly paint: Paint; readonly columns: number },
   now: number
 ): readonly string[] => {
-  const words = messages.class.room
-  const table = [
-    words.columns.map((title): Cell => [title, 'quiet']),
-    ...rows.map((row) => cellsOf(row, now, messages))
-  ]
-  const widths = words.columns.map((_, column) => Math.max(...table.map((cells) => widthOf(cells[column]?.[0] ?? ''))))
-  const room = Math.max(widths.length, columns - gap.length * (widths.length - 1))
-  while (widths.reduce((sum, width) => sum + width) > room) {
-    const widest = Math.max(...widths)
-    widths[widths.lastIndexOf(widest)] = widest - 1
-  }
-  return table.map((cells) =>
-    cells
-      .map(([text, tone], column) => {
-        const shown = (column === widths.length - 1 ? fit : fitExactly)(text, widths[column] ?? 0)
-        return tone === undefined || text === '' ? shown : paint(tone, shown)
+  const heading = messages.class.room.columns.map((title): Cell => [title, 'quiet'])
+  const body = rows.map((row) => cellsOf(row, now, messages))
+  let shown = heading.map((_, index) => ({
+    index,
+    width: Math.max(...[heading, ...body].map((cells) => widthOf(cells[index]?.[0] ?? '')))
+  }))
+  const isTooWide = (): boolean => shown.reduce((sum, { width }) => sum + width + gap.length, -gap.length) > columns
+  if (isTooWide()) shown = shown.filter(({ index }) => body.some((cells) => cells[index]?.[0]))
+  if (isTooWide()) shown = shown.filter(({ index }) => index !== leastNeeded)
+  while (isTooWide() && shown.some(({ width }) => width > 1))
+    shown.reduce((widest, column) => (column.width >= widest.width ? column : widest)).width -= 1
+  return [heading, ...body].map((cells) =>
+    shown
+      .map(({ index, width }) => {
+        const [text = '', tone] = cells[index] ?? []
+        const fitted = (index === heading.length - 1 ? fit : fitExactly)(text, width)
+        return tone === undefined || text === '' ? fitted : paint(tone, fitted)
       })
       .join(gap)
       .trimEnd()
   )
+}
+
+/** What the row of one learner has no room for. */
+export const detailLines = (row: RoomRow, messages: Messages, now: number): readonly string[] => {
+  const words = messages.class.room
+  const { hand, failed, total, solved = [], isUnchecked } = row
+  const bySolve = solved.map(({ lab, tasks }) => `${lab} (${tasks.join(', ')})`).join(', ')
+  const sentences = [
+    isUnchecked && words.unchecked,
+    total && words.total(total),
+    bySolve !== '' && words.bySolve(bySolve)
+  ]
+  return [
+    hand?.question ?? '',
+    ...(failed
+      ? [words.failedOn({ ...failed, ago: words.minutes(minutesSince(failed.at, now)) }), `  ${failed.error}`]
+      : []),
+    messages.cli.sentences(sentences.filter((text) => typeof text === 'string'))
+  ].filter((line) => line.trim() !== '')
+}
+
+/** The state of the exam that the instructor holds, if there is one. */
+export const examLine = ({ exam, learners }: RoomView, messages: Messages, now: number): string | undefined => {
+  if (exam === undefined) return undefined
+  const words = messages.class.room
+  const until = (at: string): string => words.minutes(minutesUntil(at, now))
+  if (now < Date.parse(exam.opens)) return words.examOpens({ id: exam.id, left: until(exam.opens) })
+  const count = (is: (row: RoomRow) => boolean): number => learners.filter(is).length
+  return words.examState({
+    id: exam.id,
+    left: now < Date.parse(exam.closes) ? until(exam.closes) : undefined,
+    working: count((row) => row.exam?.id === exam.id && row.handedIn?.exam !== exam.id),
+    handedIn: count(({ handedIn }) => handedIn?.exam === exam.id && handedIn.state === 'saved'),
+    notBegun: count(({ notBegun }) => notBegun !== undefined)
+  })
 }

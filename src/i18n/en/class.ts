@@ -109,6 +109,7 @@ export const classes = {
       `It was reopened on ${plainMoment(p.at)} for ${p.minutes} min (${p.reason}).${p.begunAt ? '' : ' The learner has not continued it.'}`,
     partial:
       'The desk did not give all its files at the end of the exam: the last answers or the backup store may be missing.',
+    notHeld: (id: string) => `The exam ${id} is open, but nobody can begin it until you run: quorate class exam ${id}`,
     interrupted: (id: string) =>
       `The exam goes on, but nobody is saved at the end until you run again: quorate class exam ${id}`,
     restoring: 'The exam is over. Giving the desks the whole course again',
@@ -177,7 +178,7 @@ export const classes = {
   room: {
     title: (p: { learners: number; running: number; hands: number }) =>
       `Class: ${learners(p.learners)}, desks running: ${p.running}, hands up: ${p.hands}`,
-    columns: ['learner', 'lab/task', 'last green', 'red since', 'hints', 'now'] as readonly string[],
+    columns: ['learner', 'lab/task', 'points', 'last green', 'red since', 'hints', 'idle', 'now'] as readonly string[],
     desks: {
       stopped: 'stopped',
       absent: 'desk is gone',
@@ -190,6 +191,17 @@ export const classes = {
     hand: (since: string) => `HAND ${since}`,
     drill: (name: string) => `drill ${name}`,
     exam: (left: string) => `exam: ${left} left`,
+    notBegun: 'exam: NOT begun',
+    examOpens: (p: { id: string; left: string }) => `The exam ${p.id} opens in ${p.left}.`,
+    examState: (p: { id: string; left: string | undefined; working: number; handedIn: number; notBegun: number }) =>
+      `Exam ${p.id}, ${p.left ? `closes in ${p.left}` : 'closed'}: ${p.working} working, ${p.handedIn} handed in, ${p.notBegun} not begun`,
+    offline: 'offline',
+    solved: 'solved',
+    bySolve: (tasks: string) => `Done by the reference solution, for no points: ${tasks}.`,
+    total: (p: { reached: number; possible: number }) => `All labs: ${p.reached} of ${p.possible} points.`,
+    unchecked: 'Has run no check lately; Enter runs them now.',
+    failed: (command: string) => `failed: ${command}`,
+    failedOn: (p: { node: string; ago: string; command: string }) => `Failed on ${p.node}, ${p.ago} ago: ${p.command}`,
     diskFills: (p: { server: string; free: number; size: number }) =>
       `The disk of ${p.server} is filling up: ${p.free.toFixed(1)} of ${Math.round(p.size)} GiB are free. ${makeRoom}`,
     handedIn: {

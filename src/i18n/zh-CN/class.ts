@@ -88,6 +88,7 @@ export const classes: Messages['class'] = {
     wasReopened: (p) =>
       `已于 ${plainMoment(p.at)} 重新开放 ${p.minutes} 分钟（${p.reason}）。${p.begunAt ? '' : '学生没有继续作答。'}`,
     partial: '考试结束时课桌没有交出全部文件：最后的答案或备份存储可能缺失。',
+    notHeld: (id) => `考试 ${id} 已经开放，但在你运行以下命令之前，没有人能开始：quorate class exam ${id}`,
     interrupted: (id) => `考试仍在进行，但到时间后不会保存任何人的控制节点，直到你再次运行：quorate class exam ${id}`,
     restoring: '考试已结束。正在把完整的课程放回课桌',
     restored: '已恢复完整的课程',
@@ -150,7 +151,7 @@ export const classes: Messages['class'] = {
   },
   room: {
     title: (p) => `班级：${p.learners} 名学生，${p.running} 张课桌在运行，${p.hands} 人举手`,
-    columns: ['学生', '实验/任务', '最近通过', '持续未通过', '提示', '当前'],
+    columns: ['学生', '实验/任务', '得分', '最近通过', '持续未通过', '提示', '空闲', '当前'],
     desks: {
       stopped: '已停止',
       absent: '课桌已不存在',
@@ -167,6 +168,17 @@ export const classes: Messages['class'] = {
     hand: (since) => `举手 ${since}`,
     drill: (name) => `演习 ${name}`,
     exam: (left) => `考试还剩 ${left}`,
+    notBegun: '尚未开始考试',
+    examOpens: (p) => `考试 ${p.id} 将在 ${p.left}后开放。`,
+    examState: (p) =>
+      `考试 ${p.id}，${p.left ? `${p.left}后关闭` : '已关闭'}：${p.working} 人在答题，${p.handedIn} 人已交卷，${p.notBegun} 人未开始`,
+    offline: '未登录',
+    solved: '用了解答',
+    bySolve: (tasks) => `由参考解答完成，不得分：${tasks}。`,
+    total: (p) => `全部实验：${p.reached} 分，满分 ${p.possible} 分。`,
+    unchecked: '最近没有运行检查；按 Enter 立即检查。',
+    failed: (command) => `失败：${command}`,
+    failedOn: (p) => `${p.ago}前在 ${p.node} 上失败：${p.command}`,
     diskFills: (p) =>
       `${p.server} 的磁盘快满了：${Math.round(p.size)} GiB 中还剩 ${p.free.toFixed(1)} GiB。${makeRoom}`,
     handedIn: {

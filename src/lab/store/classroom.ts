@@ -3,6 +3,7 @@
 import { stat } from 'node:fs/promises'
 import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
+import { nodeNames } from '../../common/topology.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 import { machinesSchema } from './record.ts'
@@ -27,11 +28,32 @@ export const lowerHand = (home: Home): Promise<void> => removeFile(home.hand)
 export const toggleHand = async (home: Home): Promise<unknown> =>
   (await readHand(home)) === undefined ? raiseHand(home, '') : lowerHand(home)
 
-/** Tells the instructor's program whether it may write a message to the terminal of this process. It never fails. */
-export const noteUiDrawing = async (home: Home, isDrawing: boolean): Promise<void> => {
+let lastNote: Promise<unknown> = Promise.resolve()
+
+/** Writes or removes a note for the instructor's program, in the order of the calls. It never fails. */
+const noteInDesk = (path: string, value: unknown): Promise<unknown> => {
   if (isInDesk())
-    await (isDrawing ? writeJson(home.uiDrawing, process.pid) : removeFile(home.uiDrawing)).catch(() => undefined)
+    lastNote = lastNote
+      .then(() => (value === undefined ? removeFile(path) : writeJson(path, value)))
+      .catch(() => undefined)
+  return lastNote
 }
+
+/** Says whether a message may be written to the terminal of this process. */
+export const noteUiDrawing = (home: Home, isDrawing: boolean): Promise<unknown> =>
+  noteInDesk(home.uiDrawing, isDrawing ? process.pid : undefined)
+
+export const failedCommandSchema = z.object({
+  at: z.iso.datetime(),
+  lab: z.string(),
+  node: z.enum(nodeNames),
+  command: z.string(),
+  error: z.string()
+})
+export type FailedCommand = z.infer<typeof failedCommandSchema>
+
+export const noteFailedCommand = (home: Home, failed: FailedCommand | undefined): Promise<unknown> =>
+  noteInDesk(home.failedCommand, failed)
 
 /** The instructor's program writes its note again within this time as long as it looks, in milliseconds. */
 export const watchedFor = 15_000

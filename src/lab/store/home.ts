@@ -72,6 +72,8 @@ export interface Home {
   /** In a desk: the learner's raised hand, and the instructor's note while looking at the lab. */
   readonly hand: string
   readonly watched: string
+  /** In a desk: the last command that has failed in a shell of the UI. */
+  readonly failedCommand: string
   /** In a desk: the instructor's rules and messages for this learner, and a file that is written when the messages are read. */
   readonly briefing: string
   readonly messages: string
@@ -124,6 +126,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     recordings: file('drills/recordings'),
     hand: file('hand.json'),
     watched: file('watched'),
+    failedCommand: file('failed-command.json'),
     briefing: file('briefing.json'),
     messages: file('messages.json'),
     messagesRead: file('messages-read'),

@@ -15,7 +15,7 @@ import { appendResults } from './solved.ts'
 import { requireCourseLab, type Study } from './study.ts'
 import { trySaving } from './try-saving.ts'
 
-const eventOf = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
+export const checkedEvent = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
   event: 'checked',
   lab: id,
   outcome,
@@ -34,7 +34,7 @@ export const noteChecked = (
   appendResults(
     home,
     ...report.labs.map((lab) => ({
-      ...eventOf(lab),
+      ...checkedEvent(lab),
       ...(startedAt && { startedAt }),
       ...(isByInstructor && { isByInstructor })
     }))
@@ -74,7 +74,7 @@ export const noteResults = async (
     .filter((result) => !owesExperiments(study, result))
   await appendResults(
     home,
-    ...report.labs.map(eventOf),
+    ...report.labs.map(checkedEvent),
     ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),
     ...(study.challenge?.isReady && passed.length > 0 ? [{ event: 'challenge-passed' } as const] : [])
   )

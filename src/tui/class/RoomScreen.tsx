@@ -1,7 +1,7 @@
 import { Box, render, Text, useApp, useInput, useWindowSize } from 'ink'
 import { type ReactElement, useEffect, useState } from 'react'
 import type { RoomRow, RoomView } from '../../class/room/room.ts'
-import { byUrgency, roomLines } from '../../class/room/rows.ts'
+import { byUrgency, detailLines, examLine, roomLines } from '../../class/room/rows.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import { fit } from '../../terminal/cells.ts'
@@ -37,8 +37,8 @@ const useView = (access: RoomAccess, onProblem: (error: unknown) => void): RoomV
     const stop = new AbortController()
     const follow = async (): Promise<void> => {
       for (;;) {
-        const { learners, warnings } = await access.look()
-        setView({ learners: byUrgency(learners, Date.now()), warnings })
+        const seen = await access.look()
+        setView({ ...seen, learners: byUrgency(seen.learners, Date.now()) })
         await pause(period, stop.signal)
       }
     }
@@ -76,9 +76,15 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const words = messages.class.room
   const { exit, suspendTerminal } = useApp()
   const { columns, rows: height } = useWindowSize()
-  const { learners: rows, warnings = [] } = useView(access, exit) ?? {}
+  const view = useView(access, exit)
+  const { learners: rows, warnings = [] } = view ?? {}
+  const exam = view && examLine(view, messages, Date.now())
   // The learners keep most of the window.
-  const warningRows = warnings.flatMap((warning) => wrapText(warning, columns)).slice(0, Math.floor(height / 3))
+  const topRows = [
+    ...(exam === undefined ? [] : wrapText(exam, columns).map((line) => paint('accent', line))),
+    ...warnings.flatMap((warning) => wrapText(warning, columns)).map((line) => paint('bad', line))
+  ].slice(0, Math.floor(height / 3))
+  const detailRows = Math.max(1, Math.min(4, Math.floor(height / 6)))
   // By name: the order changes when a hand goes up.
   const [chosen, setChosen] = useState<string>()
   const [opened, setOpened] = useState<string>()
@@ -88,7 +94,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const lab = useLab(props, opened, columns)?.split('\n') ?? [words.asking]
   const index = Math.max(0, rows?.findIndex(({ student }) => student === chosen) ?? 0)
   const row = rows?.[index]
-  const room = Math.max(1, height - 4 - warningRows.length)
+  const room = Math.max(1, height - 3 - detailRows - topRows.length)
 
   const steps: Readonly<Record<string, number>> = {
     up: -1,
@@ -156,11 +162,13 @@ const RoomScreen = (props: RoomProps): ReactElement => {
         })
       : words.looking(opened)
   const body = opened === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
+  const details =
+    problem === undefined ? (row ? detailLines(row, messages, Date.now()) : []) : wrapText(problem, columns)
   const lines = [
     paint('strong', fit(title, columns)),
-    ...warningRows.map((warning) => paint('bad', warning)),
+    ...topRows,
     ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
-    paint('warning', fit(problem ?? row?.hand?.question ?? '', columns)),
+    ...Array.from({ length: detailRows }, (_, at) => paint('warning', fit(details[at] ?? '', columns))),
     draft === undefined
       ? paint('quiet', fit(opened === undefined ? words.keys : words.keysInLab, columns))
       : (wrapText(`${words.draft(draft.to)}${draft.text}_`, columns).at(-1) ?? '')

@@ -18,6 +18,7 @@ import { labNotice } from './lab-notice.ts'
 import type { LabState } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
 import { useExperiments } from './useExperiments.ts'
+import { useFailedCommand } from './useFailedCommand.ts'
 import type { LabData } from './useLabModel.ts'
 import { useLabRows } from './useLabRows.ts'
 import { useLesson } from './useLesson.ts'
@@ -66,6 +67,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const remarks = useRemarks(checks)
   const live = useLive(ui)
   const shellRecord = useShellRecord()
+  useFailedCommand(lab, lesson, shellRecord)
   useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
 

@@ -1,14 +1,16 @@
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { hear, nothingHeard, type RoomRow } from '../../../src/class/room/room.ts'
-import { byUrgency, roomLines } from '../../../src/class/room/rows.ts'
+import { type DeskStatus, emptyStatus, readStatus } from '../../../src/class/room/desk-status.ts'
+import type { RoomRow } from '../../../src/class/room/room.ts'
+import { byUrgency, detailLines, examLine, roomLines } from '../../../src/class/room/rows.ts'
 import { summarizeLearner } from '../../../src/class/room/standing.ts'
 import { rootFolder } from '../../../src/common/root.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { labToResume } from '../../../src/lab/study/resume.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 
@@ -30,7 +32,7 @@ describe('the standing of a learner', () => {
       line(5, { event: 'hint', lab: 'rabbitmq', task: 'cookie', rung: 2 }),
       checked(6, { running: 'pass', 'same-cookie': 'fail', 'node-name': 'fail' })
     ]
-    expect(summarizeLearner(course, journal)).toEqual({
+    expect(summarizeLearner(course, journal)).toMatchObject({
       lab: 'rabbitmq',
       isPassed: false,
       task: 'cookie',
@@ -40,28 +42,70 @@ describe('the standing of a learner', () => {
     })
   })
 
+  const rabbitmq = requireCourseLab(course, 'rabbitmq')
+  const allPass = checked(2, Object.fromEntries(rabbitmq.checks.map(({ id }) => [id, 'pass'])))
+  const ofChecks = rabbitmq.checks.reduce((sum, { points }) => sum + points, 0)
+
+  it('has the points of the present controllers, and none for the work of the reference solution', () => {
+    const points = (...journal: JournalLine[]) => summarizeLearner(course, [opened, ...journal]).points?.reached
+    const solved = rabbitmq.tasks.map(({ id }) => line(1, { event: 'solved', lab: 'rabbitmq', task: id }))
+    const reset = line(3, { event: 'snapshot-restored', name: 'untouched' })
+    expect([points(allPass), points(allPass, reset), points(...solved, allPass)]).toEqual([ofChecks, 0, 0])
+    expect(summarizeLearner(course, [opened, ...solved]).solved).toEqual([
+      { lab: 'rabbitmq', tasks: rabbitmq.tasks.map(({ id }) => id) }
+    ])
+  })
+
+  it('begins an exam at its first lab, without the points of the homework', () => {
+    const exams = [{ id: 'midterm', labs: ['rabbitmq'], opens: at(0), closes: at(50), minutes: 30, taught: true }]
+    const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams } } } as typeof course
+    const journal = [opened, allPass, line(3, { event: 'exam-begun', exam: 'midterm' })]
+    expect(summarizeLearner(withExam, journal)).toMatchObject({
+      lab: 'rabbitmq',
+      total: { reached: 0, possible: ofChecks }
+    })
+  })
+
   it('has no name that the course does not have', () => {
-    const journal = [opened, checked(1, { '\u001b[2J': 'fail' }), line(2, { event: 'opened', lab: '\u001b[2J' })]
+    const solved = line(1, { event: 'solved', lab: 'rabbitmq', task: '\u001b[2J' })
+    const journal = [
+      opened,
+      solved,
+      checked(1, { '\u001b[2J': 'fail' }),
+      line(2, { event: 'opened', lab: '\u001b[2J' })
+    ]
     expect(JSON.stringify(summarizeLearner(course, journal))).not.toContain('2J')
   })
 })
 
 describe('the answer of a desk', () => {
   const text = `${JSON.stringify(opened)}\n`
+  const read = (before: DeskStatus, answer: string): DeskStatus => {
+    const status = readStatus(before, answer)
+    return status === 'damaged' ? emptyStatus : status
+  }
 
   it('adds whole lines of the journal, and leaves half a line for the next time', () => {
-    const heard = hear(nothingHeard, `\n{"name":"api-trouble"}\n999\n${text}{"at":`)
-    expect(heard).toMatchObject({ journal: [opened], offset: text.length, drill: 'api-trouble' })
-    expect(hear(heard, `\n\n999\n${text}`)).toMatchObject({ journal: [opened, opened], drill: undefined })
+    const status = read(emptyStatus, `\n{"name":"api-trouble"}\n\n\n999\n${text}{"at":`)
+    expect(status).toMatchObject({ journal: [opened], offset: text.length, drill: 'api-trouble' })
+    expect(read(status, `\n\n\n\n999\n${text}`)).toMatchObject({ journal: [opened, opened], drill: undefined })
   })
 
   it('begins anew where the journal has become shorter', () => {
-    expect(hear({ journal: [opened], offset: 100 }, '\n\n0\n')).toEqual(nothingHeard)
+    expect(read({ journal: [opened], offset: 100 }, '\n\n\n\n0\n')).toEqual(emptyStatus)
   })
 
   it('has a question as one line of plain text', () => {
     const hand = JSON.stringify({ at: at(1), question: 'why\n\u001b]0;title\u0007is it \u001b[31mred' })
-    expect(hear(nothingHeard, `${hand}\n\n0\n`).hand?.question).toBe('why is it red')
+    expect(read(emptyStatus, `${hand}\n\n\n\n0\n`).hand?.question).toBe('why is it red')
+  })
+
+  it('has a failed command as plain text, and an idle time that is a date', () => {
+    const failed = { at: at(1), lab: 'ntp', node: 'controller1', command: 'ls\n\u001b[2J-l', error: '\u009b6nno' }
+    expect(read(emptyStatus, `\n\n${JSON.stringify(failed)}\n{"idle":1e99,"hasUi":0}\n0\n`)).toMatchObject({
+      failed: { command: 'ls -l', error: 'no' },
+      login: undefined
+    })
   })
 
   it('may be anything', () => {
@@ -69,7 +113,7 @@ describe('the answer of a desk', () => {
     fc.assert(
       fc.property(
         answers,
-        (answer) => void expect(summarizeLearner(course, hear(nothingHeard, answer).journal).hints).toBe(0)
+        (answer) => void expect(summarizeLearner(course, read(emptyStatus, answer).journal).hints).toBe(0)
       ),
       { seed: 24 }
     )
@@ -85,8 +129,30 @@ describe('the room', () => {
       row('c', { ungraded: { ntp: 'The desk is gone.' } })
     ]
     expect(roomLines(rows, screen, 0).join('\n')).toMatch(
-      /a +midterm is handed in\nb +midterm is NOT saved: The pool is full.\nc +not graded: The desk is gone./
+      /a .* midterm is handed in\nb +midterm is NOT saved: The pool is full.\nc .* not graded: The desk is gone./
     )
+  })
+
+  it('shows points, solved work, idle time, a failed command, and the state of an exam', async () => {
+    const messages = await loadMessages('en')
+    const ntp = { lab: 'ntp', points: { reached: 0, possible: 9 }, activeAt: at(29) }
+    const failed = { at: at(28), lab: 'ntp', node: 'controller2', command: 'chronyc x', error: 'Unrecognized' } as const
+    const stuck = row('c', { ...ntp, failed, isUnchecked: true, exam: { id: 'quiz', endsAt: at(34), isSaved: false } })
+    const learners = [
+      row('a', { ...ntp, isPassed: true, solved: [{ lab: 'ntp', tasks: ['install'] }], activeAt: at(5) }),
+      row('b', { notBegun: 'quiz' }),
+      stuck
+    ]
+    const lines = roomLines(byUrgency(learners, now), { messages, paint: paintFor(false, true), columns: 78 }, now)
+    expect(lines.slice(1).map((text) => text.split(/ {2,}/))).toEqual([
+      ['b', 'offline', 'exam: NOT begun'],
+      ['a', 'ntp/solved', '0/9 solved', '25 min'],
+      ['c', 'ntp', '0/9?', '1 min', 'exam: 4 min left, failed: chronyc x']
+    ])
+    expect(detailLines(stuck, messages, now).join('\n')).toMatch(/controller2, 2 min ago: chronyc x\n +Unrecognized/)
+    expect(
+      examLine({ learners, warnings: [], exam: { id: 'quiz', opens: at(0), closes: at(45) } }, messages, now)
+    ).toBe('Exam quiz, closes in 15 min: 1 working, 0 handed in, 1 not begun')
   })
 
   const row = (student: string, more: Partial<RoomRow> = {}): RoomRow => ({

@@ -60,7 +60,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   const { open } = work
   const texts = context.messages.class.exam
   const log = new ExamLog(context, firstCourse, first.id)
-  const [room, desks] = [new Room(work, firstCourse), new DeskService(work, first.id, log.error)]
+  const [room, desks] = [new Room(work), new DeskService(work, first.id, log.error)]
   const wordsOf = (error: unknown): string =>
     stripControl(explained(error, context.home.folder).render(context.messages).message)
   const proctor = new Proctor(seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf }), log.event)

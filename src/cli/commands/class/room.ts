@@ -1,14 +1,13 @@
+import { isDeepStrictEqual } from 'node:util'
 import { toJson } from '../../../check/json.ts'
 import type { CheckReport } from '../../../check/outcome.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
-import { byUrgency, roomLines } from '../../../class/room/rows.ts'
+import { byUrgency, examLine, roomLines } from '../../../class/room/rows.ts'
 import type { Learner } from '../../../class/store.ts'
 import { visit } from '../../../class/visit.ts'
 import { atSeat, type ClassWork, forLearners } from '../../../class/work.ts'
 import { environmentError } from '../../../common/errors.ts'
-import { version } from '../../../common/version.ts'
 import { isOfQuestions } from '../../../course/course.ts'
-import { loadCourse } from '../../../course/load/loader.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { identityOf } from '../../../lab/store/record.ts'
 import { openChecker } from '../../../lab/study/checker.ts'
@@ -53,13 +52,19 @@ const checkLab = (
           record,
           controllers: await (await lab.connect(record.engine)).controllers(identityOf(record))
         }
+        const solved = study.progress.get(study.current.id)?.solved ?? []
+        const tasks = study.current.tasks.map(({ id }) => id).filter((id) => solved.includes(id))
+        const bySolve =
+          tasks.length === 0
+            ? ''
+            : `\n${context.paint('warning', context.messages.class.room.bySolve(tasks.join(', ')))}`
         const checker = openChecker(open, study, context.locale)
         const differences = openDifferenceFinder(open, study)
         try {
           for (;;) {
             const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
             const { columns } = windowSizeOf(process.stdout)
-            if (!show(checkText({ ...context, columns }, report, labs, study.values), report)) return
+            if (!show(checkText({ ...context, columns }, report, labs, study.values) + bySolve, report)) return
             await pause(checkPause, signal)
           }
         } finally {
@@ -85,34 +90,30 @@ export const look: CommandHandler<[string]> = (context, name) =>
 export const showRoom = (context: CliContext, watcher: string): Promise<number> =>
   lookingAtClass(context, async (work) => {
     const { messages, paint, job } = context
-    const room = new Room(
-      work,
-      await loadCourse(withClassCourse(context).courseFolder, { folder: context.home.cache, version })
-    )
+    const room = new Room(work)
+    let rules = await loadRules(context, work)
     const look = async (): Promise<RoomView> => {
       // `class add` may just be replacing the course.
-      const rules = await work.open
+      const next = await work.open
         .reload()
         .then(() => loadRules(context, work))
-        .catch(() => ({ adjustmentsOf: room.adjustmentsOf, problems: [] }))
-      room.adjustmentsOf = rules.adjustmentsOf
-      const [learners, warnings] = await Promise.all([room.look(), listWarnings(context, work, rules)])
-      return { learners, warnings }
+        .catch(() => rules)
+      // With the same object, the room sees at once that it need not count the points again.
+      rules = isDeepStrictEqual(next.course, rules.course) ? { ...next, course: rules.course } : next
+      const [view, warnings] = await Promise.all([room.look(rules), listWarnings(context, work, rules)])
+      return { ...view, warnings }
     }
     const visits: Promise<unknown>[] = []
     try {
       if (canShowUi(context)) {
         const { openRoom } = await import('../../../tui/class/RoomScreen.tsx')
         const check = (student: string, signal: AbortSignal, show: (text: string) => void): Promise<void> => {
-          const visiting = checkLab(
-            context,
-            { ...work, job: { ...job, signal } },
-            learnerNamed(work, student),
-            (text) => {
-              show(text)
-              return true
-            }
-          )
+          const learner = learnerNamed(work, student)
+          const visiting = checkLab(context, { ...work, job: { ...job, signal } }, learner, (text, report) => {
+            if (report) room.noteChecks(learner, report)
+            show(text)
+            return true
+          })
           visits.push(visiting)
           return visiting
         }
@@ -130,9 +131,11 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
       } else if (context.json) context.printJson(await look())
       else {
         const columns = context.interactive ? context.columns : 200
-        const { learners, warnings } = await look()
-        for (const warning of warnings) context.remark(paint('bad', warning))
-        const rows = byUrgency(learners, Date.now())
+        const view = await look()
+        for (const warning of view.warnings) context.remark(paint('bad', warning))
+        const exam = examLine(view, messages, Date.now())
+        if (exam !== undefined) context.remark(exam)
+        const rows = byUrgency(view.learners, Date.now())
         context.print(roomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
       }
       return 0

@@ -1,11 +1,15 @@
 import type { ClassAdjustments } from '../../../class/adjustments.ts'
 import { fetchDisks } from '../../../class/disks.ts'
-import { listClassAttempts, listDamagedAttempts } from '../../../class/exam/attempt.ts'
+import { listBegunExams, listClassAttempts, listDamagedAttempts } from '../../../class/exam/attempt.ts'
 import { findOffer, findUnusedMinutes } from '../../../class/exam/clock.ts'
 import { isFillingUp } from '../../../class/servers/disk.ts'
-import type { Learner } from '../../../class/store.ts'
+import { examLock, type Learner } from '../../../class/store.ts'
 import type { ClassWork } from '../../../class/work.ts'
+import type { Course } from '../../../course/course.ts'
+import { examsOf } from '../../../course/grading/exam.ts'
 import { allowanceOf } from '../../../grade/gradebook/adjustments.ts'
+import { findHolder } from '../../../lab/store/lock.ts'
+import { isOpenAt } from '../../../lab/study/schedule.ts'
 import type { CliContext } from '../../context.ts'
 import { errorText, shellWord } from './common.ts'
 
@@ -13,10 +17,10 @@ import { errorText, shellWord } from './common.ts'
 export const listWarnings = async (
   context: CliContext,
   work: ClassWork,
-  { adjustmentsOf, problems }: ClassAdjustments
+  { course, adjustmentsOf, problems }: ClassAdjustments & { readonly course: Course }
 ): Promise<readonly string[]> => {
   const texts = context.messages.class
-  const { learners } = work.open.record
+  const { learners, exam: held } = work.open.record
   const warningsFor = async (learner: Learner): Promise<readonly string[]> => {
     const [last] = await listClassAttempts(context.home, learner)
     const isOpen = last !== undefined && last.gradedAt === undefined && findOffer(last) === undefined
@@ -28,7 +32,12 @@ export const listWarnings = async (
         : [])
     ].map((text) => `${learner.student}: ${text}`)
   }
+  const open = examsOf(course).find((exam) => isOpenAt(exam, Date.now()))?.id
+  const begun = await Promise.all(learners.map((learner) => listBegunExams(context.home, learner)))
+  const needsClock = held ?? (begun.some((exams) => open !== undefined && !exams.includes(open)) ? open : undefined)
+  const lacksClock = needsClock !== undefined && (await findHolder(examLock(context.home))) === undefined
   return [
+    ...(lacksClock ? [held === undefined ? texts.exam.notHeld(needsClock) : texts.exam.interrupted(held)] : []),
     ...problems.map((problem) => errorText(context, problem)),
     ...(await fetchDisks(work, learners)).filter(isFillingUp).map(texts.room.diskFills),
     ...(await Promise.all(learners.map(warningsFor))).flat()

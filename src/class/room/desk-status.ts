@@ -1,0 +1,84 @@
+// What the room asks a desk, and how it reads the answer.
+
+import * as z from 'zod'
+import { type FailedCommand, failedCommandSchema, type Hand, handSchema } from '../../lab/store/classroom.ts'
+import { type JournalLine, parseJournal } from '../../lab/store/journal.ts'
+import { stripControl } from '../../text/control.ts'
+import { deskHome, inside } from '../names.ts'
+
+/** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
+export const journalBytes = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
+
+/**
+ * Prints hand, drill, failed command, activity and the size of the journal on a line each, and then the journal from a byte on.
+ * A damaged desk has the size -1. sshd names the terminal of a login in the title of its process, and each key renews the time of
+ * access of that terminal.
+ */
+export const statusScript = (
+  offset: number
+): string => `for file in ${deskHome.hand} ${deskHome.drill} ${deskHome.failedCommand}; do
+  [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo
+done
+key=$(grep -hsao '^sshd.*@pts/[0-9]*' /proc/[0-9]*/cmdline | sed 's,.*@,/dev/,' | xargs -r stat -c %X | sort -n | tail -n 1)
+[ -z "$key" ] || printf '{"idle":%d,"hasUi":%d}' $(($(date +%s) - key)) $(ls ${deskHome.uiDrawing} | wc -l); echo
+size=$(stat -c %s ${deskHome.journal}) || size=0
+[ -f ${deskHome.learner} ] && [ -x ${inside.command} ] || size=-1; echo "$size"
+[ "$size" -le ${offset} ] || tail -c +${offset + 1} ${deskHome.journal} | head -c ${journalBytes.atOnce}`
+
+const parsed = <T>(schema: z.ZodType<T>, text = ''): T | undefined => {
+  try {
+    return schema.parse(JSON.parse(text))
+  } catch {
+    return undefined
+  }
+}
+
+const linesIn = (line: string): readonly JournalLine[] => {
+  try {
+    return parseJournal(line).lines
+  } catch {
+    return []
+  }
+}
+
+const oneLine = (text: string): string => stripControl(text).replace(/\s+/g, ' ')
+
+const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
+
+const loginSchema = z.object({
+  /** Seconds since the learner's last key. */
+  idle: z.number().min(-60).max(1e9),
+  hasUi: z.coerce.boolean()
+})
+
+/** The state of one desk, from its answers so far. */
+export interface DeskStatus {
+  readonly journal: readonly JournalLine[]
+  /** The bytes of the journal that have been read. */
+  readonly offset: number
+  readonly hand?: Hand | undefined
+  readonly drill?: string | undefined
+  readonly failed?: FailedCommand | undefined
+  /** Undefined unless the learner is logged in. */
+  readonly login?: z.infer<typeof loginSchema> | undefined
+}
+
+export const emptyStatus: DeskStatus = { journal: [], offset: 0 }
+
+/** Adds the answer of a desk to its state. It is the learner's text: whatever is not understood is left out. */
+export const readStatus = (before: DeskStatus, answer: string): DeskStatus | 'damaged' => {
+  const [handText, drill, failedText, login, size, ...lines] = answer.split('\n')
+  if (size === '-1') return 'damaged'
+  if (Number(size) < before.offset) return emptyStatus
+  // The last line is still being written, or was cut.
+  const whole = before.offset < journalBytes.whole ? lines.slice(0, -1) : []
+  const [hand, failed] = [parsed(handSchema, handText), parsed(failedCommandSchema, failedText)]
+  return {
+    journal: whole.length === 0 ? before.journal : [...before.journal, ...whole.flatMap(linesIn)],
+    offset: whole.reduce((sum, line) => sum + Buffer.byteLength(line) + 1, before.offset),
+    hand: hand && { ...hand, question: oneLine(hand.question) },
+    drill: parsed(drillSchema, drill)?.name,
+    failed: failed && { ...failed, command: oneLine(failed.command), error: oneLine(failed.error) },
+    login: parsed(loginSchema, login)
+  }
+}

@@ -1,0 +1,27 @@
+import { useEffect } from 'react'
+import type { CourseLab } from '../../course/course.ts'
+import { listFailures, placeRuns } from '../../course/lesson/failures.ts'
+import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import { noteFailedCommand } from '../../lab/store/classroom.ts'
+import { useUi } from '../frame/ui.ts'
+import type { LoadedLesson } from './useLesson.ts'
+
+/** In a desk: tells the room of the last command that has failed, until a later one has replaced it. */
+export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, record: ShellRecord): void => {
+  const { home } = useUi()
+  useEffect(() => {
+    // An empty record has not been read yet.
+    if (lesson.kind !== 'lesson' || Object.keys(record).length === 0) return
+    const run = listFailures(placeRuns(record, lab.id, lesson.blocks)).at(-1)
+    void noteFailedCommand(
+      home,
+      run?.failure && {
+        at: new Date(run.at).toISOString(),
+        lab: lab.id,
+        node: run.node,
+        command: run.failure.command,
+        error: run.failure.errorOutput.join(' ').slice(0, 400)
+      }
+    )
+  }, [home, lab, lesson, record])
+}
