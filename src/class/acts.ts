@@ -8,7 +8,7 @@ import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord } from '../lab/store/record.ts'
 import { isOnlySolved } from '../lab/study/earned.ts'
 import { labToResume } from '../lab/study/resume.ts'
-import { findUnsaved, refuseWhileFrozen } from './exam/attempt.ts'
+import { findUnsaved, waitUntilSaved } from './exam/attempt.ts'
 import { deskHome } from './names.ts'
 import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
@@ -147,7 +147,7 @@ export const recoverSeat = async (
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
   const copy = fetchedHome(work.open.home, learner)
-  await refuseWhileFrozen(work.open.home, learner)
+  await waitUntilSaved(work.open.home, learner, work.job.signal)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
   await buildDesk(work, seat, learner, building)

@@ -4,6 +4,7 @@ import { rename } from 'node:fs/promises'
 import { QuorateError } from '../common/errors.ts'
 import { fingerprintOf } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
+import { drillsPart } from '../grade/scoring/drills.ts'
 import { sittingKey } from '../lab/snapshots/snapshot-names.ts'
 import { removeFile } from '../lab/store/files.ts'
 import { readJournal } from '../lab/store/journal.ts'
@@ -21,11 +22,35 @@ import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type S
 import { webFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
-/** Whether the fetched journal has work on a lab or a drill from after the last grade. */
-export const hasUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<boolean> =>
-  (await readJournal(fetchedHome(home, learner))).some(
-    ({ event, at }) => ['checked', 'answered', 'drill-ended'].includes(event) && at > (learner.gradedAt ?? '')
-  )
+/** Stands for all labs in `gradedLabsAt`. */
+const allLabs = '*'
+
+const gradeTimesOf = ({ gradedLabsAt, gradedAt = '' }: Learner): Readonly<Record<string, string>> =>
+  gradedLabsAt ?? { [allLabs]: gradedAt }
+
+/** @param labs none for a grade of all */
+export const noteGrade = (learner: Learner, labs: readonly string[], gradedAt: string): Partial<Learner> => ({
+  gradedAt,
+  gradedLabsAt:
+    labs.length === 0
+      ? undefined
+      : { ...gradeTimesOf(learner), ...Object.fromEntries(labs.map((lab) => [lab, gradedAt])) }
+})
+
+/** The labs, and `drills`, on which the fetched journal has work from after their last grade. Exams are left out. */
+export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<readonly string[]> => {
+  const [times, journal] = [
+    new Map(Object.entries(gradeTimesOf(learner))),
+    await readJournal(fetchedHome(home, learner))
+  ]
+  const parts = journal.flatMap((line) => {
+    const isOfLab = line.event === 'checked' || line.event === 'answered'
+    const part = isOfLab ? line.lab : line.event === 'drill-ended' ? drillsPart : undefined
+    return part !== undefined && line.at > (times.get(part) ?? times.get(allLabs) ?? '') ? part : []
+  })
+  const exams = await listBegunExams(home, learner)
+  return [...new Set(parts)].filter((part) => !exams.includes(part))
+}
 
 const allSeats = ({ record }: OpenClass): readonly Seat[] => [
   ...record.learners.map(({ seat }) => seat),

@@ -121,7 +121,11 @@ export const withReasons = async (gradebook: Gradebook, record: ClassRecord, ask
           (remark) => ({ code: 'exam-remark', student, exam, remark }) as const
         )
       )
-    return { ...row, findings: [...row.findings, ...findings, ...remarks] }
+    // The learners of a class submit nothing: the instructor grades.
+    const own = row.findings.map((one) =>
+      learner && one.code === 'labs-missing' ? { ...one, isInClass: true as const } : one
+    )
+    return { ...row, findings: [...own, ...findings, ...remarks] }
   }
   return { ...gradebook, rows: await Promise.all(gradebook.rows.map(explain)) }
 }

@@ -61,6 +61,8 @@ const learnerSchema = z.object({
   seat: seatSchema,
   fetchedAt: z.string().optional(),
   gradedAt: z.string().optional(),
+  /** When each lab was graded last. Without it, `gradedAt` is the time of all. */
+  gradedLabsAt: z.record(z.string(), z.string()).optional(),
   /** Why the last `class grade` wrote no file, by the labs that it was for. */
   ungraded: z.record(z.string(), z.string()).optional()
 })

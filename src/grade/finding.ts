@@ -122,7 +122,7 @@ type FindingDetail =
   | { readonly code: 'answer'; readonly question: string }
   | { readonly code: 'experiment'; readonly check: string }
   | { readonly code: 'drill'; readonly drill: string }
-  | { readonly code: 'labs-missing'; readonly labs: readonly string[] }
+  | { readonly code: 'labs-missing'; readonly labs: readonly string[]; readonly isInClass?: true }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
   /** In a class: why the instructor's machine has no file with this lab. */

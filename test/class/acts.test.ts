@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { closeSeat, fetchWork, recoverSeat } from '../../src/class/acts.ts'
 import { deskHome } from '../../src/class/names.ts'
-import { hasUngradedWork } from '../../src/class/remove.ts'
+import { listUngradedWork, noteGrade } from '../../src/class/remove.ts'
 import type { SeatOnSite } from '../../src/class/seats/seat.ts'
 import { type ClassRecord, fetchedHome, type Learner, OpenClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
@@ -48,7 +48,14 @@ sync() { :; }`
   const record: ClassRecord = JSON.parse(readFileSync('test/fixtures/released/class-1/class.json', 'utf8'))
   const learner = { ...record.learners[0], seed: 'her seed', fetchedAt: undefined, gradedAt: undefined } as Learner
   const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { ...record, learners: [learner] })
-  return { desk, seat, learner, calls, work: { open } as ClassWork, copy: fetchedHome(open.home, learner) }
+  return {
+    desk,
+    seat,
+    learner,
+    calls,
+    work: { open, job: { signal: new AbortController().signal } } as ClassWork,
+    copy: fetchedHome(open.home, learner)
+  }
 }
 
 describe.runIf(process.platform === 'linux')('the work of a learner', () => {
@@ -58,8 +65,11 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
     expect(await readJournal(copy)).toEqual(await readJournal(desk))
     expect(await readRecordings(copy)).toEqual([recording])
     expect(calls).toEqual(['stop'])
-    expect(await hasUngradedWork(work.open, { ...learner, gradedAt: '2020-01-01T00:00:00.000Z' })).toBe(true)
-    expect(await hasUngradedWork(work.open, { ...learner, gradedAt: new Date().toISOString() })).toBe(false)
+    const ungradedAfter = (labs: readonly string[], at = new Date().toISOString()) =>
+      listUngradedWork(work.open, { ...learner, ...noteGrade(learner, labs, at) })
+    expect(await ungradedAfter([], '2020-01-01T00:00:00.000Z')).toEqual(['lab-tour'])
+    expect(await ungradedAfter(['ntp'])).toEqual(['lab-tour'])
+    expect([await ungradedAfter([]), await ungradedAfter(['lab-tour'])]).toEqual([[], []])
   })
 
   it('stays in the copy, and the power goes off, where the desk has lost its journal', async () => {

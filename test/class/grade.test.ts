@@ -27,7 +27,7 @@ vi.mock('../../src/class/exam/save.ts')
 const until = (condition: () => unknown) => vi.waitFor(condition, { timeout: 20_000 })
 
 /** Begins to grade some of the learners s1 to s9, on a server with 12 cores. */
-const beginGrade = async (names: string[]) => {
+const beginGrade = async (names: string[], doneAtOnce = 0) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   cpSync('test/fixtures/courses/wander', join(home.folder, 'class', 'course'), { recursive: true })
@@ -49,6 +49,7 @@ const beginGrade = async (names: string[]) => {
   vi.spyOn(SeatOnSite.prototype, 'run').mockResolvedValue('')
   vi.spyOn(SeatOnSite.prototype, 'remove').mockResolvedValue()
   const copying = vi.spyOn(SeatOnSite.prototype, 'controllers').mockReturnValue(copied.promise)
+  for (let count = 0; count < doneAtOnce; count += 1) copying.mockResolvedValueOnce([])
   const removePlace = vi.spyOn(GradingPlace.prototype, 'remove').mockResolvedValue()
   const context = {
     home,
@@ -69,8 +70,8 @@ const beginGrade = async (names: string[]) => {
   }
   onTestFinished(finish)
   await Promise.race([grading, until(() => expect(copying).toHaveBeenCalled())])
-  const untilWaiting = () =>
-    until(() => expect(context.remark).toHaveBeenCalledWith(en.class.exam.waitingFor('class grade')))
+  const untilWaiting = (textOf = en.class.exam.waitingFor) =>
+    until(() => expect(context.remark).toHaveBeenCalledWith(textOf('class grade')))
   return { context, options, copying, removePlace, finish, untilWaiting }
 }
 
@@ -118,10 +119,17 @@ it('a command that would collide with a grade is refused', async () => {
   await expect(grade(context, ['s2'], options)).rejects.toMatchObject(refusal)
 })
 
+it('a learner whose grade has ended is free, while the others are still graded', async () => {
+  const { context } = await beginGrade(['s1', 's2'], 1)
+  await until(() => expect(context.remark).toHaveBeenCalledWith(expect.stringMatching(/^1\/2/)))
+  const tries = [await remove(context, ['s1'], {}).catch(String), await remove(context, ['s2'], {}).catch(String)]
+  expect(tries).toEqual(expect.arrayContaining([0, expect.stringContaining('class-grading')]))
+})
+
 it('a command waits for a seat that is being copied', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
   const changing = password(context, ['s1'])
-  await Promise.race([changing, untilWaiting()])
+  await Promise.race([changing, untilWaiting(en.class.waitingForSeat)])
   expect(SeatOnSite.prototype.run).not.toHaveBeenCalled()
   await finish()
   expect(await changing).toBe(0)

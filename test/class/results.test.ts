@@ -9,22 +9,26 @@ import {
   listClassAttempts,
   listDamagedAttempts,
   readClassAttempt,
-  refuseWhileFrozen,
+  waitUntilSaved,
   writeClassAttempt
 } from '../../src/class/exam/attempt.ts'
 import { ungradedExams } from '../../src/class/remove.ts'
 import { rosterOf, withOwnFiles, withReasons } from '../../src/class/results.ts'
 import { buildBriefing } from '../../src/class/seats/briefing.ts'
-import { fetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
+import { examLock, fetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
+import { Interrupted } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { ComparedSubmission } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { acquire } from '../../src/lab/store/lock.ts'
 import { inMinutes } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { writeSmallCourse } from './crash/crash.ts'
+
+const { signal } = new AbortController()
 
 /** A class of version 0.5.0 with one learner, who has taken `exam-1`. Its keys and passwords are taken out. */
 const releasedClass = async () => {
@@ -44,7 +48,7 @@ describe('an exam that an earlier release has saved', () => {
     expect(errorOfAttempt('exam-1', attempt)).toBeUndefined()
     expect(await ungradedExams(open, learner)).toEqual(['exam-1'])
     expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
-    await refuseWhileFrozen(home, learner)
+    await waitUntilSaved(home, learner, signal)
   })
 })
 
@@ -53,14 +57,25 @@ describe('an exam that is frozen and not saved', () => {
     const { home, open, learner, take } = await releasedClass()
     await take({ stoppedAt: inMinutes(-1), seat: learner.seat })
     expect((await buildBriefing(open, learner, [])).exam).toBe('exam-2')
-    await expect(refuseWhileFrozen(home, learner)).rejects.toThrow('class-exam-unsaved')
+    await expect(waitUntilSaved(home, learner, signal)).rejects.toThrow('class-exam-unsaved')
+  })
+
+  it('is waited for while `class exam` saves it, unless that has failed', async () => {
+    const { home, learner, take } = await releasedClass()
+    await acquire(examLock(home), 'class exam')
+    const stopped = { stoppedAt: inMinutes(-1), seat: learner.seat }
+    await take(stopped)
+    await expect(waitUntilSaved(home, learner, AbortSignal.abort())).rejects.toBeInstanceOf(Interrupted)
+    await Promise.all([waitUntilSaved(home, learner, signal), take({ ...stopped, savedAt: inMinutes(0) })])
+    await take({ ...stopped, trouble: 'The pool is full.' })
+    await expect(waitUntilSaved(home, learner, signal)).rejects.toThrow('class-exam-unsaved')
   })
 
   it('does not hold up a learner who was moved to another machine', async () => {
     const { home, open, learner, take } = await releasedClass()
     await take({ stoppedAt: inMinutes(-1), seat: { ...learner.seat, id: '00000000' } })
     expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
-    await refuseWhileFrozen(home, learner)
+    await waitUntilSaved(home, learner, signal)
   })
 })
 

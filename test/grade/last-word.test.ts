@@ -227,7 +227,7 @@ describe('feedback', () => {
   })
 })
 
-it('a check counts as revealed only if the last hint came before its first pass', async () => {
+it('a check counts as revealed only if the last hint came before its first pass, and `solve` did not do it', async () => {
   const checks = Object.fromEntries(
     grading.course.labs.flatMap((own) => (own.id === lab ? own.checks : [])).map(({ id }) => [id, 'pass' as const])
   )
@@ -237,8 +237,9 @@ it('a check counts as revealed only if the last hint came before its first pass'
   expect([
     await tasksAfter(hint, passed),
     await tasksAfter(passed, hint),
-    await tasksAfter({ ...hint, rung: 2 }, passed)
-  ]).toEqual([['memcached.install'], [], []])
+    await tasksAfter({ ...hint, rung: 2 }, passed),
+    await tasksAfter(hint, { event: 'solved', lab, task: 'install' }, passed)
+  ]).toEqual([['memcached.install'], [], [], []])
 })
 
 it('a dropped experiment holds back no grade, even if it has no verdict', async () => {

@@ -6,8 +6,10 @@ import { environmentError, explained, QuorateError } from '../../common/errors.t
 import { namesIn } from '../../course/load/sources.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
+import { findHolder } from '../../lab/store/lock.ts'
 import { machinesSchema } from '../../lab/store/record.ts'
-import { fetchedHome, type Learner } from '../store.ts'
+import { pause } from '../../runtime/pause.ts'
+import { examLock, fetchedHome, type Learner } from '../store.ts'
 
 const reopeningSchema = z.object({
   at: z.iso.datetime(),
@@ -141,10 +143,17 @@ export const findUnsaved = async (home: Home, learner: Learner) =>
     (one) => !isSettled(one) && (one.seat === undefined || one.seat.id === learner.seat.id)
   )
 
-/** For work that would thaw the controllers. @throws environment error `class-exam-unsaved` */
-export const refuseWhileFrozen = async (home: Home, learner: Learner): Promise<void> => {
-  const unsaved = await findUnsaved(home, learner)
-  if (unsaved?.stoppedAt !== undefined) throw environmentError('class-exam-unsaved', unsaved)
+/**
+ * For work that would thaw the controllers. It waits while `class exam` is saving them.
+ * @throws environment error `class-exam-unsaved` where nothing saves them, or the saving has failed
+ */
+export const waitUntilSaved = async (home: Home, learner: Learner, signal: AbortSignal): Promise<void> => {
+  for (; ; await pause(500, signal)) {
+    const isSaving = (await findHolder(examLock(home))) !== undefined
+    const unsaved = await findUnsaved(home, learner)
+    if (unsaved?.stoppedAt === undefined) return
+    if (!isSaving || unsaved.trouble !== undefined) throw environmentError('class-exam-unsaved', unsaved)
+  }
 }
 
 /** The error for an exam that cannot be graded, if it is one. */

@@ -43,7 +43,7 @@ QUORATE_GATE=${inside.gateSocket} exec ${quorate} "$@"
 COMMAND
 chmod 755 ${inside.command}
 cat >/etc/profile.d/quorate-desk.sh <<'PROFILE'
-export LANG="\${LANG:-C.UTF-8}" PROMPT_COMMAND='history -a'
+export LANG="\${LANG:-C.UTF-8}" PROMPT_COMMAND='history -a' HISTTIMEFORMAT=
 if [ -n "\${SSH_TTY:-}" ] && [ -z "\${TMUX:-}" ] && [ -n "\${PS1:-}" ] && [ ! -e ~/.no-tmux ]; then
   sh ${inside.session} ssh && exit
 fi

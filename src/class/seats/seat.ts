@@ -30,6 +30,7 @@ import type { Site } from '../servers/reach.ts'
 import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
 import { type ServerPool, targetOf } from '../servers/server-pool.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
+import { historyScript, parseHistory, type ShellHistory } from './history.ts'
 import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice as program, trustGate } from './parts.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 
@@ -83,19 +84,18 @@ export class SeatOnSite {
       .map(({ name, config, status }) => ({ name, lab: config[keys.lab] ?? '', isOn: status !== 'Stopped' }))
   }
 
-  /** The last lines that bash has saved, on the desk and on each controller that is on. */
-  async histories(): Promise<readonly { readonly machine: string; readonly text: string }[]> {
-    const script = 'tail -n 40 /root/.bash_history 2>/dev/null | cut -c 1-500'
+  /** The last commands on the desk, and on each controller that is on. */
+  async histories(): Promise<readonly (ShellHistory & { readonly machine: string })[]> {
     const options = { signal: this.#signal, seconds: 20 }
     const running = (await this.controllers())
       .filter(({ isOn }) => isOn)
       .map(({ name }) => name)
       .sort()
     return Promise.all([
-      this.run(script, options).then((text) => ({ machine: 'desk', text })),
+      this.run(historyScript, options).then((text) => ({ machine: 'desk', ...parseHistory(text) })),
       ...running.map(async (name) => ({
         machine: name.replace(/.*-/, ''),
-        text: await runIn(this.#own, name, script, options)
+        ...parseHistory(await runIn(this.#own, name, historyScript, options))
       }))
     ])
   }

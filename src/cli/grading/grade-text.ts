@@ -8,10 +8,12 @@ import type { CliContext } from '../context.ts'
 
 type Screen = Pick<CliContext, 'messages' | 'locale' | 'paint' | 'columns'>
 
+type IsListed = (item: GradedItem) => boolean
+
 /** A grade for the terminal: labs with their checks and questions, the credit for each, and the reasons for reductions. */
-export const gradeText = (screen: Screen, document: GradeDocument): string =>
+export const gradeText = (screen: Screen, document: GradeDocument, isListed: IsListed = () => true): string =>
   [
-    ...document.labs.map((lab) => labText(screen, lab)),
+    ...document.labs.map((lab) => labText(screen, lab, isListed)),
     ...(document.labs.length === 1 && document.labs[0]?.possible === document.possible
       ? []
       : [sumText(screen, document)])
@@ -26,13 +28,13 @@ const sumText = (
   return credit === points ? sum : `${sum} ${paint('quiet', `(${texts.reached({ points, possible })})`)}`
 }
 
-const labText = (screen: Screen, lab: GradedLab): string => {
+const labText = (screen: Screen, lab: GradedLab, isListed: IsListed): string => {
   const { messages, paint } = screen
   const outcomeWidth = Math.max(...Object.values(messages.grade.outcomes).map(widthOf)) + 2
   return [
     paint('strong', lab.id) + (lab.title === lab.id ? '' : `  ${lab.title}`),
     '',
-    ...lab.items.flatMap((item) => itemRows(screen, item, outcomeWidth)),
+    ...lab.items.filter(isListed).flatMap((item) => itemRows(screen, item, outcomeWidth)),
     '',
     sumText(screen, lab),
     ...describeHelp(messages, [lab]).flatMap((text) => wrapText(text, screen.columns))

@@ -105,7 +105,7 @@ const wasRevealed = (
   lab: CourseLab,
   journal: GradeInput['journal'],
   check: string,
-  task: string | undefined
+  { task, reductions }: Pick<Credit, 'task' | 'reductions'>
 ): boolean => {
   const lastHint = lab.tasks.find(({ id }) => id === task)?.hints.length ?? 0
   const first = journal.find((line) =>
@@ -113,7 +113,7 @@ const wasRevealed = (
       ? line.task === task && line.rung >= lastHint
       : line.event === 'checked' && line.checks[check] === 'pass'
   )
-  return first?.event === 'hint'
+  return first?.event === 'hint' && !reductions.some(({ why }) => why === 'solved')
 }
 
 const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
@@ -143,7 +143,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
       kind,
       outcome: kind === 'check' ? checkOutcome(name) : answerOutcome(name, reachedAt !== undefined),
       ...points,
-      ...(kind === 'check' && reachedAt !== undefined && wasRevealed(lab, own, name, points.task) && { revealed: true })
+      ...(kind === 'check' && reachedAt !== undefined && wasRevealed(lab, own, name, points) && { revealed: true })
     })
   )
   items.push(...drillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))

@@ -64,12 +64,22 @@ export const classes = {
   failed: (p: { names: string; count: number; of: number; canRepeat: boolean }) =>
     `Failed for ${p.count} of ${learners(p.of)}: ${p.names}. The reasons are above${p.canRepeat ? '; the command can be repeated' : ''}.`,
   nextAdd: 'Add learners: quorate class add --roster FILE',
-  nextOpen: 'Write their logins with quorate class list --out logins.csv, and start the seats with quorate class open.',
+  nextLogins: 'Write the logins with quorate class list --out logins.csv.',
+  nextOpen: (names: readonly string[]) => `Start the seats with: ${['quorate class open', ...names].join(' ')}`,
   nextGradebook: (words: string) => `Make a table of the grades: quorate gradebook ${words}`,
   copyLeft:
     'A copy stays on the server until the next command for the class removes it. Its grade, if one was written, is valid.',
   /** As it stands in the commands that errors advise. */
   anyLearner: 'LEARNER',
+  waitingForSeat: (command: string) => `Waiting for one seat, on which this command is at work: ${command}`,
+  feedback: {
+    arrived: 'Your instructor has sent you a grade. Read it with m in the UI, or with the command «messages».',
+    leftOut: (p: { full: number; unanswered: number }) =>
+      `Not listed: ${[p.full > 0 && `${p.full} with full points`, p.unanswered > 0 && `${p.unanswered} not answered`].filter(Boolean).join(', ')}.`,
+    onDesk: (p: { lab: string; points: number }) => `${p.points} for ${p.lab}`,
+    differs: (points: readonly string[]) =>
+      `This grade counts. Your desk shows other points (${points.join(', ')}), because it knows only the checks and experiments that you have run yourself. The grade ran all of them on a copy.`
+  },
   sameReason: 'failed for the same reason',
   sent: 'sent',
   sentLater: 'will get it when the desk is opened',
@@ -250,6 +260,14 @@ export const classes = {
     historyRead: 'Your instructor has read the last commands that you typed on your desk and your controllers.',
     raised: 'Your hand is up: your instructor sees it in the list of the class. Lower it with: quorate ask --done',
     lowered: 'Your hand is down.',
+    ask: {
+      title: 'Ask your instructor',
+      intro: 'Your instructor sees your question in the list of the class. You can leave it empty.',
+      isUp: (question: string) => `Your hand is up. A new question keeps your place in the queue.\n${question}`,
+      prompt: 'Question:',
+      keys: 'Enter raise your hand  Esc cancel',
+      keysWhenUp: 'Enter send  Ctrl-D lower your hand  Esc cancel'
+    },
     handUp: 'Your hand is up',
     watched: 'Your instructor is looking at your lab'
   }

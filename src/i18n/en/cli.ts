@@ -341,7 +341,8 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     first: 'Your first answer counts for points.',
     noPoints: 'This question has no points, so a wrong answer costs nothing.',
     again: 'You answered this before; only the first answer counts for points.',
-    howToAnswer: (lab: string) => `Answer with: quorate quiz ${lab} --answer ID=VALUE`,
+    howToAnswer: (lab: string) =>
+      `Answer with: quorate quiz ${lab} --answer ID=VALUE\nUse the letters of this list for that. In a terminal and in the UI, the choices have another order.`,
     askLetter: 'Your answer (letter; several with commas): ',
     askNumber: 'Your answer (a number): ',
     needsLetter: 'Please give the letter of a choice, such as a; several as a,c.',

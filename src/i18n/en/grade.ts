@@ -105,7 +105,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   drill: (p) =>
     `The recording of the drill ${p.drill} is missing, was changed, or has another cause than this course draws.`,
   experiment: (p) => `${p.check}: the steps are not those of the experiment.`,
-  'labs-missing': (p) => `Not submitted: ${p.labs.join(', ')}.`,
+  'labs-missing': (p) => `${p.isInClass ? 'Not graded yet' : 'Not submitted'}: ${p.labs.join(', ')}.`,
   incomplete: (p) =>
     `The result is incomplete: these checks got no verdict, also when they were repeated, and have no points: ${p.checks.join(', ')}. Each one names the cause. Mend it, and grade again.`,
   'second-try': (p) =>

@@ -53,10 +53,20 @@ export const classes: Messages['class'] = {
   failed: (p) =>
     `${p.of} 名学生中有 ${p.count} 名失败：${p.names}。原因见上文${p.canRepeat ? '；这条命令可以重复运行' : ''}。`,
   nextAdd: '添加学生：quorate class add --roster 文件',
-  nextOpen: '用 quorate class list --out logins.csv 导出登录信息，用 quorate class open 启动各个座位。',
+  nextLogins: '用 quorate class list --out logins.csv 导出登录信息。',
+  nextOpen: (names) => `启动座位：${['quorate class open', ...names].join(' ')}`,
   nextGradebook: (words) => `生成成绩册：quorate gradebook ${words}`,
   copyLeft: '有一份副本还留在服务器上，下一条班级命令会删除它。已经写出的成绩仍然有效。',
   anyLearner: '学生',
+  waitingForSeat: (command) => `正在等待一个座位，这条命令正在使用它：${command}`,
+  feedback: {
+    arrived: '教师发来了你的成绩。在终端界面里按 m，或者用命令“messages”查看。',
+    leftOut: (p) =>
+      `未列出：${[p.full > 0 && `${p.full} 项满分`, p.unanswered > 0 && `${p.unanswered} 题未作答`].filter(Boolean).join('，')}。`,
+    onDesk: (p) => `${p.lab} ${p.points} 分`,
+    differs: (points) =>
+      `以这份成绩为准。你的课桌显示的得分不同（${points.join('、')}），因为它只知道你自己运行过的检查和演练。评分时在副本上运行了全部检查和演练。`
+  },
   sameReason: '因同样的原因失败',
   sent: '已发送',
   sentLater: '课桌下次启动时会收到',
@@ -225,6 +235,14 @@ export const classes: Messages['class'] = {
     historyRead: '教师查看了你最近在课桌和控制节点上输入的命令。',
     raised: '你已举手，教师会在全班列表里看到。要放下，请运行：quorate ask --done',
     lowered: '你的手已放下。',
+    ask: {
+      title: '向教师提问',
+      intro: '教师会在全班列表里看到你的问题。也可以不写问题。',
+      isUp: (question) => `你已举手。换一个问题不会改变你的排队顺序。\n${question}`,
+      prompt: '问题：',
+      keys: 'Enter 举手  Esc 取消',
+      keysWhenUp: 'Enter 发送  Ctrl-D 把手放下  Esc 取消'
+    },
     handUp: '你已举手',
     watched: '教师正在查看你的实验'
   }

@@ -331,7 +331,8 @@ export const cli = {
     first: '第一次作答计分。',
     noPoints: '这道题不计分，答错也没有关系。',
     again: '这道题你已经答过；只有第一次作答计分。',
-    howToAnswer: (lab: string) => `作答方法：quorate quiz ${lab} --answer 题号=答案`,
+    howToAnswer: (lab: string) =>
+      `作答方法：quorate quiz ${lab} --answer 题号=答案\n请使用这份列表里的字母。在终端里逐题作答时和在终端界面里，选项的顺序不同。`,
     askLetter: '你的答案（字母；多个用逗号分隔）：',
     askNumber: '你的答案（数字）：',
     needsLetter: '请输入选项的字母，例如 a；多个选项写成 a,c。',

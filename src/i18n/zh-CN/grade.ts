@@ -98,7 +98,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   answer: (p) => `${p.question}：日志写的对错与日志里的答案不符。`,
   drill: (p) => `演习 ${p.drill} 的记录缺失、被修改过，或其原因与本课程生成的不一致。`,
   experiment: (p) => `${p.check}：步骤不是这次演练的步骤。`,
-  'labs-missing': (p) => `没有提交这些实验的内容：${p.labs.join('、')}。`,
+  'labs-missing': (p) => `${p.isInClass ? '这些实验尚未评分' : '没有提交这些实验的内容'}：${p.labs.join('、')}。`,
   incomplete: (p) =>
     `结果不完整：这些检查在重试之后仍然没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
   'second-try': (p) =>

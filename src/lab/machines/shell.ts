@@ -1,5 +1,6 @@
 // A learner's shell on a controller, with the reason where it cannot be used.
 
+import { isInDesk } from '../../common/desk.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
@@ -36,6 +37,12 @@ const startUpLimit = 10_000
 /** Higher exit codes stand for signals, such as those of a shutdown. */
 const highestOwnCode = 127
 
+/** Makes bash save each command at once and with its time, for `class history`. */
+const savingHistory = ({ PROMPT_COMMAND: others }: Readonly<Record<string, string>>) => ({
+  HISTTIMEFORMAT: '',
+  PROMPT_COMMAND: others === undefined ? 'history -a' : `${others}; history -a`
+})
+
 /** Its `exited` rejects with `shell-ends` where it ends before any key. @throws environment error `controller-off` */
 export const openLearnerShell = async (
   lab: OpenLab,
@@ -45,7 +52,7 @@ export const openLearnerShell = async (
 ): Promise<Shell> => {
   const { home, controllers } = lab
   // The controllers lack the program for debconf's dialogs. It would warn at each installation, and then ask in plain lines anyway.
-  const variables = { DEBIAN_FRONTEND: 'teletype', ...environment }
+  const variables = { DEBIAN_FRONTEND: 'teletype', ...environment, ...(isInDesk() && savingHistory(environment)) }
   const shell = await openUnlessGraded(home, () =>
     controllers.openShell(node, size, variables).catch((error: unknown) => explainRefusal(controllers, node, error))
   )

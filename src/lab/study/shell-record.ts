@@ -13,7 +13,7 @@ import type { Checker } from './checker.ts'
 import type { Study } from './study.ts'
 
 /** No probe and no description reads this folder, so nothing of it reaches a submission. */
-const folder = '/var/lib/quorate/shell'
+export const recordFolder = '/var/lib/quorate/shell'
 
 /** The lines that each file keeps. One line has one run, as JSON. */
 const keptLines = { blocks: 1500, typed: 200 } as const
@@ -90,7 +90,7 @@ const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = '
 const writeRun = async (lab: OpenLab, node: NodeName, run: ShellRun): Promise<void> => {
   const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
   // The run is appended first, because on a busy disk the time limit may end the script in `sync`.
-  const script = `mkdir -p ${folder} && cd ${folder} && umask 077 && cat >>${file} &&
+  const script = `mkdir -p ${recordFolder} && cd ${recordFolder} && umask 077 && cat >>${file} &&
     tail -n ${keptLines[file]} ${file} >new.$$ && sync new.$$ && mv new.$$ ${file}`
   await runScript(lab, node, script, `${JSON.stringify(run)}\n`)
 }
@@ -102,7 +102,7 @@ export const noteSolution = async (lab: OpenLab, place: InHand): Promise<void> =
 
 /** @param checker lends its open channels */
 export const readShellRecord = async (lab: OpenLab, checker?: Pick<Checker, 'askOpen'>): Promise<ShellRecord> => {
-  const script = `cd ${folder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
+  const script = `cd ${recordFolder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
   const ask = async (node: NodeName): Promise<string | undefined> => {
     const milliseconds = limits.milliseconds * slownessOf(lab)
     const answer = await checker?.askOpen(node, script, { milliseconds, bytes: limits.bytes })

@@ -1,12 +1,19 @@
 import { buildSeat } from '../../../class/acts.ts'
 import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
-import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
 import { seatMemoryFor } from '../../../class/seats/memory.ts'
 import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
 import { publicKeyIn } from '../../../class/ssh-key.ts'
-import { type ClassRecord, OpenClass, readClass, requireClass, withClassLock } from '../../../class/store.ts'
+import {
+  type ClassRecord,
+  type Learner,
+  OpenClass,
+  readClass,
+  requireClass,
+  withClassLock
+} from '../../../class/store.ts'
 import { callError } from '../../../common/errors.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import { comparable } from '../../../grade/gradebook/names.ts'
@@ -19,7 +26,7 @@ import type { CliContext, CommandHandler } from '../../context.ts'
 import { courseOfClass, updateCourse } from '../../course/class-course.ts'
 import { confirm } from '../../output/confirm.ts'
 import { table } from '../../output/table.ts'
-import { conclude, eachLearner, inLockedClass, numberOf, refuseInDesk, sitePreparer } from './common.ts'
+import { conclude, eachLearner, inLockedClass, numberOf, refuseInDesk, shellWord, sitePreparer } from './common.ts'
 
 interface AddOptions {
   readonly server?: readonly string[]
@@ -92,6 +99,23 @@ const agreesTo = async (context: CliContext, newcomers: readonly Enrolled[]): Pr
   return !context.interactive || confirm(context, texts.buildQuestion)
 }
 
+/** @param built as they were before the building */
+const nextSteps = (
+  { messages }: CliContext,
+  { learners: all }: ClassRecord,
+  built: readonly Learner[],
+  stopped: ReadonlySet<Learner>
+): string | undefined => {
+  const texts = messages.class
+  if (built.length === 0) return texts.nextAdd
+  const names = stopped.size === all.length ? [] : built.filter((one) => stopped.has(one)).map(({ student }) => student)
+  const steps = [
+    ...(built.some(({ seat }) => !seat.isReady) ? [texts.nextLogins] : []),
+    ...(stopped.size > 0 ? [texts.nextOpen(names.map(shellWord))] : [])
+  ]
+  return steps.length === 0 ? undefined : messages.cli.sentences(steps)
+}
+
 const build = async (
   context: CliContext,
   recordOf: () => Promise<ClassRecord>,
@@ -123,15 +147,16 @@ const build = async (
       const learners = work.open.record.learners.filter(
         ({ student, seat }) => named.size === 0 || named.has(comparable(student)) || !seat.isReady
       )
+      const stopped = new Set<Learner>()
       const prepare = await sitePreparer(context, work)
       const results = await eachLearner(context, work, learners, async (seat, learner) => {
-        await refuseWhileFrozen(context.home, learner)
+        await waitUntilSaved(context.home, learner, context.job.signal)
         await adoptAttempts(work, seat, learner)
         await buildSeat(work, seat, learner, { ...(await prepare(seat, learner)), isDeskOnly: options.desksOnly })
+        if ((await seat.deskState()) !== 'running') stopped.add(learner)
         return context.messages.class.ready(seat.site.name)
       })
-      const { class: texts } = context.messages
-      return conclude(context, results, learners.length === 0 ? texts.nextAdd : texts.nextOpen)
+      return conclude(context, results, nextSteps(context, work.open.record, learners, stopped))
     })
   })
 }

@@ -19,7 +19,7 @@ import type { Course } from '../../../course/course.ts'
 import { examsOf, findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { acquire, type Waiting } from '../../../lab/store/lock.ts'
+import { acquire, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
 import { withDesksCourse } from '../../course/class-course.ts'
@@ -41,13 +41,13 @@ export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWo
 }
 
 /** Says for which command this one waits. */
-export const waitingOf = (context: CliContext): Waiting => ({
+export const waitingOf = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
   signal: context.job.signal,
-  onWait: (command) => context.remark(context.messages.class.exam.waitingFor(stripControl(command)))
+  onWait: (command) => context.remark(textOf(stripControl(command)))
 })
 
 export const seatLockerOf = (context: CliContext): LockSeat =>
-  seatLocker(context.home, context.lab.command, waitingOf(context))
+  seatLocker(context.home, context.lab.command, waitingOf(context, context.messages.class.waitingForSeat))
 
 /** Opens the class for a command that has its lock. */
 export const inLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
@@ -59,8 +59,11 @@ export const inLockedClass = <T>(context: CliContext, use: (work: ClassWork) => 
 export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
   withClassLock(context.home, context.lab.command, () => inLockedClass(context, use))
 
-/** Keeps some learners from being removed or moved, and then lets other commands change the class. */
-type ReserveLearners = (learners: readonly Learner[]) => Promise<void>
+/**
+ * Keeps some learners from being removed or moved, and then lets other commands change the class.
+ * @returns a function that ends this for one learner
+ */
+type ReserveLearners = (learners: readonly Learner[]) => Promise<(learner: Learner) => Promise<void>>
 
 /** Opens the class for a grade. @throws environment error `class-grading` */
 export const gradingClass = <T>(
@@ -72,15 +75,16 @@ export const gradingClass = <T>(
       const { home, lab } = context
       await refuseWhileGrading(home)
       await removeLeftCopies(work)
-      const locks = [await acquire(gradingLock(home), lab.command)]
+      const locks = new Map<Learner | 'all', Lock>([['all', await acquire(gradingLock(home), lab.command)]])
       try {
         // The grader lets as many of them run as their machine has places.
         return await use({ ...work, concurrency: maxCopies }, async (learners) => {
-          for (const learner of learners) locks.unshift(await acquire(gradingLock(home, learner), lab.command))
+          for (const learner of learners) locks.set(learner, await acquire(gradingLock(home, learner), lab.command))
           await releaseClass()
+          return async (learner) => locks.get(learner)?.release()
         })
       } finally {
-        for (const lock of locks) await lock.release()
+        for (const lock of [...locks.values()].reverse()) await lock.release()
       }
     })
   )

@@ -2,7 +2,7 @@
 
 import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
 import { newPassword } from '../../../class/enrol.ts'
-import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
@@ -36,7 +36,7 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
   changingClass(context, async (work) => {
     const { adjustmentsOf } = await loadRulesAndWarn(context, work)
     return forNamed(context, work, names, async (seat, learner) => {
-      await refuseWhileFrozen(context.home, learner)
+      await waitUntilSaved(context.home, learner, context.job.signal)
       await adoptAttempts(work, seat, learner)
       await seat.thaw()
       await openSeat(seat, desksOnly)

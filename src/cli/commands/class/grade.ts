@@ -2,8 +2,10 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { type Examine, Grader } from '../../../class/grade.ts'
+import { noteGrade } from '../../../class/remove.ts'
 import { remarksOnExam } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
+import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { callError, explained, messageOf, type QuorateError } from '../../../common/errors.ts'
 import { findExam } from '../../../course/grading/exam.ts'
@@ -30,15 +32,14 @@ import type { GradingContext } from '../../../grade/scoring/regrade.ts'
 import { filesFor } from '../../../grade/submission/file-for.ts'
 import { challengesPart } from '../../../lab/challenge/credit.ts'
 import { hasOtherControllers } from '../../../lab/store/attempts.ts'
-import { paintFor } from '../../../terminal/paint.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
 import { incompleteText } from '../../grading/grade-labs.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
-import { gradeText } from '../../grading/grade-text.ts'
 import { writeOut } from '../../output/out.ts'
 import { type GradingPlan, planGrading, sealSubmission } from '../submit.ts'
 import { conclude, eachLearner, errorText, gradingClass, loadRules, seatLockerOf, shellWord } from './common.ts'
+import { feedbackText } from './feedback.ts'
 
 interface Options {
   readonly out: string
@@ -87,7 +88,7 @@ const describeResult = async (
   const exceptions = own
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
-  const text = gradeText({ messages, locale, paint: paintFor(false, true), columns: 76 }, document)
+  const text = feedbackText(context, document, study)
   const exam = labs.find(({ id }) => hasOtherControllers(study.journal, id))?.id
   const remarks = [
     ...fallen.map((finding) => messages.grade.finding(finding)),
@@ -119,7 +120,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
     const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
-    await reserve(learners)
+    const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
     await mkdir(out, { recursive: true }).catch((error: unknown) => {
@@ -164,7 +165,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         )
         return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
       }
-    const results = await eachLearner(context, work, learners, async (seat, learner) => {
+    const gradeSeat = async (seat: SeatOnSite, learner: Learner): Promise<string> => {
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
@@ -172,14 +173,17 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         ? grader.exam(seat, learner, exam, attempt, examineFor(learner))
         : grader.homework(seat, learner, examineFor(learner)))
       if (exam !== undefined) await changeClassAttempt(context.home, learner, exam, { gradedAt })
-      await work.open.changeLearner(learner, () => ({ gradedAt }))
+      await work.open.changeLearner(learner, (now) => noteGrade(now, labIds, gradedAt))
       if (feedback)
-        await sendMessage(work.open, seat, learner, grade.feedback, messages.class.desk.unread).catch(
+        await sendMessage(work.open, seat, learner, grade.feedback, messages.class.feedback.arrived).catch(
           (error: unknown) => warn(learner, explained(error, context.home.folder))
         )
       const remarks = attempt ? remarksOnExam(attempt, allowanceOf(adjustmentsOf(learner))?.extraMinutes, messages) : []
       return [grade.line, ...remarks].join('\n  ')
-    })
+    }
+    const results = await eachLearner(context, work, learners, (seat, learner) =>
+      gradeSeat(seat, learner).finally(() => release(learner))
+    )
     // For the room and the gradebook.
     for (const done of results) {
       const failed = 'error' in done ? labs.map((lab) => [lab, errorText(context, done.error, done.learner)]) : []

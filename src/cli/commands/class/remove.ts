@@ -3,8 +3,8 @@ import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import {
   archiveClass,
-  hasUngradedWork,
   leaveServer,
+  listUngradedWork,
   removeAbandoned,
   removeExam,
   removeLearner,
@@ -14,6 +14,8 @@ import { type Learner, learnersNamed, shellLock } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError, QuorateError } from '../../../common/errors.ts'
 import { acquire } from '../../../lab/store/lock.ts'
+import { fit } from '../../../terminal/cells.ts'
+import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changingClass, conclude, eachLearner, errorText } from './common.ts'
@@ -25,8 +27,10 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Lea
   if (used.length > 0) context.remark(texts.fetching)
   const fetches = await forLearners(work, used, (seat, learner) => fetchWork(work, seat, learner))
   const unfetched = fetches.flatMap((done) => ('error' in done ? done.learner.student : []))
-  const marks = await Promise.all(used.map((learner) => hasUngradedWork(work.open, learner)))
-  const ungraded = used.flatMap(({ student }, index) => (marks[index] ? student : []))
+  const labs = await Promise.all(used.map((learner) => listUngradedWork(work.open, learner)))
+  const ungraded = used.flatMap(({ student }, index) =>
+    labs[index]?.length ? `${student} (${fit(stripControl(labs[index].join(' ')).replace(/\s+/g, ' '), 200)})` : []
+  )
   if (unfetched.length > 0) context.remark(context.paint('warning', texts.unfetched(unfetched.join(', '))))
   if (ungraded.length > 0) context.remark(context.paint('warning', texts.ungraded(ungraded.join(', '))))
   for (const learner of learners)

@@ -1,7 +1,7 @@
 // The instructor rolls a learner back. The desk does the work, so the journal and the undo point are the learner's own.
 
 import * as z from 'zod'
-import { refuseWhileFrozen } from '../../../class/exam/attempt.ts'
+import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import { atSeat } from '../../../class/work.ts'
 import { callError, environmentError } from '../../../common/errors.ts'
@@ -63,7 +63,7 @@ export const run: CommandHandler<[string, string | undefined]> = (context, learn
     return atSeat(work, learner.seat, async (seat) => {
       if ((await seat.deskState()) !== 'running')
         throw environmentError('class-desk-stopped', { name: learner.student })
-      await refuseWhileFrozen(context.home, learner)
+      await waitUntilSaved(context.home, learner, context.job.signal)
       const askDesk = async (name: string | undefined, ...options: readonly string[]) => {
         const words = [
           'quorate',

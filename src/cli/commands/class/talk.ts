@@ -3,10 +3,13 @@
 import { readFile } from 'node:fs/promises'
 import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
+import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, messageOf } from '../../../common/errors.ts'
+import { shownDate } from '../../../course/grading/due.ts'
+import { findStudentIn } from '../../../grade/gradebook/roster.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
@@ -33,8 +36,15 @@ interface SayOptions {
 }
 
 /** `quorate class say TEXT… [--to LEARNER…]`: sends a message to some learners, or to all. */
-export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
+export const say: CommandHandler<[string[], SayOptions]> = (context, before, { to: afterTo = [], file }) =>
   lookingAtClass(context, async (work) => {
+    // `--to` takes all words after it, also the text.
+    const isTextLast =
+      before.length === 0 &&
+      file === undefined &&
+      afterTo.length > 1 &&
+      !findStudentIn(work.open.record.learners)(afterTo.at(-1) ?? '')
+    const [to, words] = isTextLast ? [afterTo.slice(0, -1), afterTo.slice(-1)] : [afterTo, before]
     const read = (path: string): Promise<string> =>
       readFile(path, 'utf8').catch((error: unknown) => {
         throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
@@ -48,6 +58,22 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
     return conclude(context, results)
   })
 
+const historyText = (
+  { paint, locale, messages }: CliContext,
+  { machine, commands, times, failures }: ShellHistory & { readonly machine: string }
+): string => {
+  const dated = (at: string | null | undefined, text: string): string =>
+    at ? `  ${paint('quiet', shownDate(at, undefined, locale))}  ${text}` : `  ${text}`
+  return [
+    paint('strong', machine),
+    ...commands.map((command, index) => dated(times[index], command)),
+    ...failures.flatMap(({ at, command, output }) => [
+      dated(at, paint('bad', messages.class.room.failed(command))),
+      ...output.map((line) => `    ${line}`)
+    ])
+  ].join('\n')
+}
+
 /** `quorate class history LEARNER`: the last commands in the shells of the desk and the controllers. The learner is told. */
 export const history: CommandHandler<[string]> = (context, name) =>
   lookingAtClass(context, (work) => {
@@ -57,14 +83,9 @@ export const history: CommandHandler<[string]> = (context, name) =>
       if ((await seat.deskState()) !== 'running')
         throw environmentError('class-desk-stopped', { name: learner.student })
       await sendMessage(work.open, seat, learner, texts.historyRead)
-      const shells = (await seat.histories()).map(({ machine, text }) => ({
-        machine,
-        commands: stripControl(text).split('\n').filter(Boolean)
-      }))
+      const shells = await seat.histories()
       if (context.json) context.printJson({ student: learner.student, shells })
-      else
-        for (const { machine, commands } of shells)
-          context.print([context.paint('strong', machine), ...commands.map((line) => `  ${line}`)].join('\n'))
+      else for (const shell of shells) context.print(historyText(context, shell))
       return 0
     })
   })

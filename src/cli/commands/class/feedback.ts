@@ -1,0 +1,36 @@
+// The message with a learner's grade.
+
+import type { GradeDocument, GradedItem } from '../../../grade/report/document.ts'
+import type { Study } from '../../../lab/study/study.ts'
+import { paintFor } from '../../../terminal/paint.ts'
+import { wrapText } from '../../../terminal/wrap.ts'
+import type { CliContext } from '../../context.ts'
+import { gradeText } from '../../grading/grade-text.ts'
+
+const columns = 76
+
+const isUnanswered = ({ outcome }: GradedItem): boolean => outcome === 'unanswered'
+const isFull = ({ outcome, credit, possible }: GradedItem): boolean =>
+  (outcome === 'pass' || outcome === 'right') && credit === possible
+
+/** It lists only what has cost points, and counts the rest. @param study as the learner's desk had it before the grade */
+export const feedbackText = (
+  { messages, locale }: Pick<CliContext, 'messages' | 'locale'>,
+  document: GradeDocument,
+  { progress, attempts }: Pick<Study, 'progress' | 'attempts'>
+): string => {
+  const words = messages.class.feedback
+  const items = document.labs.flatMap((lab) => lab.items)
+  const [full, unanswered] = [items.filter(isFull).length, items.filter(isUnanswered).length]
+  const differences = document.labs.flatMap(({ id, credit }) => {
+    const onDesk = attempts.has(id) ? undefined : progress.get(id)?.pointsNow
+    return onDesk === undefined || onDesk === credit ? [] : words.onDesk({ lab: id, points: onDesk })
+  })
+  const notes = [
+    ...(full + unanswered > 0 ? [words.leftOut({ full, unanswered })] : []),
+    ...(differences.length > 0 ? [words.differs(differences)] : [])
+  ]
+  const screen = { messages, locale, paint: paintFor(false, true), columns }
+  const text = gradeText(screen, document, (item) => !isFull(item) && !isUnanswered(item))
+  return [text.replace(/\n{3,}/g, '\n\n'), ...notes.flatMap((note) => wrapText(note, columns))].join('\n')
+}
