@@ -8,15 +8,15 @@ import { isOfQuestions } from '../course/course.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { refuseChallenge } from '../lab/challenge/refusal.ts'
 import type { ChangeRequest } from '../lab/rollback/plan.ts'
-import { toggleHand } from '../lab/store/classroom.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
-import { challengeRunning, openStudy } from '../lab/study/study.ts'
+import { challengeRunning, closureError, openStudy } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import type { MachineScreen } from './app-state.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
 import { DrillsGate } from './drills/DrillsGate.tsx'
+import { ClosedLab } from './frame/ClosedLab.tsx'
 import type { CommandHandlers } from './frame/keys.ts'
 import { Loading } from './frame/Loading.tsx'
 import { isTooSmall, type Size } from './frame/layout.ts'
@@ -24,6 +24,7 @@ import { formatError } from './frame/notice.ts'
 import { TooSmall } from './frame/TooSmall.tsx'
 import { type ToChallenge, toExam } from './frame/to-exam.ts'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
+import { useCourseChanges } from './frame/useCourseChanges.ts'
 import { useExam } from './frame/useExam.ts'
 import { useJournalChanges } from './frame/useJournalChanges.ts'
 import { useKeys } from './frame/useKeys.ts'
@@ -89,7 +90,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const say = useCallback((notice: string | undefined): void => dispatch({ type: 'say', notice }), [])
   const sayProblem = useCallback((error: unknown): void => say(formatError(error, messages)), [say, messages])
   const refreshProgress = useCallback((): void => {
-    // Only progress changes: the course stays as it was opened. Progress that cannot be read stays as it is.
+    // Only progress changes. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(
       ({ progress, challenge }) =>
         setStudy((before) =>
@@ -110,7 +111,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),
     [handOver, services]
   )
-  const exam = useExam(home, study, isHandedOver)
+  useCourseChanges(services, study, setStudy)
+  const exam = useExam(home, study, { messages, say, isHandedOver })
 
   const switchLanguage = (): void => {
     const locale = language.locale === 'en' ? 'zh-CN' : 'en'
@@ -163,7 +165,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       else void visitShell(node)
     },
     fullShell: () => void visitShell(state.node),
-    ask: () => void (isInDesk() && toggleHand(home).catch(sayProblem)),
+    ask: () => void (isInDesk() && setOverlay('question')),
     messages: () => void (isInDesk() && setOverlay('messages')),
     exam: () => {
       if (exam?.kind === 'open' || exam?.kind === 'running') leaveWith(toExam)
@@ -233,7 +235,9 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     'saved-cluster': { kind: 'restore', name: study.progress.get(chosenLab.id)?.savedCluster ?? '' }
   }
   const change = state.machineScreen && changes[state.machineScreen]
-  const isBaseVisible = !isSmall && state.machineScreen === undefined
+  const hasRoom = !isSmall && state.machineScreen === undefined
+  const closure = lab && closureError(study, lab.id)
+  const isBaseVisible = hasRoom && closure === undefined
   /** The course or a lab. A lab stays mounted while another screen shows, to keep what is known of it. */
   const baseScreen = (): ReactElement | false => {
     if (state.isInDrills) {
@@ -284,6 +288,13 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   return (
     <UiContext value={ui}>
       {baseScreen()}
+      {hasRoom && lab && closure && (
+        <ClosedLab
+          title={lab.title[language.locale]}
+          reason={closure}
+          onLeave={() => dispatch({ type: 'close-lab' })}
+        />
+      )}
       {state.machineScreen === 'snapshots' && (
         <SnapshotsScreen
           lab={lab?.id ?? study.current.id}

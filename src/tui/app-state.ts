@@ -28,6 +28,7 @@ export type AppAction =
   | { readonly type: 'open-lab'; readonly lab: LabToOpen }
   /** One step back inside a lab, or from the lab to the course. */
   | { readonly type: 'back' }
+  | { readonly type: 'close-lab' }
   | { readonly type: 'shell'; readonly node: NodeName }
   | { readonly type: 'machine-screen'; readonly screen: MachineScreen | undefined }
   /** The controllers are in another state, in which no block was typed. */
@@ -107,10 +108,12 @@ export const reduceApp = (state: AppState, action: AppAction): AppState => {
       const left = Object.entries(state.left).map(([id, one]) => [id, { ...one, typedOn: {} }] as const)
       return { ...state, lab: lab && { ...lab, typedOn: {} }, left: Object.fromEntries(left) }
     }
-    case 'drills': {
+    case 'close-lab': {
       const left = lab === undefined ? state.left : { ...state.left, [lab.id]: { ...lab, page: 'lesson' as const } }
-      return { ...state, isInDrills: action.isOpen, lab: undefined, left }
+      return { ...state, lab: undefined, left }
     }
+    case 'drills':
+      return { ...reduceApp(state, { type: 'close-lab' }), isInDrills: action.isOpen }
     case 'say':
       return state.notice === action.notice ? state : { ...state, notice: action.notice }
     default:

@@ -49,6 +49,7 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
     granted: 0,
     storedGrant: 0,
     isFrozen: false,
+    told: [] as (readonly [at: number, minutesLeft: number])[],
     savedAt: undefined as number | undefined
   }))
   const seatOf = (learner: Learner) => learner as unknown as (typeof all)[number]
@@ -74,6 +75,7 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
       return { hasAnswered: true, own: now >= begins ? { sitting: 1, sittingBegunAt: dateOf(begins) } : undefined }
     },
     lookAhead: async () => undefined,
+    tell: async (learner, minutesLeft) => void (await reach(learner)).told.push([now, minutesLeft]),
     thaw: async (learner) => void Object.assign(await reach(learner), { isFrozen: false }),
     save: async (learner, dueAt) => {
       const seat = await reach(learner)
@@ -163,6 +165,19 @@ it.each([
     }
   )
 )
+
+it('a learner is warned five minutes and one minute before the end, again after extra time, and told of the end', async () => {
+  const { results } = await hold({ stories: [{ begins: 0 }, { begins: 0, extension: [560, 10] }] })
+  expect(results.map(({ told }) => told.map(([at, left]) => `${left} at ${at}`).join(', '))).toEqual([
+    '5 at 300, 1 at 540, 0 at 600',
+    '5 at 300, 1 at 540, 5 at 900, 1 at 1140, 0 at 1200'
+  ])
+})
+
+it('a warning that an outage has held back comes after it, with the time that is left then', async () => {
+  const { results } = await hold({ stories: [{ begins: 0, outages: [[290, 130]] }] })
+  expect(results[0]?.told[0]).toEqual([420, 3])
+})
 
 it('extra time after an outage at the deadline is given in full', async () => {
   const { results } = await hold({ stories: [{ begins: 0, outages: [[590, 40]], extension: [620, 30] }] })

@@ -171,7 +171,10 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(crashOf(killed)).toBeDefined()
     expect(await creditNow()).toMatch(/ada: 2 of 3/)
     expect([await inventoryOf(instructor), await boot()]).toEqual(before)
-    expect((await instructor.run('gradebook', out)).stdout).toMatch(/ada +graded +2 of 6/)
+    expect(await instructor.run('gradebook', out)).toMatchObject({
+      stdout: expect.stringMatching(/ada +graded +2 of 6/),
+      stderr: expect.not.stringContaining('Not submitted')
+    })
   })
 
   it('gets a new desk with the same progress and controllers after wiping the old one', async () => {
@@ -204,7 +207,7 @@ describe('a learner of a class, with nothing but ssh', () => {
   it('takes an exam on that lab without its solution, and is graded as it ran at the end, whatever happens then', async () => {
     const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
     appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
-    await instructor.succeed('class', 'add')
+    expect((await instructor.succeed('class', 'add')).stdout).not.toContain('class open')
     // The saving has thirteen calls, and begins with the first change of state in the seat or its gate.
     const crash = crashAt(draw('class exam', 13), '^PUT /1.0/instances/(gate|q)-.*/state')
     const holding = instructor.crash(crash, 'class', 'exam', 'midterm').done.then((ran) => {
@@ -219,7 +222,10 @@ describe('a learner of a class, with nothing but ssh', () => {
     await until(async () =>
       expect((await instructor.json('class')).learners).toMatchObject([{ exam: { id: 'midterm' } }])
     )
-    await desk('quorate exam end --yes')
+    const shell = desk('touch logged-in; until [ -e told ]; do sleep 1; done; rm told', ['-tt'])
+    await until(async () => expect(await desk('rm logged-in')).toMatchObject({ code: 0 }))
+    await desk('quorate exam end --yes; touch told')
+    expect((await shell).stdout).toContain('Your exam has ended')
     expect(await holding).toMatchObject({ code: 0 })
     expect((await desk('quorate snapshot list; quorate exam')).stdout).toMatch(/good.*exam midterm has ended/s)
     expect((await instructor.json('class')).learners).toMatchObject([{ handedIn: { exam: 'midterm', state: 'saved' } }])
@@ -255,7 +261,7 @@ describe('a learner of a class, with nothing but ssh', () => {
 describe('an instructor', () => {
   it('replies to a raised hand, and gives a new password', async () => {
     await desk('quorate ask why')
-    await instructor.succeed('class', 'say', 'look at $(the log)', '--to', 'ada')
+    await instructor.succeed('class', 'say', '--to', 'ada', 'look at $(the log)')
     expect((await instructor.json('class')).learners[0].hand).toBeUndefined()
     await instructor.succeed('class', 'password', 'ada')
     expect(await desk('true')).toMatchObject({ code: 255 })
@@ -271,12 +277,14 @@ describe('an instructor', () => {
       const assistant = { ...instructor.environment, SSH_ORIGINAL_COMMAND: 'watch ada' }
       expect((await quorate(['class', 'assist', 'Li'], assistant)).stdout).toContain('stuck 42')
       await see('The assistant Li is watching')
+      const [ofDesk] = (await instructor.json('class', 'history', 'ada')).shells
+      expect([ofDesk.commands.at(-1), ofDesk.times.at(-1)]).toEqual(['echo stuck $((6 * 7))', expect.any(String)])
       expect((await instructor.json('class')).learners).toMatchObject([{ activeAt: expect.any(String) }])
     })
     expect(JSON.parse((await desk('quorate --json class watch ada')).stdout).error.code).toBe('desk-option')
     const { id, learners } = await requireClass(homeOf(instructor.environment))
-    const ofDesk = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${classProject(id)}`
-    expect(await call('POST', ofDesk, { command: ['tmux', 'capture-pane'] })).toBe('403')
+    const path = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${classProject(id)}`
+    expect(await call('POST', path, { command: ['tmux', 'capture-pane'] })).toBe('403')
     await desk('tmux -L quorate kill-server')
   })
 
@@ -316,7 +324,7 @@ describe('an instructor', () => {
   it('is asked before ungraded work is removed, and leaves nothing on the server', async () => {
     await desk('quorate check second')
     const asked = await instructor.run('class', 'remove')
-    expect(asked).toMatchObject({ code: 2, stderr: expect.stringMatching(/not graded yet.*: ada/) })
+    expect(asked).toMatchObject({ code: 2, stderr: expect.stringMatching(/not graded yet.*: ada \(.*second/) })
     const { id, learners } = JSON.parse(
       readFileSync(join(instructor.environment.QUORATE_HOME, 'class', 'class.json'), 'utf8')
     )

@@ -5,7 +5,7 @@ import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Briefing } from '../../lab/store/classroom.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
-import { briefDesk, buildBriefing } from '../seats/briefing.ts'
+import { briefDesk, buildBriefing, tellTerminals } from '../seats/briefing.ts'
 import { fetchHome } from '../seats/home-copy.ts'
 import { fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
@@ -29,12 +29,15 @@ export class DeskService {
   adjustmentsOf: AdjustmentsOf | undefined
   readonly #work: ClassWork
   readonly #exam: string
+  readonly #returned: string
   readonly #onError: (learner: Learner, error: unknown) => void
   readonly #desks = new Map<string, ServedDesk>()
 
-  constructor(work: ClassWork, exam: string, onError: (learner: Learner, error: unknown) => void) {
+  /** @param returned tells a learner that the homework is back */
+  constructor(work: ClassWork, exam: string, returned: string, onError: (learner: Learner, error: unknown) => void) {
     this.#work = work
     this.#exam = exam
+    this.#returned = returned
     this.#onError = onError
   }
 
@@ -88,7 +91,9 @@ export class DeskService {
         return true
       if (Date.now() < Date.parse(attempt.savedAt ?? '') + returnTime) return false
       desk.returnedSitting = own.sitting
-      await seat.run('quorate exam end --yes || true', { seconds: 600 })
+      // It fails where the learner's own command is doing the same.
+      const printed = await seat.run('quorate exam end --yes >&2 && echo done || true', { seconds: 600 })
+      if (printed !== '') await tellTerminals(seat, this.#returned)
       return true
     })
   }

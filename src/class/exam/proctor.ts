@@ -2,8 +2,9 @@
 
 import { Interrupted } from '../../common/errors.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
+import { noticeTimeOf } from '../../lab/study/schedule.ts'
 import type { Learner } from '../store.ts'
-import type { ClassAttempt } from './attempt.ts'
+import { type ClassAttempt, isSettled } from './attempt.ts'
 import {
   afterSeatTask,
   type ClockState,
@@ -24,6 +25,8 @@ export interface ExamSeats {
   writeGrant(learner: Learner, minutes: number): Promise<void>
   ask(learner: Learner): Promise<Pick<DeskReport, 'own'> & { readonly hasAnswered: boolean }>
   lookAhead(learner: Learner): Promise<void>
+  /** Warns the learner in all terminals. With no minutes left, it says that the exam has ended. */
+  tell(learner: Learner, minutesLeft: number): Promise<void>
   /** @param dueAt is asked just before the freezing. It gives the end of the time, or undefined where that has been put off */
   save(learner: Learner, dueAt: () => number | undefined): Promise<void>
   thaw(learner: Learner): Promise<void>
@@ -47,7 +50,7 @@ export type ClockEvent =
 const askPeriod = 3000
 
 /** Work of one kind waits for no work of another: a desk that hangs cannot put off the saving. */
-type WorkKind = 'ask' | 'look-ahead' | 'seat'
+type WorkKind = 'ask' | 'look-ahead' | 'tell' | 'seat'
 
 interface LearnerWatch {
   clock: ClockState
@@ -57,6 +60,8 @@ interface LearnerWatch {
   desk: DeskReport
   askedAt: number
   dueAt: number | undefined
+  /** Names the last warning that has reached the desk. */
+  told?: string
   readonly running: Map<WorkKind, Promise<unknown>>
 }
 
@@ -126,6 +131,11 @@ export class Proctor {
     watch.clock = state
     watch.dueAt = attempt && task === 'save' ? endOfSitting(exam, attempt) : undefined
     if (task === 'look-ahead') this.#start(learner, watch, task, () => seats.lookAhead(learner))
+    if (attempt !== undefined && !isSettled(attempt)) {
+      const endsAt = endOfSitting(exam, attempt)
+      const hasEnded = task === 'save' || attempt.stoppedAt !== undefined
+      this.#tell(learner, watch, endsAt, hasEnded ? 0 : Math.max(0, Math.ceil((endsAt - now) / 60_000)))
+    }
     if (attempt === undefined || isSeatBusy) return isOver
     if (attempt !== stored) {
       await seats.writeAttempt(learner, attempt)
@@ -136,6 +146,17 @@ export class Proctor {
     if (task === 'save' || task === 'thaw')
       this.#start(learner, watch, 'seat', () => this.#workOnSeat(learner, watch, task))
     return isOver
+  }
+
+  /** Extra time moves the end, so its warnings come again. */
+  #tell(learner: Learner, watch: LearnerWatch, endsAt: number, minutesLeft: number): void {
+    const time = noticeTimeOf(minutesLeft)
+    const notice = `${endsAt} ${time}`
+    if (time === undefined || notice === watch.told) return
+    this.#start(learner, watch, 'tell', async () => {
+      await this.#seats.tell(learner, minutesLeft)
+      watch.told = notice
+    })
   }
 
   /** After a failure, the clock runs on with the extra time, and the next tick writes it again. */

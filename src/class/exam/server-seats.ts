@@ -6,6 +6,7 @@ import { attemptsOf } from '../../lab/store/attempts.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { Running } from '../copies/controllers.ts'
 import type { Room } from '../room/room.ts'
+import { tellTerminals } from '../seats/briefing.ts'
 import type { Learner } from '../store.ts'
 import { Turns } from '../turns.ts'
 import { atOnce, atSeat, type ClassWork, machineOf } from '../work.ts'
@@ -31,12 +32,13 @@ interface Surroundings {
   readonly onSaved: (learner: Learner, attempt: ClassAttempt) => Promise<void>
   /** The text of an error, which the room and the gradebook show later. */
   readonly wordsOf: (error: unknown) => string
+  readonly noticeOf: (minutesLeft: number) => string
 }
 
 export const seatsOnServers = (
   work: ClassWork,
   exam: string,
-  { room, desks, onSaved, wordsOf }: Surroundings
+  { room, desks, onSaved, wordsOf, noticeOf }: Surroundings
 ): ExamSeats => {
   const { open, job } = work
   const running = new Map<string, Running>()
@@ -110,6 +112,10 @@ export const seatsOnServers = (
       return { own: attemptsOf(journal).get(exam), hasAnswered: desk !== 'unreachable' && desk !== 'silent' }
     },
     lookAhead: askWhatRuns,
+    tell: (learner, minutesLeft) =>
+      atSeat(work, learner.seat, async (seat) => {
+        if ((await seat.deskState()) === 'running') await tellTerminals(seat, noticeOf(minutesLeft))
+      }),
     thaw: (learner) => atSitting(learner, ({ seat }) => seat.thaw()),
     save: async (learner, dueAt) => {
       try {

@@ -18,7 +18,7 @@ import { openStudy, type Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { askLine, confirm } from '../output/confirm.ts'
+import { askLine, confirm, discardTypedKeys } from '../output/confirm.ts'
 
 const prepare = async (context: CliContext, exam: ScheduledExam, extraMinutes?: number): Promise<void> => {
   const { job, messages } = context
@@ -123,12 +123,17 @@ export const betweenUis = async (called: CliContext): Promise<string | undefined
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const study = await openStudy(context.home, context.courseFolder)
   const kind = presentExam(study, Date.now())?.kind
-  // The UI was left only to read the course again, which the instructor has replaced for an exam.
+  // The instructor may just have called the exam off.
   if (kind === undefined || kind === 'planned') return undefined
+  // When the time is over, the saving must not wait for a learner who goes on typing.
+  if (kind !== 'over') await discardTypedKeys(context.job.signal)
   const hasAgreed = await stepOfExam(context, study.exam !== undefined)
   const exam = await examNow()
   // The clock of an exam runs already.
-  if (hasAgreed && exam === undefined) await askLine(context, context.messages.exam.goOn)
+  if (hasAgreed && exam === undefined) {
+    await discardTypedKeys(context.job.signal)
+    await askLine(context, context.messages.exam.goOn)
+  }
   return exam?.labs[0]
 }
 

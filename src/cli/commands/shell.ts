@@ -31,6 +31,11 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
       noting = undefined
       void noteActivity(context.home)
     }
+    const over = new AbortController()
+    // Loaded beside the shell, which must not wait for the course. A course that cannot be read only costs the warnings.
+    void import('../../lab/study/exam-notices.ts')
+      .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
+      .catch(() => undefined)
     return attachShell(async (size) => {
       const shell = await openLearnerShell(lab, node, size)
       const onOutput: typeof shell.onOutput = (listener) =>
@@ -39,5 +44,5 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
           listener(chunk)
         })
       return { ...shell, onOutput }
-    }, context.job.signal)
+    }, context.job.signal).finally(() => over.abort())
   })

@@ -1,6 +1,29 @@
 import { createInterface } from 'node:readline/promises'
+import type { ReadStream } from 'node:tty'
 import { callError, Interrupted } from '../../common/errors.ts'
+import { pause } from '../../runtime/pause.ts'
 import type { CliContext } from '../context.ts'
+
+/** Longer than the pause between two keys of somebody who types, in milliseconds. */
+const typingPause = 700
+
+/** Drops keys until the typing stops. They were meant for a screen that is gone, and must not answer the next question. */
+export const discardTypedKeys = async (signal: AbortSignal, stdin: ReadStream = process.stdin): Promise<void> => {
+  let hasKeys = true
+  const onKeys = (): void => {
+    hasKeys = true
+  }
+  stdin.setRawMode(true)
+  stdin.on('data', onKeys).resume()
+  try {
+    while (hasKeys) {
+      hasKeys = false
+      await pause(typingPause, signal)
+    }
+  } finally {
+    stdin.off('data', onKeys).pause().setRawMode(false)
+  }
+}
 
 /** Prompts for one line at the terminal. @throws Interrupted at Ctrl-C or at the end of input */
 export const askLine = async (context: CliContext, question: string): Promise<string> => {

@@ -24,6 +24,12 @@ When you are done: quorate exam end`,
   left: (left: number) => `Exam: ${left} min left`,
   clock: (left: number) => `Exam: ${left} min left, E ends it`,
   isOpen: 'An exam is open: press E',
+  warning: (left: number) => `Your exam ends in ${minutes(left)}. Save the files that you are editing.`,
+  ended: 'Your exam has ended. Later work does not count. Shells on controllers close soon.',
+  closedLab: {
+    prompt: 'Your work and your shells are kept. Press Enter to see the list of labs.',
+    keys: 'Enter list of labs'
+  },
   isOver: 'The time of the exam is over. Go back to your earlier work: quorate exam end',
   endQuestion: (left: number) => `You have ${minutes(left)} left, and cannot begin again. End the exam?`,
   waiting: "Waiting for your instructor's machine to save your controllers",

@@ -404,7 +404,7 @@ export const tui = {
     begin: { brief: 'continue', long: 'do what is listed, or examine again' },
     experiment: { brief: 'experiment', long: 'show an experiment; again runs it, then stops it' },
     palette: { brief: 'actions', long: 'find an action by its name' },
-    ask: { brief: 'hand', long: 'raise your hand for the instructor, or lower it' },
+    ask: { brief: 'hand', long: 'ask your instructor a question, or lower your hand' },
     messages: { brief: 'messages', long: 'read the messages of your instructor' },
     exam: { brief: 'exam', long: 'begin or end the exam, or end the challenge' },
     build: { brief: 'build alone', long: 'challenge: build the lab without its lesson' },

@@ -24,6 +24,12 @@ export const exam: Messages['exam'] = {
   left: (left) => `考试：还剩 ${left} 分钟`,
   clock: (left) => `考试还剩 ${left} 分钟，按 E 结束`,
   isOpen: '考试已开放：按 E',
+  warning: (left) => `你的考试将在 ${left} 分钟后结束。请保存正在编辑的文件。`,
+  ended: '你的考试已经结束。之后的操作不计分。控制节点上的 shell 即将关闭。',
+  closedLab: {
+    prompt: '你的成果和 shell 都会保留。按 Enter 查看实验列表。',
+    keys: 'Enter 实验列表'
+  },
   isOver: '考试时间已到。回到之前的作业：quorate exam end',
   endQuestion: (left) => `你还剩 ${left} 分钟，结束后不能重新开始。结束考试吗？`,
   waiting: '正在等待教师的机器保存你的控制节点',

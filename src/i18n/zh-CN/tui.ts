@@ -382,7 +382,7 @@ export const tui = {
     begin: { brief: '继续', long: '开始准备，或重新检查' },
     experiment: { brief: '演练', long: '查看一次演练；再按一次开始，再按一次停止' },
     palette: { brief: '操作', long: '按名称查找操作' },
-    ask: { brief: '举手', long: '向教师举手，或把手放下' },
+    ask: { brief: '举手', long: '向教师提问，或把手放下' },
     messages: { brief: '消息', long: '阅读教师的消息' },
     exam: { brief: '考试', long: '开始或结束考试，或结束挑战' },
     build: { brief: '独立搭建', long: '挑战：不看讲义搭建这个实验' },

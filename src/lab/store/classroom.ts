@@ -8,12 +8,13 @@ import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 import { machinesSchema } from './record.ts'
 
-const maxQuestionLength = 200
+export const maxQuestionLength = 200
 
 export const handSchema = z.object({ at: z.iso.datetime(), question: z.string().max(maxQuestionLength) })
 export type Hand = z.infer<typeof handSchema>
 
-const readHand = (home: Home): Promise<Hand | undefined> => readJson(home.hand, handSchema).catch(() => undefined)
+export const readHand = (home: Home): Promise<Hand | undefined> =>
+  readJson(home.hand, handSchema).catch(() => undefined)
 
 /** A hand that is up already keeps its place in the queue. */
 export const raiseHand = async (home: Home, question: string): Promise<Hand> => {
@@ -24,9 +25,6 @@ export const raiseHand = async (home: Home, question: string): Promise<Hand> => 
 }
 
 export const lowerHand = (home: Home): Promise<void> => removeFile(home.hand)
-
-export const toggleHand = async (home: Home): Promise<unknown> =>
-  (await readHand(home)) === undefined ? raiseHand(home, '') : lowerHand(home)
 
 let lastNote: Promise<unknown> = Promise.resolve()
 

@@ -3,6 +3,7 @@
 import type { Course } from '../../course/course.ts'
 import { endOfExam, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Messages } from '../../i18n/messages.ts'
 import type { Attempt } from '../store/attempts.ts'
 import { type Briefing, isHeld } from '../store/classroom.ts'
 
@@ -73,4 +74,20 @@ export const presentExam = (calendar: Calendar, now: number): ExamState | undefi
     .filter(({ kind }) => kind !== 'done' && kind !== 'missed')
     .toSorted((one, other) => Date.parse(one.exam.opens) - Date.parse(other.exam.opens))
   return states.find(({ kind }) => kind === 'open') ?? states[0]
+}
+
+/** A learner is told when so many minutes of an exam are left. */
+const noticeTimes = [0, 1, 5] as const
+
+/** The last of these times that has been reached. */
+export const noticeTimeOf = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
+
+/** The present warning of an exam on the learner's own machine, or its end. It is shown once for each key. */
+export const examNotice = (
+  state: ExamState | undefined,
+  { exam: words }: Messages
+): { readonly key: string; readonly text: string } | undefined => {
+  if (state?.kind === 'over') return { key: 'over', text: words.isOver }
+  if (state?.kind !== 'running' || noticeTimeOf(state.minutesLeft) === undefined) return undefined
+  return { key: String(noticeTimeOf(state.minutesLeft)), text: words.warning(state.minutesLeft) }
 }

@@ -141,8 +141,8 @@ export interface KeyTarget {
   loading?: Promise<void> | undefined
 }
 
-/** Shows instead of a screen: its keys, its commands by name, or the messages of the instructor. */
-export type Overlay = 'help' | 'palette' | 'messages' | 'production'
+/** Shows instead of a screen: its keys, its commands by name, the messages of the instructor, or a question to them. */
+export type Overlay = 'help' | 'palette' | 'messages' | 'question' | 'production'
 
 /**
  * The React context of all components. It holds only values that seldom change, because each change redraws the whole UI.

@@ -1,24 +1,32 @@
-import { useApp } from 'ink'
+import { useApp, useStdout } from 'ink'
 import { useEffect, useRef, useState } from 'react'
 import { examsOf } from '../../course/grading/exam.ts'
+import type { Messages } from '../../i18n/messages.ts'
 import { readBriefing } from '../../lab/store/classroom.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
+import { type ExamState, examNotice, presentExam } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { toExam } from './to-exam.ts'
 
 /** In milliseconds. */
 const period = 2000
 
-/**
- * The state of the exam. The UI is left when an exam opens or its time is over, because course, values and controllers change then.
- * @param isHandedOver another program has the terminal, and the UI waits for it
- */
-export const useExam = (home: Home, study: Study, isHandedOver: boolean): ExamState | undefined => {
+interface Surroundings {
+  readonly messages: Messages
+  readonly say: (notice: string) => void
+  /** Another program has the terminal, and the UI waits for it. */
+  readonly isHandedOver: boolean
+}
+
+/** The state of the exam. The UI warns before its time is over, and is left then, because the controllers have to be saved. */
+export const useExam = (
+  home: Home,
+  study: Study,
+  { messages, say, isHandedOver }: Surroundings
+): ExamState | undefined => {
   const { exit } = useApp()
+  const { stdout } = useStdout()
   const [state, setState] = useState(() => presentExam(study, Date.now()))
-  const [held, setHeld] = useState(study.briefing?.exam ?? study.briefing?.reopened?.exam)
-  const atStart = useRef({ kind: state?.kind, held })
   const { course, attempts } = study
   const isInDesk = study.briefing !== undefined
   useEffect(() => {
@@ -26,16 +34,24 @@ export const useExam = (home: Home, study: Study, isHandedOver: boolean): ExamSt
     const update = async (): Promise<void> => {
       const briefing = isInDesk ? await readBriefing(home) : undefined
       const now = presentExam({ course, attempts, briefing }, Date.now())
-      setHeld(briefing?.exam ?? briefing?.reopened?.exam)
       setState((before) => (JSON.stringify(before) === JSON.stringify(now) ? before : now))
     }
     const timer = setInterval(update, period)
     return () => clearInterval(timer)
   }, [home, course, attempts, isInDesk])
-  const hasOpened = state?.kind === 'open' && atStart.current.kind !== 'open'
-  const mustLeave = state?.kind === 'over' || hasOpened || (held !== undefined && held !== atStart.current.held)
+  const notice = examNotice(state, messages)
+  const lastNotice = useRef<string>(undefined)
   useEffect(() => {
-    if (mustLeave && !isHandedOver) exit(toExam)
-  }, [mustLeave, isHandedOver, exit])
+    // In a desk, the instructor's program tells all terminals.
+    if (notice !== undefined && notice.key !== lastNotice.current && !isInDesk) {
+      if (isHandedOver) stdout.write(`\r\n${notice.text}\r\n`)
+      else say(notice.text)
+    }
+    lastNotice.current = notice?.key
+  })
+  const isOver = state?.kind === 'over'
+  useEffect(() => {
+    if (isOver && !isHandedOver) exit(toExam)
+  }, [isOver, isHandedOver, exit])
   return state
 }

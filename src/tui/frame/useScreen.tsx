@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react'
+import { AskInstructor } from './AskInstructor.tsx'
 import { Help } from './Help.tsx'
 import type { CommandHandlers, KeyScope } from './keys.ts'
 import { MessageList } from './MessageList.tsx'
@@ -20,6 +21,7 @@ export const useScreen = (
   const { overlay, keyTarget } = useUi()
   useCommands(scope, overlay === undefined ? commands : undefined, takeFirst)
   if (overlay === undefined || overlay === 'production' || commands === undefined) return undefined
+  if (overlay === 'question') return <AskInstructor />
   if (overlay === 'messages') return <MessageList />
   return overlay === 'help' ? (
     <Help scope={scope} />

@@ -60,10 +60,13 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   const { open } = work
   const texts = context.messages.class.exam
   const log = new ExamLog(context, firstCourse, first.id)
-  const [room, desks] = [new Room(work), new DeskService(work, first.id, log.error)]
+  const [room, desks] = [new Room(work), new DeskService(work, first.id, context.messages.exam.saved, log.error)]
   const wordsOf = (error: unknown): string =>
     stripControl(explained(error, context.home.folder).render(context.messages).message)
-  const proctor = new Proctor(seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf }), log.event)
+  const noticeOf = (left: number): string =>
+    left > 0 ? context.messages.exam.warning(left) : context.messages.exam.ended
+  const seats = seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf, noticeOf })
+  const proctor = new Proctor(seats, log.event)
   const over = new AbortController()
   let [course, loadedAt, isPrepared] = [firstCourse, Date.now(), false]
 
