@@ -1,5 +1,6 @@
 import type { Matcher } from '../course/schema/matcher.ts'
 import { fill, type Values } from '../course/variables.ts'
+import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import type { FactScalar, FactValue } from '../probe/probe.ts'
 import { describeFact, type FactType, probeOf } from '../probe/registry.ts'
@@ -23,7 +24,7 @@ const maxValueLength = 160
 export const factFormatter = ({ check }: Messages, locale: Locale, values?: Values): FactFormatter => {
   const scalar = (fact: string, value: FactScalar): string => {
     if (typeof value === 'boolean') return value ? check.yes : check.no
-    const text = oneLine(String(value), maxValueLength)
+    const text = withOwnCommands(oneLine(String(value), maxValueLength))
     const described = describeFact(fact)
     const words = described !== undefined && isWord(described.type) ? probeOf(described.probe).words[locale].values : {}
     return words !== undefined && Object.hasOwn(words, text) ? (words[text] ?? text) : text

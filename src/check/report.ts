@@ -3,6 +3,7 @@ import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import type { BehaviourCheck, CheckDefinition, ExperimentStep } from '../course/schema/check.ts'
 import { fill, findPlaceholders } from '../course/variables.ts'
+import { withOwnCommands } from '../i18n/invocation.ts'
 import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
 import { type Cause, outputFacts } from './diagnose.ts'
@@ -123,7 +124,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
   }
   const says = describeStep(end.says, end.victim, localization)
   const answers = end.results.map(({ node, exitCode, printed }) => {
-    const said = oneLine(withoutPreamble(lastLineOf(printed) ?? '', node), 400)
+    const said = withOwnCommands(oneLine(withoutPreamble(lastLineOf(printed) ?? '', node), 400))
     const value = said === '' ? words.silent : said
     return { node, value: exitCode === undefined ? words.unanswered({ value }) : value }
   })

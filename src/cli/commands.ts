@@ -372,6 +372,7 @@ export const commands: readonly CommandDefinition[] = [
     ],
     load: async () => (await import('./commands/verify/verify.ts')).run
   },
+  { syntax: 'add-command', help: 'add-command', load: async () => (await import('./commands/add-command.ts')).run },
   {
     syntax: 'completion <shell>',
     help: 'completion',

@@ -10,7 +10,7 @@ const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = 
     ['handingIn', 'grade submit exam ask messages'],
     ['controllers', 'up down status shell exec snapshot rebuild pager packages destroy'],
     ['teaching', 'gradebook regrade class lint verify'],
-    ['computer', 'doctor export import vm box completion']
+    ['computer', 'doctor export import vm box add-command completion']
   ],
   class: [
     ['classSetup', 'create add list web link password assistant'],

@@ -5,7 +5,7 @@ import { proxyVariables } from '../common/downloads.ts'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../common/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { courseFolderOf } from '../course/load/origin.ts'
-import { setEngine, setInvocation } from '../i18n/invocation.ts'
+import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { homeOf } from '../lab/store/home.ts'
@@ -20,6 +20,7 @@ import { managerFor } from '../vm/route.ts'
 import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { type GlobalOptions, languageIn, splitArguments } from './global-options.ts'
+import { commandNames } from './help-groups.ts'
 import { type Output, outputFor } from './output/output.ts'
 import { progressOn } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
@@ -29,6 +30,9 @@ const interruptedCode = 130
 
 /** The commands that show the total of a course, or grade by it. */
 const showPoints = ['start', 'learn', 'labs', 'course', 'grade', 'submit', 'regrade', 'gradebook', 'lint']
+
+/** The commands whose texts of the course are read on another computer, or compared with recorded ones. */
+const writeForOthers = ['regrade', 'gradebook', 'grade-worker', 'class', 'lint', 'verify']
 
 const findCourseFolder = async (named: string | undefined): Promise<string> => {
   if (named !== undefined) return courseFolderOf(named)
@@ -80,6 +84,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
+      if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)
+      if (command === 'start') await (await import('./commands/add-command.ts')).offerCommand(context)
       // The command itself reports a course that cannot be read.
       if (courseFolder !== builtInFolder && showPoints.includes(command))
         await (await import('./course/chosen-course.ts')).warnOfChangedPoints(context).catch(() => undefined)

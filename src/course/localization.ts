@@ -1,3 +1,4 @@
+import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, LocalizedText, Messages } from '../i18n/messages.ts'
 import { fill, type Values } from './variables.ts'
 
@@ -15,6 +16,6 @@ export class Localization {
 
   /** A text of the course; `more` are values that only this text needs. */
   text(text: LocalizedText, more: Values = {}): string {
-    return fill(text[this.locale], { ...this.values, ...more })
+    return fill(withOwnCommands(text[this.locale]), { ...this.values, ...more })
   }
 }

@@ -22,6 +22,28 @@ export const setInvocation = (invocation: () => string): void => {
   ownInvocation = invocation
 }
 
+let commandsInCourse: readonly string[] = []
+
+/** Sets the commands that `withOwnCommands` rewrites. There are none while Quorate writes texts for other people. */
+export const setCommandsInCourse = (commands: readonly string[]): void => {
+  commandsInCourse = commands
+}
+
+/** A fenced block, with its kind in the second group; or else a line. */
+const blockOrLine = /^ *(`{3,})(\w*).*\n[\s\S]*?^ *\1 *$|^.+$/gm
+
+/** A text of a course in which the commands of Quorate can be typed as they stand. Code for controllers stays as it is. */
+export const withOwnCommands = (text: string): string =>
+  commandsInCourse.length === 0 || !text.includes('quorate ')
+    ? text
+    : text.replace(blockOrLine, (part, fence?: string, kind?: string) =>
+        fence === undefined || kind === 'host' ? withInvocation(part, commandsInCourse, ownInvocation) : part
+      )
+
+/** The reverse, for a block of the lab host. */
+export const withPlainCommands = (block: string): string =>
+  `\n${block}`.replaceAll(`\n${ownInvocation()} `, '\nquorate ').slice(1)
+
 /** Sets the engine of `--engine`, so that advice to run `quorate doctor --fix` names it, too. */
 export const setEngine = (engine: string | undefined): void => {
   ownEngine = engine

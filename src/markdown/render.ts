@@ -1,4 +1,5 @@
 import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
+import { withOwnCommands } from '../i18n/invocation.ts'
 import { cut, widthOf } from '../terminal/cells.ts'
 import { asciiOnly, type Paint, type Tone } from '../terminal/paint.ts'
 import { type CodeBlock, paintRow, type Span, type StyledRow, textOf, wrap } from '../terminal/wrap.ts'
@@ -45,9 +46,9 @@ export const renderInline = (markdown: string, page: MarkdownPage): readonly str
     paintRow(row, page.paint)
   )
 
-/** Removes what the terminal cannot show. */
+/** With commands that work in this terminal, and without what it cannot show. */
 const textFor = (markdown: string, { paint }: MarkdownPage): string => {
-  const text = withoutControls(markdown)
+  const text = withoutControls(withOwnCommands(markdown))
   return paint.unicode ? text : asciiOnly(text)
 }
 

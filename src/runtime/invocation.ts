@@ -27,7 +27,7 @@ export const isInPath = (name: string, environment: NodeJS.ProcessEnv): boolean 
 /**
  * The command that runs Quorate here:
  * - in the virtual machine, what its launcher names
- * - `quorate` if the shell finds it, which in a clone takes `npm link`
+ * - `quorate` if the shell finds it, which in a clone takes `add-command` or `npm link`
  * - `npm start --` in the clone
  * - `node …/dist/bin.js` elsewhere: npm would change to the clone, where relative paths mean other files
  */
@@ -49,4 +49,9 @@ let found: string | undefined
 export const ownInvocation = (): string => {
   found ??= invocationFor({ environment: process.env, folder: process.cwd(), platform: process.platform })
   return found
+}
+
+/** For a process that has just made the command `quorate`. */
+export const forgetInvocation = (): void => {
+  found = undefined
 }

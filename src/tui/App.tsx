@@ -29,6 +29,7 @@ import { useExam } from './frame/useExam.ts'
 import { useJournalChanges } from './frame/useJournalChanges.ts'
 import { useKeys } from './frame/useKeys.ts'
 import { HandInScreen } from './hand-in/HandInScreen.tsx'
+import type { HostCall } from './lab/host-block.ts'
 import { labToOpen } from './lab/lab-state.ts'
 import { useHighlight } from './lab/useHighlight.ts'
 import { useLabModule } from './lab/useLabModule.ts'
@@ -110,6 +111,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const showText = useCallback(
     (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),
     [handOver, services]
+  )
+  const runHostCalls = useCallback(
+    (calls: readonly HostCall[]): void =>
+      void handOver((suspend) => services.runOnHost(suspend, calls, language)).then(refreshProgress),
+    [handOver, services, language, refreshProgress]
   )
   useCourseChanges(services, study, setStudy)
   const exam = useExam(home, study, { messages, say, isHandedOver })
@@ -199,11 +205,26 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       overlay,
       setOverlay,
       showText,
+      runHostCalls,
       say,
       sayProblem,
       refreshProgress
     }),
-    [services, language, size, study, exam, highlight, keyTarget, overlay, showText, say, sayProblem, refreshProgress]
+    [
+      services,
+      language,
+      size,
+      study,
+      exam,
+      highlight,
+      keyTarget,
+      overlay,
+      showText,
+      runHostCalls,
+      say,
+      sayProblem,
+      refreshProgress
+    ]
   )
 
   const onMachinesReplaced = (): void => {

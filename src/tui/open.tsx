@@ -3,6 +3,7 @@ import type { ReadStream, WriteStream } from 'node:tty'
 import { setFlagsFromString } from 'node:v8'
 import { render } from 'ink'
 import type { Job, Report } from '../common/job.ts'
+import type { Locale } from '../i18n/messages.ts'
 import type { LabConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
 import { noteUiDrawing } from '../lab/store/classroom.ts'
@@ -20,6 +21,7 @@ import { createKeeper } from './frame/place-keeper.ts'
 import type { ToChallenge } from './frame/to-exam.ts'
 import { newTrigger } from './frame/trigger.ts'
 import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
+import { runHostBlock } from './lab/host-block.ts'
 import { depthOf } from './shell/colors.ts'
 import { interruptedCode } from './shell/useHandOver.ts'
 
@@ -32,6 +34,8 @@ export interface UiOptions {
   readonly openMachines: (report: Report) => Promise<LabConnection>
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
   readonly changes: ChangeAccess
+  /** Runs Quorate with these arguments in this terminal. @returns its exit code */
+  readonly runCall: (call: readonly string[], locale: Locale) => Promise<number>
   readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
@@ -130,6 +134,10 @@ export const openUi = async (
         // It fails if the UI is ending.
         await once(stdin.resume(), 'data', { signal }).catch(() => undefined)
       }),
+    runOnHost: (suspend, calls, language) =>
+      handOver(suspend, () =>
+        runHostBlock(calls, language, { stdin, stdout, paint, signal, runCall: options.runCall })
+      ),
     setUpAsRoot: (suspend, survey, locale) =>
       handOver(suspend, () =>
         options.setup.asRoot(survey, locale, (call) => stdout.write(`${paint('quiet', `$ ${call}`)}\n`))

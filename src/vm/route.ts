@@ -29,6 +29,7 @@ const localCommands = [
   'grade-worker',
   'class',
   'box',
+  'add-command',
   'completion',
   'complete'
 ]

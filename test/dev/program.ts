@@ -1,13 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
 import { rootFolder } from '../../src/common/root.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { freePrefix } from '../../src/lab/machines/addresses.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { identityOf, readRecord } from '../../src/lab/store/record.ts'
+import { foldersOfPath } from '../../src/runtime/invocation.ts'
 
 /** A run of the tests beside another one needs its own lab. */
 const isSecondLab = process.env['QUORATE_TEST_LAB'] === 'second'
@@ -25,6 +26,11 @@ export const environment = {
   LC_ALL: '',
   NO_COLOR: '1'
 }
+
+/** A developer may have the command, but a new learner does not. */
+export const pathWithoutQuorate = foldersOfPath(process.env)
+  .filter((folder) => !existsSync(join(folder, 'quorate')))
+  .join(delimiter)
 
 /**
  * The networks of the tests are not those of a lab that somebody may have on this machine: neither of one that is up,

@@ -51,6 +51,10 @@ const student = (release: Release, engine: { name: string; package: string }, bo
 
   it(`sees one plan, types the password once, and gets three controllers on ${engine.name} without a new login`, async () => {
     const terminal = npmStart()
+    await terminal.shows('Add the command?')
+    terminal.press('y\r')
+    await terminal.shows('Press Enter to go on')
+    terminal.press('\r')
     const plan = await terminal.shows('Enter does all this')
     for (const words of [
       `${engine.name} runs the controllers`,

@@ -157,12 +157,12 @@ describe('a block of the lesson', () => {
     window.press('T', 'a', key.enter, 'b', key.enter)
     await window.waitFor(() => received('controller2') === 'install a --to b now')
     window.press(key.leaveShell, 't')
-    await window.shows('already typed on controller2', /again, T types it on\scontroller3/)
+    await window.shows('already typed on controller2', /again,\s+T\s+types\s+it\s+on\s+controller3/)
     window.press('c')
     await window.shows('was not typed on controller3')
   })
 
-  it('goes to no other controller than the named one, and a second time only after y', async () => {
+  it('goes to no other controller than the named one, and a second time only after another t', async () => {
     const { window, received } = await open()
     window.press('c', 'c', 'T')
     await window.waitFor(() => received('controller3') === 'bootstrap')
@@ -172,7 +172,7 @@ describe('a block of the lesson', () => {
     await window.shows('already typed on controller3')
     expect(window.machines.shells).toMatchObject([{ node: 'controller3' }])
     expect(received('controller3')).toBe('bootstrap\r')
-    window.press('y')
+    window.press('t')
     await window.waitFor(() => received('controller3') === 'bootstrap\rbootstrap')
   })
 

@@ -62,8 +62,8 @@ describe('the course', () => {
   it('says of a locked lab what has to be passed before it', async () => {
     const window = await Window.open()
     await window.shows('Later')
-    window.press(key.down, key.enter)
-    await window.shows('Locked until you have passed: Quorum: who may decide.')
+    window.press(key.down)
+    await window.shows('Locked until you have passed: «Quorum».')
     window.press(key.up)
     await window.waitFor(() => !window.screen.text.includes('Locked until'))
   })
@@ -373,7 +373,7 @@ describe('a lab of questions', () => {
       'Read, then answer.',
       '0 of 3 questions answered correctly.',
       /○ The majority of 5 +0\/2/,
-      /Tasks ─+ 0\/3/
+      /Tasks ─+ 0\/2/
     )
     await vi.waitFor(async () => expect((await readJournal(window.home)).map(({ event }) => event)).toEqual(['opened']))
     expect(window.screen.text).not.toContain('There are no controllers yet')
@@ -628,8 +628,9 @@ describe('a shell in a pane', () => {
     )
     // The next blocks are the output of a command, and a command for the lab host.
     window.press(key.leaveShell, 'c', 't')
-    await window.shows('This block is not for the shell of a controller.')
-    expect(isChosen(window, 'quorate status')).toBe(true)
+    await window.shows(/On the lab host:\s+quorate status/)
+    window.press('q')
+    await window.waitFor(() => isChosen(window, 'quorate status'))
   })
 
   it('keeps the row above a chosen block in view, which says where it is typed', async () => {

@@ -72,10 +72,11 @@ export class Screen {
     }) as unknown as WriteStream
     this.stdin = Object.assign(this.keys, {
       isTTY: true,
-      ref: () => undefined,
+      ref: () => this.stdin,
       unref: () => undefined,
       setRawMode: (isRaw: boolean) => {
         this.isRaw = isRaw
+        return this.stdin
       }
     }) as unknown as ReadStream
   }
@@ -191,6 +192,8 @@ export class Window {
   /** Why the present state cannot be saved before a restore, if it cannot. */
   whyUnsaved: QuorateError | undefined
   handIn: HandInAccess | undefined
+  /** The calls of Quorate that blocks for the lab host have made. */
+  readonly calls: (readonly string[])[] = []
   isEndForced = false
   readonly #survey = Promise.withResolvers<Survey>()
   /** The survey of the machine. By default it waits for the test's answer. */
@@ -286,6 +289,10 @@ export class Window {
               await window.actOnSnapshot(act, job)
               return { saved: undefined, solved: [], broken: [] }
             }
+          },
+          runCall: async (call) => {
+            window.calls.push(call)
+            return 0
           },
           forceEnd: () => {
             window.isEndForced = true

@@ -3,6 +3,7 @@ import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
+import { withOwnCommands } from '../../i18n/invocation.ts'
 import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
@@ -29,7 +30,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
       ? (await import('../../markdown/render.ts'))
           .renderMarkdown(hint.text, { columns, paint, longCode: 'whole' })
           .join('\n')
-      : hint.text
+      : withOwnCommands(hint.text)
     context.print(`${paint('strong', messages.cli.hint(title, hint.rung, hint.of))}\n${text}`)
   }
   return 0

@@ -5,7 +5,7 @@ import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
 import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
-import { showState } from '../../lab/study/progress.ts'
+import { listLocks, showState } from '../../lab/study/progress.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
@@ -60,6 +60,10 @@ export const run: CommandHandler<[]> = async (context) => {
     'passed-before': 'warning'
   } as const
   const here = (lab: CourseLab): string => (lab.id === current.id ? paint('accent', texts.here) : ' ')
+  const listIds = (labs: readonly CourseLab[]): string => messages.check.list(labs.map(({ id }) => id))
+  const locks = [...Map.groupBy(course.labs, (lab) => listIds(listLocks(course, progress, lab)))].flatMap(
+    ([needs, labs]) => (needs === '' ? [] : texts.lockedUntil({ labs: listIds(labs), needs }))
+  )
   const lines = table(
     rows.map(({ lab, at }) => {
       const state = showState(lab, at)
@@ -91,6 +95,7 @@ export const run: CommandHandler<[]> = async (context) => {
     [
       `${paint('strong', localization.text(course.file.title))} ${paint('quiet', `(${describeSource(course.folder, messages)})`)}`,
       ...lines,
+      ...(locks.length === 0 ? [] : [...locks, texts.aboutLocks].map((line) => paint('quiet', line))),
       ...(offersProductionPage(study) ? [paint('quiet', texts.production)] : []),
       ...better,
       ...examLines

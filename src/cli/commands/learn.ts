@@ -85,6 +85,17 @@ const showOnce = async (
       perform: async (plan, job, hooks) =>
         (await import('../../lab/rollback/change.ts')).performChange(context.lab, plan, job, hooks)
     },
+    runCall: async (call, shown) => {
+      const { runInForeground, sparedFromCtrlC } = await import('../../process/foreground.ts')
+      const options = [
+        '--lang',
+        shown,
+        ...(context.isCourseNamed ? ['--course', courseFolder] : []),
+        ...(unicode ? [] : ['--ascii']),
+        ...(color ? [] : ['--no-color'])
+      ]
+      return sparedFromCtrlC(() => runInForeground(process.execPath, [context.lab.program, ...options, ...call]))
+    },
     handIn: async () => (await import('../grading/hand-in-access.ts')).handInAccess(context),
     setup: {
       survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),

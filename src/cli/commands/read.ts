@@ -9,6 +9,7 @@ import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
+import { withOwnCommands } from '../../i18n/invocation.ts'
 import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
@@ -75,7 +76,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
     const rows = renderMarkdown(markdown, { columns, paint, highlight, longCode: 'whole' })
     await printPaged(context, [...warning, ...rows].join('\n'))
   } else {
-    context.print(markdown.trimEnd())
+    context.print((handout ? markdown : withOwnCommands(markdown)).trimEnd())
   }
   return 0
 }

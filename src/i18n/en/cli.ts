@@ -102,6 +102,7 @@ export const cli = {
     gradeWorker: 'grade submissions for another process (Quorate starts this itself)',
     lint: 'validate a course, or begin a new lab',
     verify: 'prove the checks of a lab on real controllers or on recordings: LAB or LAB/MISTAKE',
+    'add-command': 'add the command «quorate» to your shell, without root',
     completion: 'print the script that completes commands in bash, zsh or fish',
     complete: 'list the completions of a command line (shells call this themselves)'
   },
@@ -111,7 +112,7 @@ export const cli = {
   bash  ~/.bashrc                   eval "$(quorate completion bash)"
   zsh   ~/.zshrc                    eval "$(quorate completion zsh)"
   fish  ~/.config/fish/config.fish  quorate completion fish | source
-It completes the command quorate; in a clone, npm link creates that command.`
+It completes the command quorate; in a clone, npm start -- add-command creates that command.`
   },
   options: {
     help: 'show this help',
@@ -321,7 +322,20 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     advised: (count: number) => `${count === 1 ? '1 Chinese word' : `${count} Chinese words`} to replace.`,
     works: 'The course works as it is.'
   },
+  addCommand: {
+    offer: 'The lessons use the command «quorate», which your shell does not have yet.',
+    plan: (p: { link: string; startFile: string | undefined }) =>
+      `Quorate can create the link ${p.link}${p.startFile ? `, and add one line for its folder to ${p.startFile}` : ''}. That needs no root.`,
+    question: 'Add the command?',
+    done: 'Done. You can now type «quorate» in any folder.',
+    inNewTerminals: 'Done. Each new terminal has the command «quorate». In this one, type what the lessons show.',
+    addFolder: (folder: string) => `The link is there. To use it, add ${folder} to the PATH of your shell.`,
+    later: 'The lessons will show commands that work without it. To add it later, run: quorate add-command',
+    goOn: 'Press Enter to go on. '
+  },
   labs: {
+    lockedUntil: (p: { labs: string; needs: string }) => `To open ${p.labs}, first pass: ${p.needs}`,
+    aboutLocks: 'To skip ahead with reference solutions, run: quorate goto LAB --needed',
     here: '*',
     states: { locked: 'locked', open: 'open', begun: 'begun', passed: 'passed', 'passed-before': 'passed before' },
     points: (points: number, possible: number) => `${points}/${possible} points`,
@@ -426,6 +440,14 @@ export const cliErrors = {
   'command-unknown': (p: { name: string; nearest: string | undefined }) => ({
     message: `There is no command «${p.name}».${meant(p.nearest)}`,
     fix: 'All commands: quorate --help'
+  }),
+  'command-taken': (p: { link: string }) => ({
+    message: `${p.link} exists, and is not this Quorate. Nothing was changed.`,
+    fix: 'If you no longer need that file, remove it, and run this command again.'
+  }),
+  'command-on-windows': (_: object) => ({
+    message: 'On Windows, npm makes the command, and needs no administrator for it.',
+    fix: 'In the clone, run: npm.cmd link'
   }),
   'option-unknown': (p: { name: string }) => ({
     message: `There is no option ${p.name} here.`,

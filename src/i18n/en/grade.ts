@@ -324,7 +324,7 @@ export const gradeErrors = {
     fix: 'Read what is asked, and see what the checks report: quorate check'
   }),
   'lab-ungraded': (p: { lab: string }) => ({
-    message: `The lab ${p.lab} does not count for the grade of this course.`,
+    message: `The lab ${p.lab} is optional: it does not count for the grade, so you need not hand it in.`,
     fix: `To see its points, run: quorate check ${p.lab} --experiments. To make it count, the instructor removes it from \`ungraded\` in course.yaml.`
   }),
   'exam-other-lab': (p: { lab: string; known: string }) => ({

@@ -16,6 +16,7 @@ export const tui = {
     snapshots: 'Snapshots: '
   },
   course: {
+    quoted: (lab: string) => `«${lab}»`,
     production: 'From here to production: press A',
     locked: (needs: string) =>
       `Locked until you have passed: ${needs}. To skip ahead with reference solutions, press R.`
@@ -33,6 +34,8 @@ export const tui = {
     /** A lab of questions that has not been passed yet. */
     questions: (p: { right: number; of: number }) =>
       `${p.right} of ${p.of} questions answered correctly. Press a for those of this part.`,
+    unread: (p: { rows: number; page: number }) =>
+      `Page ${p.page} has ${p.rows} more ${p.rows === 1 ? 'row' : 'rows'}. The left arrow goes back, and PgDn scrolls.`,
     position: (first: number, last: number, of: number) => `${first}-${last} of ${of}`
   },
   check: {
@@ -55,6 +58,8 @@ export const tui = {
     nextCheck: 'next check',
     why: 'what was found',
     typeInTurn: 'type it on each',
+    runOnHost: 'run it on the lab host',
+    readOn: 'read on',
     typeOn: (node: string) => `type it on ${node}`,
     nextNode: (node: string) => `When it has run here: Ctrl-], then T types it on ${node}.`,
     toBlock: 'go to that block',
@@ -299,6 +304,13 @@ export const tui = {
     each: 'each controller',
     /** Above a block for the machine that Quorate runs on. */
     host: 'lab host: in another terminal, or Ctrl-Z here and later fg',
+    /** A block for that machine which has only commands of Quorate. */
+    onHost: {
+      place: 'lab host',
+      title: 'On the lab host:',
+      keys: 'Enter runs this. Any other key returns to the lesson.',
+      back: 'Enter returns to the lesson.'
+    },
     busy: (p: { node: string; key: number }) =>
       `Nothing was typed: a program is still running in the shell on ${p.node}. Press ${p.key} to see it.`,
     hasInput: (p: { node: string; key: number }) =>
@@ -314,7 +326,7 @@ export const tui = {
     typedOn: (numbers: readonly number[]) => `(typed on ${numbers.join(', ')})`,
     failedOn: (numbers: readonly number[]) => `failed on ${numbers.join(', ')}`,
     again: (node: string, missing?: string) =>
-      `This block was already typed on ${node}. y types it again, ${missing ? `T types it on ${missing}` : 'c chooses the next one'}.`,
+      `This block was already typed on ${node}. Another t types it again, ${missing ? `T types it on ${missing}` : 'c chooses the next one'}.`,
     skipped: (nodes: string) => `The block before was not typed on ${nodes}. C goes back to it, and T types it there.`,
     copied: 'Sent to the clipboard. If your terminal ignores that, press Y.',
     copiedWithGap: 'Sent to the clipboard, with gaps (____). If your terminal ignores that, press Y.',
@@ -327,6 +339,8 @@ export const tui = {
   },
   keys: {
     title: 'Keys',
+    first: 'Keys for your first lab',
+    others: 'More keys',
     close: 'Any key closes this page.',
     /** There are more keys than rows. */
     /** Below the keys of a lab. */

@@ -99,6 +99,7 @@ export const cli = {
     gradeWorker: '为另一个进程给提交评分（由 Quorate 自动启动）',
     lint: '校验课程，或新建一个实验',
     verify: '在真实的控制节点上或通过回放证明检查有效：LAB 或 LAB/MISTAKE',
+    'add-command': '让你的 shell 能找到命令 quorate，不需要 root',
     completion: '输出用于 bash、zsh 或 fish 的命令补全脚本',
     complete: '列出命令行的补全候选（由 shell 自动调用）'
   },
@@ -107,7 +108,7 @@ export const cli = {
   bash  ~/.bashrc                   eval "$(quorate completion bash)"
   zsh   ~/.zshrc                    eval "$(quorate completion zsh)"
   fish  ~/.config/fish/config.fish  quorate completion fish | source
-它们补全的是命令 quorate；在克隆的目录中，可以用 npm link 安装它。`
+它们补全的是命令 quorate；在克隆的目录中，可以用 npm start -- add-command 添加它。`
   },
   options: {
     help: '显示帮助',
@@ -311,7 +312,20 @@ export const cli = {
     advised: (count: number) => `共 ${count} 处用词建议。`,
     works: '课程照样可以使用。'
   },
+  addCommand: {
+    offer: '讲义会用到命令“quorate”，但你的 shell 还没有这个命令。',
+    plan: (p: { link: string; startFile: string | undefined }) =>
+      `Quorate 可以创建链接 ${p.link}${p.startFile ? `，并在 ${p.startFile} 里为它所在的目录添加一行` : ''}。这不需要 root。`,
+    question: '添加这个命令吗？',
+    done: '已添加。现在可以在任何目录里输入“quorate”。',
+    inNewTerminals: '已添加。新打开的终端都有命令“quorate”；在当前终端里，请照讲义显示的输入。',
+    addFolder: (folder: string) => `链接已创建。要使用它，请把 ${folder} 加入 shell 的 PATH。`,
+    later: '讲义会显示不依赖它的命令。以后要添加，请运行：quorate add-command',
+    goOn: '按 Enter 继续。'
+  },
   labs: {
+    lockedUntil: (p: { labs: string; needs: string }) => `要解锁 ${p.labs}，请先通过：${p.needs}`,
+    aboutLocks: '要借助参考解答直接跳到未解锁的实验，请运行：quorate goto 实验 --needed',
     here: '*',
     states: { locked: '未解锁', open: '可进行', begun: '进行中', passed: '已通过', 'passed-before': '曾经通过' },
     points: (points: number, possible: number) => `${points}/${possible} 分`,
@@ -415,6 +429,14 @@ export const cliErrors = {
   'command-unknown': (p: { name: string; nearest: string | undefined }) => ({
     message: `没有“${p.name}”这个命令。${meant(p.nearest)}`,
     fix: '查看所有命令：quorate --help'
+  }),
+  'command-taken': (p: { link: string }) => ({
+    message: `${p.link} 已经存在，而且不是这份 Quorate。没有做任何更改。`,
+    fix: '如果不再需要这个文件，请删除它，再运行一次本命令。'
+  }),
+  'command-on-windows': (_: object) => ({
+    message: '在 Windows 上，这个命令由 npm 创建，不需要管理员权限。',
+    fix: '请在克隆的目录里运行：npm.cmd link'
   }),
   'option-unknown': (p: { name: string }) => ({
     message: `这里没有 ${p.name} 这个选项。`,

@@ -297,7 +297,7 @@ export const gradeErrors = {
     fix: '请阅读要求，并查看检查的结果：quorate check'
   }),
   'lab-ungraded': (p: { lab: string }) => ({
-    message: `实验 ${p.lab} 不计入这门课程的成绩。`,
+    message: `实验 ${p.lab} 是选做实验，不计入成绩，所以不需要提交。`,
     fix: `要查看它的得分，请运行：quorate check ${p.lab} --experiments。如果要计入成绩，教师需要把它从 course.yaml 的 \`ungraded\` 中删除。`
   }),
   'exam-other-lab': (p: { lab: string; known: string }) => ({

@@ -16,6 +16,7 @@ export const tui = {
     snapshots: '快照：'
   },
   course: {
+    quoted: (lab: string) => `“${lab}”`,
     production: '从这里走向生产环境：按 A',
     locked: (needs: string) => `尚未解锁，需要先通过：${needs}。如要借助参考解答跳到这里，请按 R。`
   },
@@ -31,6 +32,8 @@ export const tui = {
       `已通过：${p.points}/${p.possible} 分。${p.isTried ? '' : '还有演练没有做，按 e 查看。'}${p.isAnswered ? '' : '还有题目没有做，按 a 作答。'}`,
     /** A lab of questions that has not been passed yet. */
     questions: (p: { right: number; of: number }) => `${p.of} 道题已答对 ${p.right} 道。按 a 回答这一部分的题。`,
+    unread: (p: { rows: number; page: number }) =>
+      `第 ${p.page} 页还有 ${p.rows} 行没有看。按左方向键返回，按 PgDn 滚动。`,
     position: (first: number, last: number, of: number) => `第 ${first}-${last} 行，共 ${of} 行`
   },
   check: {
@@ -52,6 +55,8 @@ export const tui = {
     runAgain: '再做一次',
     nextCheck: '下一项检查',
     why: '查看结果',
+    runOnHost: '在实验主机上执行',
+    readOn: '继续阅读',
     typeOn: (node: string) => `填入 ${node}`,
     nextNode: (node: string) => `在这里运行完之后：按 Ctrl-]，再按 T 填入 ${node}。`,
     typeInTurn: '逐个节点输入',
@@ -284,6 +289,12 @@ export const tui = {
     each: '每个控制节点',
     /** Above a block for the machine that Quorate runs on. */
     host: '实验主机：用另一个终端，或在这里按 Ctrl-Z，之后用 fg 回来',
+    onHost: {
+      place: '实验主机',
+      title: '在实验主机上：',
+      keys: '按 Enter 执行，按其他键返回讲义。',
+      back: '按 Enter 返回讲义。'
+    },
     busy: (p: { node: string; key: number }) => `没有填入：${p.node} 的 shell 里还有程序在运行。按 ${p.key} 查看。`,
     hasInput: (p: { node: string; key: number }) =>
       `没有填入：${p.node} 的 shell 里还有一条命令没有执行。请按 ${p.key}，再按 Enter 执行，或按 Ctrl-C 放弃。`,
@@ -297,7 +308,7 @@ export const tui = {
     typedOn: (numbers: readonly number[]) => `（已填入 ${numbers.join('、')}）`,
     failedOn: (numbers: readonly number[]) => `在 ${numbers.join('、')} 上失败`,
     again: (node: string, missing?: string) =>
-      `这段代码已经在 ${node} 上填入过。按 y 再填一次，${missing ? `按 T 填入 ${missing}` : '按 c 选择下一段'}。`,
+      `这段代码已经在 ${node} 上填入过。再按 t 就再填一次，${missing ? `按 T 填入 ${missing}` : '按 c 选择下一段'}。`,
     skipped: (nodes: string) => `上一段代码还没有填入 ${nodes}。按 C 回到那一段，再按 T 填入。`,
     copied: '已发送到剪贴板。如果你的终端不支持，请按 Y。',
     copiedWithGap: '已发送到剪贴板，其中有空缺（____）。如果你的终端不支持，请按 Y。',
@@ -309,6 +320,8 @@ export const tui = {
   },
   keys: {
     title: '按键',
+    first: '按键：第一个实验只需要这些',
+    others: '更多按键',
     close: '按任意键关闭本页。',
     /** There are more keys than rows. */
     /** Below the keys of a lab. */

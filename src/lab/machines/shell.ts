@@ -43,6 +43,9 @@ const savingHistory = ({ PROMPT_COMMAND: others }: Readonly<Record<string, strin
   PROMPT_COMMAND: others === undefined ? 'history -a' : `${others}; history -a`
 })
 
+/** A pager would hold up a block of a lesson, and take its next lines as keys. Manual pages keep theirs. */
+const withoutPager = { PAGER: 'cat', SYSTEMD_PAGER: 'cat', MANPAGER: 'pager' }
+
 /** Its `exited` rejects with `shell-ends` where it ends before any key. @throws environment error `controller-off` */
 export const openLearnerShell = async (
   lab: OpenLab,
@@ -52,7 +55,12 @@ export const openLearnerShell = async (
 ): Promise<Shell> => {
   const { home, controllers } = lab
   // The controllers lack the program for debconf's dialogs. It would warn at each installation, and then ask in plain lines anyway.
-  const variables = { DEBIAN_FRONTEND: 'teletype', ...environment, ...(isInDesk() && savingHistory(environment)) }
+  const variables = {
+    DEBIAN_FRONTEND: 'teletype',
+    ...withoutPager,
+    ...environment,
+    ...(isInDesk() && savingHistory(environment))
+  }
   const shell = await openUnlessGraded(home, () =>
     controllers.openShell(node, size, variables).catch((error: unknown) => explainRefusal(controllers, node, error))
   )

@@ -22,6 +22,8 @@ export interface Home {
   readonly course: string
   /** The mirror of `--mirror`. */
   readonly mirror: string
+  /** Exists after the first start has offered the command `quorate`. */
+  readonly commandOffered: string
   /** Where the learner was reading. */
   readonly places: string
   /** Setups of the controllers from times when checks passed. */
@@ -99,6 +101,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     replaced: file('replaced'),
     course: file('course.json'),
     mirror: file('mirror.json'),
+    commandOffered: file('command-offered'),
     places: file('places.json'),
     earlier: file('earlier.json'),
     remarks: file('remarks.json'),

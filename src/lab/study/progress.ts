@@ -1,5 +1,12 @@
 import type { Outcome } from '../../check/outcome.ts'
-import { type CourseLab, factChecksOf, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
+import {
+  type Course,
+  type CourseLab,
+  factChecksOf,
+  isBehaviour,
+  isOfQuestions,
+  isStandalone
+} from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { JournalLine } from '../store/journal.ts'
 import { listForfeitedTasks } from './solved.ts'
@@ -127,3 +134,13 @@ export const computeProgress = (
   }
   return progress
 }
+
+/** The labs that a locked lab waits for. None where only a date or an exam has closed it. */
+export const listLocks = (
+  course: Pick<Course, 'labs'>,
+  progress: ReadonlyMap<string, LabProgress>,
+  lab: CourseLab
+): readonly CourseLab[] =>
+  progress.get(lab.id)?.state !== 'locked' || isStandalone(course, lab)
+    ? []
+    : course.labs.filter(({ id }) => lab.needs.includes(id) && progress.get(id)?.state !== 'passed')

@@ -46,8 +46,7 @@ export class LessonShell {
   }
 
   static async open(lab: OpenLab, node: NodeName, onSeen: (command: SeenCommand) => void): Promise<LessonShell> {
-    // A learner leaves a pager with q, which no lesson has to say.
-    const environment = { ...shellEnvironment(stoppedMessage), PAGER: 'cat', SYSTEMD_PAGER: 'cat' }
+    const environment = shellEnvironment(stoppedMessage)
     return new LessonShell(await openLearnerShell(lab, node, { ...size, term: 'xterm-256color' }, environment), onSeen)
   }
 

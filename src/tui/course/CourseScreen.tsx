@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
 import { describeSource } from '../../course/load/origin.ts'
+import { listLocks } from '../../lab/study/progress.ts'
 import { closureError, offersProductionPage } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -44,26 +45,21 @@ export const CourseScreen = ({
   ProductionPage,
   dispatch
 }: CourseScreenProps): ReactElement => {
-  const { paint, language, size, study, say, sayProblem, overlay: opened, setOverlay } = useUi()
+  const { paint, language, size, study, sayProblem, overlay: opened, setOverlay } = useUi()
   const { locale, messages } = language
   const { labs, file } = study.course
   const lab = labs[chosen]
   const page = usePage(lab, lab && left[lab.id])
 
+  const locks = lab && !study.closed.has(lab.id) ? listLocks(study.course, study.progress, lab) : []
+  const names = locks.map(({ title }) => messages.tui.course.quoted(title[locale].replace(/[:：].*$/, '')))
+  const aboutLock =
+    names.length === 0 ? undefined : messages.tui.course.locked(new Intl.ListFormat(locale).format(names))
   const open = (): void => {
     if (lab === undefined) return
-    const stateOf = (id: string) => study.progress.get(id)?.state
     const closure = closureError(study, lab.id)
-    if (closure !== undefined) {
-      sayProblem(closure)
-      return
-    }
-    if (stateOf(lab.id) !== 'locked') {
-      dispatch({ type: 'open-lab', lab: labToOpen(lab, paint) })
-      return
-    }
-    const missing = labs.filter(({ id }) => lab.needs.includes(id) && stateOf(id) !== 'passed')
-    say(messages.tui.course.locked(new Intl.ListFormat(locale).format(missing.map(({ title }) => title[locale]))))
+    if (closure !== undefined) sayProblem(closure)
+    else if (aboutLock === undefined) dispatch({ type: 'open-lab', lab: labToOpen(lab, paint) })
   }
   const overlay = useScreen('course', {
     move: (by) => dispatch({ type: 'choose-lab', by, count: labs.length }),
@@ -77,7 +73,10 @@ export const CourseScreen = ({
   const { columns } = size
   const better = lab && study.progress.get(lab.id)?.better
   const said = noticeRows(
-    { text: notice ?? (better ? messages.rollback.betterIn({ lab: lab.id, ...better }) : ''), tone: 'accent' },
+    {
+      text: notice ?? aboutLock ?? (better ? messages.rollback.betterIn({ lab: lab.id, ...better }) : ''),
+      tone: 'accent'
+    },
     columns,
     paint
   )

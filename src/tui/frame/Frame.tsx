@@ -68,8 +68,11 @@ const titleRow = (title: string, aside: string, columns: number, paint: Paint, t
   return paint('strong', shown) + gap + paint(tone, aside)
 }
 
-/** Commands whose keys stand in the last row, some with words of their own. */
-export type Foot = readonly (UiCommand | { readonly command: UiCommand; readonly words: string })[]
+/** Commands whose keys stand in the last row, some with words of their own, or with only one of their keys. */
+export type Foot = readonly (
+  | UiCommand
+  | { readonly command: UiCommand; readonly words: string; readonly shown?: string }
+)[]
 
 /** Of a screen that names none: its first keys, and the one that leads back. */
 const usualKeys = 2
@@ -87,9 +90,12 @@ export const keyRow = (scope: KeyScope, messages: Messages, columns: number, pai
       .slice(0, usualKeys)
       .concat('back')
   const chosen = wanted.flatMap((one) => {
-    const { command, words } = typeof one === 'string' ? { command: one, words: undefined } : one
+    const { command, words, shown } =
+      typeof one === 'string' ? { command: one, words: undefined, shown: undefined } : one
     const binding = bindings.find((candidate) => candidate.command === command)
-    return binding === undefined ? [] : [{ binding, brief: words ?? messages.tui.keys[command].brief }]
+    return binding === undefined
+      ? []
+      : [{ binding: { ...binding, shown: shown ?? binding.shown }, brief: words ?? messages.tui.keys[command].brief }]
   })
   const last = help.map((binding) => ({ binding, brief: messages.tui.keys.help.brief }))
   const widthOfKey = ({ binding, brief }: (typeof chosen)[number]): number =>

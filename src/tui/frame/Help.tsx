@@ -1,15 +1,35 @@
 import type { ReactElement } from 'react'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
-import { bindingsShown, type KeyScope, keyWords } from './keys.ts'
+import { bindingsShown, type KeyScope, keyWords, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
+
+/** The keys that a first lab needs, in the order in which it needs them. */
+const firstKeys: readonly UiCommand[] = [
+  'page',
+  'section',
+  'code',
+  'type',
+  'typeInTurn',
+  'leaveShell',
+  'shell',
+  'open',
+  'back'
+]
 
 /** All keys of a scope. A list longer than the window scrolls; any other key closes it. */
 export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   const { paint, language, size } = useUi()
   const { keys } = language.messages.tui
-  const bindings = bindingsShown(scope, paint).map(({ command, shown }) => ({
+  const all = bindingsShown(scope, paint)
+  const basic =
+    scope === 'lab'
+      ? firstKeys.flatMap((wanted) =>
+          [...all, ...(paint.spoken ? [] : bindingsShown('shell', paint))].filter(({ command }) => command === wanted)
+        )
+      : []
+  const bindings = [...basic, ...all.filter((binding) => !basic.includes(binding))].map(({ command, shown }) => ({
     command,
     shown: keyWords(shown, paint)
   }))
@@ -19,16 +39,17 @@ export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
       ? [...(paint.spoken ? [] : [keys.taskSigns]), keys.signs].map((text) => paint('quiet', fit(text, size.columns)))
       : []
   const room = size.rows - 2 - signs.length
-  const { first, last } = useOverlayScroll(bindings.length, room)
-  const list = bindings.map(
+  const entries = bindings.map(
     ({ command, shown }) =>
       `${paint('accent', fitExactly(shown, width))}  ${fit(keys[command].long, size.columns - width - 2)}`
   )
+  const list = basic.length === 0 ? entries : entries.toSpliced(basic.length, 0, '', paint('strong', keys.others))
+  const { first, last } = useOverlayScroll(list.length, room)
   const rows = [
-    paint('strong', fit(keys.title, size.columns)),
+    paint('strong', fit(basic.length > 0 && first === 0 ? keys.first : keys.title, size.columns)),
     ...list.slice(first, first + room),
     ...signs,
-    paint('quiet', fit(last > 0 ? keys.more(bindings.length - first - room) : keys.close, size.columns))
+    paint('quiet', fit(last > 0 ? keys.more(list.length - first - room) : keys.close, size.columns))
   ]
   return <Rows size={size} rows={rows} />
 }

@@ -17,6 +17,7 @@ import type { ExamState } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { Highlight } from '../../markdown/piece.ts'
 import type { Paint } from '../../terminal/paint.ts'
+import type { HostCall } from '../lab/host-block.ts'
 import type { Capabilities } from './capabilities.ts'
 import type { Keyboard } from './keyboard.ts'
 import type { CommandHandlers } from './keys.ts'
@@ -100,6 +101,8 @@ export interface UiServices {
   readonly copy: ((text: string) => void) | undefined
   /** Writes a text to the terminal itself, outside the UI, and returns after Enter. */
   readonly showPlain: (suspend: Suspend, text: string) => Promise<void>
+  /** Runs calls of Quorate in the terminal itself, and returns when the learner has read their output. */
+  readonly runOnHost: (suspend: Suspend, calls: readonly HostCall[], language: Language) => Promise<void>
   /** Gives the terminal to `SetupAccess.asRoot`, and returns when that has ended. */
   readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
   /** Lets the process end with the UI, although some work has not stopped yet. */
@@ -160,6 +163,7 @@ export interface Ui extends UiServices {
   readonly overlay: Overlay | undefined
   readonly setOverlay: (overlay: Overlay | undefined) => void
   /** Leaves the screen to a text, so that the mouse can select its lines whole. */
+  readonly runHostCalls: (calls: readonly HostCall[]) => void
   readonly showText: (text: string) => void
   /** Shows a notice until the next key. */
   readonly say: (notice: string | undefined) => void

@@ -3,24 +3,25 @@ import { useUi } from './ui.ts'
 
 /** Asks in a notice before something that can cost points. */
 export interface Confirmation {
-  readonly ask: (question: string, onYes: () => void) => void
-  /** Only `y` as the very next key agrees. Esc and `n` only cancel; any other key cancels and does its usual work. */
+  /** @param yesKey `y` by default */
+  readonly ask: (question: string, onYes: () => void, yesKey?: string) => void
+  /** Only that key as the very next one agrees. Esc and `n` only cancel; any other key cancels and does its usual work. */
   readonly takeKey: (key: string) => boolean
 }
 
 export const useConfirmation = (): Confirmation => {
   const { say } = useUi()
-  const waiting = useRef<() => void>(undefined)
+  const waiting = useRef<{ readonly onYes: () => void; readonly yesKey: string }>(undefined)
   return {
-    ask: (question, onYes) => {
-      waiting.current = onYes
+    ask: (question, onYes, yesKey = 'y') => {
+      waiting.current = { onYes, yesKey }
       say(question)
     },
     takeKey: (key) => {
-      const onYes = waiting.current
+      const asked = waiting.current
       waiting.current = undefined
-      if (key === 'y') onYes?.()
-      return onYes !== undefined && ['y', 'n', 'escape'].includes(key)
+      if (key === asked?.yesKey) asked.onYes()
+      return asked !== undefined && [asked.yesKey, 'n', 'escape'].includes(key)
     }
   }
 }

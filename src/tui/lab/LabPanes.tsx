@@ -11,7 +11,7 @@ import type { ShellDeck } from '../shell/deck.ts'
 import { blockCommands } from './block-commands.ts'
 import { questionRows } from './block-question.ts'
 import { challengeCommands, challengeFoot } from './challenge/challenge-commands.ts'
-import { describeNextNode, labFoot } from './foot.ts'
+import { describeNextNode, labFoot, scrollKey } from './foot.ts'
 import { type Dispatch, labCommands } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
@@ -20,6 +20,7 @@ import { type LabData, useLabModel } from './useLabModel.ts'
 import { useReachedTasks } from './useReachedTasks.ts'
 import { useRecording } from './useRecording.ts'
 import { useTyping } from './useTyping.ts'
+import { useUnread } from './useUnread.ts'
 
 export interface LabPanesProps {
   readonly data: LabData
@@ -49,8 +50,9 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   useReachedTasks(model, progress?.state === 'passed', dispatch)
   useRecording(model, shells, isVisible, dispatch)
   const [isSearching, setIsSearching] = useState(false)
+  const unread = useUnread(model)
   const commands: CommandHandlers = {
-    ...labCommands(model, ui, dispatch, confirmation),
+    ...labCommands(model, ui, dispatch, confirmation, unread),
     ...blockCommands(model, ui, dispatch, typing, confirmation),
     ...challengeCommands(model, ui, dispatch, confirmation),
     search: () => setIsSearching(true),
@@ -88,7 +90,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       aside={[section, points].filter((words) => words !== '').join(' · ')}
       notice={notice}
       isHeaded
-      foot={challengeFoot(model, ui) ?? labFoot(model, messages)}
+      foot={[...scrollKey(model, messages), ...(challengeFoot(model, ui) ?? labFoot(model, messages))]}
       keys={question?.keys ?? describeNextNode(model, messages)}
     >
       <PaneLayout model={model} />

@@ -10,7 +10,7 @@ import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
 import { firstOpenCheck } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
-import { type BlockState, blockKey, nextCode, renderWithCode } from './lesson-code.ts'
+import { type BlockState, blockKey, hostCallsOf, nextCode, renderWithCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Typing } from './useTyping.ts'
@@ -65,9 +65,13 @@ export const blockCommands = (
     if (chosen !== undefined) use(chosen)
   }
   const withCommands = (use: (chosen: Chosen) => void): (() => void) =>
-    withBlock((chosen) =>
-      chosen.block.kind === 'sh' && !isOfQuestions(model.lab) ? use(chosen) : ui.say(words.notForShell)
-    )
+    withBlock((chosen) => {
+      const calls = hostCallsOf(chosen.block)
+      if (chosen.block.kind === 'sh' && !isOfQuestions(model.lab)) use(chosen)
+      else if (calls === undefined) ui.say(words.notForShell)
+      else if (model.experiments.running === undefined) ui.runHostCalls(calls)
+      else ui.say(ui.language.messages.tui.experiment.first)
+    })
 
   const typeCommands: CommandHandlers = {
     type: withCommands(({ block: { machines }, typedOn, failedOn, typeOn }) => {
@@ -76,7 +80,8 @@ export const blockCommands = (
       const node = wanted.includes(model.node) ? model.node : wanted[0]
       const missing = machines.find((name) => !typedOn.includes(name))
       // The block stays chosen after it has run, and some blocks do harm the second time.
-      if (node !== undefined && typedOn.includes(node)) confirmation.ask(words.again(node, missing), () => typeOn(node))
+      if (node !== undefined && typedOn.includes(node))
+        confirmation.ask(words.again(node, missing), () => typeOn(node), 't')
       else typeOn(node)
     }),
     typeInTurn: withCommands(({ block: { machines }, typedOn, typeOn }) => {

@@ -6,6 +6,7 @@ import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
 import { nameNodes } from '../../failure/quotations.ts'
+import { withOwnCommands } from '../../i18n/invocation.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../lab/study/progress.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
@@ -94,7 +95,7 @@ export const groupChecks = (
         const hasPassed = isBehaviour(definition) ? passedAt !== undefined : known.passing?.includes(definition.id)
         return {
           definition,
-          title: fillIn(definition.title[locale], values),
+          title: fillIn(withOwnCommands(definition.title[locale]), values),
           result,
           outcome: outcomeOfEntry(definition, result, hasPassed === true),
           passedAt,
@@ -190,7 +191,7 @@ export const stateOf = (group: Group): TaskState | undefined => {
 }
 
 /** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
-export const formatCount = (groups: readonly Group[]): string => {
+const formatCount = (groups: readonly Group[]): string => {
   const counts = groups.map(({ entries, questions }) => {
     const right = entries.filter(({ outcome }) => outcome === 'pass').length
     return questions ?? { right, of: entries.length }

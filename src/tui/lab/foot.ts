@@ -3,7 +3,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
 import { owedNow, stateOf } from './checklist.ts'
-import { nextCode } from './lesson-code.ts'
+import { hostCallsOf, nextCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 
@@ -60,6 +60,10 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   return [...codeKeys(model, words), ...why, ...experiment, turn, 'search' as const, 'shell' as const].slice(0, maxKeys)
 }
 
+/** The key that scrolls, while the lesson's pane has more rows below. */
+export const scrollKey = ({ state, scroll, limit }: LabModel, { tui }: Messages): Foot =>
+  state.panes.focus === 'lesson' && scroll < limit ? [{ command: 'page', shown: 'PgDn', words: tui.foot.readOn }] : []
+
 /** In the shell into which a block was typed: the way to the next controller that needs it. */
 export const describeNextNode = (
   { code, blockStates, state, node }: LabModel,
@@ -82,6 +86,7 @@ const codeKeys = (
   if (index === undefined || block === undefined) return []
   const next: Foot =
     state.code !== undefined && index < code.length - 1 ? [{ command: 'code', words: words.nextCode }] : []
+  if (hostCallsOf(block)) return [{ command: 'type', words: words.runOnHost }, ...next]
   if (block.kind !== 'sh') return ['copy', ...next]
   const typedOn = blockStates[index]?.typedOn ?? []
   if (typedOn.length > 0 && block.machines.every((node) => typedOn.includes(node))) return next

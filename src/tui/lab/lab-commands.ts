@@ -17,6 +17,7 @@ import { firstExperiment } from './experiment.ts'
 import { redCheck } from './foot.ts'
 import { type LabAction, type LabToOpen, labToOpen } from './lab-state.ts'
 import type { LabModel } from './useLabModel.ts'
+import type { Unread } from './useUnread.ts'
 
 export type Dispatch = (
   action:
@@ -30,7 +31,8 @@ export const labCommands = (
   model: LabModel,
   ui: Ui,
   dispatch: Dispatch,
-  confirmation: Confirmation
+  confirmation: Confirmation,
+  unread: Unread
 ): CommandHandlers => {
   const { lab, state, groups, entries, sections, task, hintsGiven, next, rows, limit, prediction } = model
   const words = ui.language.messages.tui
@@ -46,7 +48,10 @@ export const labCommands = (
       dispatch({ type: 'show', page: 'end' })
     }
     if (section < 0 || section >= sections.length) return
-    dispatch({ type: 'go-to-section', section, check: firstOpenCheck(groups, sections[section]?.task) })
+    const skipped = section > state.section ? unread.leave() : 0
+    const row = section < state.section ? unread.takeRow(section) : undefined
+    dispatch({ type: 'go-to-section', section, row, check: firstOpenCheck(groups, sections[section]?.task) })
+    if (skipped > 0) ui.say(words.lab.unread({ rows: skipped, page: state.section + 1 }))
   }
   const openQuestions = (): void => {
     if (prediction !== undefined && state.page !== 'end') {

@@ -41,7 +41,12 @@ interface Found {
 }
 
 export type LabAction =
-  | { readonly type: 'go-to-section'; readonly section: number; readonly check: number | undefined }
+  | {
+      readonly type: 'go-to-section'
+      readonly section: number
+      readonly row?: number | undefined
+      readonly check: number | undefined
+    }
   | ({
       readonly type: 'go-to-found'
       readonly section: number
@@ -126,7 +131,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
         section: action.section,
         check: action.check ?? lab.check,
         page: 'lesson',
-        lessonScroll: 0,
+        lessonScroll: action.row ?? 0,
         code: undefined,
         search: undefined
       }

@@ -1,10 +1,13 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { listFailures, type PlacedRun } from '../../course/lesson/failures.ts'
+import { parseHostCalls } from '../../course/lesson/host-calls.ts'
+import { withPlainCommands } from '../../i18n/invocation.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
+import type { HostCall } from './host-block.ts'
 import type { LabState } from './lab-state.ts'
 
 /** Markdown as rows, and its code that can be typed or copied. */
@@ -57,8 +60,16 @@ export const listBlockStates = (
 /** The longest line above and below code. */
 const maxLineLength = 88
 
-const placeOf = ({ kind, machines }: PlacedCode, words: Words): string => {
-  if (kind === 'host') return words.host
+/** The calls of a block for the lab host, if it has only commands that the UI may run. */
+export const hostCallsOf = ({ kind, text }: PlacedCode): readonly HostCall[] | undefined => {
+  const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line))
+  const calls = kind === 'host' ? parseHostCalls(withPlainCommands(text)) : undefined
+  return calls?.map((args, index) => ({ line: lines[index] ?? '', args }))
+}
+
+const placeOf = (block: PlacedCode, words: Words): string => {
+  const { kind, machines } = block
+  if (kind === 'host') return hostCallsOf(block) ? words.onHost.place : words.host
   return machines.length === nodeNames.length ? words.each : machines.join(', ')
 }
 

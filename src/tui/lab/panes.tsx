@@ -7,7 +7,7 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { ShellPane } from '../shell/ShellPane.tsx'
 import { hiddenMistakeRows } from './challenge/challenge-rows.ts'
-import { formatCount, listRows, spokenChecks } from './checklist.ts'
+import { listRows, spokenChecks, stateOf } from './checklist.ts'
 import type { Pane, PaneArea } from './pane-layout.ts'
 import type { LabModel } from './useLabModel.ts'
 
@@ -59,7 +59,11 @@ const LivePane = ({ area, model: { live, challenge } }: PaneProps): ReactElement
 /** The panes of a lab's screen. Their columns are in `pane-layout.ts`, and their titles in the catalogues (`tui.panes`). */
 export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
   lesson: { Component: LessonPane, aside: lessonPosition },
-  tasks: { Component: TasksPane, aside: ({ groups }) => (groups.length === 0 ? '' : formatCount(groups)) },
+  tasks: {
+    Component: TasksPane,
+    aside: ({ groups }) =>
+      groups.length === 0 ? '' : `${groups.filter((group) => stateOf(group) === 'passed').length}/${groups.length}`
+  },
   cluster: { Component: LivePane },
   shell: {
     Component: ({ area, model: { opened, node, state } }) => (

@@ -5,6 +5,7 @@ const members = {
   pending: 'joining',
   offline: 'offline',
   unclean: 'UNCLEAN',
+  notSetUp: 'not set up',
   apart: 'no cluster'
 } as const
 type Member = keyof typeof members

@@ -72,6 +72,8 @@ type Cluster = Extract<ReturnType<typeof read>, { kind: 'member' }>
 /** The state of a member, as the cluster reports it. */
 const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeName) => {
   const state = members.find(({ name }) => name === node)?.state
+  // Debian's package starts a cluster of one node with another name. That is no fault before the learner has set one up.
+  if (state === undefined && members.length === 1) return quiet({ key: 'member', state: 'notSetUp' })
   if (state === undefined) return bad({ key: 'member', state: 'apart' })
   if (state === 'online' && maintenance) return warning({ key: 'member', state: 'maintenance' })
   const text = coordinator === node ? ({ key: 'coordinator', state } as const) : ({ key: 'member', state } as const)

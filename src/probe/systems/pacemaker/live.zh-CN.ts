@@ -8,6 +8,7 @@ const members = {
   pending: '加入中',
   offline: '离线',
   unclean: 'UNCLEAN',
+  notSetUp: '未配置',
   apart: '未加入'
 } as const
 
