@@ -2,6 +2,6 @@
 
 export { shellEnvironment } from '../../terminal/shell-integration.ts'
 export { HomeState } from '../cluster/HomeState.tsx'
-export { ProductionPage } from '../course/ProductionPage.tsx'
 export { ShellDeck } from '../shell/deck.ts'
 export { LabScreen } from './LabScreen.tsx'
+export { ProductionPage } from './ProductionPage.tsx'

@@ -6,8 +6,8 @@ import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
+import type { HostCall } from '../frame/host-block.ts'
 import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
-import type { HostCall } from './host-block.ts'
 import type { LabState } from './lab-state.ts'
 
 /** Markdown as rows, and its code that can be typed or copied. */

@@ -5,7 +5,7 @@ import { fit } from '../../terminal/cells.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useOverlayScroll } from '../frame/useOverlayScroll.ts'
-import { markdownPage } from '../lab/details.ts'
+import { markdownPage } from './details.ts'
 
 /** Longer lines are hard to read. */
 const maxColumns = 100
