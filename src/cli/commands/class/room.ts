@@ -126,7 +126,11 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
           )
           for (const done of results) if ('error' in done) throw done.error
         }
-        const watch = (student: string) => watchLearner(context, work, learnerNamed(work, student), watcher)
+        const watch = (student: string): Promise<void> => {
+          const watching = watchLearner(context, work, learnerNamed(work, student), watcher)
+          visits.push(watching)
+          return watching
+        }
         await openRoom({ access: { look, lowerHand, check, watch, say }, messages, paint }, job.signal)
       } else if (context.json) context.printJson(await look())
       else {
