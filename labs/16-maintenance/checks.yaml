@@ -396,13 +396,18 @@
         zh-CN: 记下当前提供的证书
       run: |
         cat > /run/quorate-served <<'SH'
-        serial() { timeout 5 openssl s_client -verify_return_error "$@" </dev/null 2>/dev/null | openssl x509 -noout -serial 2>/dev/null; }
+        serial() {
+          shown=$(timeout 5 openssl s_client -verify_return_error "$@" </dev/null 2>/dev/null)
+          if [ $? = 124 ]; then echo '(no answer)'; else echo "$shown" | openssl x509 -noout -serial 2>/dev/null; fi
+        }
         ask() { echo "$*" | socat - /run/haproxy/admin.sock; }
         echo "HAProxy $(ask show ssl cert "$(ask show ssl cert | grep -m 1 ^/)" | grep -m 1 ^Serial)"
         echo "MariaDB $(serial -starttls mysql -verify_ip {{vip}} "$(hostname):3306")"
         echo "RabbitMQ $(serial "$(hostname):5671")"
         SH
         sh /run/quorate-served > /run/quorate-served.before
+        # Without its old serial number, an old certificate would look new.
+        if grep 'no answer' /run/quorate-served.before; then exit 124; fi
         systemctl show -P MainPID mariadb rabbitmq-server > /run/quorate-served.processes
       undo: rm -f /run/quorate-served*
     - *client
