@@ -14,8 +14,12 @@ table inet quorate {
   chain output { type filter hook output priority 0; ip saddr {{vip}} tcp sport 3306 drop; }
 }
 RULES
+# Sockets that have nothing left to read would go on sending their last packet. WSL's kernel cannot end them with `ss -K`.
+retries=$(sysctl --values net.ipv4.tcp_orphan_retries)
+sysctl --quiet net.ipv4.tcp_orphan_retries=1
 pkill -KILL -x haproxy
-while ss -Htn 'src {{vip}} and sport = :3306' | grep -q ESTAB || pgrep -x -r T haproxy; do sleep 0.1; done
-# Sockets that have nothing left to read would go on sending their last packet.
-ss -K 'src {{vip}} and sport = :3306' >/dev/null 2>&1 || true
+while ss -Htn 'src {{vip}} and sport = :3306' | grep -E 'ESTAB|FIN-WAIT-1|LAST-ACK|CLOSING' >/dev/null || pgrep -x -r T haproxy; do
+  sleep 0.1
+done
+sysctl --quiet net.ipv4.tcp_orphan_retries="$retries"
 nft delete table inet quorate
