@@ -54,7 +54,8 @@ const isSoftware = (path: string, text: string): boolean =>
 const chosenParameters: Readonly<Record<string, object>> = {
   'adjustment-form': { why: 'missing' },
   'lab-busy': { pid: 1, command: 'quorate up', since: 'today' },
-  'shell-ends': { damage: [] }
+  'shell-ends': { damage: [] },
+  'class-no-screen': { name: 's1', why: 'taken' }
 }
 
 describe('the message catalogues', () => {
