@@ -65,7 +65,8 @@ describe('a learner on real controllers', () => {
     terminal.press('2')
     await shows('controller2:~#')
     terminal.press('echo "on $(hostname), $((6 * 7))"\r')
-    await shows('on controller2, 42')
+    // Until the next prompt, the UI would warn that a program still runs.
+    await terminal.until((text) => /on controller2, 42.*\ncontroller2:~#/.test(text), 60_000)
     terminal.press('\u001d', 'q', 'q')
     expect(await terminal.ended).toBe(0)
   })
