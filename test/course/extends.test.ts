@@ -30,6 +30,8 @@ describe('a course that extends the built-in one', () => {
       'diagnoses',
       'drills',
       'experiments',
+      'production.en.md',
+      'production.zh-CN.md',
       'recordings'
     ])
     for (const course of [await loadCourse(folder), await loadCourse(copy)]) {

@@ -368,7 +368,7 @@ describe('deleting', () => {
       await appendJournal(window.home, { event: 'snapshot-deleted', name })
     }
     window.press(key.up, 'd')
-    await window.shows("The snapshot untouched is the lab's own")
+    await window.shows("The snapshot untouched is one of Quorate's own")
     window.press(key.down, 'd')
     await window.shows('Delete the snapshot quorum/start?')
     window.press(key.enter)
