@@ -280,7 +280,7 @@ const visitSide: Act = async (model, system) => {
   // A restore may have led there already. The cluster is then that lab's own, and the earlier one stays on offer.
   const isThere = (await openStudy(system.context.home, courseFolder)).timeline.present.wentTo === 'side'
   const ran = await change(model, system, 'goto', 'side')
-  const name = /quorate snapshot restore (before-side\S*)/.exec(ran.stderr)?.[1]
+  const name = / snapshot restore (before-side\S*)/.exec(ran.stderr)?.[1]
   if (Object.keys(disk).length > 0 && !isThere) assert(name, 'the cluster was not saved')
   await verify(model, system, `\n${ran.stderr}`, 'goto side')
   if (name) assert.equal((await openStudy(system.context.home, courseFolder)).progress.get('side')?.savedCluster, name)
