@@ -70,7 +70,7 @@ tasks:
 
   - id: rollback
     title:
-      en: Break a machine, and roll back the whole lab
+      en: Break a machine, and roll all three back
       zh-CN: 弄坏一台机器，再回滚整个实验环境
     hints:
       - en: >-

@@ -352,7 +352,7 @@ it('the points follow a rollback in another terminal, and name the snapshot that
   await window.shows('A course to look at')
   await keep(window.home, snapshotOf('mine'))
   await appendJournal(window.home, { event: 'snapshot-restored', name: 'untouched' })
-  await window.shows(/quorum: you had \d in snapshot mine/, /Quorum.* 0\/\d+ points/)
+  await window.shows(/quorum: you had \d points? in snapshot mine/, /Quorum.* 0\/\d+ points/)
 })
 
 describe('deleting', () => {

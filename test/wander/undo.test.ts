@@ -16,7 +16,7 @@ const points = () => record().snapshots.flatMap(({ name, before }) => (before ? 
 it('three undo points are kept, and the learner is warned before the best result goes', async () => {
   await install('clock')
   for (const _ of [1, 2, 3]) expect((await run('reset clock')).stderr).not.toContain('is deleted')
-  expect((await run('labs')).stdout).toContain('clock: you had 1 in snapshot undo/1')
+  expect((await run('labs')).stdout).toContain('clock: you had 1 point in snapshot undo/1')
   expect((await run('submit clock')).stderr).toContain('quorate snapshot restore undo/1, then quorate submit clock')
   expect((await run('reset clock')).stderr).toContain('undo/1, is deleted. It has your best result of clock')
   expect(points()).toEqual(['undo/2', 'undo/3', 'undo/4'])

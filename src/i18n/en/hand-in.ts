@@ -14,7 +14,7 @@ export const handIn = {
   experiments:
     'The hand-in runs all experiments, and counts those that pass. It closes your shells, and restarts the controllers.',
   better: (p: { lab: string; now: number; points: number; snapshot: string }) =>
-    `Warning: ${p.lab} has ${p.now} now, and you had ${p.points} in snapshot ${p.snapshot}. To hand that state in: quorate snapshot restore ${p.snapshot}, then quorate submit ${p.lab}`,
+    `Warning: ${p.lab} has ${p.now} ${p.now === 1 ? 'point' : 'points'} now, and you had ${p.points} in snapshot ${p.snapshot}. To hand that state in: quorate snapshot restore ${p.snapshot}, then quorate submit ${p.lab}`,
   timedOut: 'Some checks got no answer in time, so these numbers may be too low. The hand-in checks again.',
   duration: (p: { experiments: number; minutes: number }) =>
     `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. Its start counts as its time.`,

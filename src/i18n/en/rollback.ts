@@ -1,5 +1,7 @@
 type Names = readonly string[]
 
+const inPoints = (points: number): string => `${points} ${points === 1 ? 'point' : 'points'}`
+
 /** Restore, `reset`, `goto`, `solve`, `rebuild` and `undo`. */
 export const rollback = {
   holds: {
@@ -49,9 +51,9 @@ export const rollback = {
   undone: (command: string) => `The controllers are as they were before «${command}».`,
   broken: (labs: Names) =>
     `These labs passed before, and do not pass now: ${labs.join(', ')}. To see why: quorate check ${labs.join(' ')}`,
-  better: (p: { points: number; snapshot: string }) => `You had ${p.points} in snapshot ${p.snapshot}.`,
+  better: (p: { points: number; snapshot: string }) => `You had ${inPoints(p.points)} in snapshot ${p.snapshot}.`,
   betterIn: (p: { lab: string; points: number; snapshot: string }) =>
-    `${p.lab}: you had ${p.points} in snapshot ${p.snapshot}.`,
+    `${p.lab}: you had ${inPoints(p.points)} in snapshot ${p.snapshot}.`,
   reduced: (points: number) => `Not counted, because of the reference solution, hints or lateness: ${points}`,
   ui: {
     title: 'Rollback',

@@ -216,9 +216,9 @@ export const shownKey = (key: string): string => shownNames[key] ?? key
 
 const arrowNames: Readonly<Record<string, string>> = { '↑': 'Up', '↓': 'Down', '←': 'Left', '→': 'Right' }
 
-/** Keys as text; for screen readers with the names of arrows. */
-export const keyWords = (shown: string, { spoken }: Pick<Paint, 'spoken'>): string =>
-  spoken
+/** Keys as text. Arrows get their names for screen readers, and in ASCII, where `<` and `>` would be taken for other keys. */
+export const keyWords = (shown: string, { spoken, unicode }: Pick<Paint, 'spoken' | 'unicode'>): string =>
+  spoken || !unicode
     ? Array.from(shown, (sign) => (sign in arrowNames ? `${arrowNames[sign]} ` : sign))
         .join('')
         .trim()

@@ -55,6 +55,10 @@ describe('the table of keys', () => {
   })
 })
 
+it('the last row names the arrow keys in a terminal that has only ASCII', () => {
+  expect(keyRow('lab', en, 80, paintFor(false, false), ['section'])).toMatch(/^Left Right /)
+})
+
 describe('the page of all keys', () => {
   it.each([en, zhCN])('says what each of them does, uncut, in the narrowest window (%#)', (messages) => {
     const paint = paintFor(false, true)
