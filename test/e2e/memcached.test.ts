@@ -161,7 +161,7 @@ describe('a learner of the lab memcached', () => {
       trying.child.kill(signal)
       expect((await trying.done).code).toBe(signal === 'SIGINT' ? 130 : 137)
       if (signal === 'SIGKILL') {
-        expect((await quorate(['status'])).stdout).toContain('behaviour check was interrupted')
+        expect((await quorate(['status'])).stdout).toContain('experiment was interrupted')
       }
       const results = await check(0)
       expect(results.get('memcached.reach-all')?.outcome).toBe('pass')

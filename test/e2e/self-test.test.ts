@@ -27,6 +27,7 @@ it('names the parts that do not work, and the unit with its status', async () =>
   expect((await run('self-test')).split('\n')).toEqual([
     'network failed',
     expect.stringMatching(/^filter .*nft/),
+    expect.stringMatching(/^frames .*nft/),
     'end'
   ])
   expect(troubledUnits(await bash(unitStatusScript))).toContain('systemd-networkd.service failed (status=200/CHDIR)')
