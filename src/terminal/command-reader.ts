@@ -55,7 +55,8 @@ const isSameBlock = (command: string, { text, keepsGoing }: TypedBlock): boolean
 }
 
 /** What a terminal shows in the end: a carriage return begins its line anew. */
-const shownText = (output: string): string => stripControl(output.replace(/\r+\n/g, '\n').replace(/^.*\r(?=.)/gm, ''))
+const shownText = (output: string): string =>
+  stripControl(output.replace(/[^\n]+/g, (line) => line.split('\r').findLast((part) => part !== '') ?? ''))
 
 interface Running extends SeenCommand {
   /** Whether bash has begun it. It does not after a syntax error. */

@@ -20,7 +20,8 @@ export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, record: S
         lab: lab.id,
         node: run.node,
         command: run.failure.command,
-        error: run.failure.errorOutput.join(' ').slice(0, 400)
+        // The room has one row for it, and a program names its error last.
+        error: run.failure.errorOutput.slice(-2).join(' ').slice(0, 400)
       }
     )
   }, [home, lab, lesson, record])

@@ -29,6 +29,12 @@ describe('what is seen of a command in bash', () => {
     expect(textOf(shell)).not.toContain('633')
   })
 
+  it('has only the last state of a line of progress, which apt ends with two carriage returns', async () => {
+    const { shell, listSeen } = await atPrompt()
+    type(shell, "printf '\\rRead 0%%\\r\\rRead 50%%\\r\\rRead done\\r\\nE: no\\n'; false\r")
+    expect((await listSeen()).at(-1)?.failure?.output.trim()).toBe('Read done\nE: no')
+  })
+
   it('is the failure of a block with one line, and of one that is taller than the screen', async () => {
     const { shell, listSeen } = await atPrompt(6)
     for (const text of ['ls /absent', `cat >/dev/null <<'END'\n${'word\n'.repeat(9)}END\nls /absent`]) {
