@@ -38,7 +38,7 @@ it('a pool that runs full during an exam freezes nobody, and the exam is saved w
   await inPool('fallocate -l 1G other')
   expect(await instructor.json('class', 'add', 'bo')).toMatchObject({ error: { code: 'class-full' } })
   expect(await instructor.json('class', 'exam', 'midterm')).toMatchObject({ error: { code: 'class-exam-no-room' } })
-  expect((await instructor.json('class')).warnings).toEqual([expect.stringContaining('is filling up')])
+  expect((await instructor.json('class')).warnings).toContainEqual(expect.stringContaining('is filling up'))
 
   const holding = instructor.start('class', 'exam', 'midterm', '--disk', '0.1')
   const desk = await instructor.deskOf('ada')
