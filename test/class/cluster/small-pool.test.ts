@@ -47,6 +47,8 @@ it('a pool that runs full during an exam freezes nobody, and the exam is saved w
   // The desk cannot note a hand-in on a full disk, so the clock has to wait for the filling.
   holding.child.kill('SIGSTOP')
   await desk('timeout 5 quorate exam end --yes')
+  // The space of a deleted volume comes back later, and would be enough for the exam.
+  await inPool('btrfs subvolume sync .')
   // The pool compresses, so zeros would not fill it.
   await inPool(`while fallocate -l 16M "$(mktemp -p .)"; do :; done; cat /dev/urandom >rest
     head -c 1G /dev/urandom | split -a 6 -b 2000 - small`)
