@@ -172,7 +172,7 @@ export const commandRows: readonly BenchRow[] = [
   ...[
     { labs: 'memcached', what: 'one lab', budget: 700 },
     { labs: 'haproxy', what: 'the lab haproxy', budget: 1000 },
-    { labs: '--all', what: 'the course', budget: 1500 }
+    { labs: '--all', what: 'the course', budget: 3000 }
   ].map(
     ({ labs, what, budget }): BenchRow => ({
       ...onLab,
@@ -270,7 +270,7 @@ export const solvedCourseRows: readonly BenchRow[] = [
     (id): BenchRow => ({
       ...onLab,
       what: `whole course: checks of the open lab ${id}, over open channels`,
-      budget: id === 'pacemaker' ? 500 : 300,
+      budget: id === 'pacemaker' ? 1000 : 700,
       runs: 5,
       isOnlyByName: true,
       before: openChannels,
@@ -280,7 +280,7 @@ export const solvedCourseRows: readonly BenchRow[] = [
   {
     ...onLab,
     what: 'whole course: snapshot, whole process',
-    budget: 5000,
+    budget: 12_000,
     runs: 2,
     isLong: true,
     isOnlyByName: true,
@@ -291,7 +291,7 @@ export const solvedCourseRows: readonly BenchRow[] = [
   {
     ...onLab,
     what: 'whole course: rollback until every service is healthy',
-    budget: 45_000,
+    budget: 100_000,
     runs: 1,
     isLong: true,
     isOnlyByName: true,

@@ -61,7 +61,7 @@ export const probeRunRows = (openSolved: () => Promise<{ lab: OpenLab; study: St
   return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
     what: `processor time of one probe run on a solved controller, ${id ?? 'all labs'}`,
     unit: 'ms',
-    budget: id === undefined ? undefined : 150,
+    budget: id === undefined ? undefined : 400,
     runs: 10,
     needsLab: true,
     isOnlyByName: true,

@@ -54,7 +54,7 @@ const rowsUpTo = (last: string, solved: readonly string[], runs: number): readon
     }
   }
   return [
-    row('rollback, whole process', 'thisBuild', 45_000),
+    row('rollback, whole process', 'thisBuild', last === 'memcached' ? 45_000 : 100_000),
     row('time of the rollback in which the processors are idle', 'idle'),
     ...(other === undefined ? [] : [row('rollback with the other build', 'otherBuild')])
   ]

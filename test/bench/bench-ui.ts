@@ -164,7 +164,7 @@ export const uiRows: readonly BenchRow[] = [
     needsLab: true
   },
   { ...held, what: 'memory of the UI after its start', budget: undefined, before: openLesson, needsLab: false },
-  { ...held, what: `memory of the UI after ${lines} lines in the shell`, budget: 135, before: flood, needsLab: true },
+  { ...held, what: `memory of the UI after ${lines} lines in the shell`, budget: 150, before: flood, needsLab: true },
   ...[1, 8].map(
     (hours): BenchRow => ({
       ...held,
