@@ -123,7 +123,7 @@ const captureLab = async (): Promise<void> => {
     capture('lab')
     terminal.press('\r')
     // A frame may arrive in pieces, and the row of keys comes last.
-    await terminal.until((screen) => screen.includes('| -l 127.0.0.1') && /(^|  )h .*\? /m.test(screen), limit)
+    await terminal.until((screen) => screen.includes('| -l 127.0.0.1') && /(^| {2})h .*\? /m.test(screen), limit)
     capture('check')
     terminal.kill('SIGTERM')
     await terminal.ended
