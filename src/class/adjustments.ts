@@ -6,9 +6,9 @@ import type { Adjustment } from '../grade/finding.ts'
 import { readAdjustments } from '../grade/gradebook/adjustments-file.ts'
 import type { Enrolled } from '../grade/gradebook/roster.ts'
 import { findStudentIn } from '../grade/gradebook/roster.ts'
-import { gradedParts } from '../grade/scoring/parts.ts'
 import type { Language } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
+import { gradedParts } from '../score/parts.ts'
 import type { OpenClass } from './store.ts'
 
 /** The instructor's exceptions for the learners of a class, if that file exists. */

@@ -16,6 +16,9 @@ interface Layer {
 /** The folders that all others may import. */
 const shared: readonly (string | undefined)[] = ['common', 'i18n', 'text', 'runtime', 'secrets']
 
+/** What the folders that work on a learner's controllers have in common. */
+const ofWork: readonly string[] = ['lab/study', 'lab/snapshots', 'lab/inspect', 'lab/store', 'score', 'course']
+
 /** The rules by folder. A line for an inner folder replaces that of the outer one. */
 export const layers: Readonly<Record<string, Layer>> = {
   'bin.ts': { job: 'starts the program', imports: ['launch', 'cli', 'lab/store'] },
@@ -45,6 +48,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'vm',
       'backup',
       'grade',
+      'score',
       'prove',
       'drill',
       'client/measure',
@@ -70,14 +74,15 @@ export const layers: Readonly<Record<string, Layer>> = {
     imports: ['tui/shell', 'tui/frame', 'class/room', 'terminal']
   },
   'tui/course': {
-    job: 'has the list of labs, and the total of labs and drills',
-    imports: ['tui/lab/lab-state.ts', 'tui/frame', 'drill/judge/runs.ts', 'lab', 'course', 'terminal']
+    job: 'has the list of labs',
+    imports: ['tui/lab/lab-state.ts', 'tui/frame', 'score', 'lab', 'course', 'terminal']
   },
   'tui/lab': {
     job: 'has the screen of a lab',
     imports: [
       'tui/cluster',
       'tui/quiz',
+      'score',
       'tui/shell',
       'tui/frame',
       'lab',
@@ -120,12 +125,13 @@ export const layers: Readonly<Record<string, Layer>> = {
   'tui/work': { job: 'shows work that takes long', imports: ['tui/frame', 'engine', 'terminal'] },
   'tui/frame': {
     job: 'has what all screens use',
-    imports: ['drill', 'lab', 'check', 'course', 'engine', 'process', 'markdown', 'terminal']
+    imports: ['drill', 'lab', 'score', 'check', 'course', 'engine', 'process', 'markdown', 'terminal']
   },
   class: {
     job: 'gives the learners of a class their seats on servers',
     imports: [
       'grade',
+      'score',
       'probe/shell.ts',
       'probe/json.ts',
       'drill/judge',
@@ -142,7 +148,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   backup: {
     job: "exports and imports a learner's progress",
-    imports: ['grade/submission', 'drill/judge', 'lab', 'course']
+    imports: ['grade/submission', 'score', 'drill/judge', 'lab', 'course']
   },
   vm: {
     job: 'runs Quorate in a Linux virtual machine on Windows and macOS',
@@ -150,7 +156,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   grade: {
     job: 'makes and grades submissions',
-    imports: ['drill', 'lab', 'check', 'compare', 'failure', 'course', 'probe', 'engine']
+    imports: ['drill', 'lab', 'score', 'check', 'compare', 'failure', 'course', 'probe', 'engine']
   },
   prove: {
     job: 'proves that a lab can be solved and catches mistakes',
@@ -172,9 +178,13 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'connects the terminal UI with a lab',
     imports: ['lab', 'check', 'course', 'engine', 'process']
   },
+  'lab/actions': {
+    job: 'has what a learner does in a lab, for the command line and the terminal UI alike',
+    imports: ['lab', 'score', 'check', 'course']
+  },
   'lab/rollback': {
     job: "replaces the controllers' state for a learner, and says before what that loses",
-    imports: ['lab/machines', 'lab/study', 'lab/inspect', 'lab/snapshots', 'lab/store', 'check', 'course']
+    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/checking', 'lab/solving', 'check']
   },
   'lab/machines': {
     job: 'creates, starts and removes the machines of a lab',
@@ -190,22 +200,43 @@ export const layers: Readonly<Record<string, Layer>> = {
       'process'
     ]
   },
+  'lab/exam': { job: 'begins and ends an exam', imports: [...ofWork, 'lab/workspace', 'lab/solving'] },
   'lab/challenge': {
-    job: 'begins a challenge, counts its help and its points, and says its result',
-    imports: ['lab/study', 'lab/snapshots', 'lab/store', 'course']
+    job: 'begins a challenge, and says its result',
+    imports: [...ofWork, 'lab/workspace', 'lab/checking', 'lab/solving']
+  },
+  'lab/workspace': {
+    job: 'puts another workspace on the controllers',
+    imports: [...ofWork, 'lab/machines', 'lab/checking', 'lab/solving']
+  },
+  'lab/checking': {
+    job: 'runs checks on the controllers, and records their results',
+    imports: [...ofWork, 'check', 'engine']
+  },
+  'lab/explaining': {
+    job: "collects the evidence of a learner's failed checks",
+    imports: [...ofWork, 'lab/checking', 'check', 'compare', 'probe', 'engine', 'terminal/command-reader.ts']
+  },
+  'lab/solving': {
+    job: 'applies reference solutions and mistakes, and provides their packages',
+    imports: [...ofWork, 'lab/explaining/shell-record.ts', 'probe', 'engine']
   },
   'lab/study': {
-    job: 'follows what a learner does',
+    job: 'reads where a learner stands, and reaches no machine',
+    imports: ['lab/snapshots', 'lab/store', 'score', 'check/outcome.ts', 'course', 'engine/engines.ts']
+  },
+  score: {
+    job: 'computes points, deductions and maximums, and reads no file',
     imports: [
-      'lab/snapshots',
-      'lab/inspect',
-      'lab/store',
-      'check',
-      'compare',
-      'course',
-      'probe',
-      'engine',
-      'terminal/command-reader.ts'
+      'lab/store/attempts.ts',
+      'lab/store/challenges.ts',
+      'lab/store/classroom.ts',
+      'lab/store/contents.ts',
+      'lab/store/journal-line.ts',
+      'lab/snapshots/timeline.ts',
+      'drill/judge',
+      'check/outcome.ts',
+      'course'
     ]
   },
   'lab/live': {

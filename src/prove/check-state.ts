@@ -9,7 +9,7 @@ import { Localization } from '../course/localization.ts'
 import type { Values } from '../course/variables.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import type { Locale } from '../i18n/messages.ts'
-import { clock } from '../lab/study/checker.ts'
+import { clock } from '../lab/checking/checker.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { redact } from '../secrets/redact.ts'
 

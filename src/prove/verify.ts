@@ -1,6 +1,6 @@
 import type { Outcome } from '../check/outcome.ts'
 import { type CourseLab, neededFor } from '../course/course.ts'
-import { applySolution, makeDefects } from '../lab/study/solve.ts'
+import { applySolution, makeDefects } from '../lab/solving/solve.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { type Observed, observe, type ProofContext } from './observe.ts'
 import { proveMistakes } from './prove-mistakes.ts'

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { feedbackText } from '../../src/cli/commands/class/feedback.ts'
 import type { GradeDocument } from '../../src/grade/report/document.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { LabProgress } from '../../src/lab/study/progress.ts'
+import type { LabProgress } from '../../src/score/progress.ts'
 
 const item = (title: string, outcome: string, credit: number) => ({
   id: `ntp.${title}`,

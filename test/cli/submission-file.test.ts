@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { writeSubmissionFile } from '../../src/cli/grading/submission-file.ts'
+import { writeSubmissionFile } from '../../src/grade/hand-in/submission-file.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
 import { type OpenedSubmission, seal, unseal } from '../../src/grade/submission/seal.ts'
 import { defaultFileName } from '../../src/grade/submission/student.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { differencesOf } from '../../src/check/json.ts'
 import type { CheckResult } from '../../src/check/outcome.ts'
-import { readRightSetups } from '../../src/lab/study/right-setups.ts'
+import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import { addDifferences } from '../../src/prove/check-state.ts'

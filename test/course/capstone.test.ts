@@ -6,8 +6,8 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { submissionSchema } from '../../src/grade/submission/submission.ts'
-import { computeProgress } from '../../src/lab/study/progress.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { computeProgress } from '../../src/score/progress.ts'
 
 const course = await loadCourse('labs')
 const [capstone, takeover] = [requireCourseLab(course, 'capstone'), requireCourseLab(course, 'takeover')]

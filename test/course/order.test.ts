@@ -8,9 +8,9 @@ import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { findNextLab } from '../../src/lab/study/next-lab.ts'
-import { computeProgress } from '../../src/lab/study/progress.ts'
 import { labToResume } from '../../src/lab/study/resume.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import { computeProgress } from '../../src/score/progress.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const openNewStudy = async () => {

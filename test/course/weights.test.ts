@@ -5,10 +5,10 @@ import { courseForDesks } from '../../src/class/exam/withheld.ts'
 import { seatMemoryFor } from '../../src/class/seats/memory.ts'
 import { findFittingMemory } from '../../src/class/servers/placement.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { gradedParts } from '../../src/grade/scoring/parts.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
-import { findDoneTasks } from '../../src/lab/study/earned.ts'
+import { findDoneTasks } from '../../src/score/earned.ts'
+import { gradedParts } from '../../src/score/parts.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>

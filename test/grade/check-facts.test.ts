@@ -10,9 +10,9 @@ import { Machines } from '../lab/refusing.ts'
 
 const { labs } = await loadCourse('labs')
 const check = vi.hoisted(() => vi.fn())
-vi.mock('../../src/lab/study/checker.ts', () => ({ openChecker: () => ({ check, close() {} }) }))
-vi.mock('../../src/lab/study/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
-vi.mock('../../src/lab/study/second-look.ts', () => ({ takeSecondLook: (...given: unknown[]) => given[3] }))
+vi.mock('../../src/lab/checking/checker.ts', () => ({ openChecker: () => ({ check, close() {} }) }))
+vi.mock('../../src/lab/explaining/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
+vi.mock('../../src/lab/explaining/second-look.ts', () => ({ takeSecondLook: (...given: unknown[]) => given[3] }))
 vi.mock('../../src/runtime/pause.ts', () => ({ pause() {} }))
 
 const tryWith = (points: number, outcome: string, endsServices = false, id = 'ntp.synchronised') => ({

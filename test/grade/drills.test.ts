@@ -7,11 +7,11 @@ import { type DrillRecording, hashRecording } from '../../src/drill/judge/record
 import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
-import { countedRecordings, gradeDrills } from '../../src/grade/scoring/drills.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
+import { countedRecordings, gradeDrills } from '../../src/score/drills.ts'
 import { course, drillNamed, drills, recorded } from '../drill/recorded.ts'
 import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 

@@ -14,9 +14,9 @@ import { suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { gradedParts } from '../../src/grade/scoring/parts.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { gradedParts } from '../../src/score/parts.ts'
 
 const folder = 'test/fixtures/courses/edited'
 const context = await loadGradingContext(homeOf({ QUORATE_HOME: '/nonexistent' }), folder, en, 'en')

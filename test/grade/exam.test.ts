@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Course } from '../../src/course/course.ts'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
-import { computeGrade } from '../../src/grade/scoring/score.ts'
 import { withExamsAsLabs } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
+import { computeGrade } from '../../src/score/grade.ts'
 import { lab, reportWith, values } from './lab.ts'
 
 const at = (minute: number): string => new Date(Date.UTC(2027, 2, 1, 9, minute)).toISOString()

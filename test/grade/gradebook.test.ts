@@ -12,11 +12,11 @@ import {
   moodleGradebook
 } from '../../src/grade/platforms/platforms.ts'
 import { classPage, medianOf } from '../../src/grade/report/class-page.ts'
-import { gradedParts } from '../../src/grade/scoring/parts.ts'
 import type { Regraded } from '../../src/grade/scoring/regrade.ts'
-import type { Credit } from '../../src/grade/scoring/score.ts'
 import { parseTable, type TableFile, textOfTable } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import type { Credit } from '../../src/score/grade.ts'
+import { gradedParts } from '../../src/score/parts.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
 
 const { course } = await ownGradingContext()

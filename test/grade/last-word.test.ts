@@ -13,10 +13,10 @@ import { feedbackPage, nameFeedback } from '../../src/grade/report/feedback.ts'
 import { packResult } from '../../src/grade/report/packed.ts'
 import { sumHelp } from '../../src/grade/scoring/help.ts'
 import { packHistory } from '../../src/grade/scoring/history.ts'
-import { gradedParts } from '../../src/grade/scoring/parts.ts'
 import { type Regraded, regrade } from '../../src/grade/scoring/regrade.ts'
 import { parseTable } from '../../src/grade/table/table-file.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
+import { gradedParts } from '../../src/score/parts.ts'
 import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 
 const grading = await ownGradingContext()

@@ -1,7 +1,7 @@
 import { checkText } from '../../src/cli/check/check-text.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { readRightSetups } from '../../src/lab/study/right-setups.ts'
+import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { type Replayed, readLabRecordings } from '../../src/prove/recording/replay-lab.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 

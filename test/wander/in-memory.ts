@@ -75,7 +75,7 @@ vi.mock(import('../../src/course/variables.ts'), async (real) => {
   return { ...variables, drawValues: once(variables.drawValues, ([, seed, , exam]) => `${seed} ${exam}`) }
 })
 vi.mock('../../src/cli/output/confirm.ts', () => ({ confirm: async () => !memory.saysNo }))
-vi.mock('../../src/cli/output/out.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
+vi.mock('../../src/common/out-file.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
 vi.mock('../../src/lab/store/files.ts', async (real) => ({
   ...(await real<object>()),
   readJson: async (path: string) => memory.files.get(path),
@@ -190,7 +190,7 @@ vi.mock('../../src/lab/live/live.ts', () => ({
     run() {}
   }
 }))
-vi.mock('../../src/lab/study/differences.ts', () => ({
+vi.mock('../../src/lab/explaining/differences.ts', () => ({
   askNode: async () => [],
   openDifferenceFinder: () => ({ explain: async (report: unknown) => report })
 }))

@@ -7,9 +7,9 @@ import { buildTimeline } from '../../lab/snapshots/timeline.ts'
 import { currentView, runningAttempt } from '../../lab/store/attempts.ts'
 import { runningChallenge } from '../../lab/store/challenges.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
-import { findPresentProgress } from '../../lab/study/credit.ts'
-import { computeProgress } from '../../lab/study/progress.ts'
-import { hundredths } from '../../lab/study/reductions.ts'
+import { findPresentProgress } from '../../score/credit.ts'
+import { computeProgress } from '../../score/progress.ts'
+import { hundredths } from '../../score/reductions.ts'
 
 /** As the learner's desk counts them. In an exam, only checks have points: nobody judges answers before the grade. */
 interface Points {

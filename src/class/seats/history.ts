@@ -1,6 +1,6 @@
 // What a learner has typed on one machine.
 
-import { parseRuns, recordFolder } from '../../lab/study/shell-record.ts'
+import { parseRuns, recordFolder } from '../../lab/explaining/shell-record.ts'
 import { stripControl } from '../../text/control.ts'
 
 export interface ShellHistory {

@@ -3,6 +3,7 @@ import { backupEnding, hasKey, packBackup, readBackup, seedIn, unpackBackup } fr
 import { subtract } from '../../backup/join.ts'
 import { journalIn } from '../../backup/plan.ts'
 import { callError, environmentError } from '../../common/errors.ts'
+import { writeOut } from '../../common/out-file.ts'
 import { ownFolderOf } from '../../course/load/origin.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
@@ -10,7 +11,6 @@ import { nameOf, readProgressFiles } from '../../lab/store/progress-files.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { writeOut } from '../output/out.ts'
 
 /** Whether a new backup has everything that a file has. A learner who means `import` must not destroy the only backup. */
 const supersedes = async (content: Buffer, file: string): Promise<boolean> => {

@@ -1,13 +1,13 @@
+import { requireWritable, writeOut } from '../../common/out-file.ts'
 import { drillsToGrade, gradeExamined, labsToGrade, studyToGrade } from '../../grade/hand-in/examine.ts'
 import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
 import { readStudent } from '../../grade/submission/student.ts'
-import { gradesChallenges } from '../../lab/challenge/credit.ts'
 import { openStudy } from '../../lab/study/study.ts'
+import { gradesChallenges } from '../../score/challenges.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { gradeLabs } from '../grading/grade-labs.ts'
 import { gradeText } from '../grading/grade-text.ts'
-import { requireWritable, writeOut } from '../output/out.ts'
 
 interface Options {
   readonly out?: string

@@ -1,4 +1,5 @@
 import { findEndedClass, withReasons } from '../../class/results.ts'
+import { requireWritable, writeOut } from '../../common/out-file.ts'
 import { gradedLabs } from '../../course/grading/exam.ts'
 import { heaviest } from '../../grade/finding.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook } from '../../grade/gradebook/gradebook.ts'
@@ -15,9 +16,9 @@ import {
 import { classPage } from '../../grade/report/class-page.ts'
 import { shortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
-import { type GradedPart, gradedParts } from '../../grade/scoring/parts.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { readTable, readTables, textOfTable } from '../../grade/table/table-file.ts'
+import { type GradedPart, gradedParts } from '../../score/parts.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
@@ -25,7 +26,6 @@ import { describeUnused, loadExceptions, withAllowances } from '../grading/adjus
 import { feedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
 import { encodingRemark, showGradebook } from '../grading/gradebook-text.ts'
 import { gradeFiles, isTroubled } from '../grading/submissions.ts'
-import { requireWritable, writeOut } from '../output/out.ts'
 
 interface Options {
   readonly lab?: readonly string[]

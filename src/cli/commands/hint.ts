@@ -4,10 +4,10 @@ import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { askForHelp, refuseHelpInExam } from '../../lab/challenge/help.ts'
+import { askForHelp, refuseHelpInExam } from '../../lab/actions/help.ts'
 import { appendJournal } from '../../lab/store/journal.ts'
-import type { LabProgress } from '../../lab/study/progress.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
+import type { LabProgress } from '../../score/progress.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate hint [LAB] [TASK]`: gives the next hint; without a task, for the first one that is not done. */

@@ -2,7 +2,7 @@ import { isInDesk } from '../../common/desk.ts'
 import { environmentError } from '../../common/errors.ts'
 import { packageSetsOf } from '../../course/course.ts'
 import { withLab } from '../../lab/machines/session.ts'
-import { provideBasePackages, providePackages } from '../../lab/study/packages.ts'
+import { provideBasePackages, providePackages } from '../../lab/solving/packages.ts'
 import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 

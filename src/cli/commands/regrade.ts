@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
+import { writeOut } from '../../common/out-file.ts'
 import { secondLookRows } from '../../failure/remark-rows.ts'
 import { weightOf } from '../../grade/finding.ts'
 import { adjustGrade, remarksOnAdjustments } from '../../grade/gradebook/adjustments.ts'
@@ -24,7 +25,6 @@ import { type Exceptions, loadExceptions, withAllowances } from '../grading/adju
 import { evidenceText } from '../grading/evidence-text.ts'
 import { gradeText } from '../grading/grade-text.ts'
 import { countSubmissions, decisionAdvice, findingLines, gradeFiles, isTroubled } from '../grading/submissions.ts'
-import { writeOut } from '../output/out.ts'
 
 interface Options {
   readonly out?: string

@@ -33,7 +33,7 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
     }
     const over = new AbortController()
     // Loaded beside the shell, which must not wait for the course. A course that cannot be read only costs the warnings.
-    void import('../../lab/study/exam-notices.ts')
+    void import('../../lab/exam/exam-notices.ts')
       .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
       .catch(() => undefined)
     return attachShell(async (size) => {

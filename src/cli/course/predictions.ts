@@ -7,7 +7,7 @@ import { listPredictions, type PredictionView, quote, showPredictions } from '..
 import { choiceLetter } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
-import { isAnswered, skipQuestion } from '../../lab/study/answers.ts'
+import { isAnswered, skipQuestion } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 

@@ -18,10 +18,10 @@ import { gradeSubmission } from '../../grade/gradebook/intake.ts'
 import { comparable } from '../../grade/gradebook/names.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from '../../grade/gradebook/roster.ts'
 import { packResult } from '../../grade/report/packed.ts'
-import { gradedParts } from '../../grade/scoring/parts.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
+import { gradedParts } from '../../score/parts.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines'> {
   readonly path: string

@@ -7,6 +7,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { ZipFile } from 'yazl'
 import { callError, Interrupted, messageOf } from '../../common/errors.ts'
+import { requireWritable, writeOut } from '../../common/out-file.ts'
 import type { Gradebook, GradebookRow } from '../../grade/gradebook/gradebook.ts'
 import { findUngraded } from '../../grade/gradebook/ungraded.ts'
 import { findUpload } from '../../grade/platforms/uploads.ts'
@@ -20,7 +21,6 @@ import {
 } from '../../grade/report/feedback.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
-import { requireWritable, writeOut } from '../output/out.ts'
 
 /** For an archive, the folder that it is unpacked into. */
 export const feedbackFolder = (target: string): string => target.replace(/\.zip$/i, '')

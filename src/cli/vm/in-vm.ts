@@ -3,6 +3,7 @@
 import { resolve } from 'node:path'
 import { mirrorAssignment } from '../../common/downloads.ts'
 import { environmentError, exitCodeOf, QuorateError } from '../../common/errors.ts'
+import { writeOut } from '../../common/out-file.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { readRecord } from '../../lab/store/record.ts'
 import { ownInvocation } from '../../runtime/invocation.ts'
@@ -11,7 +12,6 @@ import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeComma
 import type { VmManager } from '../../vm/vm.ts'
 import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
-import { writeOut } from '../output/out.ts'
 import type { CallInside } from './backup-in-vm.ts'
 
 export const createLauncher = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
@@ -134,7 +134,7 @@ export const runInVm = async (
       const { loadCourse } = await import('../../course/load/loader.ts')
       // The rule is only for a warning, so a broken course must not keep the file from the learner.
       const loaded = await loadCourse(context.courseFolder).catch(() => undefined)
-      const notes = await (await import('../grading/submission-file.ts')).writeSubmissionFile(
+      const notes = await (await import('../../grade/hand-in/submission-file.ts')).writeSubmissionFile(
         output.outside,
         content,
         context.messages,

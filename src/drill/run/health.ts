@@ -1,7 +1,7 @@
 import type { CheckResult } from '../../check/outcome.ts'
 import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { openChecker } from '../../lab/study/checker.ts'
+import { openChecker } from '../../lab/checking/checker.ts'
 import type { DrillRecording } from '../judge/recording.ts'
 import type { Stage } from './steps.ts'
 

@@ -3,9 +3,9 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Values } from '../../course/variables.ts'
-import { hasSameTexts, isRightAnswer } from '../../lab/study/recorded-answer.ts'
+import { addSums, type Credit, type LabGrade } from '../../score/grade.ts'
+import { hasSameTexts, isRightAnswer } from '../../score/recorded-answer.ts'
 import { type EditDecision, type EditedItem, type Finding, labOf, settle } from '../finding.ts'
-import { addSums, type Credit, type LabGrade } from '../scoring/score.ts'
 import type { HandedIn } from './renames.ts'
 
 /**

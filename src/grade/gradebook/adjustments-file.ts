@@ -5,9 +5,9 @@ import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml
 import * as z from 'zod'
 import { callError, messageOf, QuorateError } from '../../common/errors.ts'
 import { parseMoment } from '../../course/grading/moment.ts'
+import type { GradedPart } from '../../score/parts.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
-import type { GradedPart } from '../scoring/parts.ts'
 import { fileIdLength } from './decisions.ts'
 
 export interface AdjustmentRules {

@@ -1,8 +1,8 @@
 // Applies the instructor's exceptions to the grade of a student.
 
-import type { Allowance } from '../../lab/study/reductions.ts'
+import { addSums, type Grade, type LabGrade } from '../../score/grade.ts'
+import type { Allowance } from '../../score/reductions.ts'
 import type { Adjustment, Finding } from '../finding.ts'
-import { addSums, type Grade, type LabGrade } from '../scoring/score.ts'
 
 /** Of the adjustments of one student, those that change how points count. Undefined where there are none. */
 export const allowanceOf = (own: readonly Adjustment[]): Allowance | undefined => {

@@ -1,8 +1,8 @@
 // Which of a student's results in one lab counts (docs/reference/grading.md, "Submissions" and "Several computers").
 
+import type { LabGrade } from '../../score/grade.ts'
 import type { Finding } from '../finding.ts'
 import type { Regraded } from '../scoring/regrade.ts'
-import type { LabGrade } from '../scoring/score.ts'
 
 export type Counts = 'newest' | 'best'
 

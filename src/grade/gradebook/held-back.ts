@@ -1,7 +1,7 @@
 // Applies the scope and the lifts of `findingRules` to the files of one student.
 
+import type { LabGrade } from '../../score/grade.ts'
 import { type Adjustment, type Finding, isAccepted, type Lift, labOf, ruleOf, settle, weightOf } from '../finding.ts'
-import type { LabGrade } from '../scoring/score.ts'
 import { givenCredit, isExcused } from './adjustments.ts'
 import { type Counts, findCounted, type GradedFile, listCandidates, listResults } from './counted.ts'
 

@@ -3,9 +3,9 @@
 import type { CheckReport } from '../../check/outcome.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { hundredths } from '../../lab/study/reductions.ts'
+import type { Credit, Grade } from '../../score/grade.ts'
+import { hundredths } from '../../score/reductions.ts'
 import { whyLess } from '../report/words.ts'
-import type { Credit, Grade } from '../scoring/score.ts'
 
 /** A line for each cause of lost points. Together with the grade, they add up to the possible points. */
 export const describeLostPoints = (grade: Grade, report: CheckReport, language: Language): readonly string[] => {

@@ -6,13 +6,13 @@ import { reportLabs } from '../../check/report.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { challengesPart } from '../../lab/challenge/credit.ts'
 import { estimateGrade, readDurations } from '../../lab/experiment/durations.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
-import type { LabProgress } from '../../lab/study/progress.ts'
-import { hundredths } from '../../lab/study/reductions.ts'
 import type { Study } from '../../lab/study/study.ts'
-import type { LabGrade } from '../scoring/score.ts'
+import { challengesPart } from '../../score/challenges.ts'
+import type { LabGrade } from '../../score/grade.ts'
+import type { LabProgress } from '../../score/progress.ts'
+import { hundredths } from '../../score/reductions.ts'
 
 const openPointsOf = (
   lab: CourseLab,

@@ -10,11 +10,11 @@ import type { ScheduledExam } from '../../course/schema/course.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { FailedCheck } from '../../failure/failure.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
-import { challengesPart } from '../../lab/challenge/credit.ts'
+import { challengesPart } from '../../score/challenges.ts'
+import { drillsPart } from '../../score/drills.ts'
+import type { Credit, Grade, LabGrade } from '../../score/grade.ts'
 import { stripControl } from '../../text/control.ts'
 import { uncheckedIn } from '../finding.ts'
-import { drillsPart } from '../scoring/drills.ts'
-import type { Credit, Grade, LabGrade } from '../scoring/score.ts'
 
 /** The grade of one check or question, with texts and evidence. */
 export interface GradedItem extends Credit, FailedCheck {

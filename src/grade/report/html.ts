@@ -1,5 +1,5 @@
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
-import { addSums } from '../scoring/score.ts'
+import { addSums } from '../../score/grade.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderCause } from './lost-point.ts'
 import { formatTime, html, type Markup, page, withCode } from './markup.ts'

@@ -2,7 +2,7 @@ import { toJunit } from '../../check/junit.ts'
 import type { CheckResult, LabResult, Outcome } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import type { Credit } from '../scoring/score.ts'
+import type { Credit } from '../../score/grade.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 
 /** Maps the outcomes of questions to those of checks. */

@@ -1,4 +1,4 @@
-import type { Credit } from '../scoring/score.ts'
+import type { Credit } from '../../score/grade.ts'
 
 /**
  * The results of many students at a glance: a sign for each check and question. They are ASCII, because only these are as

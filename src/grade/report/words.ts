@@ -1,9 +1,9 @@
 import type { Messages } from '../../i18n/messages.ts'
-import { creditOf, hundredths, type Reduction } from '../../lab/study/reductions.ts'
+import type { Credit, LabGrade } from '../../score/grade.ts'
+import { creditOf, hundredths, type Reduction } from '../../score/reductions.ts'
 import { weightOf } from '../finding.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { sumHelp } from '../scoring/help.ts'
-import type { Credit, LabGrade } from '../scoring/score.ts'
 import type { GradedItem } from './document.ts'
 
 /** The colour of each outcome. */

@@ -1,4 +1,4 @@
-import { addSums, type LabGrade } from './score.ts'
+import { addSums, type LabGrade } from '../../score/grade.ts'
 
 /** The help with which a grade was earned. */
 export interface Help {

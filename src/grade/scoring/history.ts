@@ -2,8 +2,8 @@
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { JournalLine } from '../../lab/store/journal.ts'
+import { drillsPart } from '../../score/drills.ts'
 import type { FinalEvent } from '../finding.ts'
-import { drillsPart } from './drills.ts'
 
 interface Entry extends FinalEvent {
   readonly at: string

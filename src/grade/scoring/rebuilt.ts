@@ -2,8 +2,8 @@
 
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
+import type { Grade } from '../../score/grade.ts'
 import type { Finding } from '../finding.ts'
-import type { Grade } from './score.ts'
 
 type Rebuild = Extract<JournalLine, { event: 'rebuilt' }>
 

@@ -2,7 +2,7 @@
 
 import type { CourseFile, VariableDefinition } from '../../course/schema/course.ts'
 import { isNumeric, type Values } from '../../course/variables.ts'
-import type { Grade } from '../scoring/score.ts'
+import type { Grade } from '../../score/grade.ts'
 import { drawnValue, type Submission } from './submission.ts'
 
 type Asked = NonNullable<Submission['asked']>

@@ -12,15 +12,16 @@ import { type Course, type CourseLab, neededFor } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { solutionScripts } from '../../course/scripts.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
+import { judgeOnce } from '../checking/scan.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { findSnapshot } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
+import { makeMistakes, type OnSolve } from '../solving/solve.ts'
 import { keyOfValues, listChallengeRuns } from '../store/challenges.ts'
 import { readJournal } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { waitFor } from '../store/wait.ts'
-import { judgeOnce } from '../study/scan.ts'
 import {
   enterSitting,
   hasSnapshotKey,
@@ -30,8 +31,7 @@ import {
   saveStartPoint,
   withRecord,
   withSnapshot
-} from '../study/sitting.ts'
-import { makeMistakes, type OnSolve } from '../study/solve.ts'
+} from '../workspace/prepare.ts'
 
 const solvedPoint = 'challenge/solved'
 

@@ -2,12 +2,12 @@
 
 import { type Course, factChecksOf } from '../../course/course.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
+import { creditIn } from '../../score/credit.ts'
+import { countLost, listWork } from '../../score/work.ts'
 import { formatAge } from '../../text/elapsed.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import { maxUndoPoints } from '../snapshots/undo-points.ts'
 import { type Contents, noContents } from '../store/contents.ts'
-import { creditIn } from '../study/credit.ts'
-import { countLost, listWork } from '../study/work.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
 import { forfeitedChecks, unearnedTasks } from './way-to-start.ts'
 

@@ -1,8 +1,8 @@
 import type { Job } from '../../common/job.ts'
+import { scanWork } from '../checking/scan.ts'
 import { type LabContext, withLab } from '../machines/session.ts'
 import { findSnapshot, type SnapshotAct } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
-import { scanWork } from '../study/scan.ts'
 
 /** Saves or deletes a snapshot of the learner's. */
 export const actOnSnapshot = (

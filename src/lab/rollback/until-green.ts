@@ -1,11 +1,11 @@
 import type { Judgement } from '../../check/evaluate.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { judgeOnce, noteChanges } from '../checking/scan.ts'
 import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { waitFor } from '../store/wait.ts'
-import { judgeOnce, noteChanges } from '../study/scan.ts'
 import { openStudy, type Study } from '../study/study.ts'
 
 /** Milliseconds for labs to pass after their services are back, to be multiplied by the machine's slowness. */

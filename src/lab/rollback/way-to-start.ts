@@ -4,13 +4,13 @@ import { environmentError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { gradedLabs } from '../../course/grading/exam.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
+import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
+import { listForfeitedTasks, listSolvedTasks } from '../../score/solved.ts'
+import { countBroken, countLost, isGreen, isOfStandalone } from '../../score/work.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { type LabWork, noContents } from '../store/contents.ts'
-import { findDoneTasks, findEarnedTasks } from '../study/earned.ts'
 import { findLabsToRebuild } from '../study/resume.ts'
-import { listForfeitedTasks, listSolvedTasks } from '../study/solved.ts'
 import type { Study } from '../study/study.ts'
-import { countBroken, countLost, isGreen, isOfStandalone } from '../study/work.ts'
 
 /**
  * - `earlier`: all earlier labs of the course have to pass

@@ -1,7 +1,7 @@
 // The lab that the end of a lab offers.
 
 import { type Course, type CourseLab, isOptional, isStandalone } from '../../course/course.ts'
-import type { LabProgress } from './progress.ts'
+import type { LabProgress } from '../../score/progress.ts'
 
 export interface NextLab {
   readonly lab: CourseLab

@@ -2,12 +2,12 @@
 
 import { type Course, type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
+import { hasFailedWork, hasPassed, wasDoneElsewhere } from '../../score/earned.ts'
+import { computeProgress } from '../../score/progress.ts'
+import { isGreen } from '../../score/work.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { hasFailedWork, hasPassed, wasDoneElsewhere } from './earned.ts'
-import { computeProgress } from './progress.ts'
 import { closedLabs } from './schedule.ts'
 import type { Study } from './study.ts'
-import { isGreen } from './work.ts'
 
 /** The lab that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
 export const labToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {

@@ -1,10 +1,10 @@
 import type { LabResult } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
+import { findPresentProgress } from '../../score/credit.ts'
+import type { BetterState } from '../../score/progress.ts'
+import { hundredths } from '../../score/reductions.ts'
 import { noWork } from '../store/contents.ts'
-import { findPresentProgress } from './credit.ts'
-import type { BetterState } from './progress.ts'
-import { hundredths } from './reductions.ts'
 import type { Study } from './study.ts'
 
 /** The points of a whole lab after a run of its checks. */

@@ -1,8 +1,9 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
 import { describeSource } from '../../course/load/origin.ts'
-import { listLocks } from '../../lab/study/progress.ts'
 import { closureError, offersProductionPage } from '../../lab/study/study.ts'
+import { listLocks } from '../../score/progress.ts'
+import { sumPoints } from '../../score/total.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { type Size, windowStart } from '../frame/layout.ts'
@@ -13,7 +14,6 @@ import { useScreen } from '../frame/useScreen.tsx'
 import { type LabState, type LabToOpen, labToOpen } from '../lab/lab-state.ts'
 import { labRows, spokenLabs } from './course-rows.ts'
 import { goOnRow } from './go-on.ts'
-import { sumPoints } from './total.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../check/outcome.ts'
 import type { TaskState } from '../../check/task-state.ts'
-import type { ShownState } from '../../lab/study/progress.ts'
+import type { ShownState } from '../../score/progress.ts'
 import type { Tone } from '../../terminal/paint.ts'
 
 /** A sign and its colour. The sign is enough to tell them apart where there is no colour. */

@@ -6,7 +6,7 @@ import { readBriefing } from '../../lab/store/classroom.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { type ExamState, examNotice, presentExam } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { toExam } from './to-exam.ts'
+import { toExam } from './switch-request.ts'
 
 /** In milliseconds. */
 const period = 2000

@@ -3,7 +3,7 @@ import { listPredictions, quote, showPredictions } from '../../course/lesson/pre
 import type { Question } from '../../course/schema/question.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { LabProgress } from '../../lab/study/progress.ts'
+import type { LabProgress } from '../../score/progress.ts'
 
 type Answers = LabProgress['answers'] | undefined
 

@@ -1,7 +1,7 @@
 import { type ReactElement, useMemo, useRef } from 'react'
 import type { CourseLab } from '../../course/course.ts'
 import { inOwnOrder, readAnswer } from '../../course/quiz.ts'
-import { giveAnswer, isAnswered } from '../../lab/study/answers.ts'
+import { giveAnswer, isAnswered } from '../../lab/actions/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { inViewFrom } from '../frame/layout.ts'

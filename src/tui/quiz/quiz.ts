@@ -1,6 +1,6 @@
 import { choiceLetter, questionsOf } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
-import type { Given } from '../../lab/study/answers.ts'
+import type { Given } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
 
 /** The state of a quiz: a series of questions, one at a time. */

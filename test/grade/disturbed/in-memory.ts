@@ -64,7 +64,7 @@ vi.mock(import('../../../src/course/load/loader.ts'), async (real) => {
   const course = await loader.loadCourse('labs')
   return { ...loader, loadCourse: async () => course, courseDigest: async () => digest }
 })
-vi.mock('../../../src/lab/study/checker.ts', () => {
+vi.mock('../../../src/lab/checking/checker.ts', () => {
   const resultOf = (lab: CourseLab) => {
     const checks = factChecksOf(lab).map(({ id, task, points }) => {
       return {
@@ -94,7 +94,7 @@ vi.mock('../../../src/engine/host-load.ts', () => ({
 vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, maxSlowness: 100 }))
 vi.mock('../../../src/i18n/locale.ts', () => ({ loadMessages: async () => en }))
 vi.mock('../../../src/lab/host-services/fencing.ts', () => ({ readFencing: async () => [] }))
-vi.mock('../../../src/lab/study/scan.ts', () => ({
+vi.mock('../../../src/lab/checking/scan.ts', () => ({
   scanWork: async () => {
     const study = await openStudy(home, 'labs')
     const withPassing = (lab: CourseLab) => ({
@@ -104,15 +104,15 @@ vi.mock('../../../src/lab/study/scan.ts', () => ({
     return { study: { ...study, progress: new Map(study.course.labs.map((lab) => [lab.id, withPassing(lab)])) } }
   }
 }))
-vi.mock('../../../src/lab/study/differences.ts', () => ({
+vi.mock('../../../src/lab/explaining/differences.ts', () => ({
   askNode: async () => [],
   openDifferenceFinder: () => ({ explain: Object })
 }))
 vi.mock('../../../src/lab/inspect/configuration.ts', () => ({ fetchConfiguration: async () => [] }))
 vi.mock('../../../src/lab/store/backups.ts', () => ({ snapshotBackups() {} }))
 vi.mock('../../../src/lab/store/activity.ts', () => ({ noteActivity() {} }))
-vi.mock('../../../src/cli/output/out.ts', () => ({ requireWritable() {} }))
-vi.mock('../../../src/cli/grading/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
+vi.mock('../../../src/common/out-file.ts', () => ({ requireWritable() {} }))
+vi.mock('../../../src/grade/hand-in/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
 vi.mock('../../../src/grade/submission/key.ts', () => ({ loadSigningKey() {} }))
 vi.mock('../../../src/grade/submission/seal.ts', () => ({ seal() {} }))
 

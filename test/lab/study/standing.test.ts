@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { reportLabs } from '../../../src/check/report.ts'
 import { factChecksOf, isBehaviour } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { computeGrade } from '../../../src/grade/scoring/score.ts'
 import { buildTimeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
-import { computeProgress } from '../../../src/lab/study/progress.ts'
 import { findStanding } from '../../../src/lab/study/standing.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
+import { computeGrade } from '../../../src/score/grade.ts'
+import { computeProgress } from '../../../src/score/progress.ts'
 
 const course = await loadCourse('labs')
 const lab = requireCourseLab(course, 'memcached')

@@ -9,7 +9,7 @@ import type { Course } from '../../../course/course.ts'
 import { shownDate } from '../../../course/grading/due.ts'
 import { hasOtherControllers } from '../../../lab/store/attempts.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
-import { savingTime } from '../../../lab/study/reductions.ts'
+import { savingTime } from '../../../score/reductions.ts'
 import type { CliContext } from '../../context.ts'
 import { errorText, shellWord } from './common.ts'
 

@@ -1,5 +1,5 @@
 import type { Course, CourseLab } from '../../../course/course.ts'
-import { readRightSetups } from '../../../lab/study/right-setups.ts'
+import { readRightSetups } from '../../../lab/explaining/right-setups.ts'
 import { nameOf } from '../../../prove/proofs.ts'
 import { type LabReplay, type Replayed, replayLab } from '../../../prove/recording/replay-lab.ts'
 import { countStatuses, type RecordingStatus } from '../../../prove/recording/status.ts'

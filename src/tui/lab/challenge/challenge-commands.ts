@@ -3,7 +3,7 @@
 import { callError } from '../../../common/errors.ts'
 import type { HelpKind } from '../../../course/challenge/kinds.ts'
 import { isInExam } from '../../../course/grading/exam.ts'
-import { askForHelp } from '../../../lab/challenge/help.ts'
+import { askForHelp } from '../../../lab/actions/help.ts'
 import { appendJournal } from '../../../lab/store/journal.ts'
 import type { Foot } from '../../frame/Frame.tsx'
 import type { CommandHandlers } from '../../frame/keys.ts'

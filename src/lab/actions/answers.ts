@@ -1,0 +1,106 @@
+import { callError } from '../../common/errors.ts'
+import { type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { type Answer, choiceLetter, judge, readAnswer, type Verdict } from '../../course/quiz.ts'
+import type { Question } from '../../course/schema/question.ts'
+import type { Messages } from '../../i18n/messages.ts'
+import { computeProgress } from '../../score/progress.ts'
+import { describeAsked, type RecordedAnswer } from '../../score/recorded-answer.ts'
+import { readBriefing } from '../store/classroom.ts'
+import type { Home } from '../store/home.ts'
+import { appendJournal, readJournal } from '../store/journal.ts'
+import { stateOfExam } from '../study/schedule.ts'
+import type { Study } from '../study/study.ts'
+
+/** An answer as it was typed. */
+export interface GivenAnswer extends RecordedAnswer {
+  readonly question: string
+  readonly right: boolean
+}
+
+/**
+ * Records an answer. A lab of questions is passed when all of them have been answered correctly.
+ * @returns whether the answer passed the lab
+ */
+export const noteAnswer = async (home: Home, lab: CourseLab, given: GivenAnswer): Promise<boolean> => {
+  const isPassed = async (): Promise<boolean> =>
+    isOfQuestions(lab) && computeProgress([lab], await readJournal(home)).get(lab.id)?.state === 'passed'
+  const wasPassed = await isPassed()
+  await appendJournal(home, { event: 'answered', lab: lab.id, ...given })
+  if (wasPassed || !(await isPassed())) return false
+  // Recorded, so that the lab stays passed if the course gets more questions later.
+  await appendJournal(home, { event: 'passed', lab: lab.id })
+  return true
+}
+
+/** The verdict on a recorded answer. In an exam there is none, and `right` is false. */
+export interface Given extends Verdict {
+  /** Only the first answer counts, because the explanation after it reveals the right one. */
+  readonly counts: boolean
+  readonly passesLab: boolean
+}
+
+/** Whether a question has any answer, right or wrong. */
+export const isAnswered = ({ progress }: Study, lab: CourseLab, { id }: Question): boolean =>
+  progress.get(lab.id)?.answers[id] !== undefined
+
+/** @throws call error `exam-over` */
+const requireTimeLeft = async (home: Home, study: Study): Promise<void> => {
+  if (study.exam === undefined) return
+  const briefing = study.briefing && (await readBriefing(home))
+  if (stateOfExam({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
+}
+
+/** A skip is recorded as an empty answer, so every version reads it, and no later answer earns points with the outcome in view. */
+export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, question: Question): Promise<void> => {
+  if (isAnswered(study, lab, question)) return
+  await requireTimeLeft(home, study)
+  const asked = describeAsked(question, study.values)
+  await noteAnswer(home, lab, { question: question.id, answer: '', right: false, asked })
+}
+
+/** Says whether an answer to a question counts for points. */
+export const remarkOnPoints = ({ points }: Question, isRepeated: boolean, { cli: { quiz } }: Messages): string =>
+  points === 0 ? quiz.noPoints : isRepeated ? quiz.again : quiz.first
+
+/** An answer with the letters that the course gives to the choices, whatever their order on the screen was. */
+const asInCourse = (original: Question, question: Question, answer: Answer, typed: string): string => {
+  if (answer.kind !== 'choice' || question.kind !== 'choice' || original.kind !== 'choice') return typed.slice(0, 80)
+  const places = answer.chosen
+    .flatMap((index) => question.choices[index] ?? [])
+    .map((choice) => original.choices.indexOf(choice))
+  return question.choices.every((choice, index) => original.choices[index] === choice)
+    ? typed.slice(0, 80)
+    : places
+        .sort((a, b) => a - b)
+        .map(choiceLetter)
+        .join()
+}
+
+/**
+ * Judges and records a typed answer.
+ * @param question its choices may be in another order than in the course
+ * @returns undefined where the text is no possible answer, which is not recorded
+ */
+export const giveAnswer = async (
+  home: Home,
+  study: Study,
+  lab: CourseLab,
+  question: Question,
+  typed: string
+): Promise<Given | undefined> => {
+  const answer = readAnswer(question, typed)
+  if (answer === undefined) return undefined
+  const { exam } = study
+  await requireTimeLeft(home, study)
+  const verdict: Verdict =
+    exam === undefined ? judge(question, answer, study.values) : { right: false, points: 0, explanations: [] }
+  const counts = exam !== undefined || !isAnswered(study, lab, question)
+  const original = lab.quiz.find(({ id }) => id === question.id) ?? question
+  const given = {
+    question: question.id,
+    answer: asInCourse(original, question, answer, typed),
+    right: verdict.right,
+    asked: describeAsked(original, study.values)
+  }
+  return { ...verdict, counts, passesLab: await noteAnswer(home, lab, given) }
+}

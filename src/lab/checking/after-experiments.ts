@@ -1,0 +1,63 @@
+// A failed experiment can leave the cluster worse than it was. The learner has to see the state after it, not the one before.
+
+import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
+import { reportLabs, sumUp } from '../../check/report.ts'
+import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { countedChecks } from '../../score/work.ts'
+import type { Home } from '../store/home.ts'
+import { type Checker, forLearner } from './checker.ts'
+import { noteChecked } from './results.ts'
+
+const findFailedExperiment = (lab: CourseLab, { checks }: LabResult): CheckResult | undefined =>
+  checks.findLast(
+    ({ id, outcome }) =>
+      (outcome === 'fail' || outcome === 'error') &&
+      lab.checks.some((check) => isBehaviour(check) && id === `${lab.id}.${check.id}`)
+  )
+
+/** Replaces the results of the plain checks with later ones. A passed experiment waits again if a check that it needs now fails. */
+const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): LabResult => {
+  const hasPassed = (id: string): boolean => first.checks.some((check) => check.id === id && check.outcome === 'pass')
+  const leftFailing = later.checks.flatMap(({ id, outcome }) =>
+    (outcome === 'fail' || outcome === 'error') && hasPassed(id) ? id : []
+  )
+  const failed = findFailedExperiment(lab, first)
+  const merged = first.checks.map((check) => later.checks.find(({ id }) => id === check.id) ?? check)
+  const notRed = lab.checks.flatMap(({ id }) =>
+    merged.some((check) => check.id === `${lab.id}.${id}` && check.outcome !== 'pass') ? [] : id
+  )
+  const counted = countedChecks(lab, notRed).map((id) => `${lab.id}.${id}`)
+  const [blockedBy] = leftFailing
+  const checks = merged.map((check): CheckResult => {
+    if (blockedBy === undefined) return check
+    if (check === failed) return { ...check, leftFailing }
+    return check.outcome === 'pass' && !counted.includes(check.id)
+      ? { ...check, outcome: 'blocked', points: 0, blockedBy }
+      : check
+  })
+  return { id: lab.id, ...sumUp(checks), checks }
+}
+
+/** The experiment has waited for the cluster already, so this second look waits for at most so many milliseconds. */
+const patience = 5000
+
+/** Runs checks while a learner looks on. A grade needs no second look, because it rolls the controllers back. */
+export const checkForLearner = async (
+  home: Home,
+  checker: Checker,
+  labs: readonly CourseLab[],
+  options: Omit<Parameters<Checker['check']>[1], 'settle'>
+): Promise<CheckReport> => {
+  const first = await checker.check(labs, { ...options, settle: forLearner })
+  const resultOf = ({ id }: CourseLab, report: CheckReport): readonly LabResult[] =>
+    report.labs.filter((result) => result.id === id)
+  if (!labs.some((lab) => resultOf(lab, first).some((result) => findFailedExperiment(lab, result)))) return first
+  // These checks may have passed for the first time, which counts for a deadline.
+  await noteChecked(home, first)
+  const later = await checker.check(labs, { signal: options.signal, settle: { patience } })
+  const results = labs.flatMap((lab) => {
+    const [[before], [after]] = [resultOf(lab, first), resultOf(lab, later)]
+    return before && after ? withLaterChecks(lab, before, after) : []
+  })
+  return reportLabs(results, first.durationMs + later.durationMs)
+}

@@ -1,0 +1,93 @@
+import type { CheckReport } from '../../check/outcome.ts'
+import type { Clock, SettleOptions } from '../../check/retry.ts'
+import { type CheckRun, runChecks } from '../../check/run.ts'
+import type { Report } from '../../common/job.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { Localization } from '../../course/localization.ts'
+import { hostSlowness } from '../../engine/host-slowness.ts'
+import { loadMessages } from '../../i18n/locale.ts'
+import type { Locale } from '../../i18n/messages.ts'
+import { pause } from '../../runtime/pause.ts'
+import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
+import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
+import { measureSpeed } from '../inspect/speed.ts'
+import { readJournal } from '../store/journal.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import type { Study } from '../study/study.ts'
+import { findRecovery } from './recovery.ts'
+
+/** Runs checks on the real controllers over channels that stay open between runs. */
+export interface Checker {
+  /**
+   * Runs the checks of labs: once, or with `settle` again while a system that has just changed may still become right.
+   * A machine that does not answer gives the outcome `error` within seconds, not an exception.
+   */
+  check(
+    labs: readonly CourseLab[],
+    options: {
+      readonly settle: boolean | Pick<SettleOptions, 'isEnough' | 'patience'>
+      readonly signal: AbortSignal
+      /** Reports that the checks run again. */
+      readonly report?: Report
+      /** Called before the checks run again, with what is known by then. */
+      readonly onWait?: (report: CheckReport) => unknown
+      readonly onLab?: CheckRun['onLab']
+      /** Without it, behaviour checks are left out. */
+      readonly experiments?: CheckRun['experiments']
+      /** Called after each probe run with the output of the controllers. */
+      readonly onProbeRun?: ((probeRun: RecordedProbeRun) => void) | undefined
+    }
+  ): Promise<CheckReport>
+  readonly askOpen: FactsReader['askOpen']
+  close(): void
+}
+
+export const clock: Clock = {
+  now: () => performance.now(),
+  sleep: pause
+}
+
+/** How to wait while a learner looks on. `check --watch` is the way to wait longer. */
+export const forLearner = { patience: 30_000 } as const
+
+/** Asks controllers that were late again, with longer time limits. */
+export const limitExtenderFor = (lab: OpenLab, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
+  createLimitExtender(reader, labs, {
+    ofHost: hostSlowness,
+    ofControllers: async () => (await measureSpeed(lab))?.slowness
+  })
+
+/** Opens a checker on a lab. Its reports are in the given language. */
+export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
+  const reader = new FactsReader(lab.controllers, slownessOf(lab))
+  return {
+    check: async (labs, { settle, signal, report, onWait, onLab, experiments, onProbeRun }) => {
+      const slowness = slownessOf(lab)
+      // With the limits for one lab, a slow machine would miss one of them, and all controllers would be asked twice.
+      reader.slowness = slowness * crowdingOf(labs.length)
+      const asked = new Set<string>()
+      return runChecks({
+        course: study.course,
+        labs,
+        localization: new Localization({ messages: await loadMessages(locale), locale, values: study.values }),
+        collect: async (wanted) => {
+          if (wanted.facts.some((fact) => asked.has(fact))) report?.({ step: 'check-again' })
+          for (const fact of wanted.facts) asked.add(fact)
+          const probeRun = await reader.probe(wanted)
+          onProbeRun?.(probeRun.recorded)
+          return probeRun
+        },
+        extendLimits: limitExtenderFor(lab, reader, labs.length),
+        clock,
+        signal,
+        onWait,
+        onLab,
+        recovery: findRecovery(await readJournal(lab.home), labs, slowness, Date.now()),
+        ...(settle === false ? {} : { settle: { slowness, ...(settle === true ? {} : settle) } }),
+        experiments
+      })
+    },
+    askOpen: (...query) => reader.askOpen(...query),
+    close: () => reader.close()
+  }
+}

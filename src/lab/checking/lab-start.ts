@@ -1,0 +1,57 @@
+// The start of a lab is the state just before the work on it. Until that work begins, it follows the work on other labs.
+
+import type { Job } from '../../common/job.ts'
+import { type CourseLab, isStandalone } from '../../course/course.ts'
+import { holdsAllOf } from '../../score/work.ts'
+import { findSnapshot, freshName, startSnapshotName } from '../snapshots/snapshot-names.ts'
+import { deleteSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
+import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import type { Study } from '../study/study.ts'
+import { type Scan, scanWork } from './scan.ts'
+import { trySaving } from './try-saving.ts'
+
+const startsOf = ({ timeline }: Study, lab: CourseLab): readonly Milestone[] =>
+  timeline.milestones.filter((milestone) => milestone.role === 'start' && milestone.lab === lab.id)
+
+/** Whether the present state can be the start of a lab. Only `goto` builds that of a standalone lab, and a challenge has its own. */
+export const isBeforeWork = ({ course, timeline, challenge }: Study, lab: CourseLab): boolean =>
+  challenge === undefined && !isStandalone(course, lab) && timeline.present.labs[lab.id] === undefined
+
+const isSavedIn = ({ course, timeline: { present } }: Study, milestones: readonly Milestone[]): boolean =>
+  milestones.some(
+    ({ holds, isChecked }) =>
+      isChecked && holds && holdsAllOf(course, holds, present) && holdsAllOf(course, present, holds)
+  )
+
+/** Whether no start of this lab holds just what the controllers hold. */
+export const lacksStart = (study: Study, lab: CourseLab): boolean => !isSavedIn(study, startsOf(study, lab))
+
+/** Whether the controllers hold work that only an undo point has, or no snapshot at all. */
+export const hasUnsavedWork = (study: Study): boolean =>
+  !isSavedIn(
+    study,
+    study.timeline.milestones.filter((milestone) => isOfHomework(milestone) && milestone.role !== 'undo')
+  )
+
+/** Saves the controllers as the start of a lab. An earlier start is replaced only if it is known to hold no other work. */
+export const saveStart = async (open: OpenLab, { study, holds }: Scan, lab: CourseLab, job: Job): Promise<OpenLab> => {
+  const outdated = startsOf(study, lab)
+    .filter((start) => holds && start.isChecked && start.holds && holdsAllOf(study.course, holds, start.holds))
+    .map(({ name }) => findSnapshot(open.record, name))
+  const cleared = await deleteSnapshots(open, outdated, job)
+  const [usual, taken] = [startSnapshotName(lab), cleared.record.snapshots.map(({ name }) => name)]
+  const name = taken.includes(usual) ? freshName(usual, taken) : usual
+  return { ...cleared, record: await saveSnapshot(cleared, name, job, { lab: lab.id, holds }) }
+}
+
+/**
+ * Saves the start of a lab that is not begun, unless that is done. Where this fails, `reset` takes an earlier snapshot and says
+ * what that loses.
+ */
+export const keepStart = (open: OpenLab, study: Study, lab: CourseLab, command: string, job: Job): Promise<boolean> =>
+  trySaving(open, command, async (locked) => {
+    const scan = await scanWork(locked, study.course.folder)
+    if (scan.holds && isBeforeWork(scan.study, lab) && lacksStart(scan.study, lab))
+      await saveStart(locked, scan, lab, job)
+  })

@@ -1,0 +1,103 @@
+import type { CheckReport, LabResult } from '../../check/outcome.ts'
+import type { Job } from '../../common/job.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { experimentsOwed } from '../../score/progress.ts'
+import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
+import { saveSnapshot } from '../snapshots/snapshots.ts'
+import { examPoint, runningAttempt } from '../store/attempts.ts'
+import type { Home } from '../store/home.ts'
+import { type JournalEvent, readJournal } from '../store/journal.ts'
+import { findHolder } from '../store/lock.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { readRecord } from '../store/record.ts'
+import { requireCourseLab, type Study } from '../study/study.ts'
+import { appendResults } from './append-results.ts'
+import { scanWork } from './scan.ts'
+import { trySaving } from './try-saving.ts'
+
+export const checkedEvent = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
+  event: 'checked',
+  lab: id,
+  outcome,
+  points,
+  possible,
+  checks: Object.fromEntries(checks.map((check) => [check.id.slice(id.length + 1), check.outcome]))
+})
+
+/** Records the results of checks without marking labs as passed. */
+export const noteChecked = (
+  home: Home,
+  report: CheckReport,
+  isByInstructor = false,
+  startedAt?: string
+): Promise<void> =>
+  appendResults(
+    home,
+    ...report.labs.map((lab) => ({
+      ...checkedEvent(lab),
+      ...(startedAt && { startedAt }),
+      ...(isByInstructor && { isByInstructor })
+    }))
+  )
+
+/** Whether a lab still needs experiments after this result. */
+export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>
+  experimentsOwed(requireCourseLab(course, id), progress.get(id)).some(
+    (name) => !checks.some((check) => check.id === `${id}.${name}` && check.outcome === 'pass')
+  )
+
+/** A lab that was passed for the first time. */
+export interface PassedLab {
+  readonly id: string
+  /** Whether the controllers were saved as the snapshot `<lab>/done`. */
+  readonly isKept: boolean
+}
+
+/**
+ * Records the results of checks. The first time that a lab is passed, the controllers are saved as `<lab>/done`. If
+ * several are passed at once, only the last one gets this snapshot: in one for an earlier lab, the later ones would be
+ * done already.
+ * @returns the labs that were passed for the first time
+ */
+export const noteResults = async (
+  open: OpenLab,
+  study: Study,
+  report: CheckReport,
+  command: string,
+  job: Job
+): Promise<readonly PassedLab[]> => {
+  const { home } = open
+  const passed = report.labs
+    .filter(
+      ({ id, outcome, checks }) => checks.length > 0 && outcome === 'pass' && study.progress.get(id)?.state !== 'passed'
+    )
+    .filter((result) => !owesExperiments(study, result))
+  await appendResults(
+    home,
+    ...report.labs.map(checkedEvent),
+    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),
+    ...(study.challenge?.isReady && passed.length > 0 ? [{ event: 'challenge-passed' } as const] : [])
+  )
+  const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))
+  const keepDone = (lab: CourseLab): Promise<boolean> =>
+    trySaving(open, command, async (locked) => {
+      const name = doneSnapshotName(lab)
+      if (locked.record.snapshots.some((snapshot) => snapshot.name === name)) return
+      const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
+      await saveSnapshot(locked, name, job, { lab: lab.id, holds })
+    })
+  const isKept = last !== undefined && study.challenge === undefined && (await keepDone(last))
+  return passed.map(({ id }) => ({ id, isKept: isKept && id === last?.id }))
+}
+
+/** Whether checks that began at this time, in ms since 1970, may have seen a state that another command has replaced. */
+export const isOutdated = async (home: Home, began: number): Promise<boolean> => {
+  const restored = (await readJournal(home)).findLast(({ event }) => event === 'snapshot-restored')
+  const at = Date.parse(restored?.at ?? '')
+  return (began < at && at <= Date.now()) || (await findHolder(home.gradeLock)) !== undefined
+}
+
+/** Whether another command has begun or ended an exam or a challenge. The study then has the values of other controllers. */
+export const hasSittingChanged = async (home: Home, { journal }: Study): Promise<boolean> =>
+  (await readRecord(home))?.snapshots.some(({ name }) => name === examPoint) === true ||
+  runningAttempt(await readJournal(home))?.exam !== runningAttempt(journal)?.exam

@@ -1,0 +1,164 @@
+// Finds the work that no check has seen yet. A learner can work on any lab in any shell, and need not run its checks.
+
+import { evaluate, type Judgement } from '../../check/evaluate.ts'
+import { sumUp } from '../../check/report.ts'
+import { expectedFacts } from '../../check/run.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
+import { type CourseLab, factChecksOf, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { isInExam } from '../../course/grading/exam.ts'
+import { fill } from '../../course/variables.ts'
+import { hostSlowness } from '../../engine/host-slowness.ts'
+import { isOfStandalone } from '../../score/work.ts'
+import type { FactsReader } from '../inspect/facts-reader.ts'
+import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
+import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
+import { withReaders } from '../snapshots/readiness.ts'
+import { type Contents, noWork } from '../store/contents.ts'
+import { readLiveDrill } from '../store/drill.ts'
+import type { Home } from '../store/home.ts'
+import type { JournalEvent } from '../store/journal-line.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { openStudy, type Study } from '../study/study.ts'
+import { appendResults } from './append-results.ts'
+
+/** Milliseconds for a scan, to be multiplied by the machine's slowness. A hung cluster must not hold up its own rollback. */
+const scanLimit = 8000
+const patientScanLimit = 45_000
+
+export interface Scan {
+  /** With the results of the scan. */
+  readonly study: Study
+  /** What the controllers hold; undefined where they could not be checked. */
+  readonly holds: Contents | undefined
+  /** The ids of the labs whose probes took too long. They may have work that the journal does not know. */
+  readonly timedOut?: readonly string[]
+  /** Of the services of the scanned labs. With it, a rollback needs no second probe run for its undo point. */
+  readonly health?: Readonly<Record<NodeName, Health>> | undefined
+}
+
+/** The labs that may have work on these controllers. */
+const labsToScan = (
+  { course, closed, exam, progress, current, timeline: { present } }: Study,
+  also?: string
+): readonly CourseLab[] =>
+  course.labs.filter((lab) => {
+    const isOpened = progress.get(lab.id)?.opened === true
+    // Where the whole course is an exam, the first result starts its clock.
+    if (factChecksOf(lab).length === 0 || closed.has(lab.id) || (isInExam(course, lab.id) && !exam && !isOpened))
+      return false
+    if (exam !== undefined || present.labs[lab.id] !== undefined || [present.wentTo, also].includes(lab.id)) return true
+    if (isStandalone(course, lab)) return false
+    if (lab.id === current.id) return true
+    const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
+    return !isOfStandalone(course, present) && (isOpened || neededFor(course, lab).every(isBegun))
+  })
+
+/** Whether a check has no result because its probe took too long. */
+export const hasTimedOut = ({ outcome, nodes }: Judgement): boolean =>
+  outcome === 'error' &&
+  nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'time-out'))
+
+type LabJudgements = ReadonlyMap<CourseLab, readonly Judgement[]>
+
+/** Runs the checks of labs once, without looking for causes. @returns undefined where a controller cannot be asked */
+export const judgeOnce = async (
+  reader: Pick<FactsReader, 'probe'>,
+  { values }: Pick<Study, 'values'>,
+  labs: readonly CourseLab[]
+): Promise<LabJudgements | undefined> => {
+  const run = await reader.probe({ facts: expectedFacts(labs), toExplain: [], fillIn: (text) => fill(text, values) })
+  if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply && reply.reason !== 'time-out'))
+    return undefined
+  return new Map(labs.map((lab) => [lab, evaluate(factChecksOf(lab), run.facts, values)]))
+}
+
+/** As `judgeOnce`, but after a time-out it asks again with longer limits, by the rule of `check`. */
+export const judgeWithRetry = async (
+  reader: FactsReader,
+  study: Study,
+  labs: readonly CourseLab[],
+  probe: FactsReader['probe'] = (wanted) => reader.probe(wanted)
+): Promise<LabJudgements | undefined> => {
+  const extendLimits = createLimitExtender(reader, labs.length, {
+    ofHost: hostSlowness,
+    ofControllers: async () => undefined
+  })
+  for (;;) {
+    const judged = await judgeOnce({ probe }, study, labs)
+    const isLate = [...(judged?.values() ?? [])].flat().some(hasTimedOut)
+    if (!isLate || !(await extendLimits({ isLate, took: 0 }))) return judged
+  }
+}
+
+/** Journals the results that differ from what is known, except for labs with a time-out. @returns the study after that */
+export const noteChanges = async (home: Home, study: Study, judged: LabJudgements): Promise<Study> => {
+  const events = [...judged].flatMap(([lab, judgements]): JournalEvent[] => {
+    if (judgements.some(hasTimedOut)) return []
+    const { passing } = study.timeline.present.labs[lab.id] ?? noWork
+    if (judgements.every(({ check, outcome }) => passing.includes(check.id) === (outcome === 'pass'))) return []
+    const scores = judgements.map(({ check, outcome }) => ({
+      outcome,
+      points: outcome === 'pass' ? check.points : 0,
+      possible: check.points
+    }))
+    const checks = Object.fromEntries(judgements.map(({ check, outcome }) => [check.id, outcome]))
+    return [{ event: 'checked', lab: lab.id, ...sumUp(scores), checks }]
+  })
+  if (events.length === 0) return study
+  await appendResults(home, ...events)
+  return openStudy(home, study.course.folder)
+}
+
+const hasErrorInLastCheck = ({ journal }: Study, lab: string): boolean => {
+  const last = journal.findLast((line) => line.event === 'checked' && line.lab === lab)
+  return last?.event === 'checked' && Object.values(last.checks).includes('error')
+}
+
+interface ScanOptions {
+  /** The ids of labs that have just been checked. */
+  readonly known?: readonly string[]
+  /** The id of the lab that a command is about. It is checked even if it seems out of reach. */
+  readonly also?: string | undefined
+  /** For a command that may solve tasks. It waits longer, so that it does not overwrite work that it has not seen. */
+  readonly isPatient?: boolean
+}
+
+/** Checks all labs that may have work on the controllers, and journals what has changed. */
+export const scanWork = (
+  open: OpenLab,
+  courseFolder: string,
+  { known = [], also, isPatient }: ScanOptions = {}
+): Promise<Scan> =>
+  withReaders(open, async ({ facts }) => {
+    let study = await openStudy(open.home, courseFolder)
+    // The results would give the fault away.
+    if ((await readLiveDrill(open.home)) !== undefined) return { study, holds: undefined }
+    const health = await forEachNode(async (): Promise<Health> => ({}))
+    const probe: FactsReader['probe'] = async (wanted) => {
+      const beside = healthBeside(wanted.facts)
+      const run = await facts.probe({ ...wanted, facts: [...wanted.facts, ...beside.facts] })
+      for (const node of beside.services.length > 0 ? nodeNames : [])
+        Object.assign(health[node], healthIn(run.facts[node], beside.services))
+      return run
+    }
+    const scanned = known.filter((id) => !hasErrorInLastCheck(study, id))
+    const timedOut: string[] = []
+    // Work that is found in one lab can make the next one possible.
+    for (;;) {
+      const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
+      if (labs.length === 0) break
+      const ids = labs.map(({ id }) => id)
+      facts.slowness = slownessOf(open) * crowdingOf(labs.length)
+      const late = Promise.withResolvers<'late'>()
+      const timer = setTimeout(() => late.resolve('late'), (isPatient ? patientScanLimit : scanLimit) * facts.slowness)
+      const judged = await Promise.race([judgeWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
+        clearTimeout(timer)
+      )
+      if (judged === 'late') return { study, holds: undefined, timedOut: [...timedOut, ...ids] }
+      if (judged === undefined) return { study, holds: undefined, timedOut }
+      study = await noteChanges(open.home, study, judged)
+      scanned.push(...ids)
+      for (const [lab, judgements] of judged) if (judgements.some(hasTimedOut)) timedOut.push(lab.id)
+    }
+    return { study, holds: timedOut.length > 0 ? undefined : study.timeline.present, timedOut, health }
+  })

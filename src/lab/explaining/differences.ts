@@ -1,0 +1,149 @@
+import type { CheckReport, CheckResult } from '../../check/outcome.ts'
+import type { NodeName } from '../../common/topology.ts'
+import { forEachNode } from '../../common/topology.ts'
+import {
+  descriptionScript,
+  detailsScript,
+  quickDescriptionScript,
+  readDescription,
+  type Subject,
+  systemsScript
+} from '../../compare/description.ts'
+import { explainerOf } from '../../compare/explainer.ts'
+import { hasCause } from '../../compare/relevance.ts'
+import type { RightSetups } from '../../compare/right-setups.ts'
+import { subjectOf } from '../../compare/subject.ts'
+import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
+import { redact } from '../../secrets/redact.ts'
+import type { Checker } from '../checking/checker.ts'
+import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import type { Study } from '../study/study.ts'
+import { readRightSetups } from './right-setups.ts'
+
+/** Time limit for the description of a controller, ms, times the machine's slowness. */
+const limit = 24_000
+
+/** The setup is kept anew after this time, ms, although no further check passes: a learner goes on changing things. */
+const freshFor = 5 * 60_000
+
+/** Differences are looked for again after this time, ms: a file can change while its check fails in the same way. */
+const validFor = 10_000
+
+/** Adds to failed checks what sets a controller apart from the others, and from the time when the check passed last. */
+export interface DifferenceFinder {
+  /** @param shown the part of the report that is explained and returned: each finding stands only at one check */
+  explain(report: CheckReport, shown?: CheckReport): Promise<CheckReport>
+}
+
+/** What the last description of the controllers gave. */
+interface Seen {
+  readonly failures: string
+  readonly explain: (report: CheckReport) => CheckReport
+  readonly at: number
+}
+
+export type OpenChannels = Pick<Checker, 'askOpen'>
+
+/** A controller that cannot be entered has no setup to compare: its checks say so. */
+export const askNode = async (
+  lab: OpenLab,
+  node: NodeName,
+  script: string,
+  checker?: OpenChannels
+): Promise<RawSetup> => {
+  if (script === '') return []
+  const limits = { milliseconds: limit * slownessOf(lab), bytes: maxSetupBytes }
+  const first = await checker?.askOpen(node, script, limits)
+  if (first?.kind === 'output') return decodeSetup(first.text)
+  if (first?.reason === 'time-out') return []
+  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
+  try {
+    const answer = await channel?.ask(script, limits).catch(() => undefined)
+    return answer?.kind === 'output' ? decodeSetup(answer.text) : []
+  } finally {
+    channel?.close()
+  }
+}
+
+/** Asks a controller for its setup. @param hasFailed also for what is wrong with its services */
+export const describeNode = async (
+  lab: OpenLab,
+  node: NodeName,
+  subject: Subject,
+  hasFailed: boolean,
+  { isQuick = false, checker }: { readonly isQuick?: boolean; readonly checker?: OpenChannels | undefined } = {}
+): Promise<RawSetup> => {
+  const slowness = slownessOf(lab)
+  // One after the other, because a broker refuses a second connection with the same node name.
+  const ofSystems = systemsScript(subject.probes, hasFailed, slowness) + detailsScript(subject, hasFailed, slowness)
+  // The quick description takes less time than opening a second channel.
+  if (isQuick) return askNode(lab, node, quickDescriptionScript(subject) + ofSystems, checker)
+  const parts = [askNode(lab, node, descriptionScript(subject), checker), askNode(lab, node, ofSystems)]
+  return (await Promise.all(parts)).flat()
+}
+
+/** Whether the lists of units and packages may add something to a failure. A service that does not run may be masked. */
+const needsUnits = (check: CheckResult): boolean =>
+  !hasCause(check) || (check.failedFacts ?? []).some((fact) => /\.(?:active|enabled)/.test(fact))
+
+/** @param checker lends its open channels. It must not probe while a report is explained. */
+export const openDifferenceFinder = (
+  lab: OpenLab,
+  { course, values }: Study,
+  checker?: OpenChannels
+): DifferenceFinder => {
+  const { home, record, controllers } = lab
+  const { topology } = controllers.identity
+  let earlier: readonly Earlier[] | undefined
+  /** The checks that passed at the last probe run. */
+  let passedBefore: readonly string[] | undefined
+  let seen: Seen | undefined
+
+  const right = new Map<string, RightSetups>()
+
+  const readRight = async (checks: readonly string[]): Promise<void> => {
+    for (const lab of course.labs)
+      if (!right.has(lab.id) && checks.some((id) => id.startsWith(`${lab.id}.`)))
+        right.set(lab.id, await readRightSetups(course, lab, record.release))
+  }
+
+  return {
+    explain: async (report, shown = report) => {
+      const checks = report.labs.flatMap((lab) => lab.checks)
+      const failed = checks.filter(({ outcome }) => outcome === 'fail')
+      const passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id] : []))
+      earlier ??= await readEarlier(home, record.id)
+      const last = earlier.at(-1)
+      const isOld = last === undefined || Date.now() - Date.parse(last.at) > freshFor
+      const known = passedBefore ?? last?.passed ?? []
+      const isNews = passed.length > 0 && (isOld || passed.some((id) => !known.includes(id)))
+      passedBefore = passed
+      const failures = JSON.stringify(failed.map(({ id, observed }) => [id, observed]))
+      const isKnown = seen?.failures === failures && Date.now() - seen.at < validFor
+      if (!isNews && (failed.length === 0 || isKnown)) return seen?.explain(shown) ?? shown
+      const subject = subjectOf(course.labs.filter(({ id }) => report.labs.some((one) => one.id === id)))
+      const times = earlier
+      const ids = failed.map(({ id }) => id)
+      const neverPassed = ids.filter((id) => !times.some((time) => time.passed.includes(id)))
+      const isQuick = !isNews && !failed.some(needsUnits)
+      const [raw] = await Promise.all([
+        forEachNode((node) => describeNode(lab, node, subject, failed.length > 0, { isQuick, checker })),
+        // The right setups also tell which of a lab's own files are meant to differ.
+        readRight(subject.files.length > 0 ? ids : neverPassed)
+      ])
+      const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
+      const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, earlier: times, right }
+      seen = failed.length === 0 ? undefined : { failures, explain: explainerOf(comparison), at: Date.now() }
+      if (isNews) {
+        const nodes = await forEachNode(async (node) => readDescription(raw[node], withoutSecrets))
+        // Without it only a later explanation is poorer: that must not spoil the result of the checks.
+        earlier = await writeEarlier(home, record.id, [
+          ...times,
+          { at: new Date().toISOString(), passed, nodes }
+        ]).catch(() => times)
+      }
+      return seen?.explain(shown) ?? shown
+    }
+  }
+}

@@ -1,0 +1,163 @@
+// Keeps what the UI's shells have seen in files on each controller, so that it comes and goes with snapshots.
+
+import { isDeepStrictEqual } from 'node:util'
+import * as z from 'zod'
+import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
+import { changesSomething, endsWithChange } from '../../course/lesson/changes.ts'
+import { digestWords, type ShellRecord, type ShellRun } from '../../course/lesson/shell-runs.ts'
+import { redactRun } from '../../secrets/redact.ts'
+import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
+import { stripControl } from '../../text/control.ts'
+import type { Checker } from '../checking/checker.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import type { Study } from '../study/study.ts'
+
+/** No probe and no description reads this folder, so nothing of it reaches a submission. */
+export const recordFolder = '/var/lib/quorate/shell'
+
+/** The lines that each file keeps. One line has one run, as JSON. */
+const keptLines = { blocks: 1500, typed: 200 } as const
+
+const limits = { command: 400, line: 200, lines: 6, words: 80, bytes: 400_000, milliseconds: 5000 } as const
+
+const cut = (text: string, length: number): string => {
+  const clean = stripControl(text)
+    .replace(/\s*\\?\n\s*/g, ' ')
+    .replaceAll('\t', ' ')
+  return clean.length > length ? `${clean.slice(0, length - 1).toWellFormed()}…` : clean
+}
+
+const name = z.string().regex(/^[\w-]{1,80}$/)
+const line = (length: number) => z.string().transform((text) => cut(text, length))
+
+const runSchema = z.object({
+  at: z.number(),
+  lab: name,
+  block: name.optional(),
+  task: name.optional(),
+  isSolution: z.literal(true).optional(),
+  words: z.array(name).max(limits.words).optional(),
+  failure: z
+    .object({ command: line(limits.command), errorOutput: z.array(line(limits.line)).max(limits.lines) })
+    .optional()
+})
+
+const withLastRuns = (runs: readonly ShellRun[]): readonly ShellRun[] => {
+  const last = new Map(runs.map((run) => [`${run.lab} ${run.block}`, run]))
+  return runs.filter((run) => run.block === undefined || last.get(`${run.lab} ${run.block}`) === run)
+}
+
+/** The learner is root, so the files may hold anything. A line that is no run is left out. */
+export const parseRuns = (text: string): readonly ShellRun[] => {
+  const runs = text.split('\n').flatMap((written): readonly ShellRun[] => {
+    try {
+      return [runSchema.parse(JSON.parse(written))]
+    } catch {
+      return []
+    }
+  })
+  return withLastRuns(runs.toSorted((first, second) => first.at - second.at))
+}
+
+/** What is kept of a command. Nothing is kept of one that was typed by hand and only looks. */
+export const runOf = (
+  { text, block, failure }: SeenCommand,
+  inHand: InHand | undefined,
+  { course, values }: Pick<Study, 'course' | 'values'>,
+  at: number
+): ShellRun | undefined => {
+  const place = block === undefined ? changesSomething(text) && inHand : { lab: block.lab, block: block.id }
+  if (!place) return undefined
+  if (block !== undefined && failure === undefined) return { at, ...place }
+  const { command, output } = redactRun(failure ?? { command: text, output: '' }, course.file.variables, values)
+  const run = { at, ...place, words: digestWords(command).slice(0, limits.words) }
+  if (failure === undefined || (block === undefined && !endsWithChange(text))) return run
+  const lines = output.split('\n').filter((printed) => printed.trim() !== '')
+  const errorOutput = lines.slice(-limits.lines).map((printed) => cut(printed.trimEnd(), limits.line))
+  return { ...run, failure: { command: cut(command.replace(/ {2,}/g, ' '), limits.command), errorOutput } }
+}
+
+/** A lost run would look like a block that was left out, so a write gets more time than a read. */
+const writeLimit = 20_000
+
+const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = ''): Promise<string | undefined> => {
+  const signal = AbortSignal.timeout((stdin ? writeLimit : limits.milliseconds) * slownessOf(lab))
+  const result = await lab.controllers.exec(node, ['sh', '-c', script], { stdin, signal }).catch(() => undefined)
+  return result?.stdout
+}
+
+/** A controller that is off or full loses the run. That only makes a later explanation poorer. */
+const writeRun = async (lab: OpenLab, node: NodeName, run: ShellRun): Promise<void> => {
+  const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
+  // The run is appended first, because on a busy disk the time limit may end the script in `sync`.
+  const script = `mkdir -p ${recordFolder} && cd ${recordFolder} && umask 077 && cat >>${file} &&
+    tail -n ${keptLines[file]} ${file} >new.$$ && sync new.$$ && mv new.$$ ${file}`
+  await runScript(lab, node, script, `${JSON.stringify(run)}\n`)
+}
+
+/** After the reference solution of a task, its blocks are neither missing nor failed. */
+export const noteSolution = async (lab: OpenLab, place: InHand): Promise<void> => {
+  await forEachNode((node) => writeRun(lab, node, { at: Date.now(), ...place, isSolution: true }))
+}
+
+/** @param checker lends its open channels */
+export const readShellRecord = async (lab: OpenLab, checker?: Pick<Checker, 'askOpen'>): Promise<ShellRecord> => {
+  const script = `cd ${recordFolder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
+  const ask = async (node: NodeName): Promise<string | undefined> => {
+    const milliseconds = limits.milliseconds * slownessOf(lab)
+    const answer = await checker?.askOpen(node, script, { milliseconds, bytes: limits.bytes })
+    if (answer?.kind === 'output') return answer.text
+    return answer?.reason === 'time-out' ? undefined : runScript(lab, node, script)
+  }
+  const texts = await Promise.all(nodeNames.map(async (node) => [node, await ask(node)] as const))
+  return Object.fromEntries(texts.flatMap(([node, text]) => (text === undefined ? [] : [[node, parseRuns(text)]])))
+}
+
+/** Writes the commands of shells in their order, and knows the record. */
+export interface ShellRecorder {
+  readonly note: (node: NodeName, command: SeenCommand, inHand: InHand | undefined) => void
+  /** Resolves when all that was noted is written. */
+  readonly written: () => Promise<unknown>
+  readonly read: (checker?: Pick<Checker, 'askOpen'>) => Promise<void>
+  /** As it was read last, with what was noted since. It stays the same object until something changes. */
+  readonly getSnapshot: () => ShellRecord
+  readonly subscribe: (listener: () => void) => () => void
+}
+
+export const openShellRecorder = (lab: OpenLab, study: Pick<Study, 'course' | 'values'>): ShellRecorder => {
+  const listeners = new Set<() => void>()
+  const writing = new Map<NodeName, Promise<void>>()
+  let record: ShellRecord = {}
+  let noted = 0
+  const written = (): Promise<unknown> => Promise.all(writing.values())
+  const update = (changed: ShellRecord): void => {
+    if (isDeepStrictEqual(record, { ...record, ...changed })) return
+    record = { ...record, ...changed }
+    for (const listener of listeners) listener()
+  }
+  return {
+    note: (node, command, inHand) => {
+      const run = runOf(command, inHand, study, Date.now())
+      if (run === undefined) return
+      noted += 1
+      writing.set(
+        node,
+        (writing.get(node) ?? Promise.resolve()).then(() => writeRun(lab, node, run))
+      )
+      update({ [node]: withLastRuns([...(record[node] ?? []), run]) })
+    },
+    written,
+    read: async (checker) => {
+      const before = noted
+      await written()
+      const found = await readShellRecord(lab, checker)
+      // The answer may lack what was noted meanwhile.
+      if (noted === before) update(found)
+    },
+    getSnapshot: () => record,
+    subscribe: (listener) => {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
+    }
+  }
+}

@@ -1,0 +1,84 @@
+// The points that a hand-in would get, with the controllers as they are or in another state.
+
+import type { Course, CourseLab } from '../course/course.ts'
+import { isInExam } from '../course/grading/exam.ts'
+import { isOfHomework, type Timeline } from '../lab/snapshots/timeline.ts'
+import type { Briefing } from '../lab/store/classroom.ts'
+import { type Contents, noContents } from '../lab/store/contents.ts'
+import type { JournalLine } from '../lab/store/journal-line.ts'
+import { remember } from '../runtime/remember.ts'
+import { countPoints } from './points.ts'
+import type { LabProgress } from './progress.ts'
+import { hundredths } from './reductions.ts'
+import { listSolvedTasks } from './solved.ts'
+import { countedChecks } from './work.ts'
+
+interface Learner {
+  readonly course: Course
+  readonly journal: readonly JournalLine[]
+  readonly timeline: Timeline
+  readonly briefing: Briefing | undefined
+}
+
+/** @returns a function that gives the points of a lab, with its questions, in a state of the controllers */
+const creditCounter = (
+  learner: Learner,
+  lab: CourseLab,
+  { answers }: Pick<LabProgress, 'answers'>
+): ((state: Contents) => number) => {
+  const { course, journal, briefing } = learner
+  const allowance = briefing && {
+    ...briefing,
+    due: new Map(Object.entries(briefing.due)),
+    solvedCounts: new Set<string>()
+  }
+  // The clock of an exam is the instructor's, who may grant extra time.
+  const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
+  const countItems = remember(
+    (solved: readonly string[]) =>
+      countPoints(rules, lab, {
+        passes: () => true,
+        solved,
+        // During an exam, a desk has no right answers to judge by.
+        isRight: ({ id }) => answers[id] === true,
+        at: new Date().toISOString()
+      }).items,
+    String
+  )
+  return (state) => {
+    const checks = countedChecks(lab, state.labs[lab.id]?.passing)
+    const items = countItems(listSolvedTasks(learner, lab.id, state))
+    const counted = items.filter(({ kind, name }) => kind === 'question' || checks.includes(name))
+    return hundredths(counted.reduce((sum, { credit }) => sum + credit, 0))
+  }
+}
+
+/** The points of a lab in a state of the controllers. */
+export const creditIn = (
+  study: Learner & { readonly progress: ReadonlyMap<string, LabProgress> },
+  lab: CourseLab,
+  state: Contents
+): number => {
+  const progress = study.progress.get(lab.id)
+  return progress === undefined ? 0 : creditCounter(study, lab, progress)(state)
+}
+
+/** The part of a lab's progress that depends on what the controllers hold. */
+export const findPresentProgress = (
+  learner: Learner,
+  lab: CourseLab,
+  progress: Pick<LabProgress, 'answers'>
+): Pick<LabProgress, 'pointsNow' | 'better' | 'passing' | 'solved'> => {
+  const { present, milestones } = learner.timeline
+  const countCredit = creditCounter(learner, lab, progress)
+  const passing = countedChecks(lab, present.labs[lab.id]?.passing)
+  const pointsNow = countCredit(present)
+  // Of equal ones, the newest.
+  const better = milestones
+    .filter((milestone) => isOfHomework(milestone) && milestone.holds?.labs[lab.id] !== undefined)
+    .map(({ name, holds = noContents }) => ({ snapshot: name, points: countCredit(holds) }))
+    .filter(({ points }) => points > pointsNow)
+    .toSorted((first, second) => first.points - second.points)
+    .at(-1)
+  return { pointsNow, better, passing, solved: listSolvedTasks(learner, lab.id) }
+}

@@ -1,0 +1,109 @@
+import type { Course } from '../course/course.ts'
+import type { Drill } from '../course/drills/drills.ts'
+import { courseInExam, drillSeed, gradedDrills, isExamDrill, pointsOfDrill } from '../course/grading/exam.ts'
+import type { ScheduledExam } from '../course/schema/course.ts'
+import { causesInEditions } from '../drill/judge/draw.ts'
+import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
+import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import { type Score, scoreRun } from '../drill/judge/score.ts'
+import { drillInExam } from '../lab/store/attempts.ts'
+import type { JournalLine } from '../lab/store/journal-line.ts'
+
+/** In a grade, the drills stand together like one more lab, under this id. */
+export const drillsPart = 'drills'
+
+/** The result of the run of a drill that counts. */
+export interface DrillResult extends Pick<Score, 'verdict' | 'outageMs'> {
+  /** Of 100. */
+  readonly score: number
+  readonly lostWrites: number
+  readonly notes?: string
+}
+
+/** A drill that counts for the grade. */
+export interface GradedDrill {
+  readonly id: string
+  readonly possible: number
+  /** Undefined while no run counts. */
+  readonly run?: { readonly at: string; readonly isAccepted: boolean; readonly result: DrillResult }
+}
+
+/** The run that counts has no recording, or a recording that was changed. */
+interface DrillFinding {
+  readonly code: 'drill'
+  readonly drill: string
+}
+
+export interface DrillWork {
+  readonly course: Course
+  readonly drills: readonly Drill[]
+  readonly seed: string
+  readonly journal: readonly JournalLine[]
+  readonly recordings: readonly DrillRecording[]
+}
+
+/** The drills of an exam, as if they were the only ones of the course. Without an exam, those of the homework. */
+export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal'>>(
+  work: Work,
+  exam: ScheduledExam | undefined
+): Work => {
+  if (exam === undefined) return work
+  const journal = work.journal.flatMap((line) => {
+    const drill = exam.drills?.find((id) => 'drill' in line && line.drill === drillInExam(exam.id, id))
+    return drill === undefined ? [] : [{ ...line, drill }]
+  })
+  return { ...work, course: courseInExam(work.course, exam), seed: drillSeed(work.seed, exam), journal }
+}
+
+/** The recordings of the runs that count: the evidence of a submission. */
+export const countedRecordings = ({
+  course,
+  journal,
+  recordings
+}: Omit<DrillWork, 'drills' | 'seed'>): DrillRecording[] => {
+  const runs = listRuns(journal)
+  return gradedDrills(course).flatMap((id) => recordings.filter(({ run }) => run === countedRun(course, runs, id)?.run))
+}
+
+/**
+ * Scores the runs that count, from their recordings. The score in the journal is not used. A recording that is missing, was
+ * changed, or has another cause than the seed draws earns nothing.
+ */
+export const gradeDrills = (
+  work: DrillWork
+): { readonly graded: readonly GradedDrill[]; readonly findings: readonly DrillFinding[] } => {
+  const { course, drills, seed, journal, recordings } = work
+  const runs = listRuns(journal)
+  const findings: DrillFinding[] = []
+  const graded = gradedDrills(course).map((id): GradedDrill => {
+    const open = { id, possible: pointsOfDrill(course) }
+    const drill = drills.find((one) => one.id === id)
+    const { run, attempt = 0, ended } = countedRun(course, runs, id) ?? {}
+    if (drill === undefined || ended === undefined) return open
+    const recording = recordings.find((one) => one.run === run)
+    // Up to version 0.8.0, an exam has drawn like homework.
+    const cause = [false, isExamDrill(course, id)]
+      .flatMap((isOfExam) => causesInEditions(drill, { seed, attempt, isOfExam }))
+      .find((one) => one.id === recording?.cause)
+    if (
+      recording === undefined ||
+      hashRecording(recording) !== ended.digest ||
+      recording.drill !== id ||
+      cause === undefined
+    ) {
+      findings.push({ code: 'drill', drill: id })
+      return open
+    }
+    const { total: score, verdict, outageMs, isAccepted } = scoreRun(recording, drill, cause)
+    const { rows, messages, notes } = recording
+    const result = {
+      score,
+      verdict,
+      outageMs,
+      lostWrites: (rows.lost ?? 0) + (messages.lost ?? 0),
+      ...(notes === undefined ? {} : { notes })
+    }
+    return { ...open, run: { at: ended.at, isAccepted, result } }
+  })
+  return { graded, findings }
+}

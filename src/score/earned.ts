@@ -1,0 +1,81 @@
+// What a learner has earned. `goto` rebuilds earned tasks without taking their points (docs/reference/grading.md, "Earned tasks").
+
+import { type CourseLab, factChecksOf, isBehaviour, writtenPointsOf } from '../course/course.ts'
+import type { JournalLine } from '../lab/store/journal-line.ts'
+import { listForfeitedTasks, listOwnRuns } from './solved.ts'
+
+type Journal = readonly JournalLine[]
+
+/**
+ * The tasks that are done if these checks pass. A task whose points all come from experiments counts when these have passed,
+ * because its other checks may pass before anything is done.
+ */
+export const findDoneTasks = (lab: CourseLab, passing: readonly string[]): readonly string[] =>
+  lab.tasks.flatMap(({ id }) => {
+    const passes = (check: { readonly id: string }): boolean => passing.includes(check.id)
+    const ofFacts = factChecksOf(lab).filter(({ task }) => task === id)
+    const experiments = lab.checks.filter(isBehaviour).filter(({ task }) => task === id)
+    const isShown =
+      ofFacts.some((check) => writtenPointsOf(check) > 0) || (experiments.length > 0 && experiments.every(passes))
+    return isShown && ofFacts.every(passes) ? id : []
+  })
+
+const listPassedChecks = (journal: Journal, lab: CourseLab): readonly string[] =>
+  listOwnRuns(journal, lab).flatMap(({ checks }) => Object.keys(checks).filter((id) => checks[id] === 'pass'))
+
+/** A hand-in writes its results, but does not mark a lab as passed. So the results count, too. */
+export const hasPassed = (journal: Journal, lab: CourseLab): boolean => {
+  if (journal.some((line) => line.event === 'passed' && line.lab === lab.id)) return true
+  const needed = lab.needsExperiments ? lab.checks : factChecksOf(lab)
+  if (needed.length === 0) return false
+  return listOwnRuns(journal, lab).some(({ checks }) => needed.every(({ id }) => checks[id] === 'pass'))
+}
+
+/** Whether each check and experiment of a task has passed once on the learner's own files. */
+const hasPassedAllChecks = (journal: Journal, lab: CourseLab, task: string): boolean => {
+  const passed = listPassedChecks(journal, lab)
+  const checks = lab.checks.filter((check) => check.task === task)
+  return checks.length > 0 && checks.every(({ id }) => passed.includes(id))
+}
+
+/** Whether the reference solution did a task, and its checks have never passed on the learner's own files. */
+export const isOnlySolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
+  journal.some((line) => line.event === 'solved' && line.lab === lab.id && line.task === task) &&
+  !findDoneTasks(lab, listPassedChecks(journal, lab)).includes(task)
+
+/** Its experiments need not have run: the learner could have run them there, and must not lose their points by the move. */
+export const wasDoneElsewhere = (journal: Journal, lab: CourseLab, task: string): boolean => {
+  const imported = journal.filter((line) => line.isImported)
+  if (isOnlySolved(journal, lab, task)) return false
+  return hasPassed(imported, lab) || findDoneTasks(lab, listPassedChecks(imported, lab)).includes(task)
+}
+
+const wasSolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
+  listForfeitedTasks(journal, lab.id).includes(task)
+
+/** Whether the last verdict of an experiment is a failure. One that never got a verdict fails with an experiment that it needs. */
+const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean => {
+  const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
+  if (experiment === undefined) return false
+  const outcomes = listOwnRuns(journal, lab).map(({ checks }) => checks[name])
+  const verdict = outcomes.findLast((outcome) => outcome === 'pass' || outcome === 'fail')
+  if (verdict !== undefined) return verdict === 'fail'
+  return experiment.needs.some((need) => hasLastFailed(journal, lab, need))
+}
+
+/** On the reference files, that experiment would pass without any work. */
+const hasFailedExperiment = (journal: Journal, lab: CourseLab, task: string): boolean =>
+  lab.checks.some((check) => check.task === task && hasLastFailed(journal, lab, check.id))
+
+/** Whether a rebuilt lab would lack points, because of an experiment. A solved task has no points to lose. */
+export const hasFailedWork = (journal: Journal, lab: CourseLab): boolean =>
+  lab.tasks.some(({ id }) => hasFailedExperiment(journal, lab, id) && !wasSolved(journal, lab, id))
+
+const isEarned = (journal: Journal, lab: CourseLab, task: string): boolean => {
+  if (wasSolved(journal, lab, task)) return false
+  if (hasFailedExperiment(journal, lab, task)) return false
+  return hasPassedAllChecks(journal, lab, task) || wasDoneElsewhere(journal, lab, task)
+}
+
+export const findEarnedTasks = (journal: Journal, lab: CourseLab): readonly string[] =>
+  lab.tasks.map(({ id }) => id).filter((task) => isEarned(journal, lab, task))

@@ -1,0 +1,176 @@
+import type { CheckReport, Outcome } from '../check/outcome.ts'
+import type { CourseLab } from '../course/course.ts'
+import type { Values } from '../course/variables.ts'
+import { challengesPart } from './challenges.ts'
+import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
+import { countPoints, latest } from './points.ts'
+import { isRightAnswer } from './recorded-answer.ts'
+import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from './reductions.ts'
+import { listForfeitedTasks } from './solved.ts'
+
+/** The result of a question. The first answer counts. */
+export type AnswerOutcome = 'right' | 'wrong' | 'unanswered'
+
+/** The grade of one check, question, drill or challenge. */
+export interface Credit {
+  /** `<lab>.<name>` */
+  readonly id: string
+  readonly kind: 'check' | 'question' | 'drill' | 'challenge'
+  readonly task?: string
+  /** `not-checked` for a check that was not run. */
+  readonly outcome: Outcome | AnswerOutcome | 'not-checked'
+  /** Reached points, before reductions. */
+  readonly points: number
+  readonly possible: number
+  /** Points that count, rounded to hundredths. */
+  readonly credit: number
+  readonly reductions: readonly Reduction[]
+  readonly drill?: DrillResult
+  /** The check first passed after the last hint of its task, which shows the answer. */
+  readonly revealed?: true
+}
+
+export interface LabGrade {
+  readonly id: string
+  readonly points: number
+  readonly possible: number
+  readonly credit: number
+  /** The tasks that the reference solution did. */
+  readonly solved: readonly string[]
+  /** The hints that were taken, by task. */
+  readonly hints: Readonly<Record<string, number>>
+  /** When the lab was first opened, and when the last of its points was reached. */
+  readonly openedAt?: string
+  readonly reachedAt?: string
+  readonly items: readonly Credit[]
+}
+
+export interface Grade {
+  readonly points: number
+  readonly possible: number
+  readonly credit: number
+  readonly labs: readonly LabGrade[]
+}
+
+export interface GradeInput extends CreditRules {
+  /** The labs that count. */
+  readonly labs: readonly CourseLab[]
+  /** The drills that count. */
+  readonly drills?: readonly GradedDrill[]
+  /** The challenges that count. */
+  readonly challenges?: readonly Credit[] | undefined
+  /** The drills of exams, by the id of the exam. */
+  readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
+  readonly values: Values
+  /** For answers that cannot be judged after an edit of the course, by `<lab>.<name>`. */
+  readonly keptVerdicts?: ReadonlyMap<string, boolean>
+  /** The last results of the checks. */
+  readonly report: CheckReport
+  /** When the grading began. */
+  readonly at: string
+}
+
+/** Calculates a grade, with the reasons for reductions. */
+export const computeGrade = (work: GradeInput): Grade => {
+  const labs = [
+    ...work.labs.map((lab) => gradeLab(work, lab)),
+    ...asPart(drillsPart, drillItems(work, drillsPart, work.drills ?? [])),
+    ...asPart(challengesPart, work.challenges ?? [])
+  ]
+  return { ...addSums(labs), labs }
+}
+
+/** @param part `drills`, or the exam that the drills belong to */
+const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
+  drills.map(({ id: name, possible, run }): Credit => {
+    const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
+    if (run === undefined) return { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
+    const points = hundredths((possible * run.result.score) / 100)
+    const reductions = points === 0 ? [] : reductionsOf(work, { id: part }, { at: run.at, hints: 0, isSolved: false })
+    return {
+      ...item,
+      outcome: run.isAccepted ? 'pass' : 'fail',
+      points,
+      credit: creditOf(points, reductions),
+      reductions,
+      drill: run.result
+    }
+  })
+
+const asPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
+  items.length === 0 ? [] : [{ id, ...addSums(items), solved: [], hints: {}, items }]
+
+/** @param journal the lines of this lab */
+const wasRevealed = (
+  lab: CourseLab,
+  journal: GradeInput['journal'],
+  check: string,
+  { task, reductions }: Pick<Credit, 'task' | 'reductions'>
+): boolean => {
+  const lastHint = lab.tasks.find(({ id }) => id === task)?.hints.length ?? 0
+  const first = journal.find((line) =>
+    line.event === 'hint'
+      ? line.task === task && line.rung >= lastHint
+      : line.event === 'checked' && line.checks[check] === 'pass'
+  )
+  return first?.event === 'hint' && !reductions.some(({ why }) => why === 'solved')
+}
+
+const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
+  const own = work.journal.filter((line) => 'lab' in line && line.lab === lab.id)
+  const results = work.report.labs.find(({ id }) => id === lab.id)?.checks ?? []
+  const checkOutcome = (name: string): Credit['outcome'] =>
+    results.find(({ id }) => id === `${lab.id}.${name}`)?.outcome ?? 'not-checked'
+  const answerOutcome = (name: string, isRight: boolean): AnswerOutcome => {
+    if (isRight) return 'right'
+    // A skipped prediction has an empty answer.
+    const isGiven = own.some((line) => line.event === 'answered' && line.question === name && line.answer !== '')
+    return isGiven ? 'wrong' : 'unanswered'
+  }
+  const graded = own.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
+  const solved = [...listForfeitedTasks(own, lab.id), ...(graded?.solved ?? [])]
+  const { hints, ...counted } = countPoints(work, lab, {
+    solved,
+    passes: ({ id }) => checkOutcome(id) === 'pass',
+    // A grade does not trust the verdict in the journal.
+    isRight: (question, answer) =>
+      work.keptVerdicts?.get(`${lab.id}.${question.id}`) ?? isRightAnswer(question, answer, work.values),
+    at: work.at
+  })
+  const items = counted.items.map(
+    ({ name, kind, reachedAt, ...points }): Credit => ({
+      id: `${lab.id}.${name}`,
+      kind,
+      outcome: kind === 'check' ? checkOutcome(name) : answerOutcome(name, reachedAt !== undefined),
+      ...points,
+      ...(kind === 'check' && reachedAt !== undefined && wasRevealed(lab, own, name, points) && { revealed: true })
+    })
+  )
+  items.push(...drillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
+  const openedAt = own.find(({ event }) => event === 'opened')?.at
+  const reachedAt = latest(counted.items.filter(({ points }) => points > 0).map((item) => item.reachedAt))
+  return {
+    id: lab.id,
+    ...addSums(items),
+    solved: lab.tasks.map(({ id }) => id).filter((id) => solved.includes(id)),
+    hints: Object.fromEntries(hints),
+    ...(openedAt === undefined ? {} : { openedAt }),
+    ...(reachedAt === undefined ? {} : { reachedAt }),
+    items
+  }
+}
+
+interface Sum {
+  readonly points: number
+  readonly possible: number
+  readonly credit: number
+}
+
+export const addSums = (all: readonly Sum[]): Sum => {
+  const sum = (of: (one: Sum) => number): number => hundredths(all.reduce((total, one) => total + of(one), 0))
+  return {
+    points: sum(({ points }) => points),
+    possible: sum(({ possible }) => possible),
+    credit: sum(({ credit }) => credit)
+  }
+}

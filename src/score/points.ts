@@ -1,0 +1,115 @@
+// Counts the points of a lab's checks and questions, for grades and for the learner's screens.
+
+import type { CourseLab } from '../course/course.ts'
+import type { CheckDefinition } from '../course/schema/check.ts'
+import type { Question } from '../course/schema/question.ts'
+import type { RecordedAnswer } from './recorded-answer.ts'
+import { type CreditRules, creditOf, type Reduction, reductionsOf } from './reductions.ts'
+import { type CheckRun, listOwnRuns } from './solved.ts'
+
+export interface Verdicts {
+  readonly passes: (check: CheckDefinition) => boolean
+  /** The tasks that earn nothing in the state that is counted. */
+  readonly solved: readonly string[]
+  /** Gets the first answer, which is the only one that counts. */
+  readonly isRight: (question: Question, answer: RecordedAnswer) => boolean
+  /** The time of checks that pass, but have never passed in the journal. */
+  readonly at: string
+}
+
+export interface ItemPoints {
+  /** Within the lab. */
+  readonly name: string
+  readonly kind: 'check' | 'question'
+  readonly task?: string
+  /** When the check first passed, or the question was answered rightly. Undefined if it does not count. */
+  readonly reachedAt: string | undefined
+  readonly points: number
+  readonly possible: number
+  readonly credit: number
+  readonly reductions: readonly Reduction[]
+}
+
+export interface LabPoints {
+  readonly items: readonly ItemPoints[]
+  /** The number of hints, by task. */
+  readonly hints: ReadonlyMap<string, number>
+}
+
+const sortTimes = (times: readonly (string | undefined)[]): readonly string[] =>
+  times.filter((time) => time !== undefined).sort((first, second) => Date.parse(first) - Date.parse(second))
+
+const earliest = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times)[0]
+
+export const latest = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times).at(-1)
+
+/** When a check passed for the first time. A hand-in counts from its start. */
+const findFirstPass = (
+  { grading, journal }: CreditRules,
+  { id, needs }: CheckDefinition,
+  runs: readonly CheckRun[]
+): string | undefined => {
+  const first = runs.find(({ checks }) => checks[id] === 'pass')
+  // A scheduled exam is handed in after it was saved, and the time of the saving decides.
+  if (first === undefined || grading?.exams?.some((exam) => exam.id === first.lab)) return first?.at
+  // A resumed hand-in stands in the journal after checks that began later.
+  if (!runs.some(({ isByInstructor }) => isByInstructor))
+    return earliest([
+      first.at,
+      ...runs.filter(({ checks, startedAt }) => startedAt && checks[id] === 'pass').map(({ startedAt }) => startedAt)
+    ])
+
+  // In a class, a check that only the instructor saw pass gets the earliest time that the journal allows: after the learner last
+  // saw it fail, and after the checks that it needs. Learners can write their journal, so a start counts no further back.
+  const ofLearner = runs.filter(({ isByInstructor }) => !isByInstructor)
+  const limit = latest([
+    journal[0]?.at,
+    ofLearner.findLast(({ checks }) => ['fail', 'not-yet', 'blocked'].includes(checks[id] ?? ''))?.at,
+    ...needs
+      .map((need) => ofLearner.find(({ checks }) => checks[need] === 'pass'))
+      .map((run) => run?.startedAt ?? run?.at)
+  ])
+  return first.isByInstructor ? limit : earliest([first.at, latest([first.startedAt ?? first.at, limit])])
+}
+
+export const countPoints = (
+  rules: CreditRules,
+  lab: CourseLab,
+  { passes, solved, isRight, at }: Verdicts
+): LabPoints => {
+  const own = rules.journal.filter((line) => 'lab' in line && line.lab === lab.id)
+  const hints = new Map<string, number>()
+  for (const line of own)
+    if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))
+  const count = (
+    kind: ItemPoints['kind'],
+    { id: name, task = '', points: possible }: CheckDefinition | Question,
+    reachedAt: string | undefined
+  ): ItemPoints => {
+    const points = reachedAt === undefined ? 0 : possible
+    const help = { hints: hints.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
+    const reductions = points === 0 ? [] : reductionsOf(rules, lab, { at: reachedAt ?? at, ...help })
+    return {
+      name,
+      kind,
+      reachedAt,
+      points,
+      possible,
+      ...(task && { task }),
+      credit: creditOf(points, reductions),
+      reductions
+    }
+  }
+  const runs = own.filter((line) => line.event === 'checked')
+  const ownRuns = listOwnRuns(own, lab)
+  // A pass on the files of the solution does not date the learner's own work. It dates a solved task that the instructor counts.
+  const firstPass = (check: CheckDefinition): string =>
+    findFirstPass(rules, check, solved.includes(check.task) ? runs : ownRuns) ?? at
+  const answers = own.filter((line) => line.event === 'answered')
+  const checks = lab.checks.map((check) => count('check', check, passes(check) ? firstPass(check) : undefined))
+  const questions = lab.quiz.map((question) => {
+    const first = answers.find((line) => line.question === question.id)
+    return count('question', question, first && isRight(question, first) ? first.at : undefined)
+  })
+  return { items: [...checks, ...questions], hints }
+}

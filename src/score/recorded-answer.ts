@@ -1,0 +1,56 @@
+// An answer in the journal keeps its meaning when the course changes: its line says what was asked.
+
+import { hash } from 'node:crypto'
+import { judge, readAnswer } from '../course/quiz.ts'
+import type { Question } from '../course/schema/question.ts'
+import type { Values } from '../course/variables.ts'
+import type { LocalizedText } from '../i18n/messages.ts'
+import type { JournalEvent } from '../lab/store/journal-line.ts'
+
+export type RecordedAnswer = Pick<Extract<JournalEvent, { event: 'answered' }>, 'answer' | 'asked'>
+type Asked = NonNullable<RecordedAnswer['asked']>
+type Choice = Extract<Question, { kind: 'choice' }>['choices'][number]
+
+const hashText = ({ en }: LocalizedText): string => hash('sha256', en).slice(0, 8)
+
+const hashChoices = (question: Question): string[] =>
+  question.kind === 'choice' ? question.choices.map(({ text }) => hashText(text)) : []
+
+/** @param question with its choices in the order of the course */
+export const describeAsked = (question: Question, values: Values): Asked => {
+  const text = hashText(question.question)
+  if (question.kind === 'choice') return { text, choices: hashChoices(question) }
+  const words: readonly string[] = `${question.question.en} ${question.answer}`.match(/\w+/g) ?? []
+  const numbers = Object.entries(values).flatMap(([name, value]) =>
+    typeof value === 'number' && words.includes(name) ? [[name, value] as const] : []
+  )
+  return { text, values: Object.fromEntries(numbers) }
+}
+
+/** Whether the learner saw today's texts of a question, in whatever order. A line of an older Quorate cannot show that. */
+export const hasSameTexts = (question: Question, { asked }: RecordedAnswer): boolean =>
+  asked?.text === hashText(question.question) &&
+  hashChoices(question).sort().join() === (asked.choices ?? []).toSorted().join()
+
+/** Today's choices in the order of that time. One whose text is new takes the next place whose text is gone. */
+const orderAsAsked = (choices: readonly Choice[], hashes: readonly string[]): readonly (Choice | undefined)[] => {
+  const rest = [...choices]
+  const take = (wanted: string): Choice | undefined => {
+    const place = rest.findIndex(({ text }) => hashText(text) === wanted)
+    return place === -1 ? undefined : rest.splice(place, 1)[0]
+  }
+  return hashes.map(take).map((choice) => choice ?? rest.shift())
+}
+
+const asAsked = (question: Question, hashes: Asked['choices']): Question => {
+  if (question.kind !== 'choice' || hashes === undefined) return question
+  const removed: Choice = { text: question.question, explain: question.question, correct: false }
+  return { ...question, choices: orderAsAsked(question.choices, hashes).map((choice) => choice ?? removed) }
+}
+
+/** Judges an answer by today's key, with the choices and numbers that the learner saw. */
+export const isRightAnswer = (today: Question, { answer, asked }: RecordedAnswer, values: Values): boolean => {
+  const question = asAsked(today, asked?.choices)
+  const given = readAnswer(question, answer)
+  return given !== undefined && judge(question, given, { ...values, ...asked?.values }).right
+}

@@ -1,0 +1,90 @@
+// The rules by which reached points count less. Grades and the learner's screens share them.
+
+import type { CourseLab } from '../course/course.ts'
+import { dueOf } from '../course/grading/due.ts'
+import { endOfExam } from '../course/grading/exam.ts'
+import type { Grading } from '../course/schema/course.ts'
+import { attemptsOf } from '../lab/store/attempts.ts'
+import type { JournalLine } from '../lab/store/journal-line.ts'
+
+/** A reason why reached points count less, or not at all. */
+export type Reduction =
+  /** The reference solution did the task, by `solve` or `goto`. */
+  | { readonly why: 'solved' }
+  /** Reached after the time of the exam. */
+  | { readonly why: 'overtime'; readonly minutes: number }
+  | { readonly why: 'late'; readonly days: number; readonly percent: number }
+  | { readonly why: 'hints'; readonly hints: number; readonly percent: number }
+
+/** Exceptions from the rules of the course, for one student. */
+export interface Allowance {
+  /** Deadlines, by lab. */
+  readonly due: ReadonlyMap<string, string>
+  /** Added to the time of an exam. */
+  readonly extraMinutes: number
+  /** Labs whose checks count although the reference solution was applied. */
+  readonly solvedCounts: ReadonlySet<string>
+}
+
+export interface CreditRules {
+  readonly grading: Grading | undefined
+  readonly allowance?: Allowance | undefined
+  readonly journal: readonly JournalLine[]
+}
+
+const dayLength = 86_400_000
+const minuteLength = 60_000
+
+/** How long after the end of an exam its controllers may be saved. A busy server saves many at once. */
+export const savingTime = 2 * minuteLength
+
+/** The reductions of reached points. One that takes all points stands alone. */
+export const reductionsOf = (
+  { grading, journal, allowance }: CreditRules,
+  lab: Pick<CourseLab, 'id'>,
+  { at, hints, isSolved }: { readonly at: string; readonly hints: number; readonly isSolved: boolean }
+): readonly Reduction[] => {
+  if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
+  const { late, exam, hintCost = 0 } = grading ?? {}
+  const reached = Date.parse(at)
+  const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
+  if (scheduled !== undefined) {
+    const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
+    const end = Math.max(
+      endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes),
+      endsAt ? Date.parse(endsAt) : 0
+    )
+    // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
+    const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
+    return isInTime
+      ? []
+      : [{ why: 'overtime', minutes: Math.ceil((Math.min(reached, Date.parse(stoppedAt)) - end) / minuteLength) }]
+  }
+  if (exam !== undefined) {
+    const begun = journal.find(
+      (line) =>
+        ('lab' in line && exam.labs.includes(line.lab)) || ('drill' in line && exam.drills?.includes(line.drill))
+    )
+    const over =
+      begun === undefined
+        ? 0
+        : reached - Date.parse(begun.at) - (exam.minutes + (allowance?.extraMinutes ?? 0)) * minuteLength
+    if (over > 0) return [{ why: 'overtime', minutes: Math.ceil(over / minuteLength) }]
+  }
+  const reductions: Reduction[] = []
+  if (late !== undefined) {
+    const due = allowance?.due.get(lab.id) ?? dueOf(grading, lab.id)
+    const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
+    if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
+  }
+  if (hints > 0 && hintCost > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hints * hintCost) })
+  return reductions
+}
+
+const shareLeft = (reduction: Reduction): number => ('percent' in reduction ? 1 - reduction.percent / 100 : 0)
+
+/** Rounded to hundredths, so that sums equal the numbers that are shown. */
+export const hundredths = (value: number): number => Math.round(value * 100 + 1e-9) / 100
+
+export const creditOf = (points: number, reductions: readonly Reduction[]): number =>
+  reductions.reduce((left, reduction) => hundredths(left * shareLeft(reduction)), points)

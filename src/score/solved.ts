@@ -1,0 +1,39 @@
+// The tasks that earn nothing, because the reference solution did them (docs/reference/grading.md, "What counts").
+
+import type { CourseLab } from '../course/course.ts'
+import type { Timeline } from '../lab/snapshots/timeline.ts'
+import type { Contents } from '../lab/store/contents.ts'
+import type { JournalLine } from '../lab/store/journal-line.ts'
+
+type Journal = readonly JournalLine[]
+
+const listSolved = (journal: Journal, lab: string, controllers: string | undefined): readonly string[] =>
+  journal.flatMap((line) =>
+    line.event === 'solved' && line.lab === lab && line.controllers === controllers ? line.task : []
+  )
+
+/** The tasks that `solve` did. They earn nothing in any state. */
+export const listForfeitedTasks = (journal: Journal, lab: string): readonly string[] =>
+  listSolved(journal, lab, undefined)
+
+/** The tasks that earn nothing in one state of the controllers. */
+export const listSolvedTasks = (
+  { journal, timeline }: { readonly journal: Journal; readonly timeline: Timeline },
+  lab: string,
+  state: Contents = timeline.present
+): readonly string[] => {
+  // The snapshots of a recovered seat also list the tasks that were rebuilt for free.
+  const held = listSolved(journal, lab, timeline.controllers).filter((task) => state.labs[lab]?.solved.includes(task))
+  return [...new Set([...listForfeitedTasks(journal, lab), ...held])]
+}
+
+export type CheckRun = Extract<JournalLine, { event: 'checked' }>
+
+/** The runs of a lab's checks, oldest first, without the results that were about the files of the reference solution. */
+export const listOwnRuns = (journal: Journal, lab: CourseLab): readonly CheckRun[] =>
+  journal.flatMap((line) => {
+    if (line.event !== 'checked' || line.lab !== lab.id) return []
+    if (line.solved === undefined) return line
+    const own = lab.checks.filter(({ task }) => !line.solved?.includes(task)).map(({ id }) => id)
+    return { ...line, checks: Object.fromEntries(Object.entries(line.checks).filter(([id]) => own.includes(id))) }
+  })

@@ -1,0 +1,63 @@
+// Judges the work on a lab in one state of the controllers.
+
+import {
+  type Course,
+  type CourseLab,
+  factChecksOf,
+  isBehaviour,
+  isStandalone,
+  writtenPointsOf
+} from '../course/course.ts'
+import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
+
+/** The checks that would pass. An experiment counts by its last run, as long as the checks that it needs still pass. */
+export const countedChecks = ({ checks }: CourseLab, passing: readonly string[] = []): readonly string[] => {
+  const counted: string[] = []
+  const passes = (id: string): boolean =>
+    counted.includes(id) || (passing.includes(id) && checks.some((check) => check.id === id && !isBehaviour(check)))
+  // An experiment stands after those that it needs.
+  for (const check of checks)
+    if (passing.includes(check.id) && (!isBehaviour(check) || check.needs.every(passes))) counted.push(check.id)
+  return counted
+}
+
+/** Whether a lab is begun, and all its checks pass, without the experiments. */
+export const isGreen = (lab: CourseLab, work: LabWork | undefined): boolean =>
+  work !== undefined && factChecksOf(lab).every(({ id }) => work.passing.includes(id))
+
+/** The number of checks that have passed on the way to this state, and do not pass in it. */
+export const countBroken = (lab: CourseLab, { reached, passing }: LabWork = noWork): number =>
+  factChecksOf(lab).filter(({ id }) => reached[id] !== undefined && !passing.includes(id)).length
+
+/** How much work on a lab the first state has that the second one lacks, in checks and solved tasks. */
+export const countLost = (lab: CourseLab, from: Contents, to: Contents): number => {
+  const [now = noWork, then = noWork] = [from.labs[lab.id], to.labs[lab.id]]
+  const isLost = ({ id }: { readonly id: string }): boolean =>
+    (now.reached[id] !== undefined && now.reached[id] !== then.reached[id]) ||
+    (now.passing.includes(id) && !then.passing.includes(id))
+  // An experiment that passes later shows no new work, unless nothing else checks its task.
+  const isOnlySign = ({ task }: { readonly task: string }): boolean =>
+    !factChecksOf(lab).some((check) => check.task === task && writtenPointsOf(check) > 0)
+  const checks = lab.checks.filter((check) => !isBehaviour(check) || isOnlySign(check))
+  return checks.filter(isLost).length + now.solved.filter((task) => !then.solved.includes(task)).length
+}
+
+export const holdsAllOf = ({ labs }: Pick<Course, 'labs'>, whole: Contents, part: Contents): boolean =>
+  labs.every((lab) => countLost(lab, part, whole) === 0)
+
+export type WorkState = 'begun' | 'passed' | 'solved'
+
+/** The labs that a state holds, in the order of the course. `solved` means that the reference solution did some of it. */
+export const listWork = (
+  { labs }: Pick<Course, 'labs'>,
+  contents: Contents
+): readonly { readonly lab: string; readonly state: WorkState }[] =>
+  labs.flatMap((lab) => {
+    const work = contents.labs[lab.id]
+    if (work === undefined) return []
+    return { lab: lab.id, state: work.solved.length > 0 ? 'solved' : isGreen(lab, work) ? 'passed' : 'begun' }
+  })
+
+/** Whether `goto` has built these controllers for a standalone lab. The checks of other labs may pass there by chance. */
+export const isOfStandalone = (course: Pick<Course, 'labs'>, { wentTo }: Contents): boolean =>
+  course.labs.some((lab) => lab.id === wentTo && isStandalone(course, lab))

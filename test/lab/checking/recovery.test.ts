@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { loadCourse } from '../../../src/course/load/loader.ts'
+import { findRecovery } from '../../../src/lab/checking/recovery.ts'
+import type { JournalEvent } from '../../../src/lab/store/journal.ts'
+import { requireCourseLab } from '../../../src/lab/study/study.ts'
+
+const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
+const checks = { running: 'pass', port: 'fail' } as const
+const checked: JournalEvent = { event: 'checked', lab: lab.id, outcome: 'fail', points: 1, possible: 2, checks }
+const saved: JournalEvent = { event: 'snapshot-saved', name: 'one' }
+
+const findAfter = (seconds: number, ...events: readonly JournalEvent[]) => {
+  const journal = events.map((event) => ({ ...event, at: new Date(0).toISOString(), previous: '' }))
+  return findRecovery(journal, [lab], 1, seconds * 1000)?.checks.map(({ id }) => id)
+}
+
+it('just after a snapshot, only checks that passed before it get time to recover', () => {
+  expect(findAfter(5, checked, saved)).toEqual(['running'])
+  expect(findAfter(5, checked, { event: 'snapshot-restored', name: 'untouched' }, saved)).toEqual([])
+  expect(findAfter(25, checked, saved)).toBeUndefined()
+})
