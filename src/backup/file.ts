@@ -10,7 +10,7 @@ import { keySchema } from '../grade/submission/key.ts'
 import { unseal } from '../grade/submission/seal.ts'
 import { parseJournal } from '../lab/store/journal.ts'
 import { learnerSchema } from '../lab/store/learner.ts'
-import { isProgressName, nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
+import { evidenceName, isProgressName, nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
 
 const format = 'quorate-backup'
 
@@ -61,12 +61,13 @@ const fromSubmission = (content: Buffer): Backup | Refusal => {
   if (opened === 'not-submission') return 'foreign'
   if (opened === 'too-big' || opened === 'inflates-too-much') return 'too-large'
   if (typeof opened === 'string' || !opened.isSigned) return 'damaged'
-  const { createdAt, course, seed, student, journal, drills = [] } = opened.submission
+  const { createdAt, course, seed, student, journal, drills = [], challenges = [] } = opened.submission
   const files = {
     [nameOf('learner')]: JSON.stringify({ version: 1, seed }),
     [nameOf('student')]: JSON.stringify({ version: 1, id: student }),
     [nameOf('journal')]: journal,
-    ...Object.fromEntries(drills.map((recording) => [recordingName(recording.run), JSON.stringify(recording)]))
+    ...Object.fromEntries(drills.map((recording) => [recordingName(recording.run), JSON.stringify(recording)])),
+    ...Object.fromEntries(challenges.map((evidence) => [evidenceName(evidence.run), JSON.stringify(evidence)]))
   }
   return { createdAt, course: { id: course.id }, files }
 }

@@ -4,6 +4,7 @@ import { isFullRun, listRuns, type Run } from '../drill/judge/runs.ts'
 import { splitAtExams } from '../lab/store/attempts.ts'
 import { parseJournal, referenceTo } from '../lab/store/journal.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
+import { upgradeJournal } from '../lab/store/upgrade-journal.ts'
 
 export interface Entry {
   readonly text: string
@@ -16,16 +17,22 @@ export interface Entry {
 /** Leaves out lines that cannot be read, so that an import can repair a damaged journal. */
 export const readEntries = (journal = ''): readonly Entry[] => {
   let isAfterDamage = false
-  return journal.split('\n').flatMap((text, index, all) => {
+  const read = journal.split('\n').flatMap((text, index, all) => {
     try {
       const { lines } = parseJournal(text)
       const isBroken = !isAfterDamage && lines[0]?.previous !== referenceTo(all[index - 1])
       isAfterDamage = text === ''
-      return lines.map((line) => ({ text, line, id: identifyLine(line), isBroken }))
+      return lines.map((line) => ({ text, line, isBroken }))
     } catch {
       isAfterDamage = true
       return []
     }
+  })
+  const lines = upgradeJournal(read.map(({ line }) => line))
+  return read.map((entry, index) => {
+    const line = lines[index] ?? entry.line
+    // The lines of an old challenge are known by their places, which a join changes. So they are written in today's form.
+    return { ...entry, line, text: line === entry.line ? entry.text : JSON.stringify(line), id: identifyLine(line) }
   })
 }
 

@@ -3,10 +3,11 @@
 import { callError } from '../common/errors.ts'
 import { studentSchema } from '../grade/submission/student.ts'
 import { runningAttempt } from '../lab/store/attempts.ts'
-import { runningChallenge } from '../lab/store/challenges.ts'
 import { importedSchema } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
-import { nameOf, type ProgressFiles } from '../lab/store/progress-files.ts'
+import { identifyLine } from '../lab/store/journal-line.ts'
+import { evidenceName, nameOf, type ProgressFiles } from '../lab/store/progress-files.ts'
+import { parseWorkspaceId } from '../lab/store/workspace-id.ts'
 import { hasKey, parseFile, seedIn } from './file.ts'
 import { type Entry, joinJournals, linesOf, readEntries, subtract } from './join.ts'
 
@@ -30,7 +31,7 @@ const isWorkOnControllers = (line: JournalLine): boolean =>
   line.event === 'solved' || (line.event === 'checked' && Object.values(line.checks).includes('pass'))
 
 const isWork = (line: JournalLine): boolean =>
-  isWorkOnControllers(line) || ['answered', 'hint', 'drill-begun', 'exam-begun'].includes(line.event)
+  isWorkOnControllers(line) || ['answered', 'hint', 'drill-begun', 'exam-begun', 'challenge-begun'].includes(line.event)
 
 /**
  * The lines that new controllers need in a journal with other values: a grade looks for their creation.
@@ -58,11 +59,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const exam = runningAttempt(linesOf(all)) ?? runningAttempt(linesOf(there))
   const isChanging = !isSame || subtract(there, all).length > 0
   // An exam sets the controllers of the homework aside, and only its own start and end can do that.
-  if (exam && isChanging && lab !== undefined) {
-    const challenge = runningChallenge(linesOf(all)) ?? runningChallenge(linesOf(there))
-    if (challenge) throw callError('import-in-challenge', { lab: challenge.lab.slice(0, 80) })
-    throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
-  }
+  if (exam && isChanging && lab !== undefined) throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
 
   const here = isSame ? all : historyOfLab(all, lab)
   const journal = joinJournals(here, there)
@@ -81,6 +78,10 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   ])
   // A learner who has not worked here since the export goes on at the page that was open over there.
   if (isChanging && subtract(here, there).length === 0 && nameOf('places') in file) delete kept[nameOf('places')]
+  // The evidence of a run belongs to its last score, and the other computer may have a later one.
+  const scored = linesOf(readEntries(journal)).filter((line) => line.event === 'challenge-scored')
+  for (const [workspace, line] of new Map(scored.map((score) => [score.workspace, score])))
+    if (!here.some(({ id }) => id === identifyLine(line))) delete kept[evidenceName(parseWorkspaceId(workspace).name)]
   const after = { ...file, ...kept, [nameOf('journal')]: journal, [nameOf('imported')]: JSON.stringify([...imported]) }
   return { before, after, kind: !linesOf(all).some(isWork) ? 'first' : isSame ? 'joins' : 'replaces' }
 }

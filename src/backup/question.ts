@@ -5,32 +5,32 @@ import type { Course, CourseLab } from '../course/course.ts'
 import { gradedDrills } from '../course/grading/exam.ts'
 import { countedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { buildTimeline } from '../lab/snapshots/timeline.ts'
 import { withExamsAsLabs } from '../lab/store/attempts.ts'
 import { importedSchema, withImportMarks } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
-import type { LabRecord } from '../lab/store/record.ts'
-import { creditIn } from '../score/credit.ts'
+import { courseWorkspace } from '../lab/store/workspace-id.ts'
+import type { StudySources } from '../lab/study/build-study.ts'
+import { buildStudy } from '../lab/study/build-study.ts'
 import { hasFailedWork, hasPassed } from '../score/earned.ts'
-import { computeProgress } from '../score/progress.ts'
 import { hasKey, parseFile, seedIn } from './file.ts'
 import { linesOf } from './join.ts'
 import { type ImportPlan, journalIn } from './plan.ts'
 
-export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] =>
-  withExamsAsLabs(withImportMarks(linesOf(journalIn(files)), parseFile(files[nameOf('imported')], importedSchema)))
+const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
+  withImportMarks(linesOf(journalIn(files)), parseFile(files[nameOf('imported')], importedSchema))
 
-type Snapshots = Pick<LabRecord, 'snapshots'> | undefined
+export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => withExamsAsLabs(linesIn(files))
+
+type Snapshots = StudySources['record']
 
 /** @returns a function that gives the most points reached in a lab, and those that `quorate labs` shows with these controllers */
 const readProgress = (course: Course, files: ProgressFiles, record: Snapshots) => {
-  const journal = homeworkIn(files)
-  const progress = computeProgress(course.labs, journal)
-  const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
+  const sources = { course, seed: seedIn(files) ?? '', record, lines: linesIn(files), briefing: undefined }
+  const { progress, journal } = buildStudy(sources, courseWorkspace)
   return (lab: CourseLab) => ({
     reached: progress.get(lab.id)?.points ?? 0,
-    shown: creditIn({ course, journal, timeline, progress, briefing: undefined }, lab, timeline.present),
+    shown: progress.get(lab.id)?.pointsNow ?? 0,
     isPassed: hasPassed(journal, lab)
   })
 }

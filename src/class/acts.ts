@@ -1,11 +1,11 @@
 // The instructor's actions on the seat of one learner.
 
-import { type Course, isOfQuestions, isStandalone, neededFor } from '../course/course.ts'
+import { type Course, isOfQuestions, isStandalone } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
 import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { readRecord } from '../lab/store/record.ts'
+import { readRecord, removeRecord } from '../lab/store/record.ts'
 import { labToResume } from '../lab/study/resume.ts'
 import { isOnlySolved } from '../score/earned.ts'
 import { findUnsaved, waitUntilSaved } from './exam/attempt.ts'
@@ -125,9 +125,9 @@ const listRebuilds = (
 ): readonly JournalEvent[] => {
   const lab = course.labs.find(({ id }) => id === target)
   if (lab === undefined) return []
-  const earlier = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isStandalone(course, other))
-  return (isStandalone(course, lab) ? neededFor(course, lab) : earlier)
-    .filter((other) => !isOfQuestions(other))
+  return course.labs
+    .slice(0, course.labs.indexOf(lab))
+    .filter((other) => !isStandalone(course, other) && !isOfQuestions(other))
     .flatMap((other) =>
       other.tasks.map(({ id: task }): JournalEvent => {
         const event = isOnlySolved(journal, other, task) ? 'solved' : 'rebuilt'
@@ -165,6 +165,8 @@ export const recoverSeat = async (
       }
     )
     const { id = '', engine = '', prefix = '' } = JSON.parse(made)
+    // The fetched record is that of the lost controllers, and would name their open workspace.
+    await removeRecord(copy)
     await appendJournal(
       copy,
       { event: 'lab-created', id, engine, prefix },

@@ -4,12 +4,14 @@ import { copyFile } from 'node:fs/promises'
 import { deskPrefix } from '../common/desk.ts'
 import { environmentError, explained, Interrupted, type QuorateError } from '../common/errors.ts'
 import { loadSigningKey } from '../grade/submission/key.ts'
+import { findReturnPoint } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
+import type { SnapshotRecord } from '../lab/store/record.ts'
+import { findSnapshotsOf, newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
+import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { fetchWork, withDesk } from './acts.ts'
 import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
-import { setChallengeAside } from './copies/homework.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
 import { GradingPlace, type UseCopy } from './copies/place.ts'
 import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
@@ -35,6 +37,14 @@ type Copied = Omit<Parameters<GradingPlace['boot']>[0], 'seed'>
 /** Gets errors that do not stop a grade. `isLeft`: the copy could not be removed. */
 type OnTrouble = (learner: Learner, error: QuorateError, isLeft: boolean) => void
 
+/** The snapshot of a workspace that the learner has left. Undefined where the controllers have that workspace. */
+const findStateToCopy = async (copy: Home, workspace: string): Promise<SnapshotRecord | undefined> => {
+  const record = await readRecord(copy)
+  const point = record && findReturnPoint(findSnapshotsOf(record, workspace))
+  // The key comes from the desk, and goes into a path and a script.
+  return point && /^s-[0-9a-f]{10}$/.test(point.key) ? point : undefined
+}
+
 export class Grader {
   readonly #work: ClassWork
   readonly #needsControllers: boolean
@@ -59,8 +69,16 @@ export class Grader {
     this.#onTrouble = onTrouble
   }
 
-  /** Grades the lab as it is now. Its lock is held only while it is copied. */
-  homework<T>(seat: SeatOnSite, learner: Learner, examine: Examine<T>): Promise<T> {
+  /**
+   * Grades one workspace of the lab as it is now. The lock of the lab is held only while it is copied.
+   * @param choose gets the learner's files, and names the workspace; undefined where no controllers are needed
+   */
+  homework<T>(
+    seat: SeatOnSite,
+    learner: Learner,
+    choose: (home: Home) => Promise<string | undefined>,
+    examine: Examine<T>
+  ): Promise<T> {
     const work = this.#work
     return this.#inPlace(learner.seat, learner, examine, async (place) => {
       const hasControllers = (await seat.controllers()).length > 0
@@ -70,13 +88,14 @@ export class Grader {
       const copyLab = async (): Promise<Copied> => {
         await fetchWork(work, seat, learner)
         await copyHome(fetchedHome(work.open.home, learner), place.home)
-        const saved = await setChallengeAside(place.home)
+        const workspace = await choose(place.home)
+        const saved = workspace === undefined ? undefined : await findStateToCopy(place.home, workspace)
         // A submission has to name a lab. One with only answers names the seat.
         const record = hasControllers
           ? await findLab(seat, place.home, work.open.record.release)
           : { ...newRecord('lxd', deskPrefix), id: learner.seat.id }
         if (record === undefined) throw environmentError('class-no-lab', {})
-        if (copy === undefined) return { record, running: {}, stopsOthers: true }
+        if (copy === undefined || workspace === undefined) return { record, running: {}, stopsOthers: true }
         const running: Running = saved?.machines ?? (await readRunning(seat, place.home, record))
         await fetchHostFiles(seat, place.home, saved?.key)
         await copy(originalOf(seat, record, saved?.key), record)
@@ -106,7 +125,14 @@ export class Grader {
     return this.#inPlace(where, learner, examine, async (place) => {
       const saved = await readRecord(kept)
       if (saved === undefined) throw environmentError('class-exam-lost', { exam })
-      const record = { ...saved, snapshots: [], homework: undefined, slowness: Math.min(saved.slowness, maxSlowness) }
+      const record = {
+        ...saved,
+        workspace: courseWorkspace,
+        snapshots: [],
+        parked: [],
+        homework: undefined,
+        slowness: Math.min(saved.slowness, maxSlowness)
+      }
       await copyHome(kept, place.home)
       await copyHostFiles(kept, place.home)
       if (this.#needsControllers) await (await place.build(where.id))(savedOriginal(work, learner, exam), record)

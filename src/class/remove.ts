@@ -7,6 +7,7 @@ import { removeInstance } from '../engine/lxd/template.ts'
 import { sittingKey } from '../lab/snapshots/snapshot-names.ts'
 import { removeFile } from '../lab/store/files.ts'
 import { readJournal } from '../lab/store/journal.ts'
+import { challengesPart } from '../score/challenges.ts'
 import { drillsPart } from '../score/drills.ts'
 import { type ClassAttempt, changeClassAttempt, listBegunExams, listClassAttempts } from './exam/attempt.ts'
 import { sittingOf } from './exam/clock.ts'
@@ -37,7 +38,7 @@ export const noteGrade = (learner: Learner, labs: readonly string[], gradedAt: s
       : { ...gradeTimesOf(learner), ...Object.fromEntries(labs.map((lab) => [lab, gradedAt])) }
 })
 
-/** The labs, and `drills`, on which the fetched journal has work from after their last grade. Exams are left out. */
+/** The labs, `drills` and `challenges`, on which the fetched journal has work from after their last grade. Exams are left out. */
 export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<readonly string[]> => {
   const [times, journal] = [
     new Map(Object.entries(gradeTimesOf(learner))),
@@ -45,7 +46,13 @@ export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): P
   ]
   const parts = journal.flatMap((line) => {
     const isOfLab = line.event === 'checked' || line.event === 'answered'
-    const part = isOfLab ? line.lab : line.event === 'drill-ended' ? drillsPart : undefined
+    const part = isOfLab
+      ? line.lab
+      : line.event === 'drill-ended'
+        ? drillsPart
+        : line.event === 'challenge-scored'
+          ? challengesPart
+          : undefined
     return part !== undefined && line.at > (times.get(part) ?? times.get(allLabs) ?? '') ? part : []
   })
   const exams = await listBegunExams(home, learner)

@@ -10,6 +10,7 @@ import { watchedFor } from '../lab/store/classroom.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { upgradeHome } from '../lab/workspace/upgrade-home.ts'
 import { maxSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
@@ -51,6 +52,7 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     await copyHome(fetchedHome(context.home, learner), home)
     await writeLearner(home, { version: 1, seed: learner.seed })
     await fetchHome(seat, home)
+    await upgradeHome(home, context.courseFolder)
     const record = await readRecord(home)
     if (record === undefined) throw environmentError('class-no-lab', {})
     await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, maxSlowness) })

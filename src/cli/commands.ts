@@ -139,7 +139,11 @@ export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'challenge [lab]',
     help: 'challenge',
-    options: [{ flags: '--repair', help: 'repair' }],
+    options: [
+      { flags: '--repair', help: 'repair' },
+      { flags: '--again', help: 'again' },
+      { flags: '--give-up', help: 'giveUp' }
+    ],
     load: async () => (await import('./commands/challenge.ts')).run,
     subcommands: [
       { syntax: 'end', help: 'challengeEnd', load: async () => (await import('./commands/challenge.ts')).runEnd }
@@ -202,6 +206,7 @@ export const commands: readonly CommandDefinition[] = [
       {
         syntax: 'delete <snapshot>',
         help: 'snapshotDelete',
+        options: [{ flags: '--workspace', help: 'workspace' }],
         load: async () => (await import('./commands/snapshot.ts')).remove
       }
     ]

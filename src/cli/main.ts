@@ -21,6 +21,7 @@ import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { type GlobalOptions, languageIn, splitArguments } from './global-options.ts'
 import { commandNames } from './help-groups.ts'
+import { upgradeIfOld } from './old-home.ts'
 import { type Output, outputFor } from './output/output.ts'
 import { progressOn } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
@@ -80,6 +81,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       // `course use` has to work also where the last choice is damaged.
       const isChoosing = rest[0] === 'course' && rest[1] === 'use'
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
+      await upgradeIfOld(homeOf(env), courseFolder)
       await setUpDownloads(options.mirror)
       const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)

@@ -11,3 +11,6 @@ export const gateSocket = (environment: NodeJS.ProcessEnv = process.env): string
 export const deskPrefix = '10.76'
 
 export const isInDesk = (): boolean => gateSocket() !== undefined
+
+/** The most snapshots that the gate allows for each controller of a seat. */
+export const maxSeatSnapshots = 48

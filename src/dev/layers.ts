@@ -261,7 +261,15 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/store': {
     job: 'has what is kept on disk',
-    imports: ['check/outcome.ts', 'compare', 'course/challenge/kinds.ts', 'engine']
+    imports: [
+      'check/outcome.ts',
+      'check/experiment.ts',
+      'compare',
+      'course/asked-values.ts',
+      'course/challenge/kinds.ts',
+      'probe/probe.ts',
+      'engine'
+    ]
   },
   client: { job: 'plays the users of the cluster', imports: ['client/measure', 'course'] },
   'client/measure': { job: 'turns the log of the client into a timeline, and reaches no machine', imports: ['course'] },
@@ -291,6 +299,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'course/challenge/kinds.ts',
       'course/load/problem.ts',
       'grade/finding.ts',
+      'lab/store/workspace-id.ts',
       'probe/live/damage.ts',
       'prove/lesson/fault.ts',
       'prove/part.ts',

@@ -94,7 +94,7 @@ type FindingDetail =
   | { readonly code: 'journal'; readonly line: number }
   | { readonly code: 'other-course' | 'other-version' | 'too-old'; readonly found: string; readonly expected: string }
   | {
-      readonly code: 'incomplete' | 'newer-checks' | 'earlier-checks' | 'second-try'
+      readonly code: 'incomplete' | 'newer-checks' | 'earlier-checks' | 'second-try' | 'other-checks' | 'no-evidence'
       readonly checks: readonly string[]
     }
   | EditedItem
@@ -202,10 +202,10 @@ export const findingRules = {
   sender: { ...ofFile, codes: ['shared', 'other-account', 'not-in-roster', 'seed-not-assigned'] },
   course: { ...ofFile, codes: ['other-course', 'too-old'] },
   history: { ...ofResults, codes: ['new-start', 'histories-differ'] },
-  noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item'] },
+  noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item', 'other-checks'] },
   version: { weight: 'note', codes: ['other-version', 'earlier-checks', 'updated'] },
   edits: { weight: 'note', codes: ['other-content', 'other-total', 'other-values', 'points-changed'] },
-  work: { weight: 'note', codes: ['second-try', 'rebuilt', 'exam-remark', 'labs-missing', 'no-result'] },
+  work: { weight: 'note', codes: ['second-try', 'rebuilt', 'no-evidence', 'exam-remark', 'labs-missing', 'no-result'] },
   files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
 } as const satisfies Record<string, FindingRule>
 

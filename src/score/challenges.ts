@@ -1,20 +1,11 @@
 // The points of challenges, for grades and for the learner's screens.
 
 import { nameOfChallenge } from '../course/challenge/kinds.ts'
-import type { Course } from '../course/course.ts'
+import type { Course, CourseLab } from '../course/course.ts'
+import type { ChallengeRun } from '../lab/store/challenges.ts'
 import { listChallengeRuns } from '../lab/store/challenges.ts'
-import { type CreditRules, creditOf, type Reduction, reductionsOf } from './reductions.ts'
-
-/** The grade of one challenge. */
-interface GradedChallenge {
-  readonly id: string
-  readonly kind: 'challenge'
-  readonly outcome: 'pass' | 'not-yet'
-  readonly points: number
-  readonly possible: number
-  readonly credit: number
-  readonly reductions: readonly Reduction[]
-}
+import type { Credit } from './grade.ts'
+import { type CreditRules, creditOf, hundredths, reductionsOf } from './reductions.ts'
 
 /** In a grade, the challenges that have points stand together like one more lab, under this id. */
 export const challengesPart = 'challenges'
@@ -27,25 +18,92 @@ export const pointsOfChallenges = ({ file }: Pick<Course, 'file'>): readonly (re
 export const gradesChallenges = (course: Pick<Course, 'file'>, ids: readonly string[]): boolean =>
   pointsOfChallenges(course).length > 0 && (ids.length === 0 || ids.includes(challengesPart))
 
-/** Each challenge counts with the run that has the most credit, so a further run never lowers a grade. */
-export const gradeChallenges = (rules: CreditRules): readonly GradedChallenge[] => {
+/** What the evidence of a run shows, as the instructor's course judges it. */
+export interface JudgedRun {
+  /** The checks that pass. For a repair that did not begin broken, none. */
+  readonly passing: readonly string[]
+  /** Whether the evidence cannot answer for some check, because the learner's course had other checks. */
+  readonly isIncomplete: boolean
+}
+
+/** A build earns the share of its checks that pass, by their points. A repair begins with most of them green, so it needs all. */
+const findShare = ({ checks }: CourseLab, { kind }: ChallengeRun, passing: readonly string[]): number => {
+  const passed = checks.filter(({ id }) => passing.includes(id))
+  if (passed.length === checks.length) return 1
+  const sumOf = (some: CourseLab['checks']): number => some.reduce((sum, { points }) => sum + points, 0)
+  return kind === 'repair' || sumOf(checks) === 0 ? 0 : sumOf(passed) / sumOf(checks)
+}
+
+/** Whether a run has its points without evidence: it was passed before Quorate kept any. */
+export const isPassedUnrecorded = ({ isUnrecorded, passedAt, scores }: ChallengeRun): boolean =>
+  isUnrecorded && passedAt !== undefined && scores.length === 0
+
+/** The states of a run, each with its share of the points. Without `judged`, the journal is believed. */
+const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<string, JudgedRun> | undefined) => {
+  if (isPassedUnrecorded(run)) return [{ at: run.passedAt ?? run.begunAt, help: run.help, share: 1 }]
+  const proved = judged && (judged.get(run.id)?.passing ?? [])
+  return run.scores.map(({ at, help, passing }, index) => {
+    const isLast = index === run.scores.length - 1
+    const counted = proved && isLast ? proved : passing.filter((id) => proved?.includes(id) ?? true)
+    return { at, help, share: findShare(lab, run, counted) }
+  })
+}
+
+/**
+ * Each challenge counts with the state that has the most credit. So neither a further run, nor help or late work after a part of
+ * the build, lowers a grade.
+ * @param judged by the id of the run. A grade has it; the learner's screens and the room go by the journal
+ */
+export const gradeChallenges = (
+  { labs }: Pick<Course, 'labs'>,
+  rules: CreditRules,
+  judged?: ReadonlyMap<string, JudgedRun>
+): readonly Credit[] => {
   const { grading, journal } = rules
   if (grading?.challenges === undefined) return []
   const { points, helpCost } = grading.challenges
   const forHelp = { ...rules, grading: { ...grading, hintCost: helpCost } }
-  const runs = listChallengeRuns(journal)
-  return Object.entries(points).map(([name, possible]): GradedChallenge => {
+  const allRuns = listChallengeRuns(journal)
+  return Object.entries(points).map(([name, possible]): Credit => {
     const item = { id: `${challengesPart}.${name}`, kind: 'challenge', possible } as const
-    const passed = runs.flatMap((run): readonly GradedChallenge[] => {
-      if (nameOfChallenge(run) !== name || run.passedAt === undefined) return []
-      const reductions = reductionsOf(
-        forHelp,
-        { id: challengesPart },
-        { at: run.passedAt, hints: run.help, isSolved: false }
-      )
-      return [{ ...item, outcome: 'pass', points: possible, credit: creditOf(possible, reductions), reductions }]
-    })
-    const [best] = passed.toSorted((first, second) => second.credit - first.credit)
-    return best ?? { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
+    const runs = allRuns.filter((run) => nameOfChallenge(run) === name)
+    const lab = labs.find(({ id }) => id === runs[0]?.lab)
+    const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
+      ({ at, help, share }): Credit => {
+        const reached = hundredths(possible * share)
+        const reductions =
+          reached === 0 ? [] : reductionsOf(forHelp, { id: challengesPart }, { at, hints: help, isSolved: false })
+        return {
+          ...item,
+          outcome: share === 1 ? 'pass' : 'fail',
+          points: reached,
+          credit: creditOf(reached, reductions),
+          reductions
+        }
+      }
+    )
+    const untried: Credit = { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
+    const [best = untried] = results.toSorted((first, second) => second.credit - first.credit)
+    const isOpen = best.outcome !== 'pass' && runs.some(({ id }) => judged?.get(id)?.isIncomplete)
+    return isOpen ? { ...best, outcome: 'error' } : best
   })
+}
+
+/** Whether the first run is at least as good under all rules for help and lateness, and its evidence fits the same checks. */
+const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
+  nameOfChallenge(first) === nameOfChallenge(second) &&
+  second.scores.every(({ at, help, passing, judgedBy }) =>
+    first.scores.some(
+      (score) =>
+        score.at <= at &&
+        score.help <= help &&
+        score.judgedBy === judgedBy &&
+        passing.every((id) => score.passing.includes(id))
+    )
+  )
+
+/** The runs whose evidence a submission needs. A repair has no points before it is passed. */
+export const listRunsThatMayCount = (runs: readonly ChallengeRun[]): readonly ChallengeRun[] => {
+  const scored = runs.filter(({ kind, scores, passedAt }) => scores.length > 0 && (kind === 'build' || passedAt))
+  return scored.filter((run, index) => !scored.slice(0, index).some((earlier) => isAsGood(earlier, run)))
 }

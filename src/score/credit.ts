@@ -9,7 +9,7 @@ import type { JournalLine } from '../lab/store/journal-line.ts'
 import { remember } from '../runtime/remember.ts'
 import { countPoints } from './points.ts'
 import type { LabProgress } from './progress.ts'
-import { hundredths } from './reductions.ts'
+import { allowanceIn, hundredths } from './reductions.ts'
 import { listSolvedTasks } from './solved.ts'
 import { countedChecks } from './work.ts'
 
@@ -27,11 +27,7 @@ const creditCounter = (
   { answers }: Pick<LabProgress, 'answers'>
 ): ((state: Contents) => number) => {
   const { course, journal, briefing } = learner
-  const allowance = briefing && {
-    ...briefing,
-    due: new Map(Object.entries(briefing.due)),
-    solvedCounts: new Set<string>()
-  }
+  const allowance = allowanceIn(briefing)
   // The clock of an exam is the instructor's, who may grant extra time.
   const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
   const countItems = remember(

@@ -62,6 +62,8 @@ export interface GradeInput extends CreditRules {
   /** The drills of exams, by the id of the exam. */
   readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
   readonly values: Values
+  /** An exam has values of its own, by its id. */
+  readonly examValues?: Readonly<Record<string, Values>> | undefined
   /** For answers that cannot be judged after an edit of the course, by `<lab>.<name>`. */
   readonly keptVerdicts?: ReadonlyMap<string, boolean>
   /** The last results of the checks. */
@@ -80,21 +82,25 @@ export const computeGrade = (work: GradeInput): Grade => {
   return { ...addSums(labs), labs }
 }
 
+/** The points of a drill's run. @param score of 100 */
+export const countDrill = (
+  rules: CreditRules,
+  part: string,
+  possible: number,
+  { at, score }: { readonly at: string; readonly score: number }
+): Pick<Credit, 'points' | 'credit' | 'reductions'> => {
+  const points = hundredths((possible * score) / 100)
+  const reductions = points === 0 ? [] : reductionsOf(rules, { id: part }, { at, hints: 0, isSolved: false })
+  return { points, credit: creditOf(points, reductions), reductions }
+}
+
 /** @param part `drills`, or the exam that the drills belong to */
 const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
   drills.map(({ id: name, possible, run }): Credit => {
     const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
     if (run === undefined) return { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
-    const points = hundredths((possible * run.result.score) / 100)
-    const reductions = points === 0 ? [] : reductionsOf(work, { id: part }, { at: run.at, hints: 0, isSolved: false })
-    return {
-      ...item,
-      outcome: run.isAccepted ? 'pass' : 'fail',
-      points,
-      credit: creditOf(points, reductions),
-      reductions,
-      drill: run.result
-    }
+    const counted = countDrill(work, part, possible, { at: run.at, score: run.result.score })
+    return { ...item, outcome: run.isAccepted ? 'pass' : 'fail', ...counted, drill: run.result }
   })
 
 const asPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
@@ -134,7 +140,8 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     passes: ({ id }) => checkOutcome(id) === 'pass',
     // A grade does not trust the verdict in the journal.
     isRight: (question, answer) =>
-      work.keptVerdicts?.get(`${lab.id}.${question.id}`) ?? isRightAnswer(question, answer, work.values),
+      work.keptVerdicts?.get(`${lab.id}.${question.id}`) ??
+      isRightAnswer(question, answer, work.examValues?.[lab.id] ?? work.values),
     at: work.at
   })
   const items = counted.items.map(

@@ -13,21 +13,29 @@ export interface GradedPart {
   readonly items: readonly string[]
 }
 
-export const gradedParts = (course: Course, { locale, messages }: Language): readonly GradedPart[] => {
-  const labs = gradedLabs(course).map(({ id, title, points, checks, quiz }) => ({
+/** All parts of the grade of a course. Every maximum that Quorate shows is the sum of their points. */
+export const listParts = (course: Course): readonly Omit<GradedPart, 'title'>[] => {
+  const labs = gradedLabs(course).map(({ id, points, checks, quiz }) => ({
     id,
-    title: title[locale],
     points,
     items: [...[...checks, ...quiz].map((item) => item.id), ...(findExam(course, id)?.drills ?? [])]
   }))
   const items = gradedDrills(course)
-  const drills = { id: drillsPart, title: messages.drill.title, points: items.length * pointsOfDrill(course), items }
+  const drills = { id: drillsPart, points: items.length * pointsOfDrill(course), items }
   const given = pointsOfChallenges(course)
   const challenges = {
     id: challengesPart,
-    title: messages.challenge.title,
     points: given.reduce((sum, [, points]) => sum + points, 0),
     items: given.map(([name]) => name)
   }
   return [...labs, ...[drills, challenges].filter((part) => part.items.length > 0)]
+}
+
+export const gradedParts = (course: Course, { locale, messages }: Language): readonly GradedPart[] => {
+  const titles = new Map([
+    [drillsPart, messages.drill.title],
+    [challengesPart, messages.challenge.title],
+    ...gradedLabs(course).map(({ id, title }) => [id, title[locale]] as const)
+  ])
+  return listParts(course).map((part) => ({ ...part, title: titles.get(part.id) ?? part.id }))
 }

@@ -26,8 +26,6 @@ export interface LabProgress {
   /** The points that a hand-in would get now, by the last results in the present state of the controllers. */
   readonly pointsNow: number
   readonly better?: BetterState | undefined
-  /** The snapshot with the cluster that this lab has replaced. The lab's end offers it back. */
-  readonly savedCluster?: string | undefined
   /** The checks that count for `pointsNow`. */
   readonly passing: readonly string[]
   readonly possible: number

@@ -5,6 +5,7 @@ import { dueOf } from '../course/grading/due.ts'
 import { endOfExam } from '../course/grading/exam.ts'
 import type { Grading } from '../course/schema/course.ts'
 import { attemptsOf } from '../lab/store/attempts.ts'
+import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
 /** A reason why reached points count less, or not at all. */
@@ -25,6 +26,10 @@ export interface Allowance {
   /** Labs whose checks count although the reference solution was applied. */
   readonly solvedCounts: ReadonlySet<string>
 }
+
+/** The exceptions that a desk has been told. */
+export const allowanceIn = (briefing: Briefing | undefined): Allowance | undefined =>
+  briefing && { ...briefing, due: new Map(Object.entries(briefing.due)), solvedCounts: new Set() }
 
 export interface CreditRules {
   readonly grading: Grading | undefined

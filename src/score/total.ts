@@ -1,35 +1,65 @@
+// The one total of a course. The UI, the room, a hand-in, `class grade`, the gradebook and the feedback all show it.
+
 import type { Course } from '../course/course.ts'
-import { gradedDrills, gradedLabs, pointsOfDrill } from '../course/grading/exam.ts'
+import { findExam, gradedDrills, pointsOfDrill } from '../course/grading/exam.ts'
+import type { ScheduledExam } from '../course/schema/course.ts'
 import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { challengesPart, gradeChallenges } from './challenges.ts'
+import { drillsPart, ofExam } from './drills.ts'
+import { addSums, countDrill } from './grade.ts'
+import { listParts } from './parts.ts'
 import type { LabProgress } from './progress.ts'
+import { allowanceIn, hundredths } from './reductions.ts'
 
-interface Total {
-  readonly points: number
+export interface Total {
+  readonly credit: number
   readonly possible: number
 }
 
-/** The learner's points in the labs, drills and challenges that count for the grade. */
-export const sumPoints = (
+/**
+ * Adds up the parts of a course. A part without a result still counts for the maximum, and an excused part does not.
+ * @param findCredit by the id of a part
+ */
+export const sumTotal = (
   course: Course,
-  progress: ReadonlyMap<string, LabProgress>,
-  journal: readonly JournalLine[],
+  findCredit: (part: string) => number | undefined,
   excused: readonly string[] = []
 ): Total => {
-  const [runs, ofDrill] = [listRuns(journal), pointsOfDrill(course)]
-  const all: readonly Total[] = [
-    ...gradedLabs(course)
-      .filter(({ id }) => !excused.includes(id))
-      .map(({ id, points }) => ({ points: progress.get(id)?.pointsNow ?? 0, possible: points })),
-    ...(excused.includes('drills') ? [] : gradedDrills(course)).map((id) => ({
-      points: (ofDrill * (countedRun(course, runs, id)?.ended?.score ?? 0)) / 100,
-      possible: ofDrill
-    })),
-    ...(excused.includes(challengesPart) ? [] : gradeChallenges({ grading: course.file.grading, journal })).map(
-      ({ credit, possible }) => ({ points: credit, possible })
-    )
-  ]
-  const sum = (key: keyof Total): number => Math.round(all.reduce((total, one) => total + one[key], 0) * 100) / 100
-  return { points: sum('points'), possible: sum('possible') }
+  const parts = [
+    ...listParts(course),
+    ...Object.entries(course.file.grading?.withheldPoints ?? {}).map(([id, points]) => ({ id, points }))
+  ].filter(({ id }) => !excused.includes(id))
+  return {
+    credit: hundredths(parts.reduce((sum, { id }) => sum + (findCredit(id) ?? 0), 0)),
+    possible: hundredths(parts.reduce((sum, { points }) => sum + points, 0))
+  }
+}
+
+interface Learner {
+  readonly course: Course
+  readonly progress: ReadonlyMap<string, Pick<LabProgress, 'pointsNow'>>
+  readonly journal: readonly JournalLine[]
+  readonly briefing: Briefing | undefined
+}
+
+/** The total that a hand-in would get now, by the results in the journal. */
+export const sumPresentTotal = ({ course, progress, journal, briefing }: Learner): Total => {
+  const rules = { grading: course.file.grading, journal, allowance: allowanceIn(briefing) }
+  const sumDrills = (part: string, exam?: ScheduledExam): number => {
+    const work = ofExam({ course, journal, seed: '' }, exam)
+    const runs = listRuns(work.journal)
+    return gradedDrills(work.course).reduce((sum, id) => {
+      const ended = countedRun(work.course, runs, id)?.ended
+      return sum + (ended ? countDrill(rules, part, pointsOfDrill(course), ended).credit : 0)
+    }, 0)
+  }
+  const findCredit = (part: string): number => {
+    if (part === drillsPart) return sumDrills(part)
+    if (part === challengesPart) return addSums(gradeChallenges(course, rules)).credit
+    const exam = findExam(course, part)
+    return (progress.get(part)?.pointsNow ?? 0) + (exam ? sumDrills(part, exam) : 0)
+  }
+  return sumTotal(course, findCredit, briefing?.excused)
 }

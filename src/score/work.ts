@@ -1,13 +1,6 @@
 // Judges the work on a lab in one state of the controllers.
 
-import {
-  type Course,
-  type CourseLab,
-  factChecksOf,
-  isBehaviour,
-  isStandalone,
-  writtenPointsOf
-} from '../course/course.ts'
+import { type Course, type CourseLab, factChecksOf, isBehaviour, writtenPointsOf } from '../course/course.ts'
 import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
 
 /** The checks that would pass. An experiment counts by its last run, as long as the checks that it needs still pass. */
@@ -57,7 +50,3 @@ export const listWork = (
     if (work === undefined) return []
     return { lab: lab.id, state: work.solved.length > 0 ? 'solved' : isGreen(lab, work) ? 'passed' : 'begun' }
   })
-
-/** Whether `goto` has built these controllers for a standalone lab. The checks of other labs may pass there by chance. */
-export const isOfStandalone = (course: Pick<Course, 'labs'>, { wentTo }: Contents): boolean =>
-  course.labs.some((lab) => lab.id === wentTo && isStandalone(course, lab))

@@ -4,14 +4,17 @@ import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef,
 import { isInDesk } from '../common/desk.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { ChallengeKind } from '../course/challenge/kinds.ts'
+import type { CourseLab } from '../course/course.ts'
 import { isOfQuestions } from '../course/course.ts'
 import { loadMessages } from '../i18n/locale.ts'
-import { refuseChallenge } from '../lab/challenge/refusal.ts'
+import { requireChallengeLab } from '../lab/challenge/refusal.ts'
 import type { ChangeRequest } from '../lab/rollback/plan.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
-import { challengeRunning, closureError, openStudy } from '../lab/study/study.ts'
+import { listWholeCourse } from '../lab/study/overview.ts'
+import { closureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
+import { challengesPart } from '../score/challenges.ts'
 import type { MachineScreen } from './app-state.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
@@ -22,7 +25,7 @@ import type { CommandHandlers } from './frame/keys.ts'
 import { Loading } from './frame/Loading.tsx'
 import { isTooSmall, type Size } from './frame/layout.ts'
 import { formatError } from './frame/notice.ts'
-import { type ToChallenge, toExam } from './frame/switch-request.ts'
+import type { SwitchRequest, SwitchTarget } from './frame/switch-request.ts'
 import { TooSmall } from './frame/TooSmall.tsx'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
 import { useCourseChanges } from './frame/useCourseChanges.ts'
@@ -53,13 +56,16 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const { exit } = useApp()
   const [language, setLanguage] = useState(start.language)
   const [study, setStudy] = useState(start.study)
+  /** Another command has opened another workspace, whose values and labs this UI does not have. */
+  const [isOutdated, setIsOutdated] = useState(false)
   const [overlay, setOverlay] = useState<Overlay>()
   const [state, dispatch] = useReducer(reduceApp, undefined, () => {
-    const { labs } = start.study.course
+    const { course, current, workspace } = start.study
+    const { labs } = course
     const lab = labs.find(({ id }) => id === start.lab)
-    const last = labs.findIndex(({ id }) => id === start.places.lab)
+    const last = workspace.labs.find((id) => id === start.places.lab) ?? current.id
     return initialState({
-      chosen: last === -1 ? labs.indexOf(start.study.current) : last,
+      chosen: start.study.whole.course.labs.findIndex(({ id }) => id === last),
       lab: lab && labToOpen(lab, paint),
       left: leftAt(
         start.places,
@@ -86,22 +92,27 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const highlight = useHighlight(paint, loaded !== undefined)
   const { messages } = language
   const lab = study.course.labs.find(({ id }) => id === state.lab?.id)
-  const chosenLab = lab ?? study.course.labs[state.chosen] ?? study.current
+  const listed = useMemo(() => listWholeCourse(study), [study])
+  const chosenLab = lab ?? listed.course.labs[state.chosen] ?? study.current
 
   const say = useCallback((notice: string | undefined): void => dispatch({ type: 'say', notice }), [])
   const sayProblem = useCallback((error: unknown): void => say(formatError(error, messages)), [say, messages])
   const refreshProgress = useCallback((): void => {
     // Only progress changes. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(
-      ({ progress, challenge }) =>
-        setStudy((before) =>
-          isDeepStrictEqual([before.progress, before.challenge], [progress, challenge])
-            ? before
-            : { ...before, progress, challenge }
-        ),
+      ({ progress, challenge, whole: { progress: ofAll, journal }, workspace, workspaces }) => {
+        if (workspace.id !== start.study.workspace.id) setIsOutdated(true)
+        else
+          setStudy((before) =>
+            journal.length === before.whole.journal.length &&
+            isDeepStrictEqual([before.progress, before.challenge], [progress, challenge])
+              ? before
+              : { ...before, progress, challenge, workspaces, whole: { ...before.whole, progress: ofAll, journal } }
+          )
+      },
       () => undefined
     )
-  }, [home, courseFolder])
+  }, [home, courseFolder, start])
   useJournalChanges(home, refreshProgress)
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
   useEffect(() => {
@@ -118,7 +129,10 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     [handOver, services, language, refreshProgress]
   )
   useCourseChanges(services, study, setStudy)
-  const exam = useExam(home, study, { messages, say, isHandedOver })
+  const exam = useExam(home, study, { language, say, isHandedOver })
+  useEffect(() => {
+    if (isOutdated && !isHandedOver) exit({ target: 'follow', locale: language.locale } satisfies SwitchRequest)
+  }, [isOutdated, isHandedOver, exit, language])
 
   const switchLanguage = (): void => {
     const locale = language.locale === 'en' ? 'zh-CN' : 'en'
@@ -142,7 +156,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     else await handOver(services.stop)
   }
   /** Leaves the UI. Where that would end a program in a shell, it warns first and leaves the second time. */
-  const leaveWith = (code: number | ToChallenge): void => {
+  const leaveWith = (code: number | SwitchRequest): void => {
     const running = loaded?.shells.running ?? []
     if (running.length === 0 || performance.now() - warnedAt.current < warningTime) exit(code)
     else {
@@ -150,11 +164,28 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       say(messages.tui.stillRunning(new Intl.ListFormat(language.locale).format(running)))
     }
   }
-  const beginChallenge = (kind: ChallengeKind): void => {
-    const refusal = refuseChallenge(study, chosenLab, kind)
-    if (refusal === undefined) leaveWith({ request: { lab: chosenLab.id, kind }, locale: language.locale })
-    else sayProblem(refusal)
+  /** Does something, or says why the learner may not. */
+  const attempt = (act: () => void): void => {
+    try {
+      act()
+    } catch (error) {
+      sayProblem(error)
+    }
   }
+  const switchTo = (target: SwitchTarget): void => leaveWith({ target, locale: language.locale })
+  const beginChallenge = (kind: ChallengeKind): void =>
+    attempt(() => switchTo({ lab: requireChallengeLab(study, { lab: chosenLab.id, kind }).id, kind }))
+  /** Calls `act` with a lab of the open workspace. For another lab, it switches the workspace. */
+  const withLabAtHand = (id: string, act: (found: CourseLab) => void): void =>
+    attempt(() => {
+      const found = requireOpenableLab(study, id)
+      if (isLabAtHand(study, found)) act(found)
+      else switchTo({ homework: id })
+    })
+  const latestOpenLab = useRef((_: CourseLab): void => undefined)
+  latestOpenLab.current = ({ id }) =>
+    withLabAtHand(id, (found) => dispatch({ type: 'open-lab', lab: labToOpen(found, paint) }))
+  const openLab = useCallback((asked: CourseLab): void => latestOpenLab.current(asked), [])
   const sharedCommands: CommandHandlers = {
     help: () => setOverlay('help'),
     palette: () => setOverlay('palette'),
@@ -174,19 +205,22 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     ask: () => void (isInDesk() && setOverlay('question')),
     messages: () => void (isInDesk() && setOverlay('messages')),
     exam: () => {
-      if (exam?.kind === 'open' || exam?.kind === 'running') leaveWith(toExam)
-      else if (study.challenge) leaveWith({ request: 'end', locale: language.locale })
+      if (exam?.kind === 'open' || exam?.kind === 'running') switchTo('exam')
+      else if (study.challenge) switchTo('end')
       else say(messages.challenge.inUi.nothingToEnd)
     },
     build: () => beginChallenge('build'),
     repair: () => beginChallenge('repair'),
     drills: () =>
-      study.challenge ? sayProblem(challengeRunning(study.challenge)) : dispatch({ type: 'drills', isOpen: true }),
+      attempt(() => {
+        requireDrills(study)
+        dispatch({ type: 'drills', isOpen: true })
+      }),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
     undo: () => dispatch({ type: 'machine-screen', screen: 'undo' }),
     toStart: () => {
       if (isOfQuestions(chosenLab)) say(messages.cli.questions.noControllers(chosenLab.id))
-      else dispatch({ type: 'machine-screen', screen: 'start' })
+      else withLabAtHand(chosenLab.id, () => dispatch({ type: 'machine-screen', screen: 'start' }))
     },
     handIn: () => dispatch({ type: 'machine-screen', screen: 'hand-in' }),
     setup: () => dispatch({ type: 'machine-screen', screen: 'setup' })
@@ -208,7 +242,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       runHostCalls,
       say,
       sayProblem,
-      refreshProgress
+      refreshProgress,
+      openLab
     }),
     [
       services,
@@ -223,7 +258,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       runHostCalls,
       say,
       sayProblem,
-      refreshProgress
+      refreshProgress,
+      openLab
     ]
   )
 
@@ -252,8 +288,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const isSmall = isTooSmall(size)
   const changes: Partial<Record<MachineScreen, ChangeRequest>> = {
     undo: { kind: 'undo' },
-    start: { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' },
-    'saved-cluster': { kind: 'restore', name: study.progress.get(chosenLab.id)?.savedCluster ?? '' }
+    start: { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' }
   }
   const change = state.machineScreen && changes[state.machineScreen]
   const hasRoom = !isSmall && state.machineScreen === undefined
@@ -269,7 +304,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
           notice={state.notice}
           isVisible={isBaseVisible}
           isHandedOver={isHandedOver}
-          onLab={(needed) => dispatch({ type: 'open-lab', lab: labToOpen(needed, paint) })}
+          onLab={openLab}
           onClose={() => dispatch({ type: 'drills', isOpen: false })}
         />
       )
@@ -278,6 +313,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       return (
         isBaseVisible && (
           <CourseScreen
+            listed={listed}
             chosen={state.chosen}
             left={state.left}
             notice={state.notice}
@@ -335,7 +371,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       )}
       {state.machineScreen === 'hand-in' && (
         <HandInScreen
-          labs={lab ? [lab.id] : []}
+          labs={lab ? [study.challenge ? challengesPart : lab.id] : []}
           isVisible={!isSmall}
           onBegin={() => loaded?.shells.end()}
           onClose={closeMachineScreen}

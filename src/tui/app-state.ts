@@ -3,7 +3,7 @@ import type { Places } from '../lab/store/places.ts'
 import { indexWithin, type LabAction, type LabState, type LabToOpen, newLabState, reduceLab } from './lab/lab-state.ts'
 
 /** Screens about the machines. They open over the course or a lab, and lead back there. */
-export type MachineScreen = 'snapshots' | 'setup' | 'undo' | 'start' | 'saved-cluster' | 'hand-in'
+export type MachineScreen = 'snapshots' | 'setup' | 'undo' | 'start' | 'hand-in'
 
 /** The user's selection and open screens. Their content comes from elsewhere: course, journal, controllers. */
 export interface AppState {

@@ -19,7 +19,7 @@ import { runHostBlock } from './frame/host-block.ts'
 import { openKeyboard } from './frame/keyboard.ts'
 import { accessTo } from './frame/machines.ts'
 import { createKeeper } from './frame/place-keeper.ts'
-import type { ToChallenge } from './frame/switch-request.ts'
+import type { SwitchRequest } from './frame/switch-request.ts'
 import { newTrigger } from './frame/trigger.ts'
 import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
@@ -69,13 +69,14 @@ const ownTerminal = (): UiTerminal => ({
   copy: copyToClipboard
 })
 
-const isToChallenge = (end: unknown): end is ToChallenge => typeof end === 'object' && end !== null && 'request' in end
+const isSwitchRequest = (end: unknown): end is SwitchRequest =>
+  typeof end === 'object' && end !== null && 'target' in end
 
 /** Runs the terminal UI. Returns its exit code, or why it is to be opened again. */
 export const openUi = async (
   options: UiOptions,
   terminal: UiTerminal = ownTerminal()
-): Promise<number | ToChallenge> => {
+): Promise<number | SwitchRequest> => {
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
   const machines = accessTo(options.openMachines)
@@ -190,7 +191,7 @@ export const openUi = async (
   collectGarbage()
   try {
     const code = await instance.waitUntilExit()
-    return typeof code === 'number' || isToChallenge(code) ? code : 0
+    return typeof code === 'number' || isSwitchRequest(code) ? code : 0
   } finally {
     closing.abort()
     stdout.off('resize', onResize)

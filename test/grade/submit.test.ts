@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { journalWarning } from '../../src/cli/commands/submit.ts'
+import { journalWarning } from '../../src/grade/hand-in/hand-in.ts'
 import { maxJournalLength, submissionSchema } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 

@@ -4,7 +4,6 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
 import { gradedParts } from '../../src/score/parts.ts'
-import { sumPoints } from '../../src/score/total.ts'
 
 const course = await loadCourse('labs')
 const exam = { hintCost: 0, exam: { labs: ['galera'], drills: ['database-errors'], minutes: 60 } }

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { writtenPointsOf } from '../../course/course.ts'
-import { examsOf } from '../../course/grading/exam.ts'
+import { examAsLab, examsOf } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { lessonFile } from '../../course/lesson/lesson.ts'
 import { assembleLab } from '../../course/load/assemble-lab.ts'
@@ -81,10 +81,8 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
       if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined, challenges.includes(lab.id))
     }
     if (grading?.exams === undefined) return
-    const ofPresent = (rules: object = {}, alsoAbsent: readonly string[] = []): object =>
-      Object.fromEntries(
-        Object.entries(rules).filter(([name]) => ![...absent, ...alsoAbsent].includes(name.replace(/\..*/, '')))
-      )
+    const ofPresent = (rules: object = {}): object =>
+      Object.fromEntries(Object.entries(rules).filter(([name]) => !absent.includes(name.replace(/\..*/, ''))))
     await rewriteYaml(join(copy, 'course.yaml'), {
       labs: course.file.labs.filter((id) => !absent.includes(id)),
       ungraded: course.file.ungraded?.filter((id) => !absent.includes(id)),
@@ -93,11 +91,11 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
         opens: ofPresent(grading.opens),
         points: ofPresent(grading.points),
         weights: ofPresent(grading.weights),
-        // A repair of these labs has no mistakes left, so the desk would not know its name.
-        challenges: grading.challenges && {
-          ...grading.challenges,
-          points: ofPresent(grading.challenges.points, inExam)
-        },
+        // The desk has to show the same maximum as the gradebook.
+        withheldPoints: Object.fromEntries(
+          examsOf(course).flatMap((exam) => (exams.includes(exam) ? [] : [[exam.id, examAsLab(course, exam).points]]))
+        ),
+        challenges: grading.challenges && { ...grading.challenges, points: ofPresent(grading.challenges.points) },
         exams: exams.map((exam) => (exam.id === held ? { ...exam, withheld: true } : exam))
       }
     })

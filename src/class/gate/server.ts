@@ -8,6 +8,7 @@ import type { Duplex } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import * as z from 'zod'
+import { maxSeatSnapshots } from '../../common/desk.ts'
 import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { parseEndpoint, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
@@ -30,14 +31,11 @@ export type GateSettings = z.infer<typeof gateSchema>
 const maxConnections = 256
 const maxBodyBytes = 1024 ** 2
 
-/** Of each controller. The whole course makes 20. */
-const maxSnapshots = 48
-
 /** The gate speaks as engines do, in English: the desk shows this as the engine's reason. */
 const reasons = {
   notAllowed: 'the gate of this desk passes only the calls of its own lab',
   revoked: 'the server no longer trusts the gate of this desk; your instructor can mend that with `class add`',
-  snapshots: `a controller of a class has at most ${maxSnapshots} snapshots; delete some`,
+  snapshots: `a controller of a class has at most ${maxSeatSnapshots} snapshots; delete some`,
   operations: `a desk runs at most ${maxOperations} commands at once; end some`,
   unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
 } as const
@@ -127,7 +125,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     const save = async (): Promise<void> => {
       if (response.destroyed) return
       const snapshots = z.array(z.string()).parse(await engine.get(`${instance}/snapshots`))
-      if (snapshots.length >= maxSnapshots) return refuse(response, 403, reasons.snapshots)
+      if (snapshots.length >= maxSeatSnapshots) return refuse(response, 403, reasons.snapshots)
       await change(call, response)
     }
     const turn = (saving.get(instance) ?? Promise.resolve()).then(save, save)

@@ -13,7 +13,8 @@ import { allowanceOf, isExcused } from '../../grade/gradebook/adjustments.ts'
 import { checkedEvent } from '../../lab/checking/results.ts'
 import { runningAttempt } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
-import { type JournalLine, readJournal } from '../../lab/store/journal.ts'
+import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
+import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
 import { endOfSitting } from '../exam/clock.ts'
@@ -110,7 +111,7 @@ export class Room {
 
   async #rowOf(learner: Learner, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
-    const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(journal)]
+    const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(upgradeJournal(journal))]
     const standing = this.#standingOf(learner, course, journal, own)
     const attempts = await listClassAttempts(this.#work.open.home, learner)
     const attempt = attempts.find(({ exam }) => exam === running?.exam)
@@ -149,7 +150,13 @@ export class Room {
     if (known !== undefined && isDeepStrictEqual(known.inputs, inputs)) return known.standing
     const place = journal.findLastIndex(({ at }) => at <= (checks[0]?.at ?? '')) + 1
     const due = Object.fromEntries(allowanceOf(own)?.due ?? [])
-    const standing = summarizeLearner(course, journal.toSpliced(place, 0, ...checks), due)
+    const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
+    const placed = checks.map((line) => ({ ...line, workspace: journal[place - 1]?.workspace }))
+    const standing = summarizeLearner(course, journal.toSpliced(place, 0, ...placed), {
+      seed: learner.seed,
+      due,
+      excused
+    })
     this.#standings.set(learner.id, { inputs, standing })
     return standing
   }
@@ -176,7 +183,10 @@ export class Room {
   }
 
   async #fetched(learner: Learner): Promise<DeskStatus> {
-    const status = { journal: await readJournal(fetchedHome(this.#work.open.home, learner)).catch(() => []), offset: 0 }
+    const status = {
+      journal: await readAllLines(fetchedHome(this.#work.open.home, learner)).catch(() => []),
+      offset: 0
+    }
     this.#statuses.set(learner.id, status)
     return status
   }

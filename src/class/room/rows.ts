@@ -39,13 +39,13 @@ const stateCell = (row: RoomRow, now: number, messages: Messages): Cell => {
   const clock = exam && words.exam(words.minutes(minutesUntil(exam.endsAt, now)))
   const ofExam = notBegun ? words.notBegun : handedIn ? words.handedIn[handedIn.state](handedIn) : clock
   const [failure] = Object.values(ungraded)
-  const withExam = (text: string): string => [ofExam, text].filter(Boolean).join(', ')
+  const withExam = (text: string): string =>
+    [ofExam, row.challenge && messages.challenge.inRoom(row.challenge), text].filter(Boolean).join(', ')
   if (hand !== undefined) return [withExam(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
   if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withExam(''), 'bad']
   if (failure !== undefined) return [withExam(words.ungraded(failure)), 'bad']
   if (desk !== 'running') return [withExam(words.desks[desk]), desk === 'stopped' && !notBegun ? 'quiet' : 'bad']
   if (drill !== undefined) return [withExam(words.drill(drill)), 'accent']
-  if (row.challenge !== undefined) return [withExam(messages.challenge.inRoom(row.challenge)), 'accent']
   if (failed !== undefined) return [withExam(words.failed(failed.command)), 'warning']
   return [withExam(''), notBegun ? 'warning' : 'accent']
 }

@@ -1,15 +1,16 @@
 // Where a learner stands, from the journal.
 
+import { deskPrefix } from '../../common/desk.ts'
+import { QuorateError } from '../../common/errors.ts'
 import type { ChallengeKind } from '../../course/challenge/kinds.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
-import { courseInExam, findExam, gradedLabs } from '../../course/grading/exam.ts'
-import { buildTimeline } from '../../lab/snapshots/timeline.ts'
-import { currentView, runningAttempt } from '../../lab/store/attempts.ts'
-import { runningChallenge } from '../../lab/store/challenges.ts'
+import type { Course } from '../../course/course.ts'
+import type { Briefing } from '../../lab/store/classroom.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
-import { findPresentProgress } from '../../score/credit.ts'
-import { computeProgress } from '../../score/progress.ts'
-import { hundredths } from '../../score/reductions.ts'
+import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
+import { courseWorkspace, isHomeworkId } from '../../lab/store/workspace-id.ts'
+import type { Study, StudySources } from '../../lab/study/build-study.ts'
+import { buildStudy } from '../../lab/study/build-study.ts'
+import { sumPresentTotal } from '../../score/total.ts'
 
 /** As the learner's desk counts them. In an exam, only checks have points: nobody judges answers before the grade. */
 interface Points {
@@ -30,7 +31,7 @@ export interface Standing {
   /** Hints taken in this lab; in a challenge, all help. */
   readonly hints: number
   readonly challenge?: ChallengeKind
-  /** Of this lab, and of all labs that count for the grade. */
+  /** Of this lab, and of the whole course. A challenge has no points of its lab. */
   readonly points?: Points
   readonly total?: Points
   /** The tasks that earn nothing, because the reference solution did them. */
@@ -41,36 +42,55 @@ export interface Standing {
 
 type Journal = readonly JournalLine[]
 
-const findLab = ({ labs }: Course, journal: Journal, event: 'opened' | 'checked'): CourseLab | undefined => {
-  const named = (line: JournalLine) => labs.find(({ id }) => line.event === event && line.lab === id)
-  const last = journal.findLast(named)
-  return last && named(last)
+/** The room has only the journal of a desk. Its lines name the workspaces, and the last line the open one. */
+const findWorkspaces = (lines: Journal): NonNullable<StudySources['record']> => {
+  const since = lines.findLastIndex(({ event }) => event === 'lab-created' || event === 'lab-destroyed')
+  const [created, own] = [lines[since], lines.slice(since + 1)]
+  const workspace = own.at(-1)?.workspace ?? courseWorkspace
+  const others = [...new Set(own.flatMap((line) => line.workspace ?? []))].filter(
+    (id) => id !== workspace && isHomeworkId(id)
+  )
+  const parked = others.map((id) => ({ id, snapshots: [] }))
+  return {
+    workspace,
+    snapshots: [],
+    parked,
+    prefix: deskPrefix,
+    ...(created?.event === 'lab-created' && { id: created.id })
+  }
 }
 
-/** Only names of the course get into it, whatever a journal says. @param due the learner's own deadlines, by lab */
-export const summarizeLearner = (whole: Course, lines: Journal, due: Record<string, string> = {}): Standing => {
-  const exam = findExam(whole, runningAttempt(lines)?.exam)
-  const [course, journal] = [exam ? courseInExam(whole, exam) : whole, currentView(lines)]
-  const lab = findLab(course, journal, 'opened') ?? findLab(course, journal, 'checked') ?? (exam && course.labs[0])
-  const all = computeProgress(course.labs, journal)
-  const progress = lab && all.get(lab.id)
-  if (lab === undefined || progress === undefined) return { isPassed: false, hints: 0 }
-  const created = lines.findLast((line) => line.event === 'lab-created')
-  const timeline = buildTimeline({ snapshots: [], ...(created && { id: created.id }) }, journal)
-  const learner = { course, journal, timeline, briefing: { due, extraMinutes: 0, excused: [] } }
-  const results = course.labs.map((one) => ({
-    lab: one,
-    ...findPresentProgress(learner, one, all.get(one.id) ?? { answers: {} })
-  }))
-  const pointsIn = (labs: readonly CourseLab[]): Points => {
-    const counted = results.filter((result) => labs.includes(result.lab))
-    const possibleOf = (one: CourseLab): number =>
-      exam ? one.checks.reduce((sum, { points }) => sum + points, 0) : one.points
-    return {
-      reached: hundredths(counted.reduce((sum, { pointsNow }) => sum + pointsNow, 0)),
-      possible: hundredths(counted.reduce((sum, result) => sum + possibleOf(result.lab), 0))
-    }
+/** A journal may name an exam or a challenge that the course lacks. */
+const buildAnyStudy = (sources: StudySources): Study => {
+  try {
+    return buildStudy(sources)
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    return buildStudy(sources, courseWorkspace)
   }
+}
+
+/** Only names of the course get into it, whatever a journal says. @param own what the instructor has set for this learner */
+export const summarizeLearner = (
+  whole: Course,
+  written: Journal,
+  { seed = '', due = {}, excused = [] }: Partial<Pick<Briefing, 'due' | 'excused'> & { readonly seed: string }> = {}
+): Standing => {
+  const lines = upgradeJournal(written)
+  const briefing = { due, excused, extraMinutes: 0 }
+  const study = buildAnyStudy({ course: whole, seed, record: findWorkspaces(lines), lines, briefing })
+  const { course, workspace, challenge: run } = study
+  const { lines: journal, labs: here } = workspace
+  const isNamed = journal.some((line) => line.event === 'opened' && here.includes(line.lab))
+  const checked = journal.filter((line) => line.event === 'checked').findLast((line) => here.includes(line.lab))
+  const id = isNamed || (workspace.kind !== 'course' && !checked) ? study.current.id : checked?.lab
+  const lab = course.labs.find((other) => other.id === id)
+  const progress = lab && study.progress.get(lab.id)
+  if (lab === undefined || progress === undefined) return { isPassed: false, hints: 0 }
+  const total = sumPresentTotal(study.whole)
+  const results = course.labs.map((one) => ({ lab: one, solved: study.progress.get(one.id)?.solved ?? [] }))
+  // In an exam, nobody judges answers before the grade.
+  const possible = workspace.rules.hasClock ? lab.checks.reduce((sum, { points }) => sum + points, 0) : lab.points
   const solved = results.flatMap(({ lab: { id: name, tasks: ofLab }, solved: done }) => {
     const tasks = ofLab.map((task) => task.id).filter((task) => done.includes(task))
     return tasks.length === 0 ? [] : { lab: name, tasks }
@@ -89,7 +109,6 @@ export const summarizeLearner = (whole: Course, lines: Journal, due: Record<stri
   }
   const green = [...states].findLast(([, { outcome }]) => outcome === 'pass')
   const red = [...states].find(([, { outcome }]) => outcome === 'fail')
-  const run = runningChallenge(journal)
   const isPassed = run ? run.passedAt !== undefined : progress.state === 'passed'
   const isOpen = (task: string): boolean =>
     lab.checks.some(({ id, task: own }) => own === task && states.has(id) && states.get(id)?.outcome !== 'pass')
@@ -99,8 +118,8 @@ export const summarizeLearner = (whole: Course, lines: Journal, due: Record<stri
     task: lab.tasks.find(({ id }) => isOpen(id))?.id,
     green: green && { check: green[0], at: green[1].at },
     red: red && { check: red[0], since: red[1].at },
-    ...(run ? { challenge: run.kind } : { total: pointsIn(gradedLabs(course)) }),
-    points: pointsIn([lab]),
+    ...(run ? { challenge: run.kind } : { points: { reached: progress.pointsNow, possible } }),
+    total: { reached: total.credit, possible: total.possible },
     solved,
     checkedAt: journal.findLast((line) => line.event === 'checked' && line.lab === lab.id)?.at,
     hints: run?.help ?? lab.tasks.reduce((sum, { id }) => sum + (progress.hints[id] ?? 0), 0)

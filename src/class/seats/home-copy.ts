@@ -4,24 +4,30 @@ import { existsSync } from 'node:fs'
 import { cp, mkdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
-import { namesIn } from '../../course/load/sources.ts'
 import { listRuns } from '../../drill/judge/runs.ts'
+import { listChallengeRuns } from '../../lab/store/challenges.ts'
 import { removeFile, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { parseJournal, readJournalText } from '../../lab/store/journal.ts'
 import {
   decodeProgress,
+  evidenceName,
+  listRunFiles,
   nameOf,
   printProgressScript,
   readProgressFiles,
+  recordingName,
+  runFolders,
   writeProgressFiles
 } from '../../lab/store/progress-files.ts'
+import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
+import { listRunsThatMayCount } from '../../score/challenges.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from './seat.ts'
 
 type Desk = Pick<SeatOnSite, 'run'>
 
-const [journal, record, recordings] = [nameOf('journal'), nameOf('record'), nameOf('recordings')]
+const [journal, record] = [nameOf('journal'), nameOf('record')]
 
 /** The seed and the key are the instructor's, and never come from a desk. */
 const singles = [journal, record, nameOf('places')]
@@ -42,11 +48,12 @@ const isJournal = (text: string): boolean => {
 }
 
 /**
- * The recordings that a copy has no room for. Those of runs that may count for the grade come first: the earliest runs of each
+ * The recordings that a copy has no room for. Those of runs that may count for the grade come first: the evidence of challenges, and the earliest runs of each
  * drill in the journal. Then come runs with another seed, and last what the journal does not name, such as measurements.
  */
 const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
-  const ended = listRuns(parseJournal(journalText).lines).filter((run) => run.ended !== undefined)
+  const { lines } = parseJournal(journalText)
+  const ended = listRuns(lines).filter((run) => run.ended !== undefined)
   const own = Map.groupBy(
     ended.filter(({ attempt }) => attempt !== undefined),
     ({ drill }) => drill
@@ -54,7 +61,10 @@ const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): rea
   const byTurn = [...own.values()]
     .flatMap((runs) => runs.map(({ run }, turn) => ({ run, turn })))
     .sort((one, other) => one.turn - other.turn)
-  const named = [...byTurn, ...ended].map(({ run }) => `${recordings}/${run}.json`).filter((name) => sizes.has(name))
+  const ofChallenges = listRunsThatMayCount(listChallengeRuns(upgradeJournal(lines))).map(({ id }) => evidenceName(id))
+  const named = [...ofChallenges, ...[...byTurn, ...ended].map(({ run }) => recordingName(run))].filter((name) =>
+    sizes.has(name)
+  )
   let { bytes, files }: { bytes: number; files: number } = maxRecordings
   return [...new Set([...named, ...sizes.keys()])].filter((name) => {
     const size = sizes.get(name) ?? 0
@@ -68,9 +78,7 @@ const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): rea
 /** The sizes of the recordings that a copy would have with the fetched files. */
 const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, number>> => {
   const sizes = new Map<string, number>()
-  for (const name of await namesIn(copy.recordings)) {
-    sizes.set(`${recordings}/${name}`, (await stat(join(copy.recordings, name))).size)
-  }
+  for (const name of await listRunFiles(copy)) sizes.set(name, (await stat(join(copy.folder, name))).size)
   for (const [name, text] of fetched) if (!singles.includes(name)) sizes.set(name, Buffer.byteLength(text))
   return sizes
 }
@@ -102,7 +110,7 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
 export const copyHome = async (from: Home, to: Home): Promise<void> => {
   await writingState(to.folder, async () => {
     await mkdir(to.folder, { recursive: true, mode: 0o700 })
-    for (const name of [...singles, recordings].filter((one) => existsSync(join(from.folder, one))))
+    for (const name of [...singles, ...runFolders].filter((one) => existsSync(join(from.folder, one))))
       await cp(join(from.folder, name), join(to.folder, name), { recursive: true })
   })
 }

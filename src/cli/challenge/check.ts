@@ -3,15 +3,13 @@
 import type { CheckReport } from '../../check/outcome.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
 import { describeResult } from '../../lab/challenge/text.ts'
-import { runningChallenge } from '../../lab/store/challenges.ts'
-import { readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
-import { printMistakes, readMistakes, summarizeRun } from './review.ts'
+import { printMistakes, readMistakes, readOpenRun, summarizeRun } from './review.ts'
 
 /** Says where the learner stands after a run of the checks. @returns the same for `--json` */
 export const concludeCheck = async (context: CliContext, { current }: Study, report: CheckReport): Promise<object> => {
-  const run = runningChallenge(await readJournal(context.home))
+  const run = await readOpenRun(context.home)
   if (run === undefined) return {}
   const { paint, print, messages } = context
   const words = messages.challenge

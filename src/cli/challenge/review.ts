@@ -4,10 +4,16 @@ import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { drawValues } from '../../course/variables.ts'
 import { describeMistakes, type RevealedMistake, revealMistakes } from '../../lab/challenge/text.ts'
-import { type ChallengeResult, type ChallengeRun, keyOfValues } from '../../lab/store/challenges.ts'
+import { type ChallengeResult, type ChallengeRun, findChallengeRun, keyOfValues } from '../../lab/store/challenges.ts'
+import type { Home } from '../../lab/store/home.ts'
+import { readAllLines } from '../../lab/store/journal.ts'
 import { readLearner } from '../../lab/store/learner.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readOpenWorkspace, readRecord } from '../../lab/store/record.ts'
 import type { CliContext } from '../context.ts'
+
+/** The challenge that is on the controllers. */
+export const readOpenRun = async (home: Home): Promise<ChallengeRun | undefined> =>
+  findChallengeRun(await readAllLines(home), await readOpenWorkspace(home))
 
 /** For `--json`. It leaves out the mistakes of a repair. */
 export const summarizeRun = ({ lab, kind, help, passedAt }: ChallengeResult): ChallengeResult => ({

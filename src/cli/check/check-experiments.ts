@@ -1,29 +1,24 @@
-// Runs the experiments of `check`, and tells on standard error how far they are.
+// Tells on standard error how far the experiments of `check` are.
 
 import { concealCheck } from '../../check/conceal.ts'
-import type { ExperimentSelection } from '../../check/plan/plan.ts'
-import type { CheckRun } from '../../check/run.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { formatElapsed } from '../../text/elapsed.ts'
 import type { CliContext } from '../context.ts'
 import { formatOutcome } from './check-rows.ts'
 import { createPage } from './check-text.ts'
 
-export const runAndTell = (
+export const tellExperiments = (
   context: CliContext,
-  open: OpenLab,
-  { values, challenge }: Study,
-  concealed: readonly CourseLab[],
-  selection: ExperimentSelection = {}
-): CheckRun['experiments'] => {
-  const { messages, job, paint, remark } = context
+  { values, workspace }: Study,
+  concealed: readonly CourseLab[]
+): ((event: ExperimentEvent) => void) => {
+  const { messages, paint, remark } = context
   const words = messages.check.experiment
-  const page = createPage({ ...context, hasNoPoints: challenge !== undefined }, values)
+  const page = createPage({ ...context, hasNoPoints: !workspace.rules.showsPoints }, values)
   const began = Date.now()
-  const onEvent = (event: ExperimentEvent): void => {
+  return (event: ExperimentEvent): void => {
     if (event.kind === 'begin') remark(paint('strong', words.begins({ ...event, check: event.experiment.check.id })))
     else if (event.kind === 'step' && (context.verbose || !event.isInternal)) {
       const step = words.step({ at: event.index + 1, of: event.experiment.check.experiment.length, says: event.says })
@@ -40,9 +35,5 @@ export const runAndTell = (
       const untested = (result.untested ?? []).map((promise) => paint('quiet', `  ${words.untested(promise)}`))
       remark([...formatOutcome(result, page), ...found, ...untested, ''].join('\n'))
     }
-  }
-  return async (checked) => {
-    const { runExperiments } = await import('../../lab/experiment/runner.ts')
-    return (await runExperiments(open, checked, { ...selection, job, onEvent, lockFor: context.lab.command })).report
   }
 }

@@ -1,79 +1,89 @@
-import { callError, QuorateError } from '../../common/errors.ts'
+import { callError } from '../../common/errors.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
-import { loadCourse } from '../../course/load/loader.ts'
-import { beginChallenge } from '../../lab/challenge/begin.ts'
-import { refuseChallenge } from '../../lab/challenge/refusal.ts'
-import { describeResult, describeResults, resultsOf } from '../../lab/challenge/text.ts'
-import { endSitting } from '../../lab/exam/exam.ts'
-import { withLab } from '../../lab/machines/session.ts'
-import { type ChallengeRun, runningChallenge } from '../../lab/store/challenges.ts'
-import { appendJournal, readJournal } from '../../lab/store/journal.ts'
-import { acquireUi } from '../../lab/store/lock.ts'
-import { readRecord } from '../../lab/store/record.ts'
-import { closedLabs } from '../../lab/study/schedule.ts'
-import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
-import { printMistakes, readMistakes, summarizeRun } from '../challenge/review.ts'
+import { leaveChallenge, openChallenge } from '../../lab/challenge/open.ts'
+import { findChallengeWorkspace, requireChallengeLab } from '../../lab/challenge/refusal.ts'
+import { describeLabWork, describeResult, resultsOf } from '../../lab/challenge/text.ts'
+import { requireRecord } from '../../lab/machines/session.ts'
+import type { ChallengeRun } from '../../lab/store/challenges.ts'
+import { findSnapshotsOf, readOpenWorkspace } from '../../lab/store/record.ts'
+import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
+import { openStudy } from '../../lab/study/study.ts'
+import { deleteWorkspace, withSwitch } from '../../lab/workspace/switch.ts'
+import { printMistakes, readMistakes, readOpenRun, summarizeRun } from '../challenge/review.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { askLine, confirm } from '../output/confirm.ts'
+import { tellSolving } from '../machines/switch.ts'
+import { confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 import { table } from '../output/table.ts'
 
-/** The controllers of a challenge are thrown away, so nothing that has gone wrong on them needs a repair first. */
-const accessFor = async ({ home }: CliContext) => ((await readRecord(home))?.homework ? 'to-replace' : 'exclusively')
-
-/** The lab of a challenge that can be begun now, and the whole course. @throws call errors with the reason against it */
-const requireChallenge = async ({ home, courseFolder }: CliContext, { lab: id, kind }: Challenge) => {
-  const [study, course] = await Promise.all([openStudy(home, courseFolder), loadCourse(courseFolder)])
-  const lab = requireCourseLab(course, id, ['end'])
-  const refusal = refuseChallenge({ ...study, course, closed: closedLabs(course, Date.now()) }, lab, kind)
-  if (refusal !== undefined) throw refusal
-  return { course, lab }
+interface Options {
+  readonly repair?: boolean
+  readonly again?: boolean
+  readonly giveUp?: boolean
 }
 
-/** Asks before work is thrown away, and says what the learner has reached. @returns undefined where the learner declines */
-const conclude = async (context: CliContext, run: ChallengeRun): Promise<object | undefined> => {
-  const words = context.messages.challenge
-  const isReady = (await readRecord(context.home))?.homework !== undefined
-  if (isReady && run.passedAt === undefined && !(await confirm(context, words.endQuestion(run)))) return undefined
+/** Says how a run has ended, and what the mistakes of a repair were. @returns the same for `--json` */
+const conclude = async (context: CliContext, run: ChallengeRun): Promise<object> => {
   const mistakes = await readMistakes(context, run)
   if (!context.json) {
-    context.print(words.state({ ...run, result: describeResult(run, context) }))
+    context.print(context.messages.challenge.state({ ...run, result: describeResult(run, context) }))
     await printMistakes(context, mistakes)
   }
   return { ...summarizeRun(run), mistakes }
 }
 
-const begin = async (context: CliContext, challenge: Challenge): Promise<boolean> => {
-  const { job, messages } = context
-  const { course, lab } = await requireChallenge(context, challenge)
-  const running = runningChallenge(await readJournal(context.home))
-  const ended = running && (await conclude(context, running))
-  if (running && !ended) return false
-  context.remark(messages.challenge.preparing)
-  await withLab(context.lab, await accessFor(context), job, (open) =>
-    beginChallenge(open, course, { lab, kind: challenge.kind }, job, (solved, task) =>
-      context.remark(messages.cli.goto.solving(solved.id, task))
-    )
-  )
-  if (context.json) context.printJson({ challenge: summarizeRun({ ...challenge, help: 0 }), ended })
-  else sayWrapped(context, messages.challenge.begun[challenge.kind](lab.id))
+const agreeToGiveUp = (context: CliContext, run: ChallengeRun): Promise<boolean> =>
+  confirm(context, context.messages.challenge.giveUpQuestion(run))
+
+/** Goes on with a challenge, or begins a new run. @returns false where the learner declines */
+const open = async (context: CliContext, challenge: Challenge, again: boolean): Promise<boolean> => {
+  const words = context.messages.challenge
+  const study = await openStudy(context.home, context.courseFolder)
+  requireChallengeLab(study, challenge)
+  const known = findChallengeWorkspace(study, challenge)?.challenge
+  const unfinished = known?.passedAt === undefined ? known : undefined
+  const resumed = again ? undefined : unfinished
+  if (again && unfinished && !(await agreeToGiveUp(context, unfinished))) return false
+  if (resumed !== study.challenge || !resumed) context.remark(resumed ? words.resuming : words.preparing)
+  await openChallenge(context.lab, { ...challenge, again }, context.job, tellSolving(context))
+  // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
+  const last = again && unfinished ? unfinished : study.challenge?.passedAt ? study.challenge : undefined
+  const ended = last && (await conclude(context, last))
+  if (context.json) context.printJson({ challenge: summarizeRun(resumed ?? { ...challenge, help: 0 }), ended })
+  else sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge.lab))
   return true
 }
 
-const end = async (context: CliContext): Promise<boolean> => {
-  const { home, job, messages } = context
-  const run = runningChallenge(await readJournal(home))
-  if (run === undefined) throw callError('challenge-none-running', {})
+/** Brings the homework back. An unfinished challenge is paused, unless the learner gives it up. */
+const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> => {
+  const words = context.messages.challenge
+  const isInChallenge = parseWorkspaceId(await readOpenWorkspace(context.home)).kind === 'challenge'
+  if (!isInChallenge) throw callError('challenge-none-running', {})
+  const run = await readOpenRun(context.home)
+  if (givesUp && run && !run.passedAt && !(await agreeToGiveUp(context, run))) return false
+  context.remark(words.returning)
+  await leaveChallenge(context.lab, givesUp ? 'give-up' : 'save', context.job)
+  const paused = givesUp || run?.passedAt ? undefined : run
+  const ended = run && !paused ? await conclude(context, run) : undefined
+  if (context.json) context.printJson({ challenge: null, ended, paused: paused && summarizeRun(paused) })
+  else context.print([words.returned, ...(paused ? [words.paused(paused)] : [])].join('\n'))
+  return true
+}
+
+/** Without a name, it gives up the open challenge. */
+const giveUp = async (context: CliContext, challenge: Challenge | undefined): Promise<boolean> => {
+  if (challenge === undefined) return leave(context, true)
+  const study = await openStudy(context.home, context.courseFolder)
+  // The mistakes of a repair are help with its lab, which an exam may forbid now.
+  requireChallengeLab(study, challenge)
+  const { id, challenge: run } = findChallengeWorkspace(study, challenge) ?? {}
+  if (id === undefined || run === undefined) throw callError('challenge-not-begun', challenge)
+  if (id === study.workspace.id) return leave(context, true)
+  if (!(await agreeToGiveUp(context, run))) return false
+  await withSwitch(context.lab, context.job, (lab) => deleteWorkspace(lab, id))
   const ended = await conclude(context, run)
-  if (ended === undefined) return false
-  const hasLab = (await readRecord(home)) !== undefined
-  if (hasLab) {
-    context.remark(messages.challenge.returning)
-    await withLab(context.lab, await accessFor(context), job, (open) => endSitting(open, run, job))
-  } else await appendJournal(home, { event: 'exam-ended', exam: run.id })
-  if (context.json) context.printJson({ challenge: null, ended })
-  else if (hasLab) context.print(messages.challenge.returned)
+  if (context.json) context.printJson({ challenge: study.challenge ? summarizeRun(study.challenge) : null, ended })
   return true
 }
 
@@ -81,69 +91,50 @@ const show = async (context: CliContext): Promise<void> => {
   const words = context.messages.challenge
   const study = await openStudy(context.home, context.courseFolder)
   const { challenge: run } = study
-  const labs = run ? [] : study.course.labs.filter((lab) => challengesOf(lab).length > 0)
+  const labs = (study.exam ? study : study.whole).course.labs.filter((lab) => challengesOf(lab).length > 0)
   if (context.json) {
     const challenges = labs.flatMap(challengesOf).map((challenge) => ({
       ...challenge,
       best: resultsOf(study, challenge.lab).find(({ kind }) => kind === challenge.kind)
     }))
     context.printJson({ challenge: run ? summarizeRun(run) : null, challenges })
-  } else if (run?.isReady === false) throw callError('challenge-interrupted', { lab: run.lab })
-  else if (run)
+  } else if (run)
     context.print(`${words.state({ ...run, result: describeResult(run, context) })}\n${words.next(run.lab)}`)
   else if (labs.length === 0) context.print(words.none)
   else {
-    const rows = labs.map((lab) => [
-      lab.id,
-      describeResults(resultsOf(study, lab.id), context) || context.paint('quiet', words.notTried)
+    const rows = labs.map(({ id }) => [
+      id,
+      describeLabWork(study, id, context) || context.paint('quiet', words.notTried)
     ])
     context.print([...table(rows), '', words.howToBegin].join('\n'))
   }
 }
 
-/** An open terminal UI would not notice that the controllers have other values. */
-const withoutUi = async (context: CliContext, step: () => Promise<boolean>): Promise<number> => {
-  const lock = await acquireUi(context.home.uiLock, context.lab.command)
-  return (await step().finally(lock.release)) ? 0 : 1
-}
-
-/** `quorate challenge [LAB] [--repair]`: begins a challenge; without a lab, shows the running one or lists all. */
-export const run: CommandHandler<[string | undefined, { readonly repair?: boolean }]> = async (
-  context,
-  lab,
-  { repair }
-) => {
-  if (lab === undefined && repair) throw callError('challenge-which-lab', {})
-  if (lab === undefined) return show(context).then(() => 0)
-  const challenge: Challenge = { lab, kind: repair ? 'repair' : 'build' }
-  const code = await withoutUi(context, () => begin(context, challenge))
-  if (code === 0 && !context.json) context.print(context.messages.challenge.next(lab))
-  return code
+/** `quorate challenge [LAB] [--repair] [--again | --give-up]`: opens a challenge; without a lab, shows the open one or lists all. */
+export const run: CommandHandler<[string | undefined, Options]> = async (context, lab, options) => {
+  const { repair, again = false } = options
+  const named: Challenge | undefined = lab === undefined ? undefined : { lab, kind: repair ? 'repair' : 'build' }
+  if (options.giveUp) return (await giveUp(context, named)) ? 0 : 1
+  const challenge = named ?? (again && !repair ? await readOpenRun(context.home) : undefined)
+  if (challenge === undefined && (repair || again)) throw callError('challenge-which-lab', {})
+  if (challenge === undefined) return show(context).then(() => 0)
+  if (!(await open(context, { lab: challenge.lab, kind: challenge.kind }, again))) return 1
+  if (!context.json) context.print(context.messages.challenge.next(challenge.lab))
+  return 0
 }
 
 /** `quorate challenge end`: brings the learner's own cluster back. */
-export const runEnd: CommandHandler<[]> = (context) => withoutUi(context, () => end(context))
+export const runEnd: CommandHandler<[]> = async (context) => ((await leave(context, false)) ? 0 : 1)
 
-/** Begins or ends a challenge for the terminal UI, which has been left for that. @returns the lab to open next */
-export const betweenUis = async (called: CliContext, request: Challenge | 'end'): Promise<string | undefined> => {
-  // `--yes` was for the setup.
-  const context = { ...called, yes: false }
-  const { messages } = context
-  const before = runningChallenge(await readJournal(context.home))
-  // The learner has to read what the last mistake was, before the UI covers it.
-  let hasNews = before?.kind === 'repair'
-  try {
-    if (request === 'end') hasNews = (await end(context)) && hasNews
-    else if (before || (await confirm(context, messages.challenge.beginQuestion(request))))
-      hasNews = (await begin(context, request)) && hasNews
-  } catch (error) {
-    if (!(error instanceof QuorateError) || context.job.signal.aborted) throw error
-    // The UI would ask for the same end again.
-    if (request === 'end') throw error
-    const { message, fix } = error.render(messages)
-    context.remark(messages.cli.sentences([message, fix]))
-    hasNews = true
-  }
-  if (hasNews) await askLine(context, messages.exam.goOn)
-  return runningChallenge(await readJournal(context.home))?.lab
+/** Opens or leaves a challenge for the terminal UI, which has been left for that. @returns whether there is a mistake to read about */
+export const betweenUis = async (context: CliContext, request: Challenge | 'end'): Promise<boolean> => {
+  const study = await openStudy(context.home, context.courseFolder)
+  const { challenge: before } = study
+  const isRepairEnded = async (): Promise<boolean> =>
+    before?.kind === 'repair' && !findSnapshotsOf(await requireRecord(context.lab), study.workspace.id)
+  if (request === 'end') return leave(context, false).then(isRepairEnded)
+  const known = findChallengeWorkspace(study, request)
+  if (!known && !(await confirm(context, context.messages.challenge.beginQuestion(request)))) return false
+  // In the open challenge, its key asks for a new run.
+  return open(context, request, known === study.workspace).then(isRepairEnded)
 }

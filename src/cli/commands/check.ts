@@ -4,40 +4,39 @@ import { toJson } from '../../check/json.ts'
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
-import type { CheckRun } from '../../check/run.ts'
 import { shownOutcome } from '../../check/task-state.ts'
-import { callError, environmentError } from '../../common/errors.ts'
+import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
-import { type CourseLab, isBehaviour, isOfQuestions, isStandalone } from '../../course/course.ts'
+import { type CourseLab, isBehaviour, isOfQuestions, isOptional } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
-import { askForHelp } from '../../lab/actions/help.ts'
-import { checkForLearner } from '../../lab/checking/after-experiments.ts'
-import { type Checker, forLearner, openChecker } from '../../lab/checking/checker.ts'
+import type { CheckedRun, LearnerChecks, LearnerRunOptions } from '../../lab/actions/check.ts'
+import { openLearnerChecks } from '../../lab/actions/check.ts'
+import { requireHelp, takeHelp } from '../../lab/actions/help.ts'
+import { watchChecks } from '../../lab/actions/watch.ts'
+import { forLearner } from '../../lab/checking/checker.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/checking/lab-start.ts'
-import { requireAnyRunning, requireRunning } from '../../lab/checking/require-running.ts'
-import { hasSittingChanged, isOutdated, noteResults, owesExperiments } from '../../lab/checking/results.ts'
-import { openDifferenceFinder } from '../../lab/explaining/differences.ts'
-import { learnerReporterOf } from '../../lab/explaining/learner-report.ts'
-import { takeSecondLook } from '../../lab/explaining/second-look.ts'
-import { readShellRecord } from '../../lab/explaining/shell-record.ts'
+import { owesExperiments } from '../../lab/checking/results.ts'
 import { type LabHandle, withLab } from '../../lab/machines/session.ts'
 import { lacksDefects } from '../../lab/solving/solve.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
-import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
+import { describeWayBack } from '../../lab/study/overview.ts'
+import { labToWorkOn, noteOpened, openStudy, requireLabAtHand, type Study } from '../../lab/study/study.ts'
+import { findHelpRule } from '../../lab/study/workspace.ts'
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
 import { concludeCheck } from '../challenge/check.ts'
 import { formatOutcomes } from '../challenge/check-text.ts'
 import { formatClosing, formatWaiting } from '../check/check-closing.ts'
-import { runAndTell } from '../check/check-experiments.ts'
+import { tellExperiments } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
 import { checkText, createPage } from '../check/check-text.ts'
 import { remarkOnDamage } from '../check/damage.ts'
 import { standingText, withQuestions } from '../check/questions.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { agreeToHelp } from '../course/help-price.ts'
 import { remarkOnExam } from '../grading/exam-text.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -85,30 +84,26 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     if (problem !== undefined) context.remark(problem)
     // Opening the lab may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
-    const challenges = labs.filter(({ challenge }) => challenge)
-    for (const lab of options.explain ? challenges : []) {
-      // Help that cannot be given must not be counted.
-      await requireAnyRunning(open)
-      await askForHelp(context.home, present, lab, 'causes')
-    }
-    const concealed = options.explain ? [] : challenges
-    const checker = openChecker(open, present, context.locale)
+    const concealed = labs.filter(({ challenge }) => challenge)
+    for (const lab of options.explain ? concealed : []) requireHelp(present, lab)
+    const checks = openLearnerChecks(context.lab, open, present, context.job, context.locale)
     const session: CheckSession = {
       context,
       open,
       study: present,
-      checker,
+      checks,
       labs,
+      options,
       concealed,
       single,
       printed: new Set()
     }
     try {
-      const report = await (options.watch === true ? watch(session) : checkOnce(session, options))
-      if (concealed.length === 0) await remarkOnDamage(context, open, present, report)
+      const report = await (options.watch === true ? watch(session) : checkOnce(session))
+      if (session.concealed.length === 0) await remarkOnDamage(context, open, present, report)
       return await conclude(report)
     } finally {
-      checker.close()
+      checks.close()
     }
   })
 }
@@ -118,10 +113,11 @@ interface CheckSession {
   readonly context: CliContext
   readonly open: LabHandle
   readonly study: Study
-  readonly checker: Checker
+  readonly checks: LearnerChecks
+  readonly options: Options
   readonly labs: readonly CourseLab[]
-  /** The challenges among them, unless the learner has asked for the causes. */
-  readonly concealed: readonly CourseLab[]
+  /** The challenges among them, until the learner has got their causes as help. */
+  concealed: readonly CourseLab[]
   /** The check of `--only`. */
   readonly single: SingleCheck | undefined
   /** The lines of the labs that were done before the others. */
@@ -161,50 +157,66 @@ const narrow = (session: CheckSession, whole: CheckReport): CheckReport => {
 }
 
 /** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
-const experimentsOf = (session: CheckSession, runsAll: boolean): CheckRun['experiments'] => {
-  const { context, open, study, single, concealed } = session
-  if (single === undefined) return runsAll ? runAndTell(context, open, study, concealed) : undefined
+const experimentsOf = ({
+  context,
+  study,
+  single,
+  concealed,
+  options
+}: CheckSession): LearnerRunOptions['experiments'] => {
+  const onEvent = tellExperiments(context, study, concealed)
+  if (single === undefined) return options.experiments ? { onEvent } : undefined
   const last = study.progress.get(single.lab.id)?.passing ?? []
   const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
-  return runAndTell(context, open, study, concealed, { only: [single.check.id], passed })
+  return { only: [single.check.id], passed, onEvent }
+}
+
+/** For `--explain` in a challenge. Help is counted only if there is something to show, and the learner agrees to its price. */
+const revealCauses = async (session: CheckSession, report: CheckReport): Promise<void> => {
+  const { context, study, checks, options, concealed } = session
+  const [lab] = concealed
+  if (!options.explain || lab === undefined) return
+  const hasNews = report.outcome !== 'pass' || (await checks.review([lab], report)).labs[0]?.remarks?.length
+  if (!hasNews || !(await agreeToHelp(context, study, lab, 'causes'))) return
+  await takeHelp(context.home, study, lab, 'causes')
+  session.concealed = []
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
-const labsOnControllers = ({ course, progress }: Study): readonly CourseLab[] =>
-  course.labs.filter(
-    (lab) =>
-      isInExam(course, lab.id) ||
-      (!isStandalone(course, lab) && (!course.file.ungraded?.includes(lab.id) || progress.get(lab.id)?.opened))
-  )
+const labsOnControllers = ({ course, progress, workspace, closed }: Study): readonly CourseLab[] =>
+  course.labs.filter((lab) => {
+    const isWanted = workspace.kind !== 'course' || isInExam(course, lab.id) || !isOptional(course, lab.id)
+    const isHere = workspace.labs.includes(lab.id) && !isOfQuestions(lab) && !closed.has(lab.id)
+    return isHere && (isWanted || progress.get(lab.id)?.opened)
+  })
 
-const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] => {
-  // Labs of questions have no checks.
-  if (all && !study.challenge)
-    return labsOnControllers(study).filter((lab) => !isOfQuestions(lab) && !study.closed.has(lab.id))
-  return (labIds.length === 0 ? [study.current.id] : labIds).map((id) => labToWorkOn(study, id))
-}
+const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] =>
+  all
+    ? labsOnControllers(study)
+    : (labIds.length === 0 ? [study.current.id] : labIds).map((id) => requireLabAtHand(study, id))
 
 /**
  * Records the results, and names the labs that are passed now.
- * @param began when the checks began, in ms since 1970
- * @returns whether it has told the learner what to do next
+ * @returns whether it has told the learner what to do next; undefined for results that were outdated
  */
-const record = async (
-  { context, open, study, labs: [lab, ...others] }: CheckSession,
-  report: CheckReport,
-  began: number
-): Promise<boolean> => {
-  if (await isOutdated(context.home, began)) return false
+const record = async (session: CheckSession, run: CheckedRun): Promise<boolean | undefined> => {
+  const {
+    context,
+    open,
+    study,
+    labs: [lab, ...others]
+  } = session
+  const { report } = run
   const texts = context.messages.cli.check
-  const passed = await noteResults(open, study, report, context.lab.command, context.job)
+  const passed = await session.checks.note(run)
+  if (passed === undefined) return undefined
   // A challenge has an ending of its own.
   if (study.challenge) return true
   for (const { id, isKept } of context.json ? [] : passed) {
     context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
-    if (!isInExam(study.course, id) && labToWorkOn(study, id).hasSheet)
+    if (findHelpRule(study, id) === 'free' && labToWorkOn(study, id).hasSheet)
       context.print(context.messages.challenge.offer(id))
-    const cluster = study.progress.get(id)?.savedCluster
-    if (cluster !== undefined) context.print(context.messages.rollback.savedCluster(cluster))
+    for (const line of describeWayBack(study, context.messages)) context.print(line)
   }
   const owing = report.outcome === 'pass' ? report.labs.filter((result) => owesExperiments(study, result)) : []
   for (const { id } of context.json ? [] : owing) context.print(texts.owesExperiments(id))
@@ -224,7 +236,7 @@ const formatReport = (session: CheckSession, report: CheckReport): string => {
   )
   return [
     format(
-      { ...context, printed, hasNoPoints: study.challenge !== undefined },
+      { ...context, printed, hasNoPoints: !study.workspace.rules.showsPoints },
       others,
       labs,
       study.values,
@@ -252,52 +264,52 @@ const printLab = ({ context, study, printed }: CheckSession, result: LabResult):
   else context.remark(line)
 }
 
-const checkOnce = async (session: CheckSession, options: Options): Promise<CheckReport> => {
-  const { context, open, study, checker, labs } = session
+/** The report as the learner gets it: with the causes, unless a challenge hides them. */
+const explain = async (session: CheckSession, run: Pick<CheckedRun, 'report' | 'began'>): Promise<CheckReport> => {
+  const shown = narrow(session, run.report)
+  if (session.concealed.length === session.labs.length) return shown
+  return concealReport(session.concealed, await session.checks.explain(run, shown))
+}
+
+const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
+  const { context, open, study, checks, labs } = session
   const texts = context.messages.cli.check
-  const isConcealed = session.concealed.length > 0
-  const asked = experimentsOf(session, options.experiments === true)
+  const patiently = { ...context.job, locale: context.locale, waits: true }
+  const asked = experimentsOf(session)
   // Which experiments have to wait would tell where the mistake of a repair is.
   const mustWait =
-    asked &&
-    isConcealed &&
-    study.challenge?.kind === 'repair' &&
-    isMistakeHidden(session, await checker.check(labs, { settle: forLearner, signal: context.job.signal }))
+    asked && labs[0]?.challenge === 'repair' && isMistakeHidden(session, (await checks.run(labs, patiently)).report)
   const experiments = mustWait ? undefined : asked
-  const finder = openDifferenceFinder(open, study, checker)
-  const addWork = learnerReporterOf(context.home, study)
-  const explain = async (report: CheckReport): Promise<CheckReport> => {
-    const shown = narrow(session, report)
-    if (session.concealed.length === labs.length) return shown
-    const explained = await finder.explain(report, shown)
-    const record = shown.outcome === 'pass' ? {} : await readShellRecord(open, checker)
-    return concealReport(session.concealed, await addWork(explained, record))
-  }
   /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
   let shown: CheckReport | undefined
   const onWait = async (sofar: CheckReport): Promise<void> => {
-    if (context.brief && !context.json && shown === undefined) {
-      shown = await explain(sofar)
+    if (
+      context.brief &&
+      !context.json &&
+      shown === undefined &&
+      !(session.options.explain && session.concealed.length > 0)
+    ) {
+      shown = await explain(session, { report: sofar, began: Infinity })
       context.print(formatReport(session, shown))
     }
-    const waiting = isConcealed
-      ? context.messages.challenge.waiting
-      : formatWaiting(context, sofar, forLearner.patience)
+    const waiting =
+      session.concealed.length > 0
+        ? context.messages.challenge.waiting
+        : formatWaiting(context, sofar, forLearner.patience)
     if (waiting === undefined) return
     if (shown === undefined) context.remark(context.paint('accent', waiting))
     else context.job.report({ step: 'wait-for-checks', detail: waiting })
   }
-  const began = Date.now()
   // With experiments, a lab is not done after its plain checks.
   const printsEachLab = labs.length > 1 && experiments === undefined && !context.json
   const onLab = printsEachLab ? (result: LabResult) => printLab(session, result) : undefined
-  const checked = await checkForLearner(context.home, checker, labs, { ...context.job, experiments, onWait, onLab })
-  await requireRunning(open, checked)
+  const run = await checks.run(labs, { ...patiently, experiments, onWait, onLab })
+  await revealCauses(session, run.report)
   const reviewed = session.single ? [] : labs.filter((lab) => !session.concealed.includes(lab))
-  const report = await takeSecondLook(open, study, reviewed, await explain(checked), checker)
+  const report = await checks.review(reviewed, await explain(session, { ...run, began: Infinity }))
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
-  let hasAdvice = await record(session, checked, began)
+  let hasAdvice = await record(session, run)
   for (const lab of labs) {
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
     if (!isNotBegun || !(await lacksDefects(open, lab, context.job.signal))) continue
@@ -305,7 +317,8 @@ const checkOnce = async (session: CheckSession, options: Options): Promise<Check
     hasAdvice = true
   }
   const situation = { labs, study: session.single ? undefined : study, isOverloaded: isHostOverloaded() }
-  const closing = context.json || hasAdvice || isConcealed ? undefined : formatClosing(context, report, situation)
+  const closing =
+    context.json || hasAdvice || session.concealed.length > 0 ? undefined : formatClosing(context, report, situation)
   if (closing !== undefined)
     context.print(`\n${context.paint('accent', wrapText(closing, context.columns).join('\n'))}`)
   return report
@@ -316,35 +329,47 @@ const watchPause = 1000
 
 /** Runs the checks until all pass. It prints the whole report first, then each check whose outcome changed. */
 const watch = async (session: CheckSession): Promise<CheckReport> => {
-  const { context, open, checker, labs } = session
-  const { signal } = context.job
-  const { messages, paint } = context
-  const time = new Intl.DateTimeFormat(context.locale, { timeStyle: 'medium' })
-  const addWork = learnerReporterOf(context.home, session.study)
-  let before: ReadonlyMap<string, string> | undefined
-  for (;;) {
-    const began = Date.now()
-    const whole = await checker.check(labs, { settle: false, signal })
-    if (await hasSittingChanged(context.home, session.study)) throw environmentError('sitting-changed', {})
-    const seen = whole.outcome === 'pass' ? {} : await readShellRecord(open, checker)
-    const report = narrow(session, await addWork(whole, seen, began))
-    const checks = report.labs.flatMap((lab) => lab.checks)
-    const changed = checks.filter(({ id, outcome }) => before?.get(id) !== outcome)
-    if (!context.json && before === undefined) {
-      await requireRunning(open, whole)
+  const { context, checks, labs } = session
+  const {
+    messages,
+    paint,
+    locale,
+    job: { signal }
+  } = context
+  const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' })
+  let last: CheckReport | undefined
+  const outcomeBefore = (id: string) =>
+    last?.labs.flatMap((lab) => lab.checks).find((check) => check.id === id)?.outcome
+  const show = (report: CheckReport): void => {
+    if (last === undefined) {
       context.print(formatReport(session, report))
       if (report.outcome !== 'pass') context.print(paint('quiet', messages.cli.check.watching))
-    } else if (!context.json) {
-      for (const check of changed) {
-        const { title, outcome } = check
-        const cause =
-          outcome === 'fail' && session.concealed.length === 0 ? `\n  ${summarizeFailure(check, context)}` : ''
-        context.print(`${time.format(new Date())}  ${messages.check.outcomes[shownOutcome(check)]}  ${title}${cause}`)
-      }
+      return
     }
-    if (changed.length > 0) await record(session, whole, began)
-    if (report.outcome === 'pass') return report
-    before = new Map(checks.map(({ id, outcome }) => [id, outcome]))
-    await pause(watchPause, signal)
+    for (const check of report.labs
+      .flatMap((lab) => lab.checks)
+      .filter(({ id, outcome }) => outcomeBefore(id) !== outcome)) {
+      const cause =
+        check.outcome === 'fail' && session.concealed.length === 0 ? `\n  ${summarizeFailure(check, context)}` : ''
+      context.print(
+        `${time.format(new Date())}  ${messages.check.outcomes[shownOutcome(check)]}  ${check.title}${cause}`
+      )
+    }
   }
+  await watchChecks<CheckedRun>({
+    signal,
+    run: () => checks.run(labs, { locale, signal }),
+    isOverloaded: isHostOverloaded,
+    onResult: async (run) => {
+      if (last === undefined) await revealCauses(session, run.report)
+      const report = await explain(session, run)
+      if (!context.json) show(report)
+      last = report
+    },
+    note: async (run) => (await record(session, run)) !== undefined,
+    onDone: () => last?.outcome === 'pass',
+    wait: () => pause(watchPause, signal)
+  })
+  if (last?.outcome !== 'pass') throw new Interrupted()
+  return last
 }

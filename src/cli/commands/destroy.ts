@@ -2,11 +2,11 @@ import type { Belonging } from '../../engine/engine.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
 import { removeLostLab, requireLostLab } from '../../lab/machines/lost.ts'
-import { isEndOfExam } from '../../lab/snapshots/snapshot-names.ts'
+import { nameWorkspace } from '../../lab/snapshots/room.ts'
 import { runningAttempt } from '../../lab/store/attempts.ts'
-import { runningChallenge } from '../../lab/store/challenges.ts'
-import { readJournal } from '../../lab/store/journal.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readAllLines } from '../../lab/store/journal.ts'
+import { listWorkspaces, readRecord } from '../../lab/store/record.ts'
+import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 import { table } from '../output/table.ts'
@@ -41,12 +41,13 @@ export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (co
     : undefined
   const belongings = engine === undefined ? await fetchBelongings(context.lab) : await engine.belongings()
   list(context, belongings)
-  const journal = await readJournal(context.home).catch(() => [])
+  const journal = await readAllLines(context.home).catch(() => [])
   const exam = runningAttempt(journal)?.exam
-  const saved = record?.snapshots.find(({ name }) => isEndOfExam(name))
-  if (runningChallenge(journal)) context.remark(context.paint('warning', messages.challenge.destroy))
-  else if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
-  else if (saved !== undefined) context.remark(context.paint('warning', messages.exam.destroySaved(saved.name)))
+  const others = (record ? listWorkspaces(record) : []).flatMap(({ id }) =>
+    id === courseWorkspace ? [] : nameWorkspace(id, journal)
+  )
+  if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
+  else if (others.length > 0) context.remark(context.paint('warning', messages.workspace.destroy(others)))
   if (!(await confirm(context, messages.cli.destroy.question))) return 1
   if (record !== undefined) await destroy(context.lab, context.job)
   if (engine !== undefined) await engine.removeAll(context.job)

@@ -1,64 +1,21 @@
 import { isInDesk } from '../../common/desk.ts'
-import { callError, environmentError } from '../../common/errors.ts'
+import { callError } from '../../common/errors.ts'
 import { shownDate } from '../../course/grading/due.ts'
 import { findExam } from '../../course/grading/exam.ts'
-import { loadCourse } from '../../course/load/loader.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
-import { beginExam, endSitting, saveExam } from '../../lab/exam/exam.ts'
-import { requireRecord, withLab } from '../../lab/machines/session.ts'
-import { sittingKey } from '../../lab/snapshots/snapshot-names.ts'
-import { snapshotBackups } from '../../lab/store/backups.ts'
-import { isHeld, readBriefing } from '../../lab/store/classroom.ts'
-import { removeFile } from '../../lab/store/files.ts'
-import { appendJournal } from '../../lab/store/journal.ts'
+import { beginExam, endExam, isExamOpen } from '../../lab/exam/exam.ts'
+import { requireRecord } from '../../lab/machines/session.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
-import { readRecord } from '../../lab/store/record.ts'
 import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
-import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { tellSolving } from '../machines/switch.ts'
 import { askLine, confirm, discardTypedKeys } from '../output/confirm.ts'
 
-const prepare = async (context: CliContext, exam: ScheduledExam, extraMinutes?: number): Promise<void> => {
-  const { job, messages } = context
-  const course = await loadCourse(context.courseFolder)
-  context.remark(messages.exam.preparing)
-  await withLab(context.lab, 'exclusively', job, (open) =>
-    beginExam(open, course, exam, job, {
-      extraMinutes,
-      onSolve: (lab, task) => context.remark(messages.cli.goto.solving(lab.id, task))
-    })
-  )
-}
-
-const finish = async (context: CliContext, { attempts }: Study, exam: ScheduledExam): Promise<void> => {
-  const { home, job, messages } = context
-  const stop = async (): Promise<void> => {
-    if (attempts.get(exam.id)?.stoppedAt === undefined)
-      await appendJournal(home, { event: 'exam-stopped', exam: exam.id })
-  }
-  if (isInDesk()) {
-    await stop()
-    const { sitting = 1 } = attempts.get(exam.id) ?? {}
-    if (isHeld(await readBriefing(home), exam.id, sitting)) context.remark(messages.exam.waiting)
-    while (isHeld(await readBriefing(home), exam.id, sitting)) await pause(1000, job.signal)
-    // For the case that the exam is reopened.
-    await snapshotBackups(home, 'save', sittingKey(exam.id, sitting))
-  }
-  if ((await readRecord(home)) === undefined) {
-    await stop()
-    await appendJournal(home, { event: 'exam-ended', exam: exam.id })
-    throw environmentError('exam-destroyed', {})
-  }
-  // A drill that still runs ends with the exam, and counts nothing.
-  await removeFile(home.drill)
-  await withLab(context.lab, isInDesk() ? 'to-replace' : 'exclusively', job, async (open) => {
-    const saved = isInDesk() || open.record.homework === undefined ? open : await saveExam(open, exam, job)
-    if (!isInDesk()) await stop()
-    context.remark(messages.exam.returning)
-    await endSitting(saved, exam, job)
-  })
+const prepare = (context: CliContext, exam: ScheduledExam, extraMinutes?: number): Promise<void> => {
+  context.remark(context.messages.exam.preparing)
+  return beginExam(context.lab, exam, context.job, { extraMinutes, onSolve: tellSolving(context) })
 }
 
 const show = (context: CliContext, { course, attempts }: Study, state: ExamState | undefined): void => {
@@ -93,7 +50,7 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
   if (wantsEnd && (state === undefined || study.exam === undefined)) throw callError('exam-none-running', {})
   if (state?.kind === 'over' || (state?.kind === 'running' && wantsEnd)) {
     if (state.kind === 'running' && !(await confirm(context, texts.endQuestion(state.minutesLeft)))) return false
-    await finish(context, study, state.exam)
+    await endExam(context.lab, state.exam, context.job, (stage) => context.remark(texts[stage]))
     show(context, study, { exam: state.exam, kind: 'done' })
     return true
   }
@@ -107,19 +64,16 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
         context.columns
       ).join('\n')
     )
-    if (study.challenge) context.remark(context.messages.challenge.endsForExam)
     if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
     await prepare(context, state.exam, extraMinutes)
-  } else if (state?.kind === 'running' && (await requireRecord(context.lab)).homework === undefined)
+  } else if (state?.kind === 'running' && !isExamOpen(await requireRecord(context.lab), state.exam))
     await prepare(context, state.exam)
   show(context, study, (await read()).state)
   return true
 }
 
 /** Begins or ends the exam for the terminal UI, which has been left for that. @returns the lab to open next */
-export const betweenUis = async (called: CliContext): Promise<string | undefined> => {
-  // `--yes` was for the setup: it must not start or end an exam.
-  const context = { ...called, yes: false }
+export const betweenUis = async (context: CliContext): Promise<string | undefined> => {
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const study = await openStudy(context.home, context.courseFolder)
   const kind = presentExam(study, Date.now())?.kind
@@ -146,7 +100,7 @@ const command =
       throw callError('class-number', { name: '--extra-minutes', least: 0, most: 1440 })
     const study = await openStudy(context.home, context.courseFolder)
     const state = presentExam(study, Date.now())
-    const isPrepared = state?.kind === 'running' && (await requireRecord(context.lab)).homework !== undefined
+    const isPrepared = state?.kind === 'running' && isExamOpen(await requireRecord(context.lab), state.exam)
     if (!wantsEnd && (state === undefined || state.kind === 'planned' || isPrepared)) {
       show(context, study, state)
       return 0

@@ -1,26 +1,49 @@
 import { callError } from '../../common/errors.ts'
-import { type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { isOfQuestions } from '../../course/course.ts'
 import type { StartKind } from '../../lab/rollback/way-to-start.ts'
 import { labToResumeForFree } from '../../lab/study/resume.ts'
-import { labToWorkOn, noteOpened, openStudy, type Study } from '../../lab/study/study.ts'
+import {
+  findSwitchFor,
+  isLabAtHand,
+  noteOpened,
+  openStudy,
+  requireOpenableLab,
+  type Study
+} from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
+import { switchForLab } from '../machines/switch.ts'
 
-/** `quorate goto LAB [--needed]`: brings the controllers to where a lab starts. `--needed` alone takes the lab to go on with. */
+/**
+ * `quorate goto LAB [--needed]`: brings the controllers to where a lab starts. A lab of another workspace comes back as the
+ * learner has left it. `--needed` alone takes the lab to go on with.
+ */
 export const run: CommandHandler<[string | undefined, { readonly needed?: boolean }?]> = async (
   context,
   named,
   options
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const labId = named ?? (options?.needed ? labToResumeForFree(study.course, study.journal) : undefined)
+  const labId = named ?? (options?.needed ? labToResumeForFree(study.whole.course, study.whole.journal) : undefined)
   if (labId === undefined) throw callError('argument-missing', { name: 'lab' })
-  return bringTo(context, study, labToWorkOn(study, labId), options?.needed ? 'needed' : 'earlier')
+  return bringTo(context, study, labId, options?.needed ? 'needed' : 'earlier')
 }
 
 /** Asks, then brings the controllers to where a lab starts. A lab of questions leaves them as they are. */
-export const bringTo = async (context: CliContext, study: Study, lab: CourseLab, how: StartKind): Promise<number> => {
+export const bringTo = async (context: CliContext, before: Study, id: string, how: StartKind): Promise<number> => {
   const texts = context.messages.cli.goto
+  const lab = requireOpenableLab(before, id)
+  // `reset` is about the work that the learner sees, which may be a challenge.
+  const study = how === 'reset' && isLabAtHand(before, lab) ? before : await switchForLab(context, before, lab)
+  const { timeline, current } = study
+  const isNew = findSwitchFor(before, lab)?.isNew === true
+  const isWhereLeft = timeline.present.labs[id] !== undefined || current.id === id
+  if (study !== before && (isNew || (how !== 'reset' && isWhereLeft))) {
+    await noteOpened(context.home, study, lab)
+    if (context.json) context.printJson({ lab: id })
+    else context.print(isNew ? texts.done(id) : context.messages.workspace.resumed(id))
+    return 0
+  }
   if (isOfQuestions(lab)) {
     await noteOpened(context.home, study, lab)
     if (context.json) context.printJson({ lab: lab.id })

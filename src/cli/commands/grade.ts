@@ -1,13 +1,13 @@
 import { requireWritable, writeOut } from '../../common/out-file.ts'
-import { drillsToGrade, gradeExamined, labsToGrade, studyToGrade } from '../../grade/hand-in/examine.ts'
+import { gradeExamined, listExamValues, sumGrade } from '../../grade/hand-in/examine.ts'
+import { gradePlan, sumUpResults } from '../../grade/hand-in/hand-in.ts'
+import { planGrading } from '../../grade/hand-in/plan.ts'
 import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
 import { readStudent } from '../../grade/submission/student.ts'
-import { openStudy } from '../../lab/study/study.ts'
-import { gradesChallenges } from '../../score/challenges.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { gradeLabs } from '../grading/grade-labs.ts'
 import { gradeText } from '../grading/grade-text.ts'
+import { listenToGrade } from '../grading/hand-in-output.ts'
 
 interface Options {
   readonly out?: string
@@ -20,30 +20,29 @@ interface Options {
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, { out, format }) => {
   const { home, locale, messages } = context
-  const study = await studyToGrade(home, await openStudy(home, context.courseFolder), labIds)
-  const labs = labsToGrade(study, labIds)
-  const drills = await drillsToGrade(study, labIds)
+  const plan = await planGrading(context, labIds)
+  const { study, drills } = plan
   // Before grading, which takes minutes: the ending of the file may be wrong.
   const chosen = out === undefined ? format : formatFor(out, format)
   if (out !== undefined) await requireWritable(out)
-  return gradeLabs(context, { study, labs }, async (examined) => {
-    const grade = await gradeExamined(context, study, labs, examined, drills, {
-      hasChallenges: gradesChallenges(study.course, labIds)
-    })
+  return gradePlan(context, plan, listenToGrade(context), async (results) => {
+    const examined = sumUpResults(results)
+    const grade = await gradeExamined(home, plan, examined)
     const student = study.briefing?.student ?? (await readStudent(home))
     const document = buildDocument({
       ...(student !== undefined && { student }),
-      grade,
+      grade: { ...grade, ...sumGrade(plan, grade) },
       report: examined.report,
       course: study.course,
       values: study.values,
+      examValues: listExamValues(plan),
       locale,
       drills: { all: drills, messages },
       at: examined.at
     })
     if (out !== undefined && chosen !== undefined) await writeOut(out, writeGrade(chosen, document, messages, locale))
     show(context, document, out, chosen)
-    return document.credit < document.possible ? 1 : 0
+    return grade.credit < grade.possible ? 1 : 0
   })
 }
 

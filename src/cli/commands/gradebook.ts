@@ -5,7 +5,7 @@ import { heaviest } from '../../grade/finding.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
 import { parseRoster, type Roster } from '../../grade/gradebook/roster.ts'
-import { labsToGrade } from '../../grade/hand-in/examine.ts'
+import { labsToGrade } from '../../grade/hand-in/plan.ts'
 import {
   type Filled,
   fillBrightspace,

@@ -3,11 +3,13 @@ import { shownDate } from '../../course/grading/due.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
-import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
+import { describeLabWork, resultsOf } from '../../lab/challenge/text.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
+import { describeWorkspaces, listWholeCourse, summarizeWorkspaces } from '../../lab/study/overview.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
 import { listLocks, showState } from '../../score/progress.ts'
+import { sumPresentTotal } from '../../score/total.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { table } from '../output/table.ts'
@@ -15,7 +17,8 @@ import { table } from '../output/table.ts'
 /** `quorate labs`: lists the labs with the learner's progress. */
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, paint } = context
-  const study = await openStudyToRead(context)
+  const study = listWholeCourse(await openStudyToRead(context))
+  const total = sumPresentTotal(study.whole)
   const { course, progress, current, values } = study
   const exams = examsOf(course).map((exam) => stateOfExam(study, exam, Date.now()))
   const localization = new Localization({ ...context, values })
@@ -37,6 +40,8 @@ export const run: CommandHandler<[]> = async (context) => {
         opens: course.file.grading?.opens?.[lab.id],
         ...(lab.hasSheet && { challenges: resultsOf(study, lab.id) })
       })),
+      total: { points: total.credit, possible: total.possible },
+      workspaces: summarizeWorkspaces(study),
       ...(exams.length > 0 && {
         exams: exams.map(({ exam: { id, labs, drills, opens, closes }, kind, ...rest }) => ({
           id,
@@ -72,13 +77,13 @@ export const run: CommandHandler<[]> = async (context) => {
         lab.id,
         localization.text(lab.title),
         paint(tones[state], texts.states[state]),
-        study.challenge ? '' : texts.points(at?.pointsNow ?? 0, lab.points),
+        texts.points(at?.pointsNow ?? 0, lab.points),
         paint('quiet', texts.minutes(lab.minutes)),
         dateOfLab(study, lab.id, context) ?? ''
       ]
     })
   ).flatMap((line, index) => {
-    const results = describeResults(resultsOf(study, course.labs[index]?.id ?? ''), context)
+    const results = describeLabWork(study, course.labs[index]?.id ?? '', context)
     return results === '' ? line : [line, `     ${paint('quiet', results)}`]
   })
   const examLines = exams.map((state) => {
@@ -98,7 +103,9 @@ export const run: CommandHandler<[]> = async (context) => {
       ...(locks.length === 0 ? [] : [...locks, texts.aboutLocks].map((line) => paint('quiet', line))),
       ...(offersProductionPage(study) ? [paint('quiet', texts.production)] : []),
       ...better,
-      ...examLines
+      ...examLines,
+      messages.workspace.total(total),
+      ...describeWorkspaces(study, messages).map((line) => paint('accent', line))
     ].join('\n')
   )
   return 0

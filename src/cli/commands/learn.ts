@@ -5,13 +5,15 @@ import { readLiveDrill } from '../../lab/store/drill.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
 import { readPlaces } from '../../lab/store/places.ts'
 import { readRecord } from '../../lab/store/record.ts'
-import { labToWorkOn, openStudy, requireCourseLab } from '../../lab/study/study.ts'
+import { findSwitchFor, isLabAtHand, openStudy, requireCourseLab, requireOpenableLab } from '../../lab/study/study.ts'
 import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
 import { type Paint, paintFor } from '../../terminal/paint.ts'
-import { type ToChallenge, toExam } from '../../tui/frame/switch-request.ts'
+import type { SwitchRequest, SwitchTarget } from '../../tui/frame/switch-request.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { commandNames } from '../help-groups.ts'
+import { switchForLab } from '../machines/switch.ts'
+import { askLine, confirm } from '../output/confirm.ts'
 
 /** Whether the UI can be drawn: on a terminal, and not when JSON is asked for. */
 export const canShowUi = ({ interactive, json }: CliContext): boolean =>
@@ -28,21 +30,53 @@ interface Opening {
   readonly mouse?: boolean | undefined
 }
 
-/** Opens the terminal UI. It is left and opened again at the start and at the end of an exam or a challenge. */
+/** Opens the workspace of a lab. Building a new one can take minutes, so the learner is asked. @returns whether it is open */
+const openHomework = async (context: CliContext, id: string): Promise<boolean> => {
+  const study = await openStudy(context.home, context.courseFolder)
+  const lab = requireOpenableLab(study, id)
+  if (findSwitchFor(study, lab)?.isNew && !(await confirm(context, context.messages.workspace.buildQuestion(id))))
+    return false
+  await switchForLab(context, study, lab)
+  return true
+}
+
+/** Changes the workspace while the UI is closed. A failure is shown, and the UI opens again. @returns the lab to open next */
+const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promise<string | undefined> => {
+  // `--yes` was for the setup: it must not begin or end anything.
+  const context = { ...called, yes: false }
+  const { messages } = context
+  if (target === 'follow') return undefined
+  if (target === 'exam') return (await import('./exam.ts')).betweenUis(context)
+  // The learner has to read what the last mistake was, before the UI covers it.
+  let hasNews = true
+  try {
+    if (target !== 'end' && 'homework' in target)
+      return (await openHomework(context, target.homework)) ? target.homework : undefined
+    hasNews = await (await import('./challenge.ts')).betweenUis(context, target)
+  } catch (error) {
+    if (!(error instanceof QuorateError) || context.job.signal.aborted) throw error
+    const { message, fix } = error.render(messages)
+    context.remark(messages.cli.sentences([message, fix]))
+  }
+  if (hasNews) await askLine(context, messages.exam.goOn)
+  return undefined
+}
+
+/** Opens the terminal UI. It is left and opened again for each switch of the workspace. */
 export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
   let context = called
   const lock = await acquireUi(context.home.uiLock, context.lab.command)
   try {
     for (let opening = first; ; ) {
       const end = await showOnce(context, opening)
-      if (typeof end === 'number' && end !== toExam) return end
-      if (typeof end !== 'number')
-        context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
-      const lab =
-        typeof end === 'number'
-          ? await (await import('./exam.ts')).betweenUis(context)
-          : await (await import('./challenge.ts')).betweenUis(context, end.request)
-      opening = { ...first, lab, beginsWithSetup: false, drills: undefined }
+      if (typeof end === 'number') return end
+      context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
+      opening = {
+        ...first,
+        lab: await switchBetweenUis(context, end.target),
+        beginsWithSetup: false,
+        drills: undefined
+      }
     }
   } finally {
     await lock.release()
@@ -52,7 +86,7 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
 const showOnce = async (
   context: CliContext,
   { lab: labId, beginsWithSetup, drills, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
-): Promise<number | ToChallenge> => {
+): Promise<number | SwitchRequest> => {
   const { home, courseFolder, locale, messages } = context
   const { signal } = context.job
   // Ink reads this variable, too.
@@ -64,10 +98,10 @@ const showOnce = async (
     readPlaces(home)
   ])
   const { color, unicode, links } = context.paint
-  // The checks must not run on controllers that are not those of the challenge.
-  if (study.challenge?.isReady === false) return { request: 'end', locale }
   const wanted = labId ?? (study.challenge && !study.closed.has(study.challenge.lab) ? study.challenge.lab : undefined)
-  const lab = wanted === undefined ? undefined : labToWorkOn(study, wanted).id
+  const asked = wanted === undefined ? undefined : requireOpenableLab(study, wanted)
+  if (asked && !isLabAtHand(study, asked)) return { target: { homework: asked.id }, locale }
+  const lab = asked?.id
   const setup = beginsWithSetup ? (context.yes ? 'agreed' : 'ask') : undefined
   return await openUi({
     home,

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { classFile } from '../../class/store.ts'
 import { deskPrefix, isInDesk } from '../../common/desk.ts'
-import { callError } from '../../common/errors.ts'
+import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
@@ -11,11 +11,12 @@ import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { askForHelp, refuseHelpInExam } from '../../lab/actions/help.ts'
+import { requireHelp, takeHelp } from '../../lab/actions/help.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { agreeToHelp } from '../course/help-price.ts'
 import { withOutcomesAtEnd, withOwnOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -98,9 +99,10 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
   const isHelp = lab.challenge !== undefined && !isSheet
-  if (isHelp) refuseHelpInExam(study, lab)
+  if (isHelp) requireHelp(study, lab)
   const written = onPage(await (isSheet ? readSheet : readLesson)(lab, context.locale), page, lab.id)
-  if (isHelp) await askForHelp(context.home, study, lab, 'lesson')
+  if (isHelp && !(await agreeToHelp(context, study, lab, 'lesson'))) throw new Interrupted()
+  if (isHelp) await takeHelp(context.home, study, lab, 'lesson')
   const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,

@@ -3,7 +3,9 @@ import { snapshotSummaries } from '../../lab/machines/status.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
 import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import { describeWorkspaces } from '../../lab/study/overview.ts'
 import { openStudy } from '../../lab/study/study.ts'
+import { deleteWorkspace, requireParkedWorkspace, withSwitch } from '../../lab/workspace/switch.ts'
 import { listWork } from '../../score/work.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
@@ -14,7 +16,8 @@ import { table } from '../output/table.ts'
 export const list: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
   const record = await requireRecord(context.lab)
-  const { course, timeline } = await openStudy(context.home, context.courseFolder)
+  const study = await openStudy(context.home, context.courseFolder)
+  const { course, timeline } = study
   if (context.json) {
     const withContents = <T extends { readonly name: string }>(summary: T) => {
       const holds = timeline.milestones.find(({ name }) => name === summary.name)?.holds
@@ -33,6 +36,7 @@ export const list: CommandHandler<[]> = async (context) => {
     describeContents(course, holds, messages) + (before ? paint('quiet', ` · ${messages.rollback.before(before)}`) : '')
   ])
   context.print(rows.length === 0 ? messages.cli.snapshot.none : table(rows).join('\n'))
+  for (const line of describeWorkspaces(study, messages)) context.remark(line)
   return 0
 }
 
@@ -58,8 +62,19 @@ export const restore: CommandHandler<[string]> = async (context, name) => {
   return act(context, 'restore', name)
 }
 
-/** `quorate snapshot delete NAME` */
-export const remove: CommandHandler<[string]> = async (context, name) => {
+const removeWorkspace = async (context: CliContext, name: string): Promise<number> => {
+  const words = context.messages.workspace
+  const id = await requireParkedWorkspace(context.lab, name)
+  if (!(await confirm(context, words.deleteQuestion(name)))) return 1
+  await withSwitch(context.lab, context.job, (open) => deleteWorkspace(open, id))
+  if (context.json) context.printJson({ name })
+  else context.print(words.deleted(name))
+  return 0
+}
+
+/** `quorate snapshot delete NAME [--workspace]` */
+export const remove: CommandHandler<[string, { readonly workspace?: boolean }?]> = async (context, name, options) => {
+  if (options?.workspace) return removeWorkspace(context, name)
   checkAct(await requireRecord(context.lab), { kind: 'delete', name })
   const { course, timeline } = await openStudy(context.home, context.courseFolder)
   const holds = timeline.milestones.find((milestone) => milestone.name === name)?.holds

@@ -1,12 +1,12 @@
 import { callError, exitCodeOf } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import type { SolveEnd } from '../../lab/rollback/solve-lab.ts'
-import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
+import { openStudy, requireOpenableLab, requireSolution, requireTask } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
+import { switchForLab } from '../machines/switch.ts'
 import { sayWrapped } from '../output/say.ts'
 
 const describeFailure = (
@@ -36,12 +36,12 @@ export const run: CommandHandler<[string, string | undefined, { readonly fromSta
   { fromStart = false } = {}
 ) => {
   const texts = context.messages.cli.solve
-  const study = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(study, labId)
+  const before = await openStudy(context.home, context.courseFolder)
+  const lab = requireOpenableLab(before, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
-  if (isInExam(study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
-  if (study.challenge) throw callError('challenge-no-solution', {})
+  requireSolution(before, lab.id)
   const only = task && requireTask(lab, task).id
+  const study = await switchForLab(context, before, lab)
   const result = await askAndChange(context, { kind: 'solve', lab: lab.id, task: only, fromStart })
   if (result?.solution === undefined) return 1
   const { solved, end } = result.solution

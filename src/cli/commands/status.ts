@@ -2,6 +2,9 @@ import type { HostServices } from '../../lab/host-services/host-services.ts'
 import { findLostLabs } from '../../lab/machines/lost.ts'
 import { describeLostLab, summarizeLostLab } from '../../lab/machines/lost-text.ts'
 import { type LabStatus, readLabStatus, type StatusDocument } from '../../lab/machines/status.ts'
+import { describeWorkspaces, summarizeWorkspaces } from '../../lab/study/overview.ts'
+import { openStudy } from '../../lab/study/study.ts'
+import { sumPresentTotal } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
@@ -10,11 +13,27 @@ import { table } from '../output/table.ts'
 /** `quorate status`: shows engine, controllers, addresses, snapshots and services of the lab host. */
 export const run: CommandHandler<[]> = async (context) => {
   await remarkOnInterruption(context)
-  const [status, lost] = await Promise.all([readLabStatus(context.lab), findLostLabs(context.lab)])
+  const [status, lost, study] = await Promise.all([
+    readLabStatus(context.lab),
+    findLostLabs(context.lab),
+    // The state of the machines is needed most where the course or the journal cannot be read.
+    openStudy(context.home, context.courseFolder).catch(() => undefined)
+  ])
   if (context.json)
-    context.printJson({ ...status.document, ...(lost.length > 0 && { lost: lost.map(summarizeLostLab) }) })
+    context.printJson({
+      ...status.document,
+      workspaces: study && summarizeWorkspaces(study),
+      ...(lost.length > 0 && { lost: lost.map(summarizeLostLab) })
+    })
   else {
     context.print(statusText(context, status))
+    if (study)
+      context.print(
+        [
+          context.messages.workspace.total(sumPresentTotal(study.whole)),
+          ...describeWorkspaces(study, context.messages)
+        ].join('\n')
+      )
     for (const { message, fix } of lost.map((lab) => describeLostLab(lab, context.messages)))
       context.print(`${context.paint('warning', message)}\n${fix}`)
   }

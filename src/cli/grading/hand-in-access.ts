@@ -1,10 +1,11 @@
 import type { Job } from '../../common/job.ts'
+import { findInterrupted, previewHandIn } from '../../grade/hand-in/hand-in.ts'
 import { parseStudent } from '../../grade/submission/student.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { paintFor } from '../../terminal/paint.ts'
 import type { HandInAccess } from '../../tui/frame/ui.ts'
-import { findInterrupted, previewHandIn, submitLabs } from '../commands/submit.ts'
 import type { CliContext } from '../context.ts'
+import { handInAndTell } from './hand-in-output.ts'
 
 /** The context of a command whose output the terminal UI shows. */
 const inUi = (context: CliContext, language: Language, job: Job): CliContext => ({
@@ -28,10 +29,9 @@ export const handInAccess = (context: CliContext): HandInAccess => ({
       lines.push(line)
       onLine(line)
     }
-    await submitLabs(
+    await handInAndTell(
       { ...inUi(context, language, job), print, remark: onLine },
-      resume ? [] : labs,
-      { student: parseStudent(student), resume },
+      { labs: resume ? [] : labs, student: parseStudent(student), resume },
       (line) => remarks.push(line)
     )
     return [...lines, ...remarks, ...(process.env['QUORATE_LAUNCHER'] ? [words.copiedLater] : []), words.send]

@@ -11,14 +11,14 @@ import { namesIn } from '../../course/load/sources.ts'
 import { withPlaceholders } from '../../course/variables.ts'
 import { locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
-import { challengeRunning, type Study } from '../../lab/study/study.ts'
+import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 import { buildSite, indexFile, listUntaught, markOfEdition } from './site.ts'
 
 /** @throws call errors where a learner would get what an exam, a challenge or a class holds back */
 const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boolean): void => {
   if (isInDesk()) throw callError('site-on-desk', {})
-  if (challenge !== undefined) throw challengeRunning(challenge)
+  if (challenge !== undefined) throw callError('site-in-challenge', {})
   const open = exam ?? examsOf(course).find((other) => hasAnswers && isOpenAt(other, Date.now()))
   if (open !== undefined) throw callError('site-in-exam', { exam: open.id })
   if (hasAnswers && course.file.grading?.exam !== undefined) throw callError('site-of-exam', {})

@@ -70,14 +70,14 @@ const grading = z
     exams: z
       .array(scheduledExam)
       .optional()
-      .describe('Exams at set times, each with a grade of its own beside the labs'),
+      .describe('Exams at set times, each with a column of its own beside the labs'),
     hintCost: percent
       .default(0)
       .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
     counts: z
       .enum(['newest', 'best'])
       .optional()
-      .describe('Which of several results of a student in one lab counts; the newest by default'),
+      .describe('Which of several results of a student in one lab counts; the best by default'),
     minVersion: quorateVersion
       .optional()
       .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
@@ -100,6 +100,10 @@ const grading = z
       })
       .optional()
       .describe('Challenges as homework. Without this, their results are shown, but give no points'),
+    withheldPoints: z
+      .record(id, z.number().min(0))
+      .optional()
+      .describe('Set by Quorate in the course of a desk: the points of the exams that the desk does not get'),
     late: z
       .strictObject({
         due: moment,

@@ -16,6 +16,9 @@ import { readShellRecord } from '../../lab/explaining/shell-record.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { earlierFile } from '../../lab/store/earlier.ts'
+import { writeJson } from '../../lab/store/files.ts'
+import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
@@ -88,7 +91,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
   const { course } = study
   const earlierLabs = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isOfQuestions(other))
   await reachStart(run, lab, isStandalone(course, lab) ? neededFor(course, lab) : earlierLabs)
-  await rm(context.home.earlier, { force: true })
+  await rm(earlierFile(context.home, courseWorkspace), { force: true })
   const pages = await readPages(lab)
   const prepared: PreparedPage[] = []
   let before = await withLab(context, 'to-read', job, (open) => takeInventory(open, lab))
@@ -96,7 +99,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
     if (task === undefined) continue
     run.onPart(lab, { kind: 'page', name: heading })
     const [done, snapshot] = [pages.slice(0, index + 1), `page-${lab.id}-${index}-${Date.now()}`]
-    const earlier = await readFile(context.home.earlier, 'utf8').catch(() => undefined)
+    const earlier = await readFile(earlierFile(context.home, courseWorkspace), 'utf8').catch(() => undefined)
     if (hasWork(steps, study.values))
       await withLab(context, 'exclusively', job, async (open) => {
         await saveSnapshot(open, snapshot, job)
@@ -149,8 +152,8 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
   const before = afterBoot.get(page) ?? (await withLab(context, 'to-read', job, (open) => takeInventory(open, lab)))
   afterBoot.set(page, before)
   await (page.earlier === undefined
-    ? rm(context.home.earlier, { force: true })
-    : writeFile(context.home.earlier, page.earlier))
+    ? rm(earlierFile(context.home, courseWorkspace), { force: true })
+    : writeJson(earlierFile(context.home, courseWorkspace), JSON.parse(page.earlier)))
   const edits = harmless.map(
     ({ node, file, line }): Step => ({
       kind: 'run',

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { examRunning, type Study } from '../../lab/study/study.ts'
+import { requireFreedomToLeave, type Study } from '../../lab/study/study.ts'
 import type { DrillRecording } from '../judge/recording.ts'
 import { drawIncident, type Incident, latestShift } from '../judge/shift.ts'
 import type { DrillOverview } from './overview.ts'
@@ -13,10 +13,10 @@ import { isOfDrill, readRecordings } from './recordings.ts'
  */
 export const nextIncident = async (
   home: Home,
-  { exam }: Study,
+  study: Study,
   { drills, standings }: DrillOverview
 ): Promise<Incident> => {
-  if (exam !== undefined) throw examRunning(exam)
+  requireFreedomToLeave(study)
   const withFaults = drills.all
     .map((drill, index) => ({ drill, missing: standings[index]?.missingLabs ?? [] }))
     .filter(({ drill }) => drill.causes.some(({ kind }) => kind === 'fault'))

@@ -58,6 +58,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     submission: {
       ...submission,
       labs: labs.map(labId),
+      workspaces: submission.workspaces?.map((workspace) => ({ ...workspace, labs: workspace.labs.map(labId) })),
       experiments: experiments.map(withCheck),
       witnesses: witnesses?.map(withCheck),
       excuses: excuses?.map(withCheck),

@@ -46,7 +46,7 @@ export const listCandidates = <T extends GradedFile>(
   results: readonly Result<T>[],
   counts: Counts | undefined
 ): readonly Result<T>[] =>
-  counts === 'best'
+  counts !== 'newest'
     ? results
     : [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
 
@@ -54,7 +54,7 @@ export const listCandidates = <T extends GradedFile>(
 export const findCounted = <T extends GradedFile>(
   files: readonly T[],
   id: string,
-  counts: Counts = 'newest'
+  counts: Counts = 'best'
 ): (Result<T> & { readonly findings: readonly Finding[] }) | undefined => {
   const results = listResults(files, id)
   const [newest] = results

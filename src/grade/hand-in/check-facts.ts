@@ -12,6 +12,7 @@ import { servicesOfCheck } from '../../course/used-services.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
+import { withProbeRun } from '../../lab/checking/evidence.ts'
 import { requireRunning } from '../../lab/checking/require-running.ts'
 import { HostWatch, isEngineLost } from '../../lab/experiment/host-watch.ts'
 import { openDifferenceFinder } from '../../lab/explaining/differences.ts'
@@ -41,9 +42,8 @@ const checkOnce = async (lab: OpenLab, { study, labs, locale, job }: FactOptions
   const reader = new FactsReader(lab.controllers, slownessOf(lab))
   const checker = openChecker(lab, study, locale)
   let looks: Submission['looks'] = []
-  const onProbeRun = ({ at, sections, nodes }: RecordedProbeRun): void => {
-    const others = looks.filter((earlier) => !earlier.sections.every((name) => sections.includes(name)))
-    looks = [...others, { at, sections: [...sections], nodes }]
+  const onProbeRun = (probeRun: RecordedProbeRun): void => {
+    looks = withProbeRun(looks, probeRun)
   }
   try {
     job.report({ step: 'run-checks' })

@@ -21,6 +21,11 @@ export const describeLostPoints = (grade: Grade, report: CheckReport, language: 
     const reductions = whyLess(messages, { ...item, title: '' })
     if (item.kind === 'drill' && item.points < item.possible)
       return messages.check.statements([words.lostBy.drills, ...reductions])
+    if (item.kind === 'challenge' && item.outcome !== 'pass' && item.outcome !== 'not-yet')
+      return messages.check.statements([
+        messages.challenge.lostBy[item.outcome === 'error' ? 'evidence' : 'checks'],
+        ...reductions
+      ])
     if (item.outcome === 'wrong' || item.outcome === 'unanswered') return words.lostBy[item.outcome]
     return item.points > 0 ? messages.check.statements(reductions) : words.lostBy.notBegun
   }

@@ -1,5 +1,6 @@
 // What a learner should know before a hand-in.
 
+import type { Plan } from '../../check/plan/plan.ts'
 import { planExperiments } from '../../check/plan/plan.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportLabs } from '../../check/report.ts'
@@ -13,6 +14,8 @@ import { challengesPart } from '../../score/challenges.ts'
 import type { LabGrade } from '../../score/grade.ts'
 import type { LabProgress } from '../../score/progress.ts'
 import { hundredths } from '../../score/reductions.ts'
+import { sumPresentTotal } from '../../score/total.ts'
+import type { Stop } from './plan.ts'
 
 const openPointsOf = (
   lab: CourseLab,
@@ -37,7 +40,8 @@ export const describeOpenPoints = (
   study: Study,
   labs: readonly CourseLab[],
   messages: Messages,
-  others: readonly Pick<LabGrade, 'id' | 'credit' | 'possible'>[] = []
+  others: readonly Pick<LabGrade, 'id' | 'credit' | 'possible'>[] = [],
+  isWhole = false
 ): readonly string[] => {
   const words = messages.handIn
   const known = labs.flatMap((lab) => {
@@ -47,16 +51,18 @@ export const describeOpenPoints = (
   if (known.length === 0) return []
   const sumOf = (key: 'credit' | 'possible'): number => others.reduce((sum, part) => sum + part[key], 0)
   const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, sumOf('credit')))
+  const possible = known.reduce((sum, { lab }) => sum + lab.points, sumOf('possible'))
+  const total = sumPresentTotal(study)
   const open = known.flatMap(({ lab, progress }) => openPointsOf(lab, progress, messages))
   const solved = known
     .flatMap(({ lab, progress }) => lab.checks.filter(({ task }) => progress.solved.includes(task)))
     .reduce((sum, check) => sum + check.points, 0)
-  for (const { id, credit, possible } of others.filter((part) => part.credit < part.possible)) {
+  for (const { id, credit, possible: most } of others.filter((part) => part.credit < part.possible)) {
     const describe = id === challengesPart ? messages.challenge.openPoints : words.parts.drills
-    open.push(`  ${words.openIn({ lab: id, parts: [describe(hundredths(possible - credit))] })}`)
+    open.push(`  ${words.openIn({ lab: id, parts: [describe(hundredths(most - credit))] })}`)
   }
   return [
-    words.expected({ points, possible: known.reduce((sum, { lab }) => sum + lab.points, sumOf('possible')) }),
+    words.expected(isWhole ? { points: total.credit, possible: total.possible } : { points, possible }),
     ...(solved > 0 ? [words.solved(solved)] : []),
     ...(open.length > 0 ? [words.open, ...open] : []),
     ...(labs.some(({ checks }) => checks.some(isBehaviour)) ? [words.experiments] : [])
@@ -80,24 +86,31 @@ export const describeBetterStates = (
     return better === undefined || isOnTrack ? [] : handIn.better({ lab: id, now: pointsNow, ...better })
   })
 
-/** How long the experiments take that can run by the last checks. */
-export const describeDuration = async (
-  open: OpenLab,
-  { course, progress }: Study,
-  labs: readonly CourseLab[],
-  { handIn }: Messages,
-  isBusy: boolean
-): Promise<string> => {
+/** The experiments that can run by the last checks. Nothing is known of the end of an exam. */
+const planRunnable = ({ study: { course, progress, exam }, labs }: Stop): Plan => {
   const canPass = (lab: CourseLab, name: string): boolean => {
     const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
     return (
       experiment?.needs.every((need) => canPass(lab, need)) ?? progress.get(lab.id)?.passing.includes(name) ?? false
     )
   }
-  const plan = planExperiments({ course, labs, report: reportLabs([], 0) }).filter(
-    ({ lab, check }) => findExam(course, lab.id) !== undefined || canPass(lab, check.id)
+  return planExperiments({ course, labs, report: reportLabs([], 0) }).filter(
+    ({ lab, check }) => exam || canPass(lab, check.id)
   )
-  const minutes = Math.ceil(estimateGrade(plan, await readDurations(open.home), slownessOf(open)) / 60_000)
+}
+
+/** How long the experiments of all workspaces take. */
+export const describeDuration = async (
+  open: OpenLab,
+  stops: readonly Stop[],
+  { handIn }: Messages,
+  isBusy: boolean
+): Promise<string> => {
+  const [plans, durations] = [stops.map(planRunnable), await readDurations(open.home)]
+  const plan = plans.flat()
+  const minutes = Math.ceil(
+    plans.reduce((sum, own) => sum + estimateGrade(own, durations, slownessOf(open)), 0) / 60_000
+  )
   if (plan.length === 0) return handIn.withoutExperiments
   const estimate = { experiments: plan.length, minutes }
   // On a busy machine, a right setup misses time limits, too, and each step may need all its tries.

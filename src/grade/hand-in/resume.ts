@@ -7,18 +7,28 @@ import type { Course } from '../../course/course.ts'
 import { courseDigest } from '../../course/load/loader.ts'
 import { type BegunHandIn, findInterruptedHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { readRecord, type SnapshotRecord } from '../../lab/store/record.ts'
+import { findSnapshotsOf, listAllSnapshots, readRecord } from '../../lab/store/record.ts'
 import type { CheckedFacts } from './check-facts.ts'
+import type { Examined } from './examine.ts'
 
 export interface ResultsSoFar {
-  readonly facts: CheckedFacts
-  readonly progress: RunProgress
+  readonly facts?: CheckedFacts
+  readonly progress?: RunProgress
+  /** The workspace is done. */
+  readonly examined?: Examined
+}
+
+/** A workspace in a hand-in. */
+export interface GradedState {
+  readonly workspace: string
+  /** Of the snapshot that is graded. */
+  readonly key: string
+  /** Missing after an update of Quorate or of the course. The hand-in then runs all its checks again. */
+  readonly results?: ResultsSoFar | undefined
 }
 
 export interface ResumableHandIn extends Pick<BegunHandIn, 'labs' | 'startedAt'> {
-  readonly snapshot: SnapshotRecord
-  /** Missing after an update of Quorate or of the course. The hand-in then runs all its checks again. */
-  readonly results: ResultsSoFar | undefined
+  readonly graded: readonly GradedState[]
 }
 
 /** A hand-in that begins or goes on. */
@@ -29,25 +39,35 @@ export interface HandIn extends Pick<BegunHandIn, 'labs' | 'startedAt'> {
 const checksumOf = (digest: string, results: unknown): string =>
   hash('sha256', JSON.stringify([version, digest, results]))
 
-/** Makes the function that stores the results of a hand-in. */
+/** Makes the function that stores the results of one workspace of a hand-in, beside those of the others. */
 export const newResultStore = async (
   home: Home,
   course: Course,
   handIn: BegunHandIn,
-  { key }: SnapshotRecord
-): Promise<(results: ResultsSoFar) => Promise<void>> => {
+  states: readonly GradedState[]
+): Promise<(workspace: string, results: ResultsSoFar) => Promise<void>> => {
   const digest = await courseDigest(course.folder)
-  return (results) => writeHandIn(home, { ...handIn, saved: { key, checksum: checksumOf(digest, results), results } })
+  const withChecksum = (state: GradedState) => ({ ...state, checksum: checksumOf(digest, state.results) })
+  let graded = states.map(withChecksum)
+  return (workspace, results) => {
+    graded = graded.map((state) => (state.workspace === workspace ? withChecksum({ ...state, results }) : state))
+    return writeHandIn(home, { ...handIn, graded })
+  }
 }
 
-/** The interrupted hand-in, if its snapshot is still there. */
+/** The interrupted hand-in, if its snapshots are still there. A workspace that the learner has deleted since is left out. */
 export const findResumable = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
-  const handIn = await findInterruptedHandIn(home)
-  if (handIn?.saved === undefined) return undefined
-  const { labs, startedAt, saved } = handIn
-  const snapshot = (await readRecord(home))?.snapshots.find(({ key }) => key === saved.key)
-  if (snapshot === undefined) return undefined
-  // The checksum shows that this version has written them.
-  const areUsable = saved.checksum === checksumOf(await courseDigest(course.folder), saved.results)
-  return { labs, startedAt, snapshot, results: areUsable ? (saved.results as ResultsSoFar) : undefined }
+  const [handIn, record] = await Promise.all([findInterruptedHandIn(home), readRecord(home)])
+  if (handIn?.graded === undefined || record === undefined) return undefined
+  const states = handIn.graded.filter(({ workspace }) => findSnapshotsOf(record, workspace))
+  const keys = listAllSnapshots(record).map(({ key }) => key)
+  if (states.length === 0 || !states.every(({ key }) => keys.includes(key))) return undefined
+  const digest = await courseDigest(course.folder)
+  // The checksum shows that this version has written the results.
+  const graded = states.map(({ workspace, key, checksum, results }) => ({
+    workspace,
+    key,
+    results: checksum === checksumOf(digest, results) ? (results as ResultsSoFar | undefined) : undefined
+  }))
+  return { labs: handIn.labs, startedAt: handIn.startedAt, graded }
 }

@@ -1,9 +1,8 @@
-import { recordExperiment } from '../../check/recorded-experiment.ts'
 import { reportLabs } from '../../check/report.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import { loadMessages } from '../../i18n/locale.ts'
-import { noteChecked } from '../../lab/checking/results.ts'
+import { recordExperiments } from '../../lab/checking/evidence.ts'
 import { type RunOptions, runExperiments, type SavedState } from '../../lab/experiment/runner.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { checkFacts, type FactOptions } from './check-facts.ts'
@@ -13,8 +12,6 @@ import type { SavedForGrade } from './saved-state.ts'
 export interface CheckOptions extends FactOptions {
   /** The time of the grade. */
   readonly startedAt: string
-  /** For homework in a class. */
-  readonly isByInstructor?: boolean
   readonly onEvent?: RunOptions['onEvent']
 }
 
@@ -31,16 +28,14 @@ export const runAllChecks = async (lab: OpenLab, options: CheckOptions, saved?: 
     { course: study.course, labs, report: facts.report, localization },
     { job, onEvent, ...(saved && { saved: { restore: saved.restore, progress: saved.results?.progress, onProgress } }) }
   )
-  await noteChecked(lab.home, report, options.isByInstructor, startedAt)
-  const experiments = results.map(({ id, check, end, steps, wasRepeated }) => ({
-    check: id,
-    ...recordExperiment(end, steps),
-    ...(wasRepeated && end.kind === 'passed' && { wasRepeated }),
-    ...(check.earlier?.length ? { revision: check.earlier.length } : {})
-  }))
   return {
     report: reportLabs(report.labs, report.durationMs + performance.now() - began),
     at: startedAt,
-    evidence: { looks: facts.looks, files: facts.files, excuses: facts.excuses, experiments }
+    evidence: {
+      looks: facts.looks,
+      files: facts.files,
+      excuses: facts.excuses,
+      experiments: recordExperiments(results)
+    }
   }
 }

@@ -1,19 +1,30 @@
-// Experiments disturb the cluster, so a grade saves the controllers first, and restores them at its end.
+// Takes a grade through its workspaces. Experiments disturb a cluster, so each workspace is graded from a snapshot, and the
+// learner gets the open one back at the end.
 
 import { callError, explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { type Course, type CourseLab, isBehaviour } from '../../course/course.ts'
-import { findExam } from '../../course/grading/exam.ts'
-import { withRollback } from '../../lab/snapshots/rollback.ts'
-import { endSnapshotName, findSnapshot, gradePoint, handInPoint } from '../../lab/snapshots/snapshot-names.ts'
-import { deleteSnapshots, restoreSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { isBehaviour } from '../../course/course.ts'
+import { withoutSnapshots } from '../../lab/snapshots/parking.ts'
+import { moveToWorkspace, withRollback } from '../../lab/snapshots/rollback.ts'
+import { findReturnPoint, handInPoint } from '../../lab/snapshots/snapshot-names.ts'
+import { deleteDropped, deleteSnapshots, restoreSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { saveLeftPoint } from '../../lab/snapshots/undo-points.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { readHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
+import type { Home } from '../../lab/store/home.ts'
 import { acquire } from '../../lab/store/lock.ts'
-import { type OpenLab, reread } from '../../lab/store/open-lab.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { reread, withRecord } from '../../lab/store/open-lab.ts'
 import { readPending } from '../../lab/store/pending.ts'
-import { needsControllers } from './examine.ts'
-import { type HandIn, newResultStore, type ResultsSoFar } from './resume.ts'
+import type { LabRecord, SnapshotRecord } from '../../lab/store/record.ts'
+import { findSnapshotsOf } from '../../lab/store/record.ts'
+import type { Study } from '../../lab/study/build-study.ts'
+import { openStudy } from '../../lab/study/study.ts'
+import type { Examined, ExaminedStop } from './examine.ts'
+import { noteExamined } from './examine.ts'
+import type { GradingPlan, Stop } from './plan.ts'
+import type { GradedState, HandIn, ResultsSoFar } from './resume.ts'
+import { newResultStore } from './resume.ts'
 
 export interface SavedForGrade {
   /** Brings the controllers back to the state that is graded. */
@@ -23,58 +34,107 @@ export interface SavedForGrade {
   readonly storeResults?: ((results: ResultsSoFar) => Promise<void>) | undefined
 }
 
-interface SaveOptions {
-  readonly course: Course
-  readonly labs: readonly CourseLab[]
+interface Tour<T> {
+  readonly plan: Pick<GradingPlan, 'study' | 'stops'>
   readonly job: Job
   /** Missing for `quorate grade`, which cannot go on after an interruption. */
   readonly handIn?: HandIn | undefined
+  /** Called before a workspace is restored, or examined as it is. */
+  readonly onStop?: (stop: Stop) => void
+  readonly examine: (lab: OpenLab, stop: Stop, saved?: SavedForGrade) => Promise<Examined>
+  /** Called before the last restore, so that no trouble with that can lose the result. */
+  readonly finish: (results: readonly ExaminedStop[]) => Promise<T>
   /** Gets an error of the rollback, which takes nothing from the result of the work. */
   readonly onRollbackError: (error: QuorateError) => void
 }
 
-/** Whether a grade of these labs saves the controllers. Only then does a new hand-in replace an interrupted one. */
-export const savesState = (course: Course, labs: readonly CourseLab[]): boolean =>
-  needsControllers(labs) &&
-  (findExam(course, labs[0]?.id) !== undefined || labs.some(({ checks }) => checks.some(isBehaviour)))
+/** Whether a grade saves the controllers. Only then does a new hand-in replace an interrupted one. */
+export const savesState = (stops: readonly Stop[], open: string): boolean =>
+  stops.some(({ study, labs }) => study.workspace.id !== open || labs.some(({ checks }) => checks.some(isBehaviour)))
 
-const deleteInterrupted = (lab: OpenLab, job: Job): Promise<OpenLab> =>
-  deleteSnapshots(
-    lab,
-    lab.record.snapshots.filter(({ name }) => name === handInPoint),
-    job
+const deleteInterrupted = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
+  const ofHandIn = (snapshots: readonly SnapshotRecord[]) => snapshots.filter(({ name }) => name === handInPoint)
+  const record = lab.record.parked.reduce<LabRecord>(
+    (smaller, { id, snapshots }) => withoutSnapshots(smaller, id, ofHandIn(snapshots)),
+    lab.record
   )
+  const cleared = record.dropped?.length ? await deleteDropped(await withRecord(lab, record)) : lab
+  return deleteSnapshots(cleared, ofHandIn(record.snapshots), job)
+}
 
-/**
- * Calls `work` with the controllers in the state that is graded: the present one, or else that at the end of an exam, or at the
- * start of an interrupted hand-in. Afterwards it restores the present state, also after an interruption.
- */
-export const withSavedState = async <T>(
-  open: OpenLab,
-  { course, labs, job, handIn, onRollbackError }: SaveOptions,
-  work: (lab: OpenLab, saved?: SavedForGrade) => Promise<T>
-): Promise<T> => {
-  const { home } = open
-  const exam = findExam(course, labs[0]?.id)
-  const resumed = handIn?.resumed
-  const earlier = resumed?.snapshot ?? (exam && findSnapshot(open.record, endSnapshotName(exam)))
-  if (resumed === undefined && !savesState(course, labs)) return work(open)
+/** @throws call error `workspace-gone` for an exam whose workspace was deleted */
+const findPresentState = (record: LabRecord, { study: { workspace } }: Stop): GradedState => {
+  const point = findReturnPoint(findSnapshotsOf(record, workspace.id))
+  if (point === undefined) throw callError('workspace-gone', { name: workspace.name })
+  return { workspace: workspace.id, key: point.key }
+}
 
-  const begun = handIn && { labs: handIn.labs, startedAt: handIn.startedAt }
-  const workOnSnapshot = async (lab: OpenLab): Promise<T> => {
-    // An interrupted hand-in's snapshot gets its name only in the rollback.
-    const snapshot =
-      lab.record.snapshots.find(({ key }) => key === earlier?.key) ?? findSnapshot(lab.record, gradePoint)
-    if (earlier !== undefined && snapshot.key !== earlier.key) throw callError('nothing-to-resume', {})
-    const restore = async (present: OpenLab): Promise<OpenLab> =>
-      (await restoreSnapshot(await reread(present), snapshot, job)).lab
-    const storeResults = begun && (await newResultStore(home, course, begun, snapshot))
-    try {
-      const result = await work(earlier ? await restore(lab) : lab, {
+/** A resumed hand-in has restored an older snapshot, in which other tasks may be solved. */
+const rereadStudy = (home: Home, { study: { course, workspace } }: Stop): Promise<Study> =>
+  openStudy(home, course.folder, workspace.id)
+
+/** @param first the lab with the return point of the open workspace */
+const visitStops = async <T>(first: OpenLab, { plan, job, handIn, onStop, examine, finish }: Tour<T>): Promise<T> => {
+  const {
+    home,
+    record: { workspace: start }
+  } = first
+  const states = handIn?.resumed?.graded ?? plan.stops.map((stop) => findPresentState(first.record, stop))
+  const store =
+    handIn &&
+    (await newResultStore(home, plan.study.course, { labs: handIn.labs, startedAt: handIn.startedAt }, states))
+  const results: ExaminedStop[] = []
+  for (const stop of plan.stops) {
+    const state = states.find(({ workspace }) => workspace === stop.study.workspace.id)
+    // A workspace that was begun after the start of a resumed hand-in does not belong to it.
+    if (state === undefined) continue
+    const { workspace, key, results: known } = state
+    const visit = async (): Promise<Examined> => {
+      onStop?.(stop)
+      const lab = await moveToWorkspace(await reread(first), workspace, start)
+      const snapshot = lab.record.snapshots.findLast((other) => other.key === key)
+      if (snapshot === undefined) throw callError('nothing-to-resume', {})
+      const restore = async (present: OpenLab): Promise<OpenLab> =>
+        (await restoreSnapshot(await reread(present), snapshot, job)).lab
+      const isPresent = workspace === start && handIn?.resumed === undefined
+      const storeResults = store && ((sofar: ResultsSoFar) => store(workspace, sofar))
+      const examined = await examine(isPresent ? lab : await restore(lab), stop, {
         restore,
-        results: resumed?.results,
+        results: known,
         storeResults
       })
+      await noteExamined(home, { ...stop, study: await rereadStudy(home, stop), ...examined })
+      await store?.(workspace, { examined })
+      return examined
+    }
+    results.push({ ...stop, ...(known?.examined ?? (await visit())) })
+  }
+  return finish(results)
+}
+
+/** Examines each workspace of a plan in the state that is graded. Afterwards it restores the present state, also after an interruption. */
+export const tourWorkspaces = async <T>(open: OpenLab, tour: Tour<T>): Promise<T> => {
+  const {
+    home,
+    record: { workspace }
+  } = open
+  const {
+    plan: { stops },
+    job,
+    handIn,
+    onRollbackError
+  } = tour
+  const resumed = handIn?.resumed
+  const [only] = stops
+  if (only && resumed === undefined && !savesState(stops, workspace)) {
+    const result = { ...only, ...(await tour.examine(open, only)) }
+    await noteExamined(home, result)
+    return tour.finish([result])
+  }
+  const begun = handIn && { labs: handIn.labs, startedAt: handIn.startedAt }
+  const work = async (saved: OpenLab): Promise<T> => {
+    try {
+      const result = await visitStops(saved, tour)
       if (begun) await removeFile(home.handIn)
       return result
     } catch (error) {
@@ -82,14 +142,21 @@ export const withSavedState = async <T>(
       throw error
     }
   }
-
   const lock = await acquire(home.gradeLock, 'grade')
   try {
     const isNew = begun !== undefined && resumed === undefined
     if (isNew) await writeHandIn(home, begun)
     const lab = isNew ? await deleteInterrupted(open, job) : open
-    const result = await withRollback(lab, job, workOnSnapshot, onRollbackError)
-    // After a rollback that has failed, the next hand-in deletes it.
+    // A workspace that is not graded may be left in any state.
+    const isGraded = stops.some(({ study }) => study.workspace.id === workspace)
+    const result = await withRollback(
+      lab,
+      job,
+      work,
+      onRollbackError,
+      isGraded ? undefined : () => saveLeftPoint(lab, job)
+    )
+    // After a rollback that has failed, the next hand-in deletes them.
     if (resumed && (await readPending(home)) === undefined)
       await deleteInterrupted(await reread(open), job).catch((error: unknown) =>
         onRollbackError(explained(error, home.folder))

@@ -35,8 +35,8 @@ export const writeSubmissionFile = async (
     await writeOut(nameWith(number), earlier, found.mode)
     notes.push(handIn.keptEarlier(nameWith(number)))
     const [before, now] = [claimOf(earlier), claimOf(content)]
-    if (before && before.labs === now?.labs && before.points > now.points)
-      notes.push(handIn.lower({ file: nameWith(number), points: before.points, isBestCounted: counts === 'best' }))
+    if (before && before.labs === now?.labs && before.points > now.points && counts === 'newest')
+      notes.push(handIn.lower({ file: nameWith(number), points: before.points }))
   }
   await writeOut(file, content)
   return notes

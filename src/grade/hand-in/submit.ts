@@ -1,100 +1,128 @@
 import { environmentError } from '../../common/errors.ts'
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { defaultPrefix, mapNodes, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
+import { recordValues } from '../../course/asked-values.ts'
+import { isOfQuestions } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import { courseDigest } from '../../course/load/loader.ts'
-import type { Values } from '../../course/variables.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal, readJournalText } from '../../lab/store/journal.ts'
-import { readLearner } from '../../lab/store/learner.ts'
 import { newRecord, readRecord } from '../../lab/store/record.ts'
 import type { NodeFacts } from '../../probe/registry.ts'
 import { countedRecordings, ofExam } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
 import { redact } from '../../secrets/redact.ts'
-import { recordAsked } from '../submission/asked.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
-import type { Examined } from './examine.ts'
+import type { ExaminedStop } from './examine.ts'
+import { joinReports, readEvidenceToHandIn, unexamined } from './examine.ts'
+import type { GradingPlan } from './plan.ts'
 
 export interface SubmissionParts {
   readonly home: Home
   readonly student: string
-  readonly course: Course
-  readonly values: Values
-  readonly labs: readonly CourseLab[]
-  readonly examined: Examined
+  readonly plan: Pick<GradingPlan, 'study' | 'labs'>
+  readonly results: readonly ExaminedStop[]
   readonly grade: Grade
 }
 
+/** What a submission has of one workspace, without its secrets. */
+const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
+  const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
+  const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(prefix))
+  return {
+    labs: labs.map(({ id }) => id),
+    looks: evidence.looks,
+    files: mapNodes((node) => evidence.files[node].map(({ path, text }) => ({ path, text: withoutSecrets(text) }))),
+    facts: mapNodes((node) => claimedFacts(facts[node])),
+    asked: recordValues(course.file.variables, values),
+    witnesses: collectErrorEntries(report, withoutSecrets)
+  }
+}
+
+/** The first one holds the homework, unless the file has only an exam. Labs that were never opened come last. */
+const listFileWorkspaces = ({
+  plan: { study, labs },
+  results
+}: SubmissionParts): readonly [ExaminedStop, ...ExaminedStop[]] => {
+  const examined = results.filter((result) => !result.study.challenge)
+  const empty = { study, labs: [], ...unexamined() }
+  const first = examined.find((result) => !result.study.exam || labs.length === 1) ?? empty
+  const unopened = labs.filter(
+    (lab) => !isOfQuestions(lab) && !examined.some((result) => result.labs.some(({ id }) => id === lab.id))
+  )
+  return [
+    first,
+    ...examined.filter((result) => result !== first),
+    ...(unopened.length > 0 ? [{ ...empty, labs: unopened }] : [])
+  ]
+}
+
 /** Collects the content of a submission. @throws environment error `lab-absent` */
-export const collectSubmission = async ({
-  home,
-  student,
-  course,
-  values,
-  labs,
-  examined,
-  grade
-}: SubmissionParts): Promise<Submission> => {
-  const [known, learner, journal, digest] = await Promise.all([
+export const collectSubmission = async (parts: SubmissionParts): Promise<Submission> => {
+  const { home, student, plan, results, grade } = parts
+  const { course, seed } = plan.study
+  const [known, text, journal, digest] = await Promise.all([
     readRecord(home),
-    readLearner(home),
     readJournalText(home),
+    readJournal(home),
     courseDigest(course.folder)
   ])
-  if (known === undefined && examined.evidence.looks.length > 0) throw environmentError('lab-absent', {})
+  if (known === undefined && results.length > 0) throw environmentError('lab-absent', {})
   // The format names a lab. Answers and recordings need none, so they get an id that no controllers have.
   const record = known ?? newRecord('lxd', defaultPrefix)
-  const { evidence, report } = examined
-  const files = (of: Submission['files'][keyof Submission['files']]) =>
-    of.map(({ path, text }) => ({ path, text: redact(text, course.file.variables, values) }))
-  const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(record.prefix))
-  const witnesses = collectErrorEntries(report, (text) => redact(text, course.file.variables, values))
+  const [firstStop, ...otherStops] = listFileWorkspaces(parts)
+  const [first, others] = [collectWorkspace(firstStop), otherStops.map(collectWorkspace)]
+  const evidence = [firstStop, ...otherStops].map((stop) => stop.evidence)
+  const report = joinReports(results)
+  const excuses = evidence.flatMap((own) => own.excuses ?? [])
+  const witnesses = [first, ...others].flatMap((workspace) => workspace.witnesses).slice(0, maxErrorEntries)
   const secondLook = report.labs.flatMap(({ id, remarks = [] }) =>
     remarks.length === 0 ? [] : [[id, remarks.slice(0, maxErrorEntries)] as const]
   )
-  const drills = grade.labs.some(({ items }) => items.some(({ kind }) => kind === 'drill'))
-    ? countedRecordings({
-        ...ofExam({ course, seed: learner.seed, journal: await readJournal(home) }, findExam(course, labs[0]?.id)),
-        recordings: (await readRecordings(home)).filter(isOfDrill)
-      })
-    : []
+  const recordings = (await readRecordings(home)).filter(isOfDrill)
+  const drills = grade.labs
+    .filter(({ items }) => items.some(({ kind }) => kind === 'drill'))
+    .flatMap(({ id }) => countedRecordings({ ...ofExam({ course, seed, journal }, findExam(course, id)), recordings }))
+  const challenges = await readEvidenceToHandIn(home, journal)
+  const items = grade.labs
+    .flatMap((lab) => lab.items)
+    .map(({ id, kind, task, points, possible, credit }) => ({
+      id,
+      kind,
+      points,
+      possible,
+      credit,
+      ...(task && { task })
+    }))
   return {
     version: 1,
     student,
     createdAt: new Date().toISOString(),
     quorate: version,
     course: { id: course.file.id, digest },
-    seed: learner.seed,
+    seed,
     lab: { id: record.id, engine: record.engine, prefix: record.prefix, createdAt: record.createdAt },
     labs: grade.labs.map(({ id }) => id),
-    journal,
-    looks: evidence.looks,
-    experiments: evidence.experiments,
-    ...(evidence.excuses && { excuses: evidence.excuses }),
+    journal: text,
+    looks: first.looks,
+    ...(others.length > 0 && { workspaces: others.map(({ witnesses: _, ...workspace }) => workspace) }),
+    experiments: evidence.flatMap(({ experiments }) => experiments),
+    ...(excuses.length > 0 && { excuses }),
     ...(drills.length > 0 && { drills }),
+    ...(challenges.length > 0 && { challenges }),
     ...(witnesses.length > 0 && { witnesses }),
     ...(secondLook.length > 0 && { secondLook: Object.fromEntries(secondLook) }),
-    files: {
-      controller1: files(evidence.files.controller1),
-      controller2: files(evidence.files.controller2),
-      controller3: files(evidence.files.controller3)
-    },
-    asked: recordAsked(course.file.variables, values, grade),
+    files: first.files,
+    asked: { ...first.asked, items },
     claimed: {
       points: grade.points,
       possible: grade.possible,
       credit: grade.credit,
       outcomes: Object.fromEntries(report.labs.flatMap(({ checks }) => checks.map(({ id, outcome }) => [id, outcome]))),
-      facts: {
-        controller1: claimedFacts(facts.controller1),
-        controller2: claimedFacts(facts.controller2),
-        controller3: claimedFacts(facts.controller3)
-      }
+      facts: first.facts
     }
   }
 }

@@ -113,7 +113,8 @@ const stuckAt = ({ course, labs, locale }: ClassPage, { grade, sources }: Gradeb
   const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
   const [lab, name] = failed?.split('.') ?? []
   const check = labs.find(({ id }) => id === lab)?.checks.find(({ id }) => id === name)
-  const values = sources?.get(lab ?? '')?.regraded.values ?? {}
+  const regraded = sources?.get(lab ?? '')?.regraded
+  const values = regraded?.examValues?.[lab ?? ''] ?? regraded?.values ?? {}
   return failed === undefined
     ? undefined
     : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed, withPlaceholders(values, course.file.variables, 'secrets'))}`

@@ -55,6 +55,7 @@ export interface DocumentInput {
   readonly report: CheckReport
   readonly course: Course
   readonly values: Values
+  readonly examValues?: Readonly<Record<string, Values>> | undefined
   readonly locale: Locale
   /** For the texts of graded drills and challenges. */
   readonly drills?: DrillTexts
@@ -67,6 +68,7 @@ export const buildDocument = ({
   report,
   course,
   values,
+  examValues,
   locale,
   drills,
   student,
@@ -95,7 +97,12 @@ export const buildDocument = ({
     const items = graded.items.map((item): GradedItem => {
       const details = detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
       const waitsFor = exam && details.blockedBy && idBeforeExam(course, exam, details.blockedBy)
-      const own = { ...item, title: titleOf(lab, item, values, locale), ...details, ...(waitsFor && { waitsFor }) }
+      const own = {
+        ...item,
+        title: titleOf(lab, item, examValues?.[lab.id] ?? values, locale),
+        ...details,
+        ...(waitsFor && { waitsFor })
+      }
       return ofDrills?.items.find(({ id }) => id === item.id) ?? own
     })
     return [{ ...graded, title: fill(lab.title[locale], values), items }]

@@ -25,15 +25,17 @@ export interface FeedbackContext extends Language {
 
 /** Probes mask the secrets that they know the place of. A learner's password may also stand in any other line, or in a text of the course. */
 const readWithoutSecrets = (
-  { document, regraded: { values } }: GradedSubmission,
+  { document, regraded: { values, examValues = {} } }: GradedSubmission,
   { file }: Course
 ): GradeDocument | undefined => {
   if (document === undefined) return undefined
-  const shown = withPlaceholders(values, file.variables, 'secrets')
   const json = jsonIn(document)
-  const secrets = Object.entries(values).flatMap(([name, value]) =>
-    shown[name] !== value && json.includes(String(value)) ? String(value) : []
-  )
+  const secrets = [values, ...Object.values(examValues)].flatMap((own) => {
+    const shown = withPlaceholders(own, file.variables, 'secrets')
+    return Object.entries(own).flatMap(([name, value]) =>
+      shown[name] !== value && json.includes(String(value)) ? String(value) : []
+    )
+  })
   const mask = (_key: string, value: unknown): unknown =>
     typeof value === 'string' ? secrets.reduce((text, secret) => text.replaceAll(secret, '***'), value) : value
   return JSON.parse(json, secrets.length > 0 ? mask : undefined)

@@ -6,14 +6,24 @@ import { buildDocument, type GradeDocument } from './document.ts'
 
 /** The grade of a submission as JSON, packed to a tenth of its size. */
 const packedDocument = (
-  { grade, report, values, student, at }: Regraded,
+  { grade, report, values, examValues, student, at }: Regraded,
   { course, locale, drills, messages }: GradingContext
 ): Uint8Array =>
   // A copy, because zlib's result keeps a larger buffer alive.
   new Uint8Array(
     deflateRawSync(
       JSON.stringify(
-        buildDocument({ grade, report, course, values, locale, drills: { all: drills, messages }, student, at })
+        buildDocument({
+          grade,
+          report,
+          course,
+          values,
+          examValues,
+          locale,
+          drills: { all: drills, messages },
+          student,
+          at
+        })
       )
     )
   )

@@ -27,7 +27,10 @@ const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][nu
   return { ...check, experiment }
 }
 
-export const asSubmitted = (lab: CourseLab, { looks, experiments, quorate }: Submission): CourseLab => ({
+export const asSubmitted = (
+  lab: CourseLab,
+  { looks, experiments, quorate }: Pick<Submission, 'looks' | 'experiments' | 'quorate'>
+): CourseLab => ({
   ...lab,
   checks: lab.checks.map((check) =>
     isBehaviour(check)

@@ -2,7 +2,8 @@
 
 import { withExcuses } from '../../check/host-services.ts'
 import { topologyOf } from '../../common/topology.ts'
-import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { restoreVariables } from '../../course/asked-values.ts'
+import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { findExam, gradedLabs } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
@@ -11,7 +12,7 @@ import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
 import type { HandedIn } from '../edits/renames.ts'
 import type { EditDecision, Finding } from '../finding.ts'
-import { restoreVariables } from '../submission/asked.ts'
+import { labOf } from '../finding.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 import { findNewerChecks } from './versions.ts'
@@ -36,6 +37,7 @@ const findValues = (submission: Submission, course: Course, isEdited: boolean) =
 }
 
 /**
+ * @param handedIn with the labs and the output of one workspace
  * @param labs those of the file, with the versions of their checks that fit it
  * @param isEdited whether the learner had another version of the course
  */
@@ -47,7 +49,8 @@ export const judgeEvidence = async (
 ) => {
   const { course, messages, locale, edits: decisions = [] } = grading
   const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn.submission, course, isEdited)
-  const newer = findNewerChecks(handedIn.submission, gradedLabs(course))
+  const isOwn = (check: string): boolean => handedIn.submission.labs.includes(labOf(check))
+  const newer = findNewerChecks(handedIn.submission, gradedLabs(course)).filter(isOwn)
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
   const submission = { ...handedIn.submission, experiments }
   const { looks, lab, quorate, excuses = [] } = submission
@@ -58,8 +61,10 @@ export const judgeEvidence = async (
   }))
   const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, topologyOf(lab.prefix), quorate)
   const localization = new Localization({ messages, locale, values })
+  // A standalone lab that was never opened has no controllers to ask.
+  const isUnopened = (one: CourseLab): boolean => looks.length === 0 && isStandalone(course, one)
   const checks = await judgeChecks(
-    { course, labs: labs.filter((lab) => !isOfQuestions(lab)), localization },
+    { course, labs: labs.filter((one) => !isOfQuestions(one) && !isUnopened(one)), localization },
     { submission, facts, isEdited, unknownVariables, newer, decisions }
   )
   const findings: readonly Finding[] = [

@@ -2,6 +2,7 @@
 
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
+import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import type { Grade } from '../../score/grade.ts'
 import type { Finding } from '../finding.ts'
 
@@ -12,6 +13,8 @@ const listRebuilds = (journal: readonly JournalLine[], controllers: string): rea
   const saved = new Map<string, readonly Rebuild[]>()
   let present: readonly Rebuild[] = []
   for (const line of journal) {
+    // Only the course's workspace has rebuilt tasks, and the snapshots of other workspaces may have the same names.
+    if ((line.workspace ?? courseWorkspace) !== courseWorkspace) continue
     if (line.event === 'lab-created' && line.id === controllers) saved.clear()
     if (line.event === 'rebuilt' && line.controllers === controllers) present = [...present, line]
     if (line.event === 'snapshot-saved') saved.set(line.name, present)

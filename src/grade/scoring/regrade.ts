@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import type { CheckReport } from '../../check/outcome.ts'
+import { reportLabs } from '../../check/report.ts'
 import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { explainerOf } from '../../compare/explainer.ts'
@@ -12,14 +13,16 @@ import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { attemptsOf, hasOtherControllers, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
-import { type ChallengeResult, findBestResults, listChallengeRuns } from '../../lab/store/challenges.ts'
+import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
+import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
 import { probesOf } from '../../probe/registry.ts'
 import { challengesPart, gradeChallenges } from '../../score/challenges.ts'
 import { drillsPart, gradeDrills, ofExam } from '../../score/drills.ts'
 import { addSums, computeGrade, type Grade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
 import { aboutChangedPoints, aboutOpenItems, withoutLeftOut } from '../edits/open-items.ts'
+import type { HandedIn } from '../edits/renames.ts'
 import { withTodaysIds } from '../edits/renames.ts'
 import { type Finding, uncheckedIn } from '../finding.ts'
 import { claimedFacts } from '../hand-in/submit.ts'
@@ -27,6 +30,8 @@ import { withWitnesses } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
 import type { OpenedSubmission } from '../submission/seal.ts'
 import type { Submission } from '../submission/submission.ts'
+import { splitByWorkspace } from '../submission/submission.ts'
+import { aboutChallenges, judgeChallenges, listJudgedResults } from './challenges.ts'
 import { asSubmitted } from './earlier-checks.ts'
 import { packHistory } from './history.ts'
 import { type Judging, judgeEvidence } from './judge-evidence.ts'
@@ -70,6 +75,8 @@ export interface Regraded {
   /** The same date, or else the time of the last probe run on the controllers. */
   readonly at: string
   readonly values: Values
+  /** An exam has values of its own, by its id. */
+  readonly examValues?: Readonly<Record<string, Values>>
   readonly fingerprints: Fingerprints
   /** See `packHistory`. */
   readonly history: string
@@ -84,6 +91,29 @@ export interface Regraded {
 /** Accepted difference between clocks, ms. */
 const clockTolerance = 10 * 60_000
 
+/** Judges the labs of one workspace. An exam is the only lab of its workspace. */
+const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdited: boolean) => {
+  const { course } = grading
+  const { submission } = handedIn
+  const isSameCourse = submission.course.digest === grading.digest
+  const topology = topologyOf(submission.lab.prefix)
+  const exam = findExam(course, submission.labs[0])
+  const ids = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
+  const current = gradedLabs(course).filter(({ id }) => ids.includes(id))
+  // A learner who had the instructor's course cannot have run an earlier version of a check.
+  const submitted = isSameCourse ? current : current.map((lab) => asSubmitted(lab, submission))
+  const { values, facts, experiments, open, ...judged } = await judgeEvidence(handedIn, submitted, grading, isEdited)
+  const raw = mapNodes((node) => submission.files[node].map(({ path, text }) => ['file', path, '', text]))
+  const explain = explainerOf({ labs: submitted, topology, values, raw, withoutSecrets: String })
+  const report = explain(withWitnesses(judged.report, submission.witnesses))
+  const machines = machinesIn(facts)
+  const unchecked = uncheckedIn(report).filter(
+    (id) => wasTried({ ...submission, experiments }, submitted, id) && !isDropped(submitted, report, id)
+  )
+  const doubts = [...aboutMachines(machines, topology), ...aboutFacts(submission, submitted, facts, isSameCourse)]
+  return { exam, ids, current, submitted, values, open, report, machines, unchecked, doubts, findings: judged.findings }
+}
+
 /**
  * Grades a submission from its evidence, by the instructor's course: parses the recorded output again, judges checks
  * and answers, and adds up the score. Results that the submission claims are compared. They count only for an item that
@@ -96,7 +126,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const labs = gradedLabs(course)
   const isSameCourse = opened.submission.course.digest === grading.digest
   const isEdited = !isSameCourse && opened.submission.course.id === course.file.id
-  const original = { submission: opened.submission, journal: withExamsAsLabs(chained.lines) }
+  const original = { submission: opened.submission, journal: withExamsAsLabs(upgradeJournal(chained.lines)) }
   const renamed = withTodaysIds(original, {
     labs,
     known: [...course.labs, ...labs].map(({ id }) => id),
@@ -105,24 +135,33 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     decisions
   })
   const { submission, journal } = renamed
-  const topology = topologyOf(submission.lab.prefix)
-  // An exam is handed in alone, because it has values of its own.
-  const exam = findExam(course, submission.labs[0])
-  const handedIn = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
-  const current = labs.filter(({ id }) => handedIn.includes(id))
-  // A learner who had the instructor's course cannot have run an earlier version of a check.
-  const submitted = isSameCourse ? current : current.map((lab) => asSubmitted(lab, submission))
-  const evidence = await judgeEvidence(renamed, submitted, grading, isEdited)
-  const { values, facts, experiments, open, report: judged } = evidence
-  findings.push(...evidence.findings)
-  const machines = machinesIn(facts)
-  const raw = mapNodes((node) => submission.files[node].map(({ path, text }) => ['file', path, '', text]))
-  const explain = explainerOf({ labs: submitted, topology, values, raw, withoutSecrets: String })
-  const report = explain(withWitnesses(judged, submission.witnesses))
-  const startedAt = findStart(submission, chained.lines)
-  const at = startedAt ?? submission.looks.at(-1)?.at ?? submission.createdAt
+  const workspaces = await Promise.all(
+    splitByWorkspace(submission).map((own) => judgeWorkspace({ submission: own, journal }, grading, isEdited))
+  )
+  const all = <Key extends 'ids' | 'current' | 'submitted' | 'open' | 'machines' | 'unchecked' | 'doubts' | 'findings'>(
+    key: Key
+  ) => workspaces.flatMap((workspace): readonly (typeof workspace)[Key][number][] => workspace[key])
+  const [handedIn, current, open] = [all('ids'), all('current'), all('open')]
+  const exams = workspaces.flatMap(({ exam }) => exam ?? [])
+  const values = workspaces[0]?.values ?? {}
+  const examValues = Object.fromEntries(workspaces.flatMap((one) => (one.exam ? [[one.exam.id, one.values]] : [])))
+  findings.push(...all('findings'))
+  const report = reportLabs(
+    workspaces.flatMap((workspace) => workspace.report.labs),
+    0
+  )
+  const looks = [...submission.looks, ...(submission.workspaces ?? []).flatMap((workspace) => workspace.looks)]
+  const startedAt = findStart(looks, chained.lines)
+  const at = startedAt ?? looks.at(-1)?.at ?? submission.createdAt
+  const judgedRuns = judgeChallenges(course, submission.seed, journal, submission.challenges)
+  const ofChallenges = handedIn.includes(challengesPart) ? journal : []
+  const challenges = gradeChallenges(
+    course,
+    { grading: course.file.grading, allowance: grading.allowance, journal: ofChallenges },
+    judgedRuns
+  )
   const drillsOf = (of: ScheduledExam | undefined) => {
-    const isHandedIn = of ? of === exam : submission.labs.includes(drillsPart)
+    const isHandedIn = of ? exams.includes(of) : submission.labs.includes(drillsPart)
     const { seed, drills: recordings = [] } = submission
     return gradeDrills(
       ofExam({ course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings }, of)
@@ -133,14 +172,11 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const grade = computeGrade({
     labs: labs.map((lab) => withoutLeftOut(lab, open)),
     drills: drills.graded,
-    challenges: gradeChallenges({
-      grading: course.file.grading,
-      allowance: grading.allowance,
-      journal: handedIn.includes(challengesPart) ? journal : []
-    }),
+    challenges,
     examDrills: new Map(examDrills.map(({ id, graded }) => [id, graded])),
     grading: course.file.grading,
     values,
+    examValues,
     keptVerdicts: new Map(open.flatMap(({ id, wasRight }) => (wasRight === undefined ? [] : [[id, wasRight]]))),
     // The journal has the answers of all labs.
     journal: journal.filter((line) => line.event !== 'answered' || handedIn.includes(line.lab)),
@@ -148,21 +184,20 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     report,
     at
   })
-  const unchecked = uncheckedIn(report).filter(
-    (id) => wasTried({ ...submission, experiments }, submitted, id) && !isDropped(submitted, report, id)
-  )
+  const unchecked = all('unchecked')
   if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
-  const repeated = experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
+  const repeated = submission.experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
   if (repeated.length > 0) findings.push({ code: 'second-try', checks: repeated })
-  if (exam && hasOtherControllers(chained.lines, exam.id)) findings.push({ code: 'other-controllers', exam: exam.id })
+  for (const { id } of exams)
+    if (hasOtherControllers(chained.lines, id)) findings.push({ code: 'other-controllers', exam: id })
   const isAsHandedIn = isSameCourse && !renamed.hasRenames && open.length === 0
   findings.push(
     ...[drills, ...examDrills].flatMap((one) => one.findings),
     ...aboutCourse(submission, grade.labs, grading),
-    ...aboutEarlierVersions(submission, current, submitted, course.file.grading?.minVersion),
-    ...aboutMachines(machines, topology),
-    ...aboutTimes(submission, chained.lines, grading.now),
-    ...aboutFacts(submission, submitted, facts, isSameCourse),
+    ...aboutEarlierVersions(submission, current, all('submitted'), course.file.grading?.minVersion),
+    ...all('doubts'),
+    ...aboutTimes({ ...submission, looks }, chained.lines, grading.now),
+    ...aboutChallenges(journal, challenges),
     ...(isAsHandedIn ? aboutResults(submission, report, grade, chained.lines) : []),
     ...aboutRebuilds(journal, submission.lab.id, current, grade),
     ...renamed.findings,
@@ -175,15 +210,15 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
       : [])
   )
   const { student, createdAt, lab, seed } = submission
+  const [exam] = handedIn.length === 1 ? exams : []
   const datedAt = z.iso.datetime().safeParse(exam && attemptsOf(journal).get(exam.id)?.stoppedAt).data ?? startedAt
-  // Only names of the course get into a gradebook, whatever a journal says.
-  const tried = listChallengeRuns(journal).filter((run) => course.labs.some(({ id }) => id === run.lab))
+  const tried = listJudgedResults(course, journal, judgedRuns)
   const fingerprints = {
     key: opened.key,
     lab: lab.id,
     earlierLabs: chained.lines.flatMap((line) => (line.event === 'lab-created' ? line.id : [])),
     seed,
-    machines: machines.map(({ id }) => id),
+    machines: [...new Set(all('machines').map(({ id }) => id))],
     journal: JSON.stringify(chained.lines[0] ?? '')
   }
   return {
@@ -193,18 +228,19 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     handedIn,
     at: datedAt ?? at,
     values,
+    examValues,
     fingerprints,
     history: packHistory(original.journal),
     report,
     secondLook: submission.secondLook,
-    ...(tried.length > 0 && { challenges: findBestResults(tried) }),
+    ...(tried.length > 0 && { challenges: tried }),
     grade,
     findings
   }
 }
 
 /** The journal also has the starts of other hand-ins. That of this file is in a line from after its first probe run. */
-const findStart = ({ looks: [first] }: Submission, journal: readonly JournalLine[]): string | undefined => {
+const findStart = ([first]: Submission['looks'], journal: readonly JournalLine[]): string | undefined => {
   const line = journal.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
   return first && line && Date.parse(line.at) >= Date.parse(first.at) ? line.startedAt : undefined
 }

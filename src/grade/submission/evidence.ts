@@ -34,7 +34,7 @@ export const wasAsked = (probe: string, looks: readonly RecordedProbeRun[]): boo
   findLastRun(probe, looks) !== undefined
 
 /** Whether the controllers were asked for each section that a check needs. */
-export const hasEvidence = (check: FactCheck, { looks, quorate }: Submission): boolean =>
+export const hasEvidence = (check: FactCheck, { looks, quorate }: Pick<Submission, 'looks' | 'quorate'>): boolean =>
   recordedBy(quorate, sectionsToJudge(factsOfCheck(check))).every((section) =>
     findLastRun(section.probe, looks)?.sections.includes(nameOfSection(section))
   )

@@ -17,7 +17,7 @@ export const challenge = {
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
   name: (p: Challenge) => `${kinds[p.kind]} of ${p.lab}`,
   state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${p.lab}: ${p.result}.`,
-  aboutResults: "The best run of each challenge, as the student's own Quorate has recorded it.",
+  aboutResults: 'The best run of each challenge, as your course judges its evidence.',
   openPoints: (points: number) => `${points} for challenges`,
   inRoom: (kind: ChallengeKind) => `${kind} challenge`,
   none: 'No lab of this course has a challenge.',
@@ -27,7 +27,19 @@ export const challenge = {
   offer: (lab: string) => `Can you do it without the lesson? Try it in a few days: quorate challenge ${lab}`,
   beginQuestion: (p: Challenge) =>
     `${p.kind === 'build' ? `You build ${p.lab} on fresh controllers, without the lesson.` : `You get ${p.lab} with a mistake in it, and repair it.`}\nYour own cluster is saved, and comes back afterwards. Begin?`,
-  endQuestion: (p: Challenge) => `You have not passed the ${p.kind} of ${p.lab}. Your work in it is not kept. End it?`,
+  giveUpQuestion: (p: Challenge) =>
+    `You have not passed the ${p.kind} of ${p.lab}. If you give it up, your work in it is deleted. Give it up?`,
+  resuming: 'Saving your work, and bringing the challenge back',
+  resumed: (p: Challenge) =>
+    `You are in the ${p.kind} of ${p.lab}, where you left it. To begin it again: quorate challenge --again`,
+  paused: (p: Challenge) =>
+    `The ${p.kind} of ${p.lab} is kept. To go on with it: quorate challenge ${p.lab}${p.kind === 'repair' ? ' --repair' : ''}`,
+  price: (percent: number) =>
+    `Help is counted${percent > 0 ? `, and costs ${percent} % of the points` : ''}. This run is then not "passed alone".`,
+  lostBy: {
+    checks: 'a challenge is not passed yet',
+    evidence: 'a challenge has no evidence for the checks of this course'
+  },
   preparing: 'Saving your work, and preparing the controllers for the challenge',
   steps: { 'make-mistakes': 'Breaking something' },
   begun: {
@@ -37,7 +49,7 @@ export const challenge = {
       `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
   },
   next: (lab: string) =>
-    `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Your own cluster:  quorate challenge end`,
+    `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Pause it:          quorate challenge end\n  Give it up:        quorate challenge --give-up`,
   returning: 'Bringing your own cluster back',
   returned: 'Your own cluster is back.',
   somethingWrong: 'Something is wrong: not all checks pass.',
@@ -50,14 +62,11 @@ export const challenge = {
   howToEnd: 'Get your own cluster back: quorate challenge end',
   whatItWas: (nodes: string) => `This was done on ${nodes}:`,
   broke: 'It made these checks fail. Below each one, you read why it matters.',
-  destroy: 'Warning: you are in a challenge. This also removes your own cluster, which was saved at its start.',
-  endsForExam: 'The challenge that you are in ends now, and your work in it is not kept.',
   inUi: {
     sheet: 'Sheet',
     result: 'Result',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
-    ask: 'Help is counted, and this run is then not "passed alone". Press y to get it.',
     concealed: 'Press i to see what was found, and why it matters. That counts as help.',
     noHelp: 'An exam does not show what was found.',
     allPass: 'All checks pass, and there are no remarks.',
@@ -70,7 +79,7 @@ export const challenge = {
     afterwards: 'E brings your own cluster back.',
     noQuestions: 'A challenge has no questions.',
     nothingToEnd: 'No exam is open, and you are not in a challenge.',
-    end: 'end the challenge'
+    end: 'leave the challenge'
   }
 } as const
 
@@ -81,10 +90,6 @@ export const challengeErrors = {
       : `The lab ${p.lab} has no challenge, because it has no sheet.`,
     fix: p.others.length > 0 ? `These labs have one: ${p.others.join(', ')}.` : 'See the challenges: quorate challenge'
   }),
-  'challenge-running': (p: { lab: string }) => ({
-    message: `That is not possible during a challenge, and you are in that of ${p.lab}.`,
-    fix: 'End it, which brings your own cluster back: quorate challenge end'
-  }),
   'challenge-no-solution': (_: object) => ({
     message: 'A challenge has no reference solution: it shows what you can do yourself.',
     fix: 'Ask for the causes, which counts as help: quorate check --explain'
@@ -93,25 +98,25 @@ export const challengeErrors = {
     message: 'A challenge has no questions: only its checks count.',
     fix: 'Read its sheet: quorate read'
   }),
-  'challenge-interrupted': (p: { lab: string }) => ({
-    message: `The controllers are not those of the challenge of ${p.lab}. Its start or its end was interrupted, or they were replaced.`,
-    fix: 'Go back to your own work: quorate challenge end'
+  'challenge-not-in-course': (_: object) => ({
+    message: 'The controllers hold a challenge that this course or this progress does not have.',
+    fix: 'Use the course that it was begun with, or go back to your own work: quorate challenge end'
   }),
-  'sitting-changed': (_: object) => ({
-    message: 'Another command has begun or ended a challenge or an exam, so the controllers have other values now.',
-    fix: 'Run this command again when that one has finished.'
+  'challenge-not-begun': (p: Challenge) => ({
+    message: `You have no ${p.kind} of ${p.lab} that you could give up.`,
+    fix: 'See the challenges: quorate challenge'
+  }),
+  'site-in-challenge': (_: object) => ({
+    message: 'The site has all lessons, so it is not made during a challenge.',
+    fix: 'Leave the challenge first, which keeps your work in it: quorate challenge end'
   }),
   'challenge-none-running': (_: object) => ({
     message: 'You are not in a challenge.',
     fix: 'See the challenges: quorate challenge'
   }),
-  'import-in-challenge': (p: { lab: string }) => ({
-    message: `The challenge of ${p.lab} has not ended, on this computer or in the file. Nothing was changed.`,
-    fix: 'End it where it runs, before you export or import: quorate challenge end. If that computer is lost, remove the controllers here before the import: quorate destroy'
-  }),
   'challenge-which-lab': (_: object) => ({
-    message: 'A repair needs the name of a lab.',
-    fix: 'See the labs that have one: quorate challenge'
+    message: 'This needs the name of a lab.',
+    fix: 'See the labs that have challenges: quorate challenge'
   }),
   'repair-not-ready': (p: { lab: string }) => ({
     message: `The repair of ${p.lab} could not be prepared: the solved lab did not pass in time, or the mistakes had no effect. The next command brings your own cluster back.`,

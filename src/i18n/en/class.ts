@@ -208,7 +208,7 @@ export const classes = {
     offline: 'offline',
     solved: 'solved',
     bySolve: (tasks: string) => `Done by the reference solution, for no points: ${tasks}.`,
-    total: (p: { reached: number; possible: number }) => `All labs: ${p.reached} of ${p.possible} points.`,
+    total: (p: { reached: number; possible: number }) => `Whole course: ${p.reached} of ${p.possible} points.`,
     unchecked: 'Has run no check lately; Enter runs them now.',
     failed: (command: string) => `failed: ${command}`,
     failedOn: (p: { node: string; ago: string; command: string }) => `Failed on ${p.node}, ${p.ago} ago: ${p.command}`,

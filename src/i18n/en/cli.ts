@@ -31,7 +31,7 @@ export const cli = {
     dismiss: 'hide remarks on a passed lab until their lines change',
     quiz: 'answer the questions of a lab or of one task',
     solve: 'apply the reference solution of a lab or of one task',
-    goto: 'bring the controllers to where a lab starts',
+    goto: 'bring the controllers to where a lab starts, or open its workspace',
     packages:
       'fetch the packages that only one lab needs, also the optional ones; with «base», those that you have removed',
     pager: 'show the pages that your monitoring has sent',
@@ -63,7 +63,7 @@ export const cli = {
     drillVerify: 'prove drills with their scripted repairs: DRILL, DRILL/CAUSE or DRILL/CAUSE/REPAIR (authors)',
     drillRecorder: 'run the client of a drill (Quorate starts this itself)',
     challenge: 'do a lab without its lesson, or repair a mistake in it; without a lab, list your results',
-    challengeEnd: 'end the challenge, and get your own cluster back',
+    challengeEnd: 'get your own cluster back; an unfinished challenge is kept',
     exam: 'begin the exam that is open, or show the time left',
     examEnd: 'end your exam, and go back to your earlier work',
     grade: 'grade a lab on the real controllers, or all labs',
@@ -128,6 +128,9 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     mouse: 'use the mouse: a click focuses a pane, the wheel scrolls; hold Shift to select text',
     screenReader: 'for a screen reader: text line by line, nothing drawn (or INK_SCREEN_READER=true)',
     verbose: 'show the causes of errors, the whole report of check, and the evidence of regrade',
+    again: 'give up the unfinished run, and begin a new one',
+    giveUp: 'delete the unfinished run, and show the mistake of a repair',
+    workspace: 'delete the whole workspace of this name',
     repair: 'begin with the solved lab, and a mistake in it',
     explain: 'in a challenge, show the causes; this counts as help',
     lessonInChallenge: 'in a challenge, show the lesson in place of the sheet; this counts as help',
@@ -347,6 +350,8 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     opens: (time: string) => `opens ${time}`,
     due: (time: string) => `due ${time}`
   },
+  hintPrice: (percent: number) => `The next hint costs ${percent} % of the points of this task.`,
+  helpQuestion: 'Get this help?',
   hint: (task: string, rung: number, of: number) => `${task}: hint ${rung} of ${of}`,
   quiz: {
     right: 'Right.',

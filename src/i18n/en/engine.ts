@@ -1,5 +1,6 @@
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
+import { workspace } from './workspace.ts'
 
 export const engine = {
   steps: {
@@ -71,9 +72,11 @@ export const engineErrors = {
     message: 'The engine runs, but has not answered in time. It may still be starting, or this machine is very busy.',
     fix: 'Wait a little, and try again. Nothing is lost. If you have suspended a command with Ctrl-Z, continue it with fg: it can block the engine.'
   }),
-  'engine-full': (_: object) => ({
-    message: 'The storage pool of the engine is full.',
-    fix: 'Delete snapshots that you no longer need (quorate snapshot list, quorate snapshot delete NAME), then repeat the command.'
+  'engine-full': (p: { deletable?: readonly string[] }) => ({
+    message: 'The storage pool of the engine is full, or your seat in a class has all the snapshots that it may have.',
+    fix: p.deletable?.length
+      ? workspace.toDelete(p.deletable)
+      : 'Delete snapshots that you no longer need (quorate snapshot list, quorate snapshot delete NAME), then repeat the command.'
   }),
   'engine-refused': (p: { detail: string }) => ({
     message: `The engine refused: ${p.detail.replace(/\.?\s*$/, '.')}`,

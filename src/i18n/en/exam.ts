@@ -5,8 +5,6 @@ export const exam = {
   taken: (id: string) => `Your exam ${id} has ended. No other exam is open or planned.`,
   destroyInExam: (id: string) =>
     `Warning: you are in the exam ${id}. This removes your work in it, and the earlier work that was saved at its start. The clock does not stop. To begin again on the same controllers, run: quorate reset`,
-  destroySaved: (snapshot: string) =>
-    `Warning: this also removes your saved exam (the snapshot ${snapshot}). Hand it in first, if you have not.`,
   planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
@@ -84,7 +82,7 @@ export const examErrors = {
     fix: 'Name the course that has it with --course, or ask your instructor.'
   }),
   'exam-alone': (p: { exam: string }) => ({
-    message: `The exam ${p.exam} has controllers and values of its own, so it cannot be graded together with labs.`,
+    message: `The exam ${p.exam} is graded from its own saved copy, so a class cannot grade it together with labs.`,
     fix: 'Name only the exam, and grade the labs with another command.'
   }),
   'exam-not-taken': (p: { exam: string }) => ({

@@ -108,6 +108,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'labs-missing': (p) => `${p.isInClass ? 'Not graded yet' : 'Not submitted'}: ${p.labs.join(', ')}.`,
   incomplete: (p) =>
     `The result is incomplete: these checks got no verdict, also when they were repeated, and have no points: ${p.checks.join(', ')}. Each one names the cause. Mend it, and grade again.`,
+  'other-checks': (p) =>
+    `The evidence of these challenges does not answer all checks of this course: ${p.checks.join(', ')}. They were done with another version of the course, or their evidence is lost. Only what the evidence shows has points.`,
+  'no-evidence': (p) =>
+    `These challenges were begun before Quorate kept evidence, so their points rest on the learner's own journal: ${p.checks.join(', ')}.`,
   'second-try': (p) =>
     `These experiments passed only when they were repeated: ${p.checks.join(', ')}. That may be chance, or a mistake that the restore before the repeat has ended.`,
   'other-controllers': (p) =>
@@ -121,7 +125,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   shared: (p) =>
     `${shared[p.what]} ${p.with.join(', ')}${p.more === true ? ' and others' : ''}, submitted under another name.`,
   twice: (p) =>
-    `Several files of this student have the same lab: ${p.files.join(', ')}. The newest result of each lab counts, or the best if the course says so; the newest file is ${p.counts}.`,
+    `Several files of this student have the same lab: ${p.files.join(', ')}. The best result of each lab counts, or the newest if the course says so; the newest file is ${p.counts}.`,
   continues: (p) => `It continues the work of ${p.file} with a new key, as after an import on another computer.`,
   'new-start': (p) =>
     `It has another key than ${p.file}, and does not continue that work. The student began again, for example on another computer, or somebody else used this id. It lowers no earlier result.`,

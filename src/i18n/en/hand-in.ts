@@ -55,8 +55,8 @@ export const handIn = {
   question: 'Hand in the present state?',
   askStudent: 'Your name or number in the roster:',
   keptEarlier: (file: string) => `The earlier file is kept as ${file}`,
-  lower: (p: { file: string; points: number; isBestCounted: boolean }) =>
-    `Warning: ${p.file} has more points for the same labs (${p.points}). If you send both files, ${p.isBestCounted ? 'the best result of each lab' : 'the newer one'} counts.`,
+  lower: (p: { file: string; points: number }) =>
+    `Warning: ${p.file} has more points for the same labs (${p.points}). In this course, the newer file counts.`,
   copied: (file: string) => `Copied to this computer: ${file}`,
   copiedLater: 'The file is copied to this computer when you leave Quorate.',
   send: 'Quorate sends nothing. Give this file to your instructor.',

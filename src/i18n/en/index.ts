@@ -24,6 +24,7 @@ import { site, siteErrors } from './site.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
+import { workspace, workspaceErrors } from './workspace.ts'
 
 /** The English catalogue; its type is the shape of every other one. */
 export const en = {
@@ -53,6 +54,7 @@ export const en = {
   tui,
   vm,
   web,
+  workspace,
   errors: {
     ...accidentErrors,
     ...backupErrors,
@@ -74,6 +76,7 @@ export const en = {
     ...rollbackErrors,
     ...siteErrors,
     ...vmErrors,
-    ...webErrors
+    ...webErrors,
+    ...workspaceErrors
   }
 } as const

@@ -33,14 +33,8 @@ export const rollback = {
   solves: (labs: Names) => `The reference solution does the missing tasks of ${labs.join(', ')}.`,
   earnNothing:
     'Tasks that you have not passed, with all their experiments, earn no points in this state. After a rollback, your own work on them counts.',
-  savesCluster: (name: string) =>
-    `Your cluster is saved first. To bring it back with its points: quorate snapshot restore ${name}`,
-  savedCluster: (name: string) =>
-    `This lab has replaced your own cluster. To bring it back: quorate snapshot restore ${name}`,
   undoable: 'The present state is saved first. To bring it back: quorate undo',
   inDrill: 'During a drill, the present state is not saved, so you cannot undo this.',
-  expires: (p: { name: string; labs: Names }) =>
-    `The oldest undo point, ${p.name}, is deleted. It has your best result of ${p.labs.join(', ')}. To keep that, restore it and save a snapshot first.`,
   unsaved: (reason: string) => `The present state cannot be saved, so you could not undo this. ${reason}`,
   questions: {
     restore: 'Restore it?',
@@ -61,7 +55,6 @@ export const rollback = {
     going: (lab: string) => `Going to the start of ${lab}`,
     keys: 'y does it, Esc goes back.',
     scrollKeys: 'Up and Down scroll.',
-    savedCluster: (name: string) => `Enter brings back your own cluster, which this lab has replaced (${name}).`,
     undoKey: 'U undoes it.'
   }
 } as const

@@ -73,7 +73,6 @@ export const tui = {
     /** Every check of the task in hand passes. */
     done: (next: string) => `task done, go on: ${next}`,
     nextHint: 'next hint',
-    savedCluster: 'your own cluster',
     nextLab: 'next lab',
     beforeSearch: 'back to where you were',
     lesson: 'back'
@@ -109,7 +108,7 @@ export const tui = {
     title: (task: string) => `Hints: ${task}`,
     rung: (rung: number, of: number) => `Hint ${rung} of ${of}`,
     next: 'Press h for the next hint.',
-    confirm: (percent: number) => `The next hint costs ${percent} % of the points of this task. Press y to take it.`,
+    confirm: 'Press y to get it.',
     last: 'There are no more hints for this task.',
     noTask: 'This part of the lesson has no task, and no hints.'
   },
@@ -182,6 +181,7 @@ export const tui = {
     roles: {
       untouched: 'newly created controllers',
       start: (lab: string) => `start of: ${lab}`,
+      best: (lab: string) => `best result: ${lab}`,
       done: (lab: string) => `passed: ${lab}`,
       learner: (lab: string | undefined) => (lab === undefined ? 'yours' : `yours, in: ${lab}`)
     },

@@ -14,7 +14,7 @@ export const challenge = {
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}：${p.result}`,
   name: (p: Challenge) => `${p.lab} 的${kinds[p.kind]}挑战`,
   state: (p: Challenge & { result: string }) => `${p.lab} 的${kinds[p.kind]}挑战：${p.result}。`,
-  aboutResults: '每项挑战的最好成绩，依据的是学生自己的 Quorate 所做的记录。',
+  aboutResults: '每项挑战的最好成绩，由你的课程根据证据重新评定。',
   openPoints: (points: number) => `挑战 ${points} 分`,
   inRoom: (kind: ChallengeKind) => `${kinds[kind]}挑战`,
   none: '本课程的实验都没有挑战。',
@@ -23,7 +23,16 @@ export const challenge = {
   offer: (lab: string) => `不看讲义，你也能做出来吗？过几天试一试：quorate challenge ${lab}`,
   beginQuestion: (p: Challenge) =>
     `${p.kind === 'build' ? `你将在全新的控制节点上，不看讲义搭建 ${p.lab}。` : `你将拿到带有错误的 ${p.lab}，并修复它。`}\n你自己的集群会先保存，结束后恢复。现在开始吗？`,
-  endQuestion: (p: Challenge) => `你还没有通过 ${p.lab} 的${kinds[p.kind]}挑战。挑战中的操作不会保留。要结束吗？`,
+  giveUpQuestion: (p: Challenge) =>
+    `你还没有通过 ${p.lab} 的${kinds[p.kind]}挑战。放弃之后，挑战中的进度将被删除。要放弃吗？`,
+  resuming: '正在保存你的工作，并恢复挑战',
+  resumed: (p: Challenge) =>
+    `你正在进行 ${p.lab} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
+  paused: (p: Challenge) =>
+    `${p.lab} 的${kinds[p.kind]}挑战已保留。如要继续：quorate challenge ${p.lab}${p.kind === 'repair' ? ' --repair' : ''}`,
+  price: (percent: number) =>
+    `求助会计入次数${percent > 0 ? `，并扣除 ${percent}% 的分数` : ''}，这一次就不算“独立通过”。`,
+  lostBy: { checks: '有挑战尚未通过', evidence: '有挑战缺少本课程的检查所需的证据' },
   preparing: '正在保存你的工作，并为挑战准备控制节点',
   steps: { 'make-mistakes': '正在制造错误' },
   begun: {
@@ -33,7 +42,7 @@ export const challenge = {
       `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
   },
   next: (lab: string) =>
-    `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  恢复自己的集群：quorate challenge end`,
+    `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  暂停挑战：      quorate challenge end\n  放弃挑战：      quorate challenge --give-up`,
   returning: '正在恢复你自己的集群',
   returned: '你自己的集群已恢复。',
   somethingWrong: '有地方出了问题：还有检查没有通过。',
@@ -46,14 +55,11 @@ export const challenge = {
   howToEnd: '恢复你自己的集群：quorate challenge end',
   whatItWas: (nodes: string) => `在 ${nodes} 上做过以下改动`,
   broke: '这项改动使以下检查失败。每项检查下面说明了它为什么重要。',
-  destroy: '警告：你正在挑战中。此操作还会删除挑战开始时保存的你自己的集群。',
-  endsForExam: '你正在进行的挑战将立即结束，挑战中的操作不会保留。',
   inUi: {
     sheet: '任务单',
     result: '结果',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]}挑战${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
-    ask: '求助会计入次数，这一次就不算“独立通过”。按 y 获得帮助。',
     concealed: '按 i 查看检查发现了什么，以及它为什么重要。这计为一次求助。',
     noHelp: '考试中不显示检查发现了什么。',
     allPass: '所有检查都已通过，复查也没有发现什么。',
@@ -66,7 +72,7 @@ export const challenge = {
     afterwards: '按 E 恢复你自己的集群。',
     noQuestions: '挑战没有题目。',
     nothingToEnd: '现在没有开放的考试，你也不在挑战中。',
-    end: '结束挑战'
+    end: '离开挑战'
   }
 } as const
 
@@ -77,10 +83,6 @@ export const challengeErrors = {
       : `实验 ${p.lab} 没有任务单，所以没有挑战。`,
     fix: p.others.length > 0 ? `以下实验有：${p.others.join('、')}。` : '查看所有挑战：quorate challenge'
   }),
-  'challenge-running': (p: { lab: string }) => ({
-    message: `你正在进行 ${p.lab} 的挑战，挑战期间不能执行此操作。`,
-    fix: '结束挑战，恢复你自己的集群：quorate challenge end'
-  }),
   'challenge-no-solution': (_: object) => ({
     message: '挑战检验的是你自己能做到什么，所以不提供参考解答。',
     fix: '查看原因（计为一次求助）：quorate check --explain'
@@ -89,22 +91,22 @@ export const challengeErrors = {
     message: '挑战没有题目，只看检查的结果。',
     fix: '阅读任务单：quorate read'
   }),
-  'challenge-interrupted': (p: { lab: string }) => ({
-    message: `当前的控制节点不属于 ${p.lab} 的挑战。挑战在开始或结束时被中断，或者控制节点已被替换。`,
-    fix: '回到你自己的工作：quorate challenge end'
+  'challenge-not-in-course': (_: object) => ({
+    message: '控制节点上的挑战不属于当前的课程或进度。',
+    fix: '请使用开始这项挑战时的课程，或者回到你自己的工作：quorate challenge end'
   }),
-  'sitting-changed': (_: object) => ({
-    message: '另一条命令开始或结束了挑战或考试，控制节点上的各项取值已经改变。',
-    fix: '等那条命令结束之后，再运行本命令。'
+  'challenge-not-begun': (p: Challenge) => ({
+    message: `你没有可以放弃的 ${p.lab} ${kinds[p.kind]}挑战。`,
+    fix: '查看所有挑战：quorate challenge'
+  }),
+  'site-in-challenge': (_: object) => ({
+    message: '网站包含所有讲义，所以挑战期间不能生成。',
+    fix: '请先离开挑战（挑战中的进度会保留）：quorate challenge end'
   }),
   'challenge-none-running': (_: object) => ({ message: '你不在挑战中。', fix: '查看所有挑战：quorate challenge' }),
-  'import-in-challenge': (p: { lab: string }) => ({
-    message: `${p.lab} 的挑战在这台电脑上或在文件中尚未结束。没有做任何更改。`,
-    fix: '导出或导入之前，先在进行挑战的电脑上结束它：quorate challenge end。如果那台电脑已丢失，先删除这里的控制节点再导入：quorate destroy'
-  }),
   'challenge-which-lab': (_: object) => ({
-    message: '排障挑战需要指定实验。',
-    fix: '查看哪些实验有排障挑战：quorate challenge'
+    message: '需要指定实验。',
+    fix: '查看哪些实验有挑战：quorate challenge'
   }),
   'repair-not-ready': (p: { lab: string }) => ({
     message: `无法准备 ${p.lab} 的排障挑战：应用参考解答后，实验没有按时通过，或者制造的错误没有生效。下一条命令会恢复你自己的集群。`,

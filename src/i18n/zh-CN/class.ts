@@ -185,7 +185,7 @@ export const classes: Messages['class'] = {
     offline: '未登录',
     solved: '用了解答',
     bySolve: (tasks) => `由参考解答完成，不得分：${tasks}。`,
-    total: (p) => `全部实验：${p.reached} 分，满分 ${p.possible} 分。`,
+    total: (p) => `整门课程：${p.reached} 分，满分 ${p.possible} 分。`,
     unchecked: '最近没有运行检查；按 Enter 立即检查。',
     failed: (command) => `失败：${command}`,
     failedOn: (p) => `${p.ago}前在 ${p.node} 上失败：${p.command}`,

@@ -1,5 +1,6 @@
 import { lxd } from './engines/lxd.ts'
 import { vagrant } from './engines/vagrant.ts'
+import { workspace } from './workspace.ts'
 
 export const engine = {
   steps: {
@@ -70,9 +71,11 @@ export const engineErrors = {
     message: '引擎在运行，但没有及时应答。它可能还在启动，或者本机非常忙。',
     fix: '请稍等片刻再试。不会丢失任何内容。如果你用 Ctrl-Z 挂起了某条命令，请用 fg 恢复它：挂起的命令可能阻塞引擎。'
   }),
-  'engine-full': (_: object) => ({
-    message: '引擎的存储池已满。',
-    fix: '请删除不再需要的快照（quorate snapshot list，quorate snapshot delete 名称），然后重试。'
+  'engine-full': (p: { deletable?: readonly string[] }) => ({
+    message: '引擎的存储池已满，或者你在班级中的快照数量已达上限。',
+    fix: p.deletable?.length
+      ? workspace.toDelete(p.deletable)
+      : '请删除不再需要的快照（quorate snapshot list，quorate snapshot delete 名称），然后重试。'
   }),
   'engine-refused': (p: { detail: string }) => ({
     message: `引擎拒绝了请求：${p.detail.replace(/\.?\s*$/, '。')}`,

@@ -5,7 +5,6 @@ export const exam: Messages['exam'] = {
   taken: (id) => `你的考试 ${id} 已结束。目前没有其他已开放或已安排的考试。`,
   destroyInExam: (id) =>
     `警告：你正在参加考试 ${id}。这会删除你在考试中的作答，以及考试开始时保存的作业。计时不会停止。要在同一组控制节点上重新开始，请运行：quorate reset`,
-  destroySaved: (snapshot) => `警告：这也会删除已保存的考试结果（快照 ${snapshot}）。如果还没有提交，请先提交。`,
   planned: (p) => `考试 ${p.id} 将于 ${p.opens} 开放。`,
   notHeld: (id) => `教师还没有开始考试 ${id}。`,
   rules: (labs) =>
@@ -78,7 +77,7 @@ export const examErrors = {
     fix: '请用 --course 指定包含它的课程，或询问教师。'
   }),
   'exam-alone': (p) => ({
-    message: `考试 ${p.exam} 有自己的控制节点状态和参数值，不能和实验一起评分。`,
+    message: `考试 ${p.exam} 依据单独保存的副本评分，所以在班级中不能和实验一起评分。`,
     fix: '请只写考试的名称，实验另用一条命令评分。'
   }),
   'exam-not-taken': (p) => ({

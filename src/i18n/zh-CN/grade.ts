@@ -101,6 +101,9 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'labs-missing': (p) => `${p.isInClass ? '这些实验尚未评分' : '没有提交这些实验的内容'}：${p.labs.join('、')}。`,
   incomplete: (p) =>
     `结果不完整：这些检查在重试之后仍然没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
+  'other-checks': (p) =>
+    `这些挑战的证据不足以判定本课程的全部检查：${p.checks.join('、')}。它们是用另一个版本的课程完成的，或者证据已丢失。只有证据能证明的部分才得分。`,
+  'no-evidence': (p) => `这些挑战开始时 Quorate 还不保存证据，所以分数只依据学生自己的日志：${p.checks.join('、')}。`,
   'second-try': (p) =>
     `这些演练在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
@@ -111,7 +114,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'no-result': (p) => `${p.student} 没有 ${p.labs.join('、')} 的成绩：${p.why}`,
   shared: (p) => shared[p.what](`${p.with.join('、')}${p.more === true ? ' 等文件' : ''}`),
   twice: (p) =>
-    `这名学生的多份提交含有同一个实验：${p.files.join('、')}。每个实验以最新的结果为准，课程另有规定时以最好的为准；最新的一份是 ${p.counts}。`,
+    `这名学生的多份提交含有同一个实验：${p.files.join('、')}。每个实验以最好的结果为准，课程另有规定时以最新的为准；最新的一份是 ${p.counts}。`,
   continues: (p) => `它延续了 ${p.file} 的进度，但使用新的密钥；在另一台电脑上导入之后就会这样。`,
   'new-start': (p) =>
     `它的密钥与 ${p.file} 不同，也没有延续那份进度。可能是学生从头重做了（例如换了电脑），也可能是别人用了这个学号。它不会降低已有的成绩。`,

@@ -54,8 +54,8 @@ export const handIn = {
   question: '确定提交当前状态吗？',
   askStudent: '学生名单中你的姓名或学号：',
   keptEarlier: (file: string) => `原来的文件已另存为 ${file}`,
-  lower: (p: { file: string; points: number; isBestCounted: boolean }) =>
-    `警告：同样的实验，${p.file} 的得分更高（${p.points} 分）。如果两个文件都交，${p.isBestCounted ? '每个实验以最好的结果' : '以较新的'}为准。`,
+  lower: (p: { file: string; points: number }) =>
+    `警告：同样的实验，${p.file} 的得分更高（${p.points} 分）。本课程以较新的文件为准。`,
   copied: (file: string) => `已复制到本机：${file}`,
   copiedLater: '退出 Quorate 时，这个文件会复制到本机。',
   send: 'Quorate 不会发送任何内容。请把这个文件交给你的教师。',

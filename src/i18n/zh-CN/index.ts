@@ -25,6 +25,7 @@ import { site, siteErrors } from './site.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
+import { workspace, workspaceErrors } from './workspace.ts'
 
 /** The Simplified Chinese catalogue. */
 export const zhCN = {
@@ -54,6 +55,7 @@ export const zhCN = {
   tui,
   vm,
   web,
+  workspace,
   errors: {
     ...accidentErrors,
     ...backupErrors,
@@ -75,6 +77,7 @@ export const zhCN = {
     ...rollbackErrors,
     ...siteErrors,
     ...vmErrors,
-    ...webErrors
+    ...webErrors,
+    ...workspaceErrors
   }
 } as const satisfies Messages

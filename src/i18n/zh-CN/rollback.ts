@@ -29,12 +29,8 @@ export const rollback = {
   unchecked: '现在无法检查控制节点。尚未检查过的成果也可能丢失。',
   solves: (labs: Names) => `${labs.join('、')} 中未完成的任务将由参考解答完成。`,
   earnNothing: '你还没有连同全部演练一起通过的任务，在这个状态下不得分。回滚之后，你自己完成的部分照常计分。',
-  savesCluster: (name: string) => `会先保存你的集群。如要连同分数一起恢复：quorate snapshot restore ${name}`,
-  savedCluster: (name: string) => `本实验替换了你自己的集群。如要恢复它：quorate snapshot restore ${name}`,
   undoable: '会先保存当前状态。如要回到这个状态：quorate undo',
   inDrill: '故障演习期间不保存当前状态，所以这一步无法撤销。',
-  expires: (p: { name: string; labs: Names }) =>
-    `最早的撤销点 ${p.name} 将被删除，其中有你在 ${p.labs.join('、')} 的最好成绩。如要保留，请先恢复它，再保存一个快照。`,
   unsaved: (reason: string) => `当前状态无法保存，所以这一步将无法撤销。${reason}`,
   questions: {
     restore: '确定恢复吗？',
@@ -55,7 +51,6 @@ export const rollback = {
     going: (lab: string) => `前往 ${lab} 的起点`,
     keys: 'y 确定，Esc 返回。',
     scrollKeys: '上下键滚动。',
-    savedCluster: (name: string) => `按 Enter 恢复被本实验替换掉的、你自己的集群（${name}）。`,
     undoKey: '按 U 可以撤销。'
   }
 } as const

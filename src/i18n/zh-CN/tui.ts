@@ -71,7 +71,6 @@ export const tui = {
     /** Every check of the task in hand passes. */
     done: (next: string) => `任务完成，继续：${next}`,
     nextHint: '下一条提示',
-    savedCluster: '你自己的集群',
     nextLab: '下一个实验',
     beforeSearch: '回到搜索前的位置',
     lesson: '返回'
@@ -106,7 +105,7 @@ export const tui = {
     title: (task: string) => `提示：${task}`,
     rung: (rung: number, of: number) => `提示 ${rung}/${of}`,
     next: '按 h 看下一条提示。',
-    confirm: (percent: number) => `下一条提示会扣除这项任务 ${percent}% 的分数。按 y 查看。`,
+    confirm: '按 y 查看。',
     last: '这项任务没有更多提示了。',
     noTask: '讲义的这一部分没有任务，也没有提示。'
   },
@@ -171,6 +170,7 @@ export const tui = {
     roles: {
       untouched: '控制节点刚创建时的样子',
       start: (lab: string) => `起点：${lab}`,
+      best: (lab: string) => `最好成绩：${lab}`,
       done: (lab: string) => `已通过：${lab}`,
       learner: (lab: string | undefined) => (lab === undefined ? '你保存的' : `你保存的，当时的实验：${lab}`)
     },

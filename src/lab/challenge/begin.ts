@@ -1,4 +1,4 @@
-// Begins a challenge on the controllers, with the steps of an exam.
+// Builds the workspace of a challenge.
 
 import { hash, randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -8,53 +8,29 @@ import { topologyOf } from '../../common/topology.ts'
 import { asChallenge } from '../../course/challenge/challenge.ts'
 import { drawRepairs } from '../../course/challenge/draw.ts'
 import type { ChallengeKind } from '../../course/challenge/kinds.ts'
-import { type Course, type CourseLab, neededFor } from '../../course/course.ts'
+import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { solutionScripts } from '../../course/scripts.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
+import { newChallengeEvidence, withProbeRun } from '../checking/evidence.ts'
 import { judgeOnce } from '../checking/scan.ts'
+import type { FactsReader } from '../inspect/facts-reader.ts'
 import { withReaders } from '../snapshots/readiness.ts'
-import { findSnapshot } from '../snapshots/snapshot-names.ts'
-import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
+import { findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
+import { deleteDropped, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import { makeMistakes, type OnSolve } from '../solving/solve.ts'
-import { keyOfValues, listChallengeRuns } from '../store/challenges.ts'
-import { readJournal } from '../store/journal.ts'
-import { readLearner } from '../store/learner.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { waitFor } from '../store/wait.ts'
-import {
-  enterSitting,
-  hasSnapshotKey,
-  prepareControllers,
-  type Start,
-  saveHomework,
-  saveStartPoint,
-  withRecord,
-  withSnapshot
-} from '../workspace/prepare.ts'
+import { hasMistake, keyOfValues, listChallengeRuns, sealMistake } from '../store/challenges.ts'
+import type { RecordedOutput } from '../store/evidence.ts'
+import { writeChallengeEvidence } from '../store/evidence.ts'
+import { appendJournal } from '../store/journal.ts'
+import { type OpenLab, withRecord } from '../store/open-lab.ts'
+import { makeWorkspaceId } from '../store/workspace-id.ts'
+import type { Study } from '../study/build-study.ts'
+import { hasSnapshotKey, prepareControllers, type Start, waitUntilLabs } from '../workspace/prepare.ts'
+import type { Leaving } from '../workspace/switch.ts'
+import { createWorkspace } from '../workspace/switch.ts'
 
 const solvedPoint = 'challenge/solved'
-
-/** How long the checks may take to follow a change, in milliseconds on a fast machine. */
-const settlingTime = 60_000
-
-/** Waits until all plain checks pass, or until one does not. @returns whether that happened in time */
-const waitUntil = (
-  wanted: 'right' | 'wrong',
-  open: OpenLab,
-  lab: CourseLab,
-  values: Values,
-  { signal }: Job
-): Promise<boolean> =>
-  withReaders(open, async ({ facts }) => {
-    const isReached = async (): Promise<true | undefined> => {
-      const outcomes = ((await judgeOnce(facts, { values }, [lab]))?.get(lab) ?? []).map(({ outcome }) => outcome)
-      const isRight = outcomes.length > 0 && outcomes.every((outcome) => outcome === 'pass')
-      const isWrong = outcomes.includes('fail') || outcomes.includes('not-yet')
-      return (wanted === 'right' ? isRight : isWrong) || undefined
-    }
-    return (await waitFor(isReached, { limit: settlingTime * slownessOf(open), interval: 1000, signal })) === true
-  })
 
 /** A snapshot of the solved lab is outdated when the values or the solutions have changed. */
 const digestOf = async ({ solved, values }: Start): Promise<string> => {
@@ -74,16 +50,17 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
     ? requireAllServices(await restoreSnapshot(open, kept.snapshot, job))
     : await prepareControllers(open, start, job)
   job.report({ step: 'wait-for-checks' })
-  if (!(await waitUntil('right', solved, lab, start.values, job))) {
+  if (!(await waitUntilLabs('right', solved, [lab], start.values, job))) {
     // The next try must not begin with the same snapshot.
     if (kept) await withRecord(solved, { ...solved.record, solvedForRepairs: { ...kept, digest: '' } })
     throw environmentError('repair-not-ready', { lab: lab.id })
   }
   if (isKept) return solved
-  // In the list, the outdated snapshot is replaced by the new one.
-  const snapshots = [...solved.record.snapshots, ...(kept ? [kept.snapshot] : [])]
-  const listed = await withRecord(solved, { ...solved.record, snapshots, solvedForRepairs: undefined })
-  const saved = await withSnapshot(listed, solvedPoint, job)
+  const dropped = [...(solved.record.dropped ?? []), ...(kept ? [kept.snapshot.key] : [])]
+  const cleared = await deleteDropped(
+    await withRecord(solved, { ...solved.record, dropped, solvedForRepairs: undefined })
+  )
+  const saved = { ...cleared, record: await saveSnapshot(cleared, solvedPoint, job) }
   return withRecord(saved, {
     ...saved.record,
     snapshots: saved.record.snapshots.filter(({ name }) => name !== solvedPoint),
@@ -106,44 +83,64 @@ const breakLab = async (
     if (error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)) return false
     throw error
   }
-  return waitUntil('wrong', open, lab, values, job)
+  return waitUntilLabs('wrong', open, [lab], values, job)
 }
 
-const prepareRepair = async (before: OpenLab, lab: CourseLab, id: string, start: Start, job: Job) => {
-  const { home, record } = before
-  const earlier = listChallengeRuns(await readJournal(home)).filter(
-    (run) => run.lab === lab.id && run.kind === 'repair'
-  )
+/** Records the controllers with their mistakes. A repair earns points only if its evidence shows that it began broken. */
+const recordStart = (open: OpenLab, lab: CourseLab, values: Values): Promise<RecordedOutput['looks'] | undefined> =>
+  withReaders(open, async ({ facts }) => {
+    let looks: RecordedOutput['looks'] = []
+    const probe: FactsReader['probe'] = async (wanted) => {
+      const run = await facts.probe(wanted)
+      looks = withProbeRun(looks, run.recorded)
+      return run
+    }
+    const judgements = (await judgeOnce({ probe }, { values }, [lab]))?.get(lab) ?? []
+    return judgements.some(({ outcome }) => outcome === 'fail' || outcome === 'not-yet') ? looks : undefined
+  })
+
+const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: string, start: Start, job: Job) => {
+  const earlier = listChallengeRuns(study.whole.journal)
+    .filter((run) => run.lab === lab.id && run.kind === 'repair')
+    .map((run) => ({ ...run, mistakes: lab.mistakes.flatMap(({ name }) => (hasMistake(run, name) ? name : [])) }))
   let open = before
-  for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: record.release })) {
+  for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: before.record.release })) {
     open = await reachSolved(open, lab, { ...start, solved: [...start.solved, lab] }, job)
     job.report({ step: 'make-mistakes' })
-    if (await breakLab(open, lab, mistakes, start.values, job)) return { open, mistakes }
+    const isBroken = await breakLab(open, lab, mistakes, start.values, job)
+    const looks = isBroken ? await recordStart(open, lab, start.values) : undefined
+    if (looks) return { open, looks, mistakes: mistakes.map(({ name }) => sealMistake(id, name)) }
   }
   throw environmentError('repair-not-ready', { lab: lab.id })
 }
 
-/**
- * Saves the homework, and gives the learner the controllers of a challenge. One that still runs ends.
- * @param course the whole course
- */
-export const beginChallenge = async (
+/** Gives the learner the controllers of a new run of a challenge. */
+export const createChallenge = (
   before: OpenLab,
-  course: Course,
-  { lab, kind }: { readonly lab: CourseLab; readonly kind: ChallengeKind },
+  study: Study,
+  { lab, kind, leaving }: { readonly lab: CourseLab; readonly kind: ChallengeKind; readonly leaving: Leaving },
   job: Job,
   onSolve: OnSolve
 ): Promise<void> => {
-  const { home, record } = before
+  const { home } = before
+  const { course } = study.whole
   const id = `challenge-${randomBytes(6).toString('hex')}`
-  const key = keyOfValues({ id, lab: lab.id, kind })
-  const values = drawValues(course.file.variables, (await readLearner(home)).seed, topologyOf(record.prefix), key)
+  const values = drawValues(
+    course.file.variables,
+    study.seed,
+    topologyOf(study.prefix),
+    keyOfValues({ id, lab: lab.id, kind })
+  )
   const start: Start = { solved: neededFor(course, lab), labs: [asChallenge(lab, kind)], values, onSolve }
-  const saved = await saveHomework(before, job)
-  const { open, mistakes } =
-    kind === 'repair'
-      ? await prepareRepair(saved, lab, id, start, job)
-      : { open: await prepareControllers(saved, start, job), mistakes: [] }
-  const challenge = { lab: lab.id, kind, mistakes: mistakes.map(({ name }) => name) }
-  await enterSitting(await saveStartPoint(open, job), { event: 'exam-begun', exam: id, challenge })
+  let mistakes: string[] = []
+  const prepare = async (empty: OpenLab): Promise<OpenLab> => {
+    if (kind === 'build') return prepareControllers(empty, start, job)
+    const repair = await prepareRepair(empty, study, lab, id, start, job)
+    mistakes = repair.mistakes
+    await writeChallengeEvidence(home, { ...newChallengeEvidence(id, lab, { ...study, values }), start: repair.looks })
+    return repair.open
+  }
+  const enter = (): Promise<void> => appendJournal(home, { event: 'challenge-begun', lab: lab.id, kind, mistakes })
+  const workspace = { id: makeWorkspaceId('challenge', id), start: { name: untouched }, leaving, prepare, enter }
+  return createWorkspace(before, workspace, job)
 }

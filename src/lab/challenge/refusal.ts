@@ -1,21 +1,36 @@
+// Which challenges a learner can open now. The terminal UI asks before it has loaded the code for engines.
+
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
-import type { ChallengeKind } from '../../course/challenge/kinds.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
-import { closureError, examRunning, type Study } from '../study/study.ts'
+import type { Challenge } from '../../course/challenge/kinds.ts'
+import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { neededFor } from '../../course/course.ts'
+import type { Study } from '../study/build-study.ts'
+import { findRefusalToLeave, findRefusalToSolve, requireCourseLab } from '../study/study.ts'
+import type { Workspace } from '../study/workspace.ts'
 
-/** Why a challenge cannot be begun now, if there is a reason. */
-export const refuseChallenge = (study: Study, lab: CourseLab, kind: ChallengeKind): QuorateError | undefined => {
-  const { course, exam } = study
-  if (exam !== undefined) return examRunning(exam)
+/** Why a challenge cannot be opened now, if there is a reason. @throws call error `lab-unknown` */
+export const findChallengeRefusal = (study: Study, { lab: id, kind }: Challenge): QuorateError | undefined => {
+  const { course } = study.whole
+  const lab = requireCourseLab(course, id, ['end'])
   const offers = (other: CourseLab): boolean => challengesOf(other).some((challenge) => challenge.kind === kind)
-  if (!offers(lab)) {
-    const others = course.labs.filter(offers).map(({ id }) => id)
-    return callError('no-challenge', { lab: lab.id, isRepair: kind === 'repair', others })
-  }
-  // The controllers would show the solutions of these labs.
-  return [lab, ...neededFor(course, lab)]
-    .map(({ id }) => (isInExam(course, id) ? callError('exam-no-help', { lab: id }) : closureError(study, id)))
-    .find((error) => error !== undefined)
+  const others = course.labs.filter(offers).map((other) => other.id)
+  return (
+    findRefusalToLeave(study) ??
+    (offers(lab) ? undefined : callError('no-challenge', { lab: id, isRepair: kind === 'repair', others })) ??
+    // The controllers would show the solutions of these labs.
+    findRefusalToSolve(study, [lab, ...neededFor(course, lab)])
+  )
 }
+
+/** @throws call errors with the reason against the challenge */
+export const requireChallengeLab = (study: Study, challenge: Challenge): CourseLab => {
+  const refusal = findChallengeRefusal(study, challenge)
+  if (refusal !== undefined) throw refusal
+  return requireCourseLab(study.whole.course, challenge.lab)
+}
+
+/** The workspace of a challenge, open or paused. There is at most one for each lab and kind. */
+export const findChallengeWorkspace = ({ workspaces }: Study, challenge: Challenge): Workspace | undefined =>
+  workspaces.find((workspace) => workspace.challenge && workspace.name === nameOfChallenge(challenge))

@@ -6,7 +6,14 @@ import type { CourseLab } from '../../course/course.ts'
 import { mistakeScript } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { type ChallengeResult, type ChallengeRun, findBestResults, listChallengeRuns } from '../store/challenges.ts'
+import {
+  type ChallengeResult,
+  type ChallengeRun,
+  findBestResults,
+  hasMistake,
+  listChallengeRuns
+} from '../store/challenges.ts'
+import { describeWorkspacesOf } from '../study/overview.ts'
 import type { Study } from '../study/study.ts'
 
 /** Such as "passed alone on Jan 4, 2027". */
@@ -17,9 +24,9 @@ export const describeResult = ({ help, passedAt }: ChallengeResult, { messages, 
   return help === 0 ? words.alone(date) : words.helped({ help, date })
 }
 
-/** The best results of a lab's challenges; during one of them, its state. */
-export const resultsOf = ({ journal }: Pick<Study, 'journal'>, lab: string): readonly ChallengeResult[] =>
-  findBestResults(listChallengeRuns(journal).filter((run) => run.lab === lab))
+/** The best results of a lab's challenges. */
+export const resultsOf = ({ whole }: Pick<Study, 'whole'>, lab: string): readonly ChallengeResult[] =>
+  findBestResults(listChallengeRuns(whole.journal).filter((run) => run.lab === lab))
 
 /** One line for the list of labs. Empty where the learner has tried no challenge of the lab. */
 export const describeResults = (results: readonly ChallengeResult[], language: Language): string => {
@@ -44,13 +51,13 @@ const withoutPreamble = (script: string): string => script.replace(/^(#!.*|set -
 /** What a repair began with. */
 export const revealMistakes = (
   lab: CourseLab,
-  run: Pick<ChallengeRun, 'mistakes'>,
+  run: Pick<ChallengeRun, 'id' | 'mistakes'>,
   values: Values,
   { locale }: Language
 ): Promise<readonly RevealedMistake[]> =>
   Promise.all(
     lab.mistakes
-      .filter(({ name }) => run.mistakes.includes(name))
+      .filter(({ name }) => hasMistake(run, name))
       .map(async ({ name, on, fails }) => ({
         name,
         on,
@@ -81,3 +88,9 @@ export const describeBriefly = (
   { help, passedAt }: ChallengeResult,
   { challenge: { short } }: Language['messages']
 ): string => (passedAt === undefined ? short.open : help === 0 ? short.alone : short.helped(help))
+
+/** The line below a lab in a list: the results of its challenges, and its workspaces. */
+export const describeLabWork = (study: Study, lab: string, language: Language): string =>
+  [describeResults(resultsOf(study, lab), language), ...describeWorkspacesOf(study, lab, language.messages)]
+    .filter(Boolean)
+    .join(' · ')

@@ -1,21 +1,22 @@
 import { listSolvedTasks } from '../../score/solved.ts'
-import { buildTimeline } from '../snapshots/timeline.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal, readJournal } from '../store/journal.ts'
+import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
-import { readRecord } from '../store/record.ts'
+import type { Study } from '../study/build-study.ts'
+import { readOpenTimeline } from '../study/study.ts'
 
 /**
- * Journals results, each with the solved tasks of the present state. A reader could not work these out: after an import, a
+ * Adds to a result the solved tasks of the state that it is about. A reader could not work these out: after an import, a
  * submitted journal has the rollbacks of several computers.
  */
+export const withSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal' | 'timeline'>): JournalEvent => {
+  if (event.event !== 'checked') return event
+  const solved = listSolvedTasks(state, event.lab)
+  return solved.length === 0 ? event : { ...event, solved: [...solved] }
+}
+
+/** Journals results about the present state of the controllers. */
 export const appendResults = async (home: Home, ...events: readonly JournalEvent[]): Promise<void> => {
-  const [journal, record] = await Promise.all([readJournal(home), readRecord(home)])
-  const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
-  const withSolved = (event: JournalEvent): JournalEvent => {
-    if (event.event !== 'checked') return event
-    const solved = listSolvedTasks({ journal, timeline }, event.lab)
-    return solved.length === 0 ? event : { ...event, solved: [...solved] }
-  }
-  await appendJournal(home, ...events.map(withSolved))
+  const { lines: journal, timeline } = await readOpenTimeline(home)
+  await appendJournal(home, ...events.map((event) => withSolvedTasks(event, { journal, timeline })))
 }

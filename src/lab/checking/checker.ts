@@ -11,7 +11,8 @@ import { pause } from '../../runtime/pause.ts'
 import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
 import { measureSpeed } from '../inspect/speed.ts'
-import { readJournal } from '../store/journal.ts'
+import { listLinesOf } from '../store/attempts.ts'
+import { readAllLines } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { Study } from '../study/study.ts'
 import { findRecovery } from './recovery.ts'
@@ -82,7 +83,12 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
         signal,
         onWait,
         onLab,
-        recovery: findRecovery(await readJournal(lab.home), labs, slowness, Date.now()),
+        recovery: findRecovery(
+          listLinesOf(lab.record.workspace, await readAllLines(lab.home)),
+          labs,
+          slowness,
+          Date.now()
+        ),
         ...(settle === false ? {} : { settle: { slowness, ...(settle === true ? {} : settle) } }),
         experiments
       })

@@ -15,8 +15,8 @@ const startsOf = ({ timeline }: Study, lab: CourseLab): readonly Milestone[] =>
   timeline.milestones.filter((milestone) => milestone.role === 'start' && milestone.lab === lab.id)
 
 /** Whether the present state can be the start of a lab. Only `goto` builds that of a standalone lab, and a challenge has its own. */
-export const isBeforeWork = ({ course, timeline, challenge }: Study, lab: CourseLab): boolean =>
-  challenge === undefined && !isStandalone(course, lab) && timeline.present.labs[lab.id] === undefined
+export const isBeforeWork = ({ course, timeline, workspace }: Study, lab: CourseLab): boolean =>
+  workspace.rules.savesMilestones && !isStandalone(course, lab) && timeline.present.labs[lab.id] === undefined
 
 const isSavedIn = ({ course, timeline: { present } }: Study, milestones: readonly Milestone[]): boolean =>
   milestones.some(

@@ -1,12 +1,12 @@
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
+import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { experimentsOwed } from '../../score/progress.ts'
-import { doneSnapshotName } from '../snapshots/snapshot-names.ts'
+import { doneSnapshotName, leftPoint } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
-import { examPoint, runningAttempt } from '../store/attempts.ts'
 import type { Home } from '../store/home.ts'
-import { type JournalEvent, readJournal } from '../store/journal.ts'
+import { type JournalEvent, readAllLines } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readRecord } from '../store/record.ts'
@@ -23,22 +23,6 @@ export const checkedEvent = ({ id, outcome, points, possible, checks }: LabResul
   possible,
   checks: Object.fromEntries(checks.map((check) => [check.id.slice(id.length + 1), check.outcome]))
 })
-
-/** Records the results of checks without marking labs as passed. */
-export const noteChecked = (
-  home: Home,
-  report: CheckReport,
-  isByInstructor = false,
-  startedAt?: string
-): Promise<void> =>
-  appendResults(
-    home,
-    ...report.labs.map((lab) => ({
-      ...checkedEvent(lab),
-      ...(startedAt && { startedAt }),
-      ...(isByInstructor && { isByInstructor })
-    }))
-  )
 
 /** Whether a lab still needs experiments after this result. */
 export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>
@@ -75,8 +59,7 @@ export const noteResults = async (
   await appendResults(
     home,
     ...report.labs.map(checkedEvent),
-    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id })),
-    ...(study.challenge?.isReady && passed.length > 0 ? [{ event: 'challenge-passed' } as const] : [])
+    ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id }))
   )
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))
   const keepDone = (lab: CourseLab): Promise<boolean> =>
@@ -86,18 +69,20 @@ export const noteResults = async (
       const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
       await saveSnapshot(locked, name, job, { lab: lab.id, holds })
     })
-  const isKept = last !== undefined && study.challenge === undefined && (await keepDone(last))
+  const isKept = last !== undefined && study.workspace.rules.savesMilestones && (await keepDone(last))
   return passed.map(({ id }) => ({ id, isKept: isKept && id === last?.id }))
 }
 
 /** Whether checks that began at this time, in ms since 1970, may have seen a state that another command has replaced. */
 export const isOutdated = async (home: Home, began: number): Promise<boolean> => {
-  const restored = (await readJournal(home)).findLast(({ event }) => event === 'snapshot-restored')
+  const restored = (await readAllLines(home)).findLast(({ event }) => event === 'snapshot-restored')
   const at = Date.parse(restored?.at ?? '')
   return (began < at && at <= Date.now()) || (await findHolder(home.gradeLock)) !== undefined
 }
 
-/** Whether another command has begun or ended an exam or a challenge. The study then has the values of other controllers. */
-export const hasSittingChanged = async (home: Home, { journal }: Study): Promise<boolean> =>
-  (await readRecord(home))?.snapshots.some(({ name }) => name === examPoint) === true ||
-  runningAttempt(await readJournal(home))?.exam !== runningAttempt(journal)?.exam
+/** The study has the values and the labs of one workspace. @throws environment error `workspace-changed` */
+export const requireSameWorkspace = async ({ home, record }: OpenLab): Promise<void> => {
+  const { workspace, snapshots } = (await readRecord(home)) ?? record
+  const isLeft = snapshots.some(({ name }) => name === leftPoint)
+  if (workspace !== record.workspace || isLeft) throw environmentError('workspace-changed', {})
+}

@@ -4,11 +4,10 @@ import { evaluate, type Judgement } from '../../check/evaluate.ts'
 import { sumUp } from '../../check/report.ts'
 import { expectedFacts } from '../../check/run.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
-import { type CourseLab, factChecksOf, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { type CourseLab, factChecksOf, isOfQuestions, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { fill } from '../../course/variables.ts'
 import { hostSlowness } from '../../engine/host-slowness.ts'
-import { isOfStandalone } from '../../score/work.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
 import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
 import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
@@ -38,19 +37,18 @@ export interface Scan {
 
 /** The labs that may have work on these controllers. */
 const labsToScan = (
-  { course, closed, exam, progress, current, timeline: { present } }: Study,
+  { course, workspace, closed, progress, current, timeline: { present } }: Study,
   also?: string
 ): readonly CourseLab[] =>
   course.labs.filter((lab) => {
+    if (factChecksOf(lab).length === 0 || closed.has(lab.id) || !workspace.labs.includes(lab.id)) return false
+    if (workspace.kind !== 'course') return true
     const isOpened = progress.get(lab.id)?.opened === true
     // Where the whole course is an exam, the first result starts its clock.
-    if (factChecksOf(lab).length === 0 || closed.has(lab.id) || (isInExam(course, lab.id) && !exam && !isOpened))
-      return false
-    if (exam !== undefined || present.labs[lab.id] !== undefined || [present.wentTo, also].includes(lab.id)) return true
-    if (isStandalone(course, lab)) return false
-    if (lab.id === current.id) return true
+    if (isInExam(course, lab.id) && !isOpened) return false
+    if (present.labs[lab.id] !== undefined || [present.wentTo, also, current.id].includes(lab.id)) return true
     const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
-    return !isOfStandalone(course, present) && (isOpened || neededFor(course, lab).every(isBegun))
+    return isOpened || neededFor(course, lab).every(isBegun)
   })
 
 /** Whether a check has no result because its probe took too long. */

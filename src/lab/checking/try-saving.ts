@@ -19,7 +19,12 @@ export const trySaving = async (
     lock = await acquireAutomatic(open.home.lock, command)
     const record = (await readRecord(open.home)) ?? open.record
     // Another command was interrupted, or a drill runs: this state is not the learner's.
-    if (isRollbackDue(record) || (await readPending(open.home)) !== undefined) return false
+    if (
+      record.workspace !== open.record.workspace ||
+      isRollbackDue(record) ||
+      (await readPending(open.home)) !== undefined
+    )
+      return false
     await save({ ...open, record })
     return true
   } catch (error) {

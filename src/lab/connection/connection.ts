@@ -1,5 +1,4 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import type { CheckRun } from '../../check/run.ts'
 import type { Job, Report } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -7,28 +6,20 @@ import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
-import { checkForLearner } from '../checking/after-experiments.ts'
-import { type Checker, openChecker } from '../checking/checker.ts'
+import type { CheckedRun } from '../actions/check.ts'
+import { openLearnerChecks } from '../actions/check.ts'
 import { isBeforeWork, keepStart } from '../checking/lab-start.ts'
-import { requireRunning } from '../checking/require-running.ts'
-import { isOutdated, noteResults } from '../checking/results.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
-import { runExperiments } from '../experiment/runner.ts'
-import { openDifferenceFinder } from '../explaining/differences.ts'
-import { learnerReporterOf } from '../explaining/learner-report.ts'
-import { takeSecondLook } from '../explaining/second-look.ts'
-import { openShellRecorder, type ShellRecorder } from '../explaining/shell-record.ts'
+import type { ShellRecorder } from '../explaining/shell-record.ts'
 import { servicePaths } from '../host-services/paths.ts'
 import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
 import { type LabContext, openLab, withLab } from '../machines/session.ts'
 import { openLearnerShell, startController } from '../machines/shell.ts'
 import { lackingPackages, providePackages } from '../solving/packages.ts'
-import { refuseDuringDrill } from '../store/drill.ts'
-import { refuseDuringGrade } from '../store/grading.ts'
 import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { noteOpened, openStudy } from '../study/study.ts'
+import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
 export interface LabConnection {
@@ -51,8 +42,8 @@ export interface LabConnection {
   ): Promise<CheckReport>
   /** Adds the remarks to the report of a lab that has passed. Checks need not wait for it. */
   review(lab: CourseLab, report: CheckReport): Promise<CheckReport>
-  /** Records the results of checks in the journal. */
-  note(report: CheckReport): Promise<void>
+  /** Records a report of `check` or `experiment`. @returns false if the controllers were replaced since its checks began */
+  note(report: CheckReport): Promise<boolean>
   /** Opens a login shell; `environment` is added to its variables. With `switchesOn`, it first starts the controller. */
   openShell(
     node: NodeName,
@@ -76,27 +67,22 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   const open = { ...opened, slowness: slownessOf(opened) }
   const { controllers, record } = open
   const study = await openStudy(home, courseFolder)
-  const differences = openDifferenceFinder(open, study)
-  const shellRecord = openShellRecorder(open, study)
-  const addWork = learnerReporterOf(home, study)
-  const explain = async (report: CheckReport, began?: number): Promise<CheckReport> =>
-    addWork(await differences.explain(report), shellRecord.getSnapshot(), began)
-  const checkers = new Map<Locale, Checker>()
-  const checkerIn = (locale: Locale): Checker => {
-    const checker = checkers.get(locale) ?? openChecker(open, study, locale)
-    checkers.set(locale, checker)
-    return checker
+  const checks = openLearnerChecks({ ...context, courseFolder }, open, study, silent)
+  const { shellRecord } = checks
+  /** The screens pass reports on, and a note needs the run behind its report. */
+  const runs = new WeakMap<CheckReport, CheckedRun>()
+  const explain = async (run: CheckedRun): Promise<CheckReport> => {
+    const explained = await checks.explain(run)
+    runs.set(explained, run)
+    return explained
   }
 
   /** Checks run one after another, because they share the channels to the controllers. */
   let lastCheck: Promise<unknown> = Promise.resolve()
-  let checkedAt = 0
   const inTurn = <Result>(check: () => Promise<Result>): Promise<Result> => {
     const next = lastCheck.then(async () => {
       // The speed of a laptop changes while the UI is open: with its battery, and with other programs.
       open.slowness = await presentSlowness(open)
-      await refuseDuringGrade(home)
-      checkedAt = Date.now()
       return check()
     })
     lastCheck = next.catch(() => undefined)
@@ -127,6 +113,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     shellRecord,
     begin: async (lab, onSaving, report = silent.report) => {
       const current = await openStudy(home, courseFolder)
+      requireLabAtHand(current, lab.id)
       await noteOpened(home, current, lab)
       if ((await lackingPackages(controllers, lab)).length > 0) {
         const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
@@ -137,32 +124,25 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       onSaving(false)
     },
     check: async (lab, locale, signal) => {
-      await refuseDuringDrill(home)
-      const began = Date.now()
-      const report = await inTurn(async () => {
-        const checked = await checkerIn(locale).check([lab], { settle: false, signal })
-        await shellRecord.read(checkerIn(locale))
+      const run = await inTurn(async () => {
+        const checked = await checks.run([lab], { locale, signal })
+        await shellRecord.read(checks.checkerIn(locale))
         return checked
       })
       live.damage.request()
-      await requireRunning(open, report)
-      return explain(report, began)
+      return explain(run)
     },
     experiment: async (lab, asked, locale, signal, onEvent, passed = []) => {
-      await refuseDuringDrill(home)
       await saving
-      const options = { only: [asked.id], passed, job: { ...silent, signal }, lockFor: context.command, onEvent }
-      const experiments: CheckRun['experiments'] = async (checked) =>
-        (await runExperiments(open, checked, options)).report
-      const running = inTurn(() => checkForLearner(home, checkerIn(locale), [lab], { signal, experiments }))
+      const experiments = { only: [asked.id], passed, onEvent }
+      const running = inTurn(() => checks.run([lab], { locale, signal, waits: true, experiments }))
       experiment = running.catch(() => undefined)
       return explain(await running)
     },
-    review: (lab, report) => takeSecondLook(open, study, [lab], report),
+    review: (lab, report) => checks.review([lab], report),
     note: async (report) => {
-      if (await isOutdated(home, checkedAt)) return
-      const current = await openStudy(home, courseFolder)
-      await maySave(noteResults(open, current, report, context.command, silent))
+      const run = runs.get(report)
+      return run !== undefined && (await maySave(checks.note(run))) !== undefined
     },
     openShell: async (node, size, environment, switchesOn) => {
       await saving
@@ -174,7 +154,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       closing.abort()
       await experiment
       await shellRecord.written()
-      for (const checker of checkers.values()) checker.close()
+      checks.close()
       await open.close()
     }
   }

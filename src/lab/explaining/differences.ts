@@ -113,7 +113,7 @@ export const openDifferenceFinder = (
       const checks = report.labs.flatMap((lab) => lab.checks)
       const failed = checks.filter(({ outcome }) => outcome === 'fail')
       const passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id] : []))
-      earlier ??= await readEarlier(home, record.id)
+      earlier ??= await readEarlier(home, record)
       const last = earlier.at(-1)
       const isOld = last === undefined || Date.now() - Date.parse(last.at) > freshFor
       const known = passedBefore ?? last?.passed ?? []
@@ -138,10 +138,9 @@ export const openDifferenceFinder = (
       if (isNews) {
         const nodes = await forEachNode(async (node) => readDescription(raw[node], withoutSecrets))
         // Without it only a later explanation is poorer: that must not spoil the result of the checks.
-        earlier = await writeEarlier(home, record.id, [
-          ...times,
-          { at: new Date().toISOString(), passed, nodes }
-        ]).catch(() => times)
+        earlier = await writeEarlier(home, record, [...times, { at: new Date().toISOString(), passed, nodes }]).catch(
+          () => times
+        )
       }
       return seen?.explain(shown) ?? shown
     }

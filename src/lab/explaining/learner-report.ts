@@ -11,19 +11,13 @@ import { placeRuns } from '../../course/lesson/failures.ts'
 import { readPages } from '../../course/lesson/lesson-steps.ts'
 import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
 import { remember } from '../../runtime/remember.ts'
-import { buildTimeline } from '../snapshots/timeline.ts'
-import type { Contents } from '../store/contents.ts'
 import type { Home } from '../store/home.ts'
-import { readJournal } from '../store/journal.ts'
-import { readRecord } from '../store/record.ts'
 import type { Study } from '../study/study.ts'
+import { readOpenTimeline } from '../study/study.ts'
 import { listTaskWork } from './task-work.ts'
 
 /** @param began when the checks began, in ms since 1970. They have not seen the work of later commands. */
 type AddWork = (report: CheckReport, record: ShellRecord, began?: number) => Promise<CheckReport>
-
-const readPresent = async (home: Home): Promise<Contents> =>
-  buildTimeline((await readRecord(home)) ?? { snapshots: [] }, await readJournal(home)).present
 
 /** @returns a function that reads each lesson only once */
 export const learnerReporterOf = (home: Home, study: Study): AddWork => {
@@ -37,7 +31,7 @@ export const learnerReporterOf = (home: Home, study: Study): AddWork => {
   )
   return async (report, record, began = Infinity) => {
     const nodes = nodeNames.filter((node) => record[node] !== undefined)
-    const present = report.outcome === 'pass' ? undefined : await readPresent(home)
+    const present = report.outcome === 'pass' ? undefined : (await readOpenTimeline(home)).timeline.present
     const addTo = async (result: LabResult): Promise<LabResult> => {
       const lab = study.course.labs.find(({ id }) => id === result.id)
       if (lab === undefined || result.outcome === 'pass') return result
@@ -49,8 +43,7 @@ export const learnerReporterOf = (home: Home, study: Study): AddWork => {
         return found.length === 0 ? check : { ...check, findings: [...(check.findings ?? []), ...found] }
       })
       // No lesson leads through these from task to task, so each check that fails is red.
-      if (study.exam !== undefined || lab.challenge !== undefined || lab.defects !== undefined)
-        return { ...result, checks }
+      if (study.workspace.rules.help !== 'free' || lab.defects !== undefined) return { ...result, checks }
       const plain = checks.filter((check) => factChecksOf(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
       const judged = withStates(plain, listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] }))
       return { ...result, checks: checks.map((check) => judged.find(({ id }) => id === check.id) ?? check) }

@@ -1,7 +1,7 @@
+import { rm } from 'node:fs/promises'
 import type { Job } from '../../common/job.ts'
 import type { Belonging } from '../../engine/engine.ts'
 import { removeHostServices } from '../host-services/host-services.ts'
-import { removeFile } from '../store/files.ts'
 import { appendJournal } from '../store/journal.ts'
 import { acquire } from '../store/lock.ts'
 import { clearPending, writePending } from '../store/pending.ts'
@@ -32,7 +32,7 @@ export const finishDestroy = async (context: LabContext, job: Job): Promise<void
       controllers.close()
     }
     await removeRecord(home)
-    await removeFile(home.earlier)
+    await rm(home.earlier, { recursive: true, force: true })
     await appendJournal(home, { event: 'lab-destroyed', id: record.id })
   }
   await clearPending(home)

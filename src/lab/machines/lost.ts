@@ -4,12 +4,13 @@ import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
 import { callError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { forEachNode } from '../../common/topology.ts'
+import { mapNodes } from '../../common/topology.ts'
 import { chooseEngine } from '../../engine/open.ts'
 import { adoptedPrefix, untouched } from '../snapshots/snapshot-names.ts'
 import { homeOf } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
-import { identityOf, type LabRecord, readRecord, recordSchema } from '../store/record.ts'
+import type { SnapshotRecord } from '../store/record.ts'
+import { identityOf, type LabRecord, listAllSnapshots, readRecord, recordSchema } from '../store/record.ts'
 import type { LabContext } from './session.ts'
 
 /** Only users of the engine can read a note, and they can read the passwords on the controllers anyway. */
@@ -21,12 +22,28 @@ const ignoreTrouble = (error: unknown): undefined => {
   if (!(error instanceof QuorateError)) throw error
 }
 
-/** Tells the engine whose lab this is. The instructor's record has that for a class. */
+const unknownMachines = mapNodes((hostName) => ({ machineId: '', hostName, services: [], health: {} }))
+
+const withoutDetails = ({ name, key, createdAt, lab }: SnapshotRecord): SnapshotRecord => ({
+  name,
+  key,
+  createdAt,
+  lab,
+  machines: unknownMachines
+})
+
+/** Tells the engine whose lab this is, and which workspace is open. The instructor's record has that for a class. */
 export const noteOwner = async ({ home, connect }: LabContext): Promise<void> => {
   const [record, user] = [await readRecord(home), process.getuid?.()]
   if (record === undefined || user === undefined || isInDesk()) return
   const { seed } = await readLearner(home)
-  const lasting = { ...record, slowness: 1, snapshots: [], homework: undefined, solvedForRepairs: undefined }
+  const lasting: LabRecord = {
+    ...record,
+    slowness: 1,
+    snapshots: record.snapshots.slice(0, 1).map(withoutDetails),
+    parked: record.parked.map(({ id, snapshots }) => ({ id, snapshots: snapshots.map(withoutDetails) })),
+    solvedForRepairs: undefined
+  }
   const note: LostLab = { user, home: home.folder, seed, record: lasting }
   await (await connect(record.engine)).notes?.write(record.id, JSON.stringify(note)).catch(ignoreTrouble)
 }
@@ -60,19 +77,25 @@ export const requireLostLab = async (context: LabContext, id: string): Promise<L
   return found
 }
 
-/** The names of the snapshots were in the home. The oldest one is that of the new controllers, which cannot be deleted. */
+/**
+ * The note has the snapshots of the parked workspaces. The names of the other snapshots were in the home, and they all join the
+ * open workspace. The oldest of them is its start, which cannot be deleted.
+ */
 export const recoverRecord = async ({ connect }: LabContext, { record }: LostLab): Promise<LabRecord> => {
   const { generations, snapshots } = (await (await connect(record.engine)).notes?.findRemains(record.id)) ?? record
-  const machines = await forEachNode(async (hostName) => ({ machineId: '', hostName, services: [], health: {} }))
-  return {
-    ...record,
-    generations,
-    snapshots: snapshots.map((one, index) => ({
-      ...one,
-      name: index === 0 ? untouched : `${adoptedPrefix}${index}`,
-      machines
-    }))
-  }
+  const exists = ({ key }: SnapshotRecord): boolean => snapshots.some((found) => found.key === key)
+  const parked = record.parked
+    .map((workspace) => ({ ...workspace, snapshots: workspace.snapshots.filter(exists) }))
+    .filter((workspace) => workspace.snapshots.length > 0)
+  const named = listAllSnapshots({ ...record, parked })
+  const start = record.snapshots.filter(exists)
+  const others = snapshots.filter(({ key }) => !named.some((snapshot) => snapshot.key === key))
+  const adopted = others.map((found, index) => ({
+    ...found,
+    name: index + start.length === 0 ? untouched : `${adoptedPrefix}${index + start.length}`,
+    machines: unknownMachines
+  }))
+  return { ...record, generations, snapshots: [...start, ...adopted], parked }
 }
 
 /** Looks again whether the lab is lost, because its home may have come back while the question was open. */

@@ -8,7 +8,6 @@ import { ownHost } from '../host-services/own-host.ts'
 import { guessSlowness, presentSlowness } from '../inspect/speed.ts'
 import { recover } from '../snapshots/recover.ts'
 import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback.ts'
-import { isEndOfExam } from '../snapshots/snapshot-names.ts'
 import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import { refuseDuringGrade } from '../store/grading.ts'
@@ -57,14 +56,22 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
  * How a command uses the lab. `exclusively` takes the lock. `to-replace` does so, too, and tells that the command will restore
  * another state of the machines, so that their present state need not be repaired first. `before-replacing` is for the
  * question before that, and waits for no repair either. `beside-drill`
- * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-read` takes no lock. Nor does `to-enter`, which
+ * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-switch` is for leaving the workspace, which needs no repair either. `to-read` takes no lock. Nor does `to-enter`, which
  * also works while an experiment runs.
  */
-export type LabAccess = 'exclusively' | 'to-read' | 'to-enter' | 'before-replacing' | 'to-replace' | 'beside-drill'
+export type LabAccess =
+  | 'exclusively'
+  | 'to-read'
+  | 'to-enter'
+  | 'before-replacing'
+  | 'to-replace'
+  | 'to-switch'
+  | 'beside-drill'
 
 const intents: Partial<Record<LabAccess, StateIntent>> = {
   'before-replacing': 'ask',
   'to-replace': 'replace',
+  'to-switch': 'repair',
   'to-enter': 'repair'
 }
 
@@ -81,7 +88,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
   }
   try {
     let record = await requireRecord(context)
-    if (how === 'exclusively') await refuseDuringDrill(home)
+    if (how === 'exclusively' || how === 'to-switch') await refuseDuringDrill(home)
     const mustRollBack = async (): Promise<boolean> =>
       isRollbackDue(record) && (await readLiveDrill(home)) === undefined
     const engine = await connect(record.engine)
@@ -98,8 +105,8 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
     const isUnderWay = !keepsLock && begun !== undefined && (await findHolder(home.lock)) !== undefined
     // A learner may look around while an experiment runs. Not during a grade, whose rollback is due.
     const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
-    // Restored controllers are the learner's as soon as they answer, unless they are a saved exam.
-    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && !isEndOfExam(begun.name)
+    // Restored controllers are the learner's as soon as they answer, unless they hold another workspace.
+    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && record.returnTo === undefined
     const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
     if (mustRecover) {
       lock ??= await acquire(home.lock, command)
@@ -131,7 +138,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
       slowness,
       host: ownHost(home, record, engine, program, job),
       hasRecovered: mustRecover,
-      ...(how === 'to-replace' && { startHostServices }),
+      ...((how === 'to-replace' || how === 'to-switch') && { startHostServices }),
       close: async () => {
         controllers.close()
         await release()

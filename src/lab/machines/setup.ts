@@ -6,7 +6,7 @@ import { chooseEngine } from '../../engine/open.ts'
 import { wasRestarted } from '../host-services/interruptions.ts'
 import { findDamage } from '../inspect/damage.ts'
 import type { Home } from '../store/home.ts'
-import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
+import { identityOf, type LabRecord, listAllSnapshots, readRecord } from '../store/record.ts'
 import { findLostLabs } from './lost.ts'
 import type { LabNotice } from './notices.ts'
 import { boxesOfCourse, releaseOfLab } from './release.ts'
@@ -25,7 +25,7 @@ const surveyLab = async (home: Home, engine: Engine, record: LabRecord | undefin
       const lab = labState(await controllers.inspect())
       if (lab !== 'running') return { lab }
       // The first snapshot is the last step of the setup.
-      if ((record.homework ?? record.snapshots).length === 0) return { lab: 'partial' }
+      if (listAllSnapshots(record).length === 0) return { lab: 'partial' }
       return { lab, damage: await findDamage({ home, record, controllers }) }
     } finally {
       controllers.close()

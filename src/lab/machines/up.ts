@@ -19,7 +19,7 @@ import { ensureLearner, readLearner, writeLearner } from '../store/learner.ts'
 import { acquire, type Lock } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../store/record.ts'
+import { identityOf, type LabRecord, listAllSnapshots, newRecord, readRecord, writeRecord } from '../store/record.ts'
 import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefix } from './addresses.ts'
 import { finishDestroy } from './destroy.ts'
 import { prepareEmulated } from './emulated.ts'
@@ -95,7 +95,8 @@ const plan = async (
   options: UpOptions
 ): Promise<PlannedLab> => {
   if (known === undefined) return makeRecord(context, kind, options)
-  if (known.snapshots.length > 0 || (await hasBelongings(engine, known))) return { record: known, claim: undefined }
+  if (listAllSnapshots(known).length > 0 || (await hasBelongings(engine, known)))
+    return { record: known, claim: undefined }
   const claim = await claimPrefix(known.prefix)
   return claim === undefined
     ? makeRecord(context, kind, { size: known.size, release: known.release, ...options })
@@ -123,7 +124,7 @@ const createMissing = async (
   const absent = machines.filter(({ state }) => state === 'absent').map(({ name }) => name)
   if (absent.length === 0) return
   // A new machine would lack the lab's snapshots.
-  if (record.snapshots.length > 0) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
+  if (listAllSnapshots(record).length > 0) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
   await prepareInTurn(engine, record.release, job)
   await controllers.create(job)
 }
@@ -145,7 +146,7 @@ const startLab = async (
   job: Job
 ): Promise<readonly LabNotice[]> => {
   const { home, record, controllers } = lab
-  const isNew = !record.snapshots.some(({ name }) => name === untouched)
+  const isNew = !listAllSnapshots(record).some(({ name }) => name === untouched)
   const isAfterRestart = !isNew && (await wasRestarted(home))
   await controllers.thaw(nodeNames)
   await requestHostServices(home, record.id)
@@ -201,7 +202,7 @@ export const up = async (
     const engine = await context.connect(kind)
     if (options.box !== undefined) {
       if (engine.takeBox === undefined) throw callError('box-of-containers', {})
-      if (known?.snapshots.length) throw callError('box-too-late', {})
+      if (known && listAllSnapshots(known).length > 0) throw callError('box-too-late', {})
       await engine.takeBox(options.box, known?.release ?? options.release ?? (await releaseOfNewLab(context)), job)
     } else if (known === undefined) {
       // Before a lab is recorded, because the advice may be to use another engine.

@@ -13,19 +13,18 @@ import { checkRebuild, finishRebuild, saveAndRebuild } from '../snapshots/rebuil
 import { findSnapshot } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import type { Milestone } from '../snapshots/timeline.ts'
-import { pruneUndoPoints, saveUndoPoint } from '../snapshots/undo-points.ts'
+import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { lacksDefects, type OnSolve } from '../solving/solve.ts'
 import type { Contents } from '../store/contents.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import { forgetEarlier } from '../store/earlier.ts'
-import type { Home } from '../store/home.ts'
-import { readJournal } from '../store/journal.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { type OpenLab, reread } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { labToWorkOn, noteOpened, openStudy, type Study } from '../study/study.ts'
+import { labToWorkOn, noteOpened, openStudy, readOpenTimeline, requireLabAtHand, type Study } from '../study/study.ts'
 import { buildStart } from './build-start.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, goesToStart, planChange } from './plan.ts'
+import { pruneUndoPoints } from './prune.ts'
 import { type SolveResult, solveLab } from './solve-lab.ts'
 import { waitUntilGreen } from './until-green.ts'
 
@@ -39,13 +38,12 @@ export const previewChange = async (context: LabContext, request: ChangeRequest,
     const study = await openStudy(home, courseFolder)
     // The services of an interrupted restore may still be starting.
     if ((await readPending(home))?.action === 'restore') return { study, holds: undefined }
-    const lab = 'lab' in request ? labToWorkOn(study, request.lab) : undefined
-    // Its scripts would damage the learner's own cluster.
+    const lab = 'lab' in request ? requireLabAtHand(study, request.lab) : undefined
+    // Its scripts expect the defects that the lab starts with.
     if (request.kind === 'solve' && !request.fromStart && lab && (await lacksDefects(open, lab, job.signal)))
       throw callError('other-cluster', { lab: request.lab })
-    const isOnOtherCluster = request.kind === 'start' && lab && isStandalone(study.course, lab)
     return scanWork(open, courseFolder, {
-      also: isOnOtherCluster ? undefined : lab?.id,
+      also: lab?.id,
       isPatient: request.kind === 'solve' || (request.kind === 'start' && request.how !== 'reset')
     })
   })
@@ -111,7 +109,7 @@ const restore = async (
   job: Job,
   prune: Prune
 ): Promise<OpenLab> => {
-  await forgetEarlier(open.home)
+  await forgetEarlier(open.home, open.record.workspace)
   const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.record, base.name), job))
   // Not earlier, because the oldest point may be the one to restore.
   const pruning = prune(restored)
@@ -148,7 +146,6 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
     request,
     holds,
     health,
-    savesAs,
     study,
     solving: [solving]
   } = plan
@@ -161,7 +158,7 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
     hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
   const staysFrozen = plan.base !== undefined && open.controllers.snapshots.restoresFrozen === true
-  return saveUndoPoint(started, { before: commandOf(request), holds, health, savesAs, staysFrozen }, job)
+  return saveUndoPoint(started, { before: commandOf(request), holds, health, staysFrozen }, job)
 }
 
 /** Carries out a plan that the learner has agreed to. */
@@ -174,7 +171,7 @@ export const performChange = (
   withLab(context, restores(plan.request) ? 'to-replace' : 'exclusively', job, async (open) => {
     const { request, base, study, isInDrill } = plan
     if (!isInDrill) await refuseDuringDrill(open.home)
-    await requireSameState(open.home, study)
+    await requireSameState(open, study)
     if (request.kind === 'rebuild') {
       const saved = await rebuild(open, plan, request.node, job, hooks)
       await scanWork(await reread(open), study.course.folder)
@@ -191,7 +188,7 @@ export const performChange = (
       await hooks.onUnsaved(error)
     }
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
-    const prune: Prune = (lab) => pruneUndoPoints(lab, { ...job, report: () => undefined }, used)
+    const prune: Prune = (lab) => pruneUndoPoints(lab, study.course.folder, { ...job, report: () => undefined }, used)
     const solution = await replaceState(await reread(open), plan, job, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline
     const broken = labsToStayGreen(plan).filter((lab) => !isGreen(lab, present.labs[lab.id]))
@@ -199,8 +196,10 @@ export const performChange = (
   })
 
 /** The question may have stood open while another terminal changed the controllers. @throws environment error `state-changed` */
-const requireSameState = async (home: Home, { journal }: Study): Promise<void> => {
+const requireSameState = async ({ home }: OpenLab, { workspace }: Study): Promise<void> => {
   const lastChange = (lines: readonly JournalLine[]): string | undefined =>
     lines.findLast(({ event }) => ['snapshot-restored', 'solved', 'lab-created', 'exam-begun'].includes(event))?.at
-  if (lastChange(await readJournal(home)) !== lastChange(journal)) throw environmentError('state-changed', {})
+  const now = await readOpenTimeline(home)
+  if (now.record?.workspace !== workspace.id || lastChange(now.lines) !== lastChange(workspace.lines))
+    throw environmentError('state-changed', {})
 }

@@ -3,13 +3,11 @@
 import { callError, environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listForfeitedTasks } from '../../score/solved.ts'
 import type { Scan } from '../checking/scan.ts'
 import { noWork } from '../store/contents.ts'
-import { nameSavedCluster } from '../study/saved-cluster.ts'
-import { closureError, labToWorkOn } from '../study/study.ts'
+import { closureError, labToWorkOn, requireSolution } from '../study/study.ts'
 import { findWayToStart, forfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
 
 export type ChangeRequest =
@@ -23,8 +21,6 @@ export interface ChangePlan extends Way, Scan {
   readonly request: ChangeRequest
   /** An undo point would keep the fault of the drill, so none is saved. */
   readonly isInDrill: boolean
-  /** A lab with a cluster of its own saves the present state under this name. An undo point would be deleted too soon. */
-  readonly savesAs?: string | undefined
 }
 
 /** The command as an undo point names it. */
@@ -99,15 +95,12 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
   const isTaskNamed = request.kind === 'solve' && request.task !== undefined && !request.fromStart
   for (const step of way.solving) {
     const { lab } = step
-    if (isInExam(scan.study.course, lab.id)) throw callError('exam-no-help', { lab: lab.id })
-    if (scan.study.challenge) throw callError('challenge-no-solution', {})
+    requireSolution(scan.study, lab.id)
     const closed = closureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
     // The learner may have done these tasks, and no `undo` gives their points back.
     if (!isTaskNamed && scan.timedOut?.includes(lab.id) && forfeitedChecks(scan.study, step).length > 0)
       throw environmentError('work-unchecked', { lab: lab.id })
   }
-  const target = 'lab' in request && goesToStart(request) ? labToWorkOn(scan.study, request.lab) : undefined
-  const savesAs = target && nameSavedCluster(scan.study.course, scan.study.timeline, scan.holds, target)
-  return { ...scan, ...way, request, isInDrill, savesAs }
+  return { ...scan, ...way, request, isInDrill }
 }

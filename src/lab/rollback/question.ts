@@ -5,8 +5,6 @@ import type { Language, Messages } from '../../i18n/messages.ts'
 import { creditIn } from '../../score/credit.ts'
 import { countLost, listWork } from '../../score/work.ts'
 import { formatAge } from '../../text/elapsed.ts'
-import { isUndoPoint } from '../snapshots/snapshot-names.ts'
-import { maxUndoPoints } from '../snapshots/undo-points.ts'
 import { type Contents, noContents } from '../store/contents.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
 import { forfeitedChecks, unearnedTasks } from './way-to-start.ts'
@@ -88,25 +86,6 @@ const describeForfeits = ({ study, solving }: ChangePlan, { cli }: Messages): re
     return checks.length === 0 ? [] : cli.solve.loss({ lab, points: sum(checks), reached })
   })
 
-/** Warns where the undo point that has to make room is the last state with the best result of a lab. */
-const describeExpiry = ({ study, request, base }: ChangePlan, { rollback: words }: Messages): readonly string[] => {
-  const { milestones, present } = study.timeline
-  const oldest = milestones.filter(isUndoPoint).at(-maxUndoPoints(study.engine))
-  if (
-    oldest?.holds === undefined ||
-    oldest === base ||
-    request.kind === 'rebuild' ||
-    (request.kind === 'undo' && base?.role === 'undo')
-  )
-    return []
-  const { name, holds } = oldest
-  const others = [present, ...milestones.flatMap((other) => (other === oldest ? [] : (other.holds ?? [])))]
-  const labs = study.course.labs.filter((lab) =>
-    others.every((other) => creditIn(study, lab, other) < creditIn(study, lab, holds))
-  )
-  return labs.length === 0 ? [] : [words.expires({ name, labs: labs.map(({ id }) => id) })]
-}
-
 const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string => {
   if (request.kind === 'start') return rollback.questions.start(request.lab)
   if (request.kind === 'rebuild') return cli.rebuild.question(request.node)
@@ -116,7 +95,7 @@ const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string
 
 export const describeChange = (plan: ChangePlan, language: Language): ChangeQuestion => {
   const { messages } = language
-  const { request, solving, isInDrill, savesAs } = plan
+  const { request, solving, isInDrill } = plan
   const words = messages.rollback
   const forfeits = describeForfeits(plan, messages)
   const solved = goesToStart(request) ? solving.map(({ lab }) => lab.id) : []
@@ -124,11 +103,6 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
   const rebuilt = solving.flatMap(({ lab, tasks, earned }) =>
     tasks.some((task) => earned.includes(task)) ? lab.id : []
   )
-  const undoing = isInDrill
-    ? [words.inDrill]
-    : savesAs
-      ? [words.savesCluster(savesAs)]
-      : [words.undoable, ...describeExpiry(plan, messages)]
   return {
     lines: [
       ...describeLosses(plan, language),
@@ -136,7 +110,7 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
       ...(rebuilt.length > 0 ? [messages.backup.rebuilds(rebuilt)] : []),
       ...(hasUnearned ? [words.earnNothing] : []),
       ...listUnder(messages.cli.solve.forfeit, forfeits),
-      ...(changesNothing(plan) ? [] : undoing)
+      ...(changesNothing(plan) ? [] : [isInDrill ? words.inDrill : words.undoable])
     ],
     question: questionOf(request, messages),
     forfeits: forfeits.length > 0

@@ -6,7 +6,7 @@ import { gradedLabs } from '../../course/grading/exam.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listForfeitedTasks, listSolvedTasks } from '../../score/solved.ts'
-import { countBroken, countLost, isGreen, isOfStandalone } from '../../score/work.ts'
+import { countBroken, countLost, isGreen } from '../../score/work.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { type LabWork, noContents } from '../store/contents.ts'
 import { findLabsToRebuild } from '../study/resume.ts'
@@ -99,11 +99,9 @@ const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, ba
   return { base, solving, required }
 }
 
-const isUsable = ({ course }: Study, lab: CourseLab, base: Milestone): boolean => {
+const isUsable = (lab: CourseLab, base: Milestone): boolean => {
   if (base.holds === undefined) return isStartOf(lab, base)
-  const savedFor = base.role === 'learner' ? undefined : course.labs.find(({ id }) => id === base.lab)
-  const isOtherCluster = savedFor ? isStandalone(course, savedFor) : isOfStandalone(course, base.holds)
-  return isOfHomework(base) && !isOtherCluster && base.holds.labs[lab.id] === undefined
+  return isOfHomework(base) && base.holds.labs[lab.id] === undefined
 }
 
 const sumOver = <T>(items: readonly T[], count: (item: T) => number): number =>
@@ -140,7 +138,7 @@ export const findWayToStart = (study: Study, lab: CourseLab, kind: StartKind, is
     course,
     timeline: { milestones, present }
   } = study
-  const first = milestones.find(({ role }) => role === 'untouched')
+  const [first] = milestones
   if (first === undefined) throw environmentError('lab-absent', {})
   if (isStandalone(course, lab)) {
     const start = milestones.findLast((base) => isStartOf(lab, base))
@@ -149,9 +147,9 @@ export const findWayToStart = (study: Study, lab: CourseLab, kind: StartKind, is
       : wayFrom(study, wantedLabs(study, lab, 'needed'), 'needed', first)
   }
   const isDamaged = kind === 'reset' && course.labs.some((other) => countBroken(other, present.labs[other.id]) > 0)
-  const mayStay = isChecked && !isDamaged && present.labs[lab.id] === undefined && !isOfStandalone(course, present)
+  const mayStay = isChecked && !isDamaged && present.labs[lab.id] === undefined
   const wanted = wantedLabs(study, lab, kind)
-  return [...milestones.filter((base) => isUsable(study, lab, base)), ...(mayStay ? [undefined] : [])]
+  return [...milestones.filter((base) => isUsable(lab, base)), ...(mayStay ? [undefined] : [])]
     .map((base) => wayFrom(study, wanted, kind, base))
     .map((way) => ({ way, costs: costsOf(study, lab, way) }))
     .reduce((best, newer) => {

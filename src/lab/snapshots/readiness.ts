@@ -11,6 +11,7 @@ import { readHealth } from '../inspect/health.ts'
 import { type Vitals, VitalsReader } from '../inspect/vitals.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import type { SavedMachines } from '../store/record.ts'
+import { listAllSnapshots } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
 import { findWait, newWaitReport } from './waits.ts'
 
@@ -121,7 +122,7 @@ const explainWaits = async (
   seen: ReadonlyMap<NodeName, Vitals>
 ): Promise<QuorateError> => {
   const late = await Promise.all(waits.map(async ({ node }) => ({ node, units: await findTroubledUnits(lab, node) })))
-  if (lab.record.snapshots.length > 0) {
+  if (listAllSnapshots(lab.record).length > 0) {
     const units = late.flatMap(({ node, units }) => (units.length === 0 ? [] : `${node}: ${units.join(', ')}`))
     return environmentError('controllers-not-up', { waits, units, damage: await findDamage(lab) })
   }
@@ -160,7 +161,7 @@ const untilUp = async (
     const isBooting = waits.some(({ on }) => on === 'boot' || on === 'answer')
     const hasStalled = Date.now() > changedAt + (isBooting ? bootLimit : addressLimit) * lab.record.slowness
     // A new lab is not measured yet, and no learner has damaged it.
-    const mayBeSlow = lab.record.snapshots.length === 0 || (isBooting && isHostOverloaded())
+    const mayBeSlow = listAllSnapshots(lab.record).length === 0 || (isBooting && isHostOverloaded())
     return waits.length === 0 || (hasStalled && !mayBeSlow) || undefined
   }
   report({ step: 'wait-for-controllers', done: 0 })

@@ -11,10 +11,9 @@ import { stripControl } from '../../text/control.ts'
 import type { Contents } from '../store/contents.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
-import type { SnapshotRecord } from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
 import { waitUntilUp } from './readiness.ts'
-import { findSnapshot, freshName, untouched } from './snapshot-names.ts'
+import { findPristine, findSnapshot, freshName } from './snapshot-names.ts'
 import { restoreControllers, saveSnapshot } from './snapshots.ts'
 import { waitForServices } from './wait-for-services.ts'
 
@@ -28,10 +27,6 @@ const fencingLimit = 60_000
 const splitDelay = 5000
 
 const othersThan = (node: NodeName): readonly NodeName[] => nodeNames.filter((other) => other !== node)
-
-/** During an exam, its starting point has the name of the first snapshot. */
-const firstSnapshot = ({ record }: OpenLab): SnapshotRecord =>
-  findSnapshot({ ...record, snapshots: record.homework ?? record.snapshots }, untouched)
 
 const notRunning = async (controllers: Controllers, nodes: readonly NodeName[]): Promise<readonly NodeName[]> => {
   const states = await Promise.all(nodes.map((node) => controllers.stateOf(node)))
@@ -128,7 +123,7 @@ export const finishRebuild = async (
   job: Job
 ): Promise<void> => {
   if (isRestored) return bringUp(lab, node, job)
-  const { key } = firstSnapshot(lab)
+  const { key } = findPristine(lab.record)
   await cutPower(lab, node, job)
   await bringUp(await restoreControllers(lab, key, { ...job, report: () => undefined }, [node]), node, job)
 }
@@ -141,7 +136,7 @@ export const saveAndRebuild = async (lab: OpenLab, node: NodeName, job: Job, hol
     lab.record.snapshots.map((snapshot) => snapshot.name)
   )
   const record = await saveSnapshot(lab, name, job, {
-    mayBeDown: { node, ...firstSnapshot(lab).machines[node] },
+    mayBeDown: { node, ...findPristine(lab.record).machines[node] },
     holds,
     before: `rebuild ${node}`
   })
@@ -160,7 +155,7 @@ export const ensureRebuilt = async (lab: OpenLab, node: NodeName, job: Job): Pro
   const runs = (await controllers.stateOf(node)) === 'running'
   if (runs && (await controllers.exec(node, ['test', '-e', marker])).exitCode === 0) return
   await checkRebuild(lab, node)
-  const { key } = firstSnapshot(lab)
+  const { key } = findPristine(lab.record)
   await cutPower(lab, node, job)
   await controllers.snapshots.restore(node, key)
   await bringUp(lab, node, job)

@@ -49,7 +49,7 @@ export const recover = async (
   if (
     pending.action === 'experiment' &&
     intent !== 'replace' &&
-    lab.record.snapshots.some(({ name }) => name === gradePoint)
+    (lab.record.returnTo !== undefined || lab.record.snapshots.some(({ name }) => name === gradePoint))
   )
     return
   // A rollback is the way out of a rebuild or a restore that cannot be finished.

@@ -1,15 +1,17 @@
 import { explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { examPoint } from '../store/attempts.ts'
+import { forgetEarlier } from '../store/earlier.ts'
 import { removeFile } from '../store/files.ts'
 import { readHandIn } from '../store/hand-in.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
-import { reread } from '../store/open-lab.ts'
+import { reread, withRecord } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
-import { gradePoint, handInPoint } from './snapshot-names.ts'
+import { findSnapshotsOf, type LabRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { withOpenWorkspace } from './parking.ts'
+import { findReturnPoint, gradePoint, handInPoint, leftPoint } from './snapshot-names.ts'
 import {
+  deleteDropped,
   deleteSnapshot,
   type RestoreResult,
   requireAllServices,
@@ -25,26 +27,37 @@ import { isFailedBoot } from './waits.ts'
  */
 export type StateIntent = 'keep' | 'repair' | 'ask' | 'replace'
 
-/** The snapshot to which a drill rolls the controllers back. It exists only until then. */
-export const drillPoint = 'drill/before'
+/** Whether the controllers have yet to go back to the learner's work: a grade, a drill or a switch was killed, or still runs. */
+export const isRollbackDue = ({ snapshots, returnTo }: LabRecord): boolean =>
+  returnTo !== undefined || findReturnPoint(snapshots) !== undefined
 
-const findRollbackPoint = (record: LabRecord): SnapshotRecord | undefined =>
-  record.snapshots.find(({ name }) => [gradePoint, drillPoint, examPoint].includes(name))
+/**
+ * Makes another workspace the open one in the record. The caller restores one of its snapshots next.
+ * @param returnTo for a visit: the workspace that the learner has to get back
+ */
+export const moveToWorkspace = async (lab: OpenLab, id: string, returnTo?: string): Promise<OpenLab> => {
+  const { home, record } = lab
+  const point = findReturnPoint(record.snapshots)
+  // A hand-in may have restored an older snapshot here, but the workspace stands for its return point.
+  if (point && record.workspace !== id) await appendJournal(home, { event: 'snapshot-restored', name: point.name })
+  const moved = withOpenWorkspace(record, id, returnTo)
+  if (findSnapshotsOf(moved, record.workspace) === undefined) await forgetEarlier(home, record.workspace)
+  return withRecord(lab, moved)
+}
 
-/** Whether a grade, a drill or an exam has yet to roll the controllers back: it was killed, or still runs. */
-export const isRollbackDue = (record: LabRecord): boolean => findRollbackPoint(record) !== undefined
-
-const keepForHandIn = async ({ home, record }: OpenLab, { key, name }: SnapshotRecord): Promise<void> => {
+const keepForHandIn = async ({ home, record }: OpenLab, { name }: SnapshotRecord): Promise<void> => {
   await appendJournal(home, { event: 'snapshot-saved', name: handInPoint })
-  const snapshots = record.snapshots.map((saved) => (saved.key === key ? { ...saved, name: handInPoint } : saved))
+  const snapshots = record.snapshots.map((saved) => (saved.name === name ? { ...saved, name: handInPoint } : saved))
   await writeRecord(home, { ...record, snapshots })
   await appendJournal(home, { event: 'snapshot-deleted', name })
 }
 
 /** Deletes the snapshot, unless an interrupted hand-in can go on from it. */
 const releaseSnapshot = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<void> => {
-  if ((await readHandIn(lab.home))?.saved?.key === snapshot.key) await keepForHandIn(lab, snapshot)
+  const isNeeded = (await readHandIn(lab.home))?.graded?.some(({ key }) => key === snapshot.key)
+  if (isNeeded && !lab.record.snapshots.some(({ name }) => name === handInPoint)) await keepForHandIn(lab, snapshot)
   else await deleteSnapshot(lab, snapshot, job)
+  await deleteDropped(await reread(lab))
 }
 
 const restoreOnce = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
@@ -56,13 +69,15 @@ const restoreOnce = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Pr
   return restored
 }
 
-/** Rolls the controllers back if that is due. With the intent `replace`, it only does so to bring back the work from before an exam. */
-export const rollBack = async (lab: OpenLab, intent: StateIntent, job: Job): Promise<void> => {
-  const snapshot = findRollbackPoint(lab.record)
+/** Rolls the controllers back if that is due. With the intent `replace`, it only does so to bring back a workspace that was left. */
+export const rollBack = async (visited: OpenLab, intent: StateIntent, job: Job): Promise<void> => {
+  const { returnTo } = visited.record
+  const lab = returnTo === undefined ? visited : await moveToWorkspace(visited, returnTo)
+  const snapshot = findReturnPoint(lab.record.snapshots)
   if (snapshot === undefined) return
   // This ends the client of a drill.
   await removeFile(lab.home.drill)
-  if (intent === 'replace' && snapshot.name !== examPoint) {
+  if (intent === 'replace' && snapshot.name !== leftPoint && returnTo === undefined) {
     await releaseSnapshot(lab, snapshot, job)
     return
   }
@@ -70,6 +85,8 @@ export const rollBack = async (lab: OpenLab, intent: StateIntent, job: Job): Pro
     const restored = await restoreOnce(lab, snapshot, job)
     if (intent === 'keep') requireAllServices(restored)
   } catch (error) {
+    // The learner has left the workspace in a state that does not boot. Its disks are back, and no further try would help.
+    if (snapshot.name === leftPoint && isFailedBoot(error)) await releaseSnapshot(await reread(lab), snapshot, job)
     // The rollback that the learner asks for is the way out of a state that does not boot.
     if (intent !== 'ask' || !isFailedBoot(error)) throw error
   }
@@ -79,14 +96,16 @@ export const rollBack = async (lab: OpenLab, intent: StateIntent, job: Job): Pro
  * Saves the state of the controllers, does some work on them, and restores the state, also when the work fails or is
  * interrupted. If the program is killed, the next command that opens the lab restores the state.
  * @param onTrouble gets the error of the rollback, which takes nothing from the result of the work
+ * @param save saves a return point
  */
 export const withRollback = async <T>(
   lab: OpenLab,
   job: Job,
   work: (lab: OpenLab) => Promise<T>,
-  onTrouble: (error: QuorateError) => void
+  onTrouble: (error: QuorateError) => void,
+  save = async (): Promise<OpenLab> => ({ ...lab, record: await saveSnapshot(lab, gradePoint, job) })
 ): Promise<T> => {
-  const saved = { ...lab, record: await saveSnapshot(lab, gradePoint, job) }
+  const saved = await save()
   try {
     return await work(saved)
   } finally {

@@ -1,7 +1,9 @@
 import { hash } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
 import { nearest } from '../../text/nearest.ts'
-import type { LabRecord, SnapshotRecord } from '../store/record.ts'
+import type { LabRecord, SnapshotRecord, WorkspaceLists } from '../store/record.ts'
+import { findSnapshotsOf } from '../store/record.ts'
+import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** The snapshot of the new controllers. It cannot be deleted. */
 export const untouched = 'untouched'
@@ -14,6 +16,19 @@ export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab
 
 /** The snapshot to which a grade rolls the controllers back. It exists only until then. */
 export const gradePoint = 'grade/before'
+
+/** The snapshot to which a drill rolls the controllers back. It exists only until then. */
+export const drillPoint = 'drill/before'
+
+/** The state in which the learner has left a workspace. It exists only until the learner is back. */
+export const leftPoint = 'workspace/left'
+
+/** The snapshot with the present work of a workspace, while the controllers hold something else. */
+export const findReturnPoint = (snapshots: readonly SnapshotRecord[] = []): SnapshotRecord | undefined =>
+  snapshots.find(({ name }) => [gradePoint, drillPoint, leftPoint].includes(name))
+
+/** The name of an undo point that is kept, because no other snapshot has so many points of this lab. */
+export const bestSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/best`
 
 /** The state that an interrupted hand-in was grading. It stays until the next hand-in. */
 export const handInPoint = 'hand-in/interrupted'
@@ -35,8 +50,6 @@ export const sittingKeyPrefix = 'exam-'
 export const sittingKey = (exam: string, sitting: number): string =>
   `${sittingKeyPrefix}${hash('sha256', exam).slice(0, 8)}-${sitting}`
 
-export const isEndOfExam = (name: string): boolean => name.endsWith(endSnapshotName({ id: '' }))
-
 /** Letters and digits of any script, then also dots, underscores and hyphens. A name with a slash is Quorate's own. */
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
 
@@ -47,12 +60,16 @@ export const checkSnapshotName = (name: string): string => {
 }
 
 /** Finds a snapshot by its name. @throws call error `snapshot-unknown` with the most similar name */
-export const findSnapshot = (record: LabRecord, name: string): SnapshotRecord => {
+export const findSnapshot = (record: Pick<LabRecord, 'snapshots'>, name: string): SnapshotRecord => {
   const found = record.snapshots.find((snapshot) => snapshot.name === name)
   if (found !== undefined) return found
   const names = record.snapshots.map((snapshot) => snapshot.name)
   throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: nearest(name, names) })
 }
+
+/** The new controllers, from which every workspace is built. */
+export const findPristine = (record: WorkspaceLists): SnapshotRecord =>
+  findSnapshot({ snapshots: [...(findSnapshotsOf(record, courseWorkspace) ?? [])] }, untouched)
 
 export interface SnapshotAct<Kind = 'save' | 'restore' | 'delete'> {
   readonly kind: Kind
@@ -77,7 +94,7 @@ export const checkAct = (record: LabRecord, { kind, name }: SnapshotAct): void =
       return
     case 'delete':
       findSnapshot(record, name)
-      if (name === untouched) throw callError('snapshot-kept', { name })
+      if (name === untouched || name === record.snapshots[0]?.name) throw callError('snapshot-kept', { name })
   }
 }
 

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { isInDesk, maxSeatSnapshots } from '../../common/desk.ts'
 import { callError, environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
@@ -6,12 +7,21 @@ import { allOf } from '../../runtime/all-of.ts'
 import { remember } from '../../runtime/remember.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
-import { appendJournal } from '../store/journal.ts'
+import { appendJournal, readAllLines } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
+import { withRecord } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
-import { identityOf, type LabRecord, type SavedMachines, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import {
+  identityOf,
+  type LabRecord,
+  listAllSnapshots,
+  type SavedMachines,
+  type SnapshotRecord,
+  writeRecord
+} from '../store/record.ts'
 import { waitFor } from '../store/wait.ts'
 import { describeMachines, type KnownMachine, readWhenStarted, waitUntilAnswering, withReaders } from './readiness.ts'
+import { listDeletable, withoutFinished } from './room.ts'
 import { isUndoPoint } from './snapshot-names.ts'
 import { type MissingServices, waitForServices } from './wait-for-services.ts'
 import { isFailedBoot, startControllers } from './waits.ts'
@@ -20,33 +30,40 @@ import { isFailedBoot, startControllers } from './waits.ts'
 const reservedSpace = 1024 ** 3
 
 export const hasRoomForSnapshot = async ({ controllers }: OpenLab): Promise<boolean> => {
+  if (isInDesk() && (await controllers.snapshots.keys(nodeNames[0])).length >= maxSeatSnapshots) return false
   const { free, perSnapshot = 0 } = await controllers.space()
   return free >= reservedSpace + perSnapshot
 }
-
-const withoutKey = (record: LabRecord, key: string): LabRecord => ({
-  ...record,
-  snapshots: record.snapshots.filter((snapshot) => snapshot.key !== key)
-})
 
 const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => allOf(nodeNames.map(call))
 
 const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
+/** Two entries of the record can name the same snapshot of the engine, which then stays for the last of them. */
 const deleteOnAll = async (lab: OpenLab, key: string): Promise<void> => {
+  if (listAllSnapshots(lab.record).some((snapshot) => snapshot.key === key)) return
   await onAll((node) => lab.controllers.snapshots.delete(node, key))
   await snapshotBackups(lab.home, 'delete', key)
+}
+
+/** Removes from the engine what was taken out of the record. An interrupted call is finished by the next one. */
+export const deleteDropped = async (lab: OpenLab): Promise<OpenLab> => {
+  if (lab.record.dropped === undefined) return lab
+  for (const key of new Set(lab.record.dropped)) await deleteOnAll(lab, key)
+  return withRecord(lab, { ...lab.record, dropped: undefined })
 }
 
 /** Milliseconds until btrfs shows the space of a deleted snapshot as free. */
 const freeingTime = 40_000
 
-/** Gives up the undo points except the newest, if the disk has no room for another snapshot. */
+/** Drops what is finished, if there is no room for another snapshot. */
 const makeRoom = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
   const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(lab)) || undefined
-  const older = lab.record.snapshots.filter(isUndoPoint).slice(0, -1)
-  if (older.length === 0 || (await hasRoom())) return lab
-  const smaller = await deleteSnapshots(lab, older, job)
+  if (await hasRoom()) return lab
+  const record = withoutFinished(lab.record, await readAllLines(lab.home))
+  if (!record.dropped?.length) return lab
+  job.report({ step: 'delete-snapshot' })
+  const smaller = await deleteDropped(await withRecord(lab, record))
   await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
   return smaller
 }
@@ -73,7 +90,8 @@ export const saveSnapshot = async (
   if (open.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
   // The rollback after an undo point may need one of the older ones.
   const lab = isUndoPoint({ name }) ? open : await makeRoom(open, job)
-  if (!(await hasRoomForSnapshot(lab))) throw environmentError('engine-full', {})
+  if (!(await hasRoomForSnapshot(lab)))
+    throw environmentError('engine-full', { deletable: listDeletable(lab.record, await readAllLines(home)) })
   const states = await forEachNode((node) => controllers.stateOf(node))
   const notRunning = nodeNames.filter((node) => states[node] !== 'running')
   if (machines === undefined && notRunning.some((node) => node !== mayBeDown?.node))
@@ -269,9 +287,10 @@ export const deleteSnapshots = async (
 const finishDelete = async (lab: OpenLab, snapshot: { name: string; key: string }, job: Job): Promise<LabRecord> => {
   job.report({ step: 'delete-snapshot' })
   // First from the list, so that every listed snapshot is complete.
-  const record = withoutKey(lab.record, snapshot.key)
+  const others = lab.record.snapshots.filter(({ name, key }) => name !== snapshot.name || key !== snapshot.key)
+  const record = { ...lab.record, snapshots: others }
   await writeRecord(lab.home, record)
-  await deleteOnAll(lab, snapshot.key)
+  await deleteOnAll({ ...lab, record }, snapshot.key)
   await clearPending(lab.home)
   await appendJournal(lab.home, { event: 'snapshot-deleted', name: snapshot.name })
   return record

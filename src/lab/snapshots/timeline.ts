@@ -3,16 +3,18 @@ import type { JournalLine } from '../store/journal.ts'
 import type { LabRecord, SnapshotRecord } from '../store/record.ts'
 import {
   adoptedPrefix,
+  bestSnapshotName,
   doneSnapshotName,
   gradePoint,
   handInPoint,
   isUndoPoint,
+  leftPoint,
   startSnapshotName,
   untouched
 } from './snapshot-names.ts'
 
 /** `learner` is for snapshots that the learner saved. Quorate saves the others. */
-export type SnapshotRole = 'untouched' | 'start' | 'done' | 'undo' | 'learner'
+export type SnapshotRole = 'untouched' | 'start' | 'done' | 'best' | 'undo' | 'learner'
 
 /** A snapshot in the history of the controllers. */
 export interface Milestone {
@@ -121,13 +123,13 @@ const afterLine = (
         ...history,
         points: new Map(history.points).set(line.name, point),
         last: { point, how: 'saved', at: line.at },
-        present: [gradePoint, handInPoint].includes(line.name) ? present : { ...present, from: line.name }
+        present: [gradePoint, leftPoint, handInPoint].includes(line.name) ? present : { ...present, from: line.name }
       }
     }
     case 'snapshot-restored': {
       const point = findPoint(history.points, snapshots, line.name)
       // The results of a grade are about the state that it has saved, so its rollback keeps them.
-      if (line.name === gradePoint && last?.point === point) return history
+      if ([gradePoint, leftPoint].includes(line.name) && last?.point === point) return history
       // A later snapshot may have the name of a deleted one.
       const stored = snapshots.find(({ name, createdAt }) => name === line.name && createdAt <= line.at)
       return {
@@ -151,6 +153,7 @@ const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
   if (isUndoPoint({ name })) return 'undo'
   if (lab === undefined) return 'learner'
   if (name.startsWith(startSnapshotName({ id: lab }))) return 'start'
+  if (name.startsWith(bestSnapshotName({ id: lab }))) return 'best'
   return name === doneSnapshotName({ id: lab }) ? 'done' : 'learner'
 }
 

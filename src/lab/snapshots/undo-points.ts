@@ -1,17 +1,20 @@
 // The states that commands have replaced, kept for `undo`.
 
+import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName } from '../../common/topology.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { Health } from '../inspect/health.ts'
 import { readJson } from '../store/files.ts'
 import type { OpenLab } from '../store/open-lab.ts'
+import { reread } from '../store/open-lab.ts'
+import type { SnapshotRecord } from '../store/record.ts'
 import { machinesSchema, type SavedMachines } from '../store/record.ts'
 import { withReaders } from './readiness.ts'
-import { findSnapshot, isUndoPoint, undoPrefix, untouched } from './snapshot-names.ts'
-import { deleteSnapshots, hasRoomForSnapshot, type SaveOptions, saveSnapshot } from './snapshots.ts'
+import { findPristine, isUndoPoint, leftPoint, undoPrefix } from './snapshot-names.ts'
+import { hasRoomForSnapshot, type SaveOptions, saveSnapshot } from './snapshots.ts'
 
-export const maxUndoPoints = (engine: EngineKind = 'lxd'): number => engines[engine].undoPoints
+const maxUndoPoints = (engine: EngineKind = 'lxd'): number => engines[engine].undoPoints
 
 type ClusterHealth = Readonly<Record<NodeName, Health>> | undefined
 
@@ -21,7 +24,7 @@ const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMac
     const seen = await vitals.readAll()
     const beforeDown = seen.size === 0 && (await readJson(lab.home.stopped, machinesSchema).catch(() => undefined))
     if (beforeDown) return beforeDown
-    const { machines } = findSnapshot(lab.record, untouched)
+    const { machines } = findPristine(lab.record)
     return forEachNode(async (node) => {
       const { machineId, hostName } = seen.get(node) ?? machines[node]
       const services = [...(seen.get(node)?.services ?? [])]
@@ -33,34 +36,41 @@ const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMac
 /** `before` names the command that is about to replace the state. */
 interface UndoOptions extends Pick<SaveOptions, 'before' | 'holds' | 'staysFrozen'> {
   readonly health: ClusterHealth
-  /** A snapshot with a name of its own stays until the learner deletes it. */
-  readonly savesAs?: string | undefined
 }
 
-export const saveUndoPoint = async (
-  lab: OpenLab,
-  { health, savesAs, ...options }: UndoOptions,
-  job: Job
-): Promise<OpenLab> => {
+export const saveUndoPoint = async (lab: OpenLab, { health, ...options }: UndoOptions, job: Job): Promise<OpenLab> => {
   const numbers = lab.record.snapshots.filter(isUndoPoint).map(({ name }) => Number(name.slice(undoPrefix.length)))
-  const name = savesAs ?? `${undoPrefix}${Math.max(0, ...numbers) + 1}`
+  const name = `${undoPrefix}${Math.max(0, ...numbers) + 1}`
   return {
     ...lab,
     record: await saveSnapshot(lab, name, job, { ...options, machines: await describeAnyState(lab, health) })
   }
 }
 
+const isUnwell = (error: unknown): boolean =>
+  error instanceof QuorateError &&
+  ['controllers-not-running', 'controllers-not-up', 'controllers-not-up-yet', 'controller-silent'].includes(error.code)
+
+/** Saves the open workspace before the controllers get another one. A learner may leave it with controllers that are off or hung. */
+export const saveLeftPoint = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
+  const staysFrozen = lab.controllers.snapshots.restoresFrozen === true
+  const record = await saveSnapshot(lab, leftPoint, job, { staysFrozen }).catch(async (error: unknown) => {
+    if (!isUnwell(error)) throw error
+    return saveSnapshot(await reread(lab), leftPoint, job, {
+      staysFrozen,
+      machines: await describeAnyState(lab, undefined)
+    })
+  })
+  return { ...lab, record }
+}
+
 /**
- * Deletes the oldest points. On a disk that is nearly full, only the newest stays.
+ * The undo points that are not kept. On a disk that is nearly full, only the newest stays.
  * @param used the point that `undo` has just brought back. Kept, it would let a repeated `undo` push the older points out
  */
-export const pruneUndoPoints = async (lab: OpenLab, job: Job, used?: string): Promise<OpenLab> => {
+export const listExpiredPoints = async (lab: OpenLab, used?: string): Promise<readonly SnapshotRecord[]> => {
   const points = lab.record.snapshots.filter(isUndoPoint)
   const count = (await hasRoomForSnapshot(lab)) ? maxUndoPoints(lab.record.engine) : 1
   const kept = points.filter(({ name }) => name !== used).slice(-count)
-  return deleteSnapshots(
-    lab,
-    points.filter((point) => !kept.includes(point)),
-    job
-  )
+  return points.filter((point) => !kept.includes(point))
 }

@@ -2,9 +2,8 @@
 
 import type { Job, StartedAgain } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
-import { runningChallenge } from '../store/challenges.ts'
-import { readJournal } from '../store/journal.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { parseWorkspaceId } from '../store/workspace-id.ts'
 
 /** What systemd says about a service that does not run. */
 interface Unit {
@@ -67,7 +66,7 @@ export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job, replac
     const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`
     if (fresh.length > 0 && (await ask(lab, node, start)) !== undefined) {
       // In a challenge, that a unit is not enabled is for the learner to find.
-      const isTold = job.onStartedAgain && runningChallenge(await readJournal(lab.home)) === undefined
+      const isTold = job.onStartedAgain && parseWorkspaceId(lab.record.workspace).kind !== 'challenge'
       for (const { service, fileState } of fresh) {
         tried.add(`${node} ${service}`)
         const why = reasons[fileState]

@@ -6,6 +6,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
 import { hasBooted, type Vitals } from '../inspect/vitals.ts'
 import type { OpenLab } from '../store/open-lab.ts'
+import { listAllSnapshots } from '../store/record.ts'
 
 /** Milliseconds after which a wait names its reasons. */
 const quietTime = 10_000
@@ -47,7 +48,7 @@ export const startControllers = async (
   try {
     await controllers.start(nodes)
   } catch (error) {
-    if (!(error instanceof QuorateError && error.code === 'engine-refused') || record.snapshots.length === 0)
+    if (!(error instanceof QuorateError && error.code === 'engine-refused') || listAllSnapshots(record).length === 0)
       throw error
     const stopped = await findStopped()
     const detail = messageOf(error.cause ?? error)

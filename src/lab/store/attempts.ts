@@ -1,11 +1,10 @@
 // The exams in a journal. During an exam the journal gets the same lines as for homework; they are told apart here.
 
 import type { JournalLine } from './journal-line.ts'
+import { oldReturnPoint } from './upgrade-journal.ts'
+import { isHomeworkId, parseWorkspaceId } from './workspace-id.ts'
 
-/** The snapshot of the homework during an exam or a challenge. */
-export const examPoint = 'exam/before'
-
-/** A learner's attempt at an exam. There is one for each exam, and for each run of a challenge. */
+/** A learner's attempt at an exam. There is one for each exam. */
 export interface Attempt {
   readonly exam: string
   readonly begunAt: string
@@ -67,12 +66,14 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
 /** The name of a drill of an exam in the journal for grades, where it is no run of the homework. */
 export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
 
+/** The controllers come and go with all their workspaces. */
+const concernsControllers = ({ event }: JournalLine): boolean => event === 'lab-created' || event === 'lab-destroyed'
+
 /** After a kill, the rollback to the homework can come before the line that ends the sitting. */
 const concernsHomework = (line: JournalLine): boolean =>
   'exam' in line ||
-  line.event === 'lab-created' ||
-  line.event === 'lab-destroyed' ||
-  ('name' in line && line.name === examPoint)
+  concernsControllers(line) ||
+  ('name' in line && (line.workspace === undefined ? line.name === oldReturnPoint : isHomeworkId(line.workspace)))
 
 /**
  * The lines of one sitting, rewritten for the lab that stands for its exam in grades (`examAsLab`).
@@ -126,18 +127,39 @@ export const splitAtExams = (journal: readonly JournalLine[]): readonly JournalP
 const linesOfExam = (parts: readonly JournalPart[], id: string): readonly JournalLine[] =>
   parts.flatMap(({ exam, lines }) => (exam === id ? lines : []))
 
+/** Of a challenge, only the result counts. Its checks are no work on the lab itself. */
+const isWorkInChallenge = (line: JournalLine): boolean =>
+  parseWorkspaceId(line.workspace).kind === 'challenge' &&
+  !concernsControllers(line) &&
+  !line.event.startsWith('challenge-')
+
 /** The journal for grades: the work in an exam belongs to that exam, not to the homework in the same labs. */
 export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
-  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) => {
-    if (exam === undefined) return lines
-    // Of a challenge, only its result counts.
-    if (lines.some((line) => line.event === 'exam-begun' && line.challenge))
-      return lines.filter((line) => concernsHomework(line) || line.event.startsWith('challenge-'))
-    return asOneLab(exam, lines, linesOfExam(parts, exam))
-  })
+  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
+    exam === undefined
+      ? lines.filter((line) => !isWorkInChallenge(line))
+      : asOneLab(exam, lines, linesOfExam(parts, exam))
+  )
 
 /** During an exam, only its own lines: earlier work does not count. Otherwise the journal for grades. */
 export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const running = runningAttempt(journal)
   return running === undefined ? withExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
+}
+
+/**
+ * The lines that tell what has happened on the controllers of one workspace.
+ * @param forGrades the same journal after `withExamsAsLabs`, where the caller has that already
+ */
+export const listLinesOf = (
+  workspace: string,
+  journal: readonly JournalLine[],
+  forGrades?: readonly JournalLine[]
+): readonly JournalLine[] => {
+  const { kind, name } = parseWorkspaceId(workspace)
+  if (kind === 'exam') return linesOfExam(splitAtExams(journal), name)
+  if (kind === 'challenge') return journal.filter((line) => line.workspace === workspace)
+  return (forGrades ?? withExamsAsLabs(journal)).filter(
+    (line) => (line.workspace ?? workspace) === workspace || concernsControllers(line)
+  )
 }

@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto'
+import { join } from 'node:path'
 import * as z from 'zod'
 import type { nodeNames } from '../../common/topology.ts'
 import type { Description } from '../../compare/description.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
+import type { LabRecord } from './record.ts'
 
 /** Most times that are kept. */
 const maxTimes = 40
@@ -35,9 +37,15 @@ export interface Earlier {
   readonly nodes: Readonly<Record<(typeof nodeNames)[number], Description>>
 }
 
-/** The setups of a lab from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
-export const readEarlier = async (home: Home, lab: string): Promise<readonly Earlier[]> => {
-  const stored = await readJson(home.earlier, schema).catch(() => undefined)
+type Owner = Pick<LabRecord, 'id' | 'workspace'>
+
+/** Each workspace has a file of its own: the setups of another one would show as differences, with its right lines in them. */
+export const earlierFile = (home: Home, workspace: string): string =>
+  join(home.earlier, `${workspace.replace('/', '.')}.json`)
+
+/** The setups of the open workspace from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
+export const readEarlier = async (home: Home, { id: lab, workspace }: Owner): Promise<readonly Earlier[]> => {
+  const stored = await readJson(earlierFile(home, workspace), schema).catch(() => undefined)
   if (stored?.lab !== lab) return []
   const read = (of: Record<string, string>): Description =>
     Object.fromEntries(Object.entries(of).map(([place, hash]) => [place, stored.lines[hash] ?? []]))
@@ -53,7 +61,7 @@ export const readEarlier = async (home: Home, lab: string): Promise<readonly Ear
 }
 
 /** For a restore: what differs from a setup before it is no change that the learner has made. */
-export const forgetEarlier = (home: Home): Promise<void> => removeFile(home.earlier)
+export const forgetEarlier = (home: Home, workspace: string): Promise<void> => removeFile(earlierFile(home, workspace))
 
 /** The times at which some check passed last. */
 const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
@@ -64,7 +72,11 @@ const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
     .slice(-maxTimes)
 
 /** Keeps the setups of a lab from the last time that each check passed. @returns those that are kept */
-export const writeEarlier = async (home: Home, lab: string, times: readonly Earlier[]): Promise<readonly Earlier[]> => {
+export const writeEarlier = async (
+  home: Home,
+  { id: lab, workspace }: Owner,
+  times: readonly Earlier[]
+): Promise<readonly Earlier[]> => {
   const kept = lastOnes(times)
   const lines: Stored['lines'] = {}
   const write = (description: Description): Record<string, string> =>
@@ -89,6 +101,6 @@ export const writeEarlier = async (home: Home, lab: string, times: readonly Earl
       }
     }))
   }
-  await writeJson(home.earlier, stored)
+  await writeJson(earlierFile(home, workspace), stored)
   return kept
 }

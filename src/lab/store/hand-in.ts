@@ -11,14 +11,18 @@ const handInSchema = z.object({
   startedAt: z.iso.datetime(),
   /** It has stopped, although its process may still roll the controllers back. */
   hasStopped: z.boolean().optional(),
-  saved: z
-    .object({
-      /** The key of the snapshot that is graded. */
-      key: z.string(),
-      /** Of `results`, the course and the version of Quorate. Only the same program and course can use the results. */
-      checksum: z.string(),
-      results: z.unknown()
-    })
+  /** One entry for each workspace that is graded. */
+  graded: z
+    .array(
+      z.object({
+        workspace: z.string(),
+        /** The key of the snapshot that is graded. */
+        key: z.string(),
+        /** Of `results`, the course and the version of Quorate. Only the same program and course can use the results. */
+        checksum: z.string().optional(),
+        results: z.unknown().optional()
+      })
+    )
     .optional()
 })
 export type BegunHandIn = z.infer<typeof handInSchema>

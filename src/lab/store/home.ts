@@ -26,8 +26,10 @@ export interface Home {
   readonly commandOffered: string
   /** Where the learner was reading. */
   readonly places: string
-  /** Setups of the controllers from times when checks passed. */
+  /** A folder with a file for each workspace: the setups of its controllers from times when checks passed. */
   readonly earlier: string
+  /** A folder with the evidence of each run of a challenge. */
+  readonly challenges: string
   /** The last remarks on passed labs, and the ids of those that the learner has dismissed. */
   readonly remarks: string
   readonly dismissed: string
@@ -103,7 +105,8 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     mirror: file('mirror.json'),
     commandOffered: file('command-offered'),
     places: file('places.json'),
-    earlier: file('earlier.json'),
+    earlier: file('earlier'),
+    challenges: file('challenges'),
     remarks: file('remarks.json'),
     dismissed: file('dismissed.json'),
     pending: file('pending.json'),

@@ -62,9 +62,28 @@ const eventSchema = z.discriminatedUnion('event', [
     exam: z.string(),
     /** Only for the learner's clock: the grade goes by the instructor's adjustments. */
     extraMinutes: z.number().optional(),
-    /** A challenge is an exam without a clock. Each run has an id of its own. */
+    /** Version 0.9.0 began a challenge with this line. `upgradeJournal` rewrites it. */
     challenge: z.object({ lab: z.string(), kind: z.enum(challengeKinds), mistakes: z.array(z.string()) }).optional()
   }),
+  z.object({
+    event: z.literal('challenge-begun'),
+    lab: z.string(),
+    kind: z.enum(challengeKinds),
+    /** The mistakes of a repair, as `sealMistake` writes them. */
+    mistakes: z.array(z.string()),
+    /** The run began before Quorate kept the evidence of challenges. */
+    isUnrecorded: z.literal(true).optional()
+  }),
+  /** The evidence of a challenge has been replaced by a better one, in which these checks pass. */
+  z.object({
+    event: z.literal('challenge-scored'),
+    passing: z.array(z.string()),
+    /** A hash of the checks that have judged the evidence. */
+    judgedBy: z.string(),
+    /** When the controllers were in that state, if a hand-in has found it later. */
+    reachedAt: z.iso.datetime().optional()
+  }),
+  z.object({ event: z.literal('challenge-left') }),
   z.object({ event: z.literal('challenge-help'), kind: z.enum(helpKinds) }),
   z.object({ event: z.literal('challenge-passed') }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the start and the end of the time by the instructor's clock. */
@@ -80,10 +99,15 @@ const eventSchema = z.discriminatedUnion('event', [
   z.object({ event: z.literal('snapshot-restored'), name: z.string() }),
   z.object({ event: z.literal('snapshot-deleted'), name: z.string() })
 ])
-export type JournalEvent = z.infer<typeof eventSchema>
+
+/** An event belongs to the open workspace, unless it names another one. */
+export type JournalEvent = z.infer<typeof eventSchema> & { readonly workspace?: string | undefined }
+
+/** Lines from before there were workspaces name none. They are the common past of all homework. */
+const headSchema = z.object({ at: z.string(), previous: z.string(), workspace: z.string().optional() })
 
 /** An event with its time and the hash of the line before it. */
-export const lineSchema = z.intersection(z.object({ at: z.string(), previous: z.string() }), eventSchema)
+export const lineSchema = z.intersection(headSchema, eventSchema)
 export type JournalLine = z.infer<typeof lineSchema> & {
   /** It was written with other controllers than those of this home. */
   readonly isImported?: true
@@ -94,5 +118,6 @@ export const identifyLine = (line: JournalLine): string => {
   // The adoption of a lost lab writes this line again, and an import can turn a run into practice.
   if (line.event === 'lab-created') return `${line.event} ${line.id}`
   if (line.event === 'drill-begun') return `${line.event} ${line.run}`
-  return JSON.stringify({ ...line, previous: undefined, isImported: undefined })
+  const { previous: _, isImported: __, ...content } = line
+  return JSON.stringify(Object.entries(content).sort(([first], [second]) => first.localeCompare(second)))
 }

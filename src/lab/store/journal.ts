@@ -7,6 +7,8 @@ import type { Home } from './home.ts'
 import { markImported } from './imported.ts'
 import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
 import { waitForLock } from './lock.ts'
+import { readOpenWorkspace } from './record.ts'
+import { upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
 
@@ -57,8 +59,8 @@ const readText = async (home: Home): Promise<string> => {
   }
 }
 
-/** The events that count now, oldest first: see `currentView`. */
-export const readJournal = async (home: Home): Promise<readonly JournalLine[]> => {
+/** The events of all workspaces, oldest first. */
+export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
   const lines = wholeLines(await readText(home))
     .split('\n')
     .filter((line) => line !== '')
@@ -69,12 +71,15 @@ export const readJournal = async (home: Home): Promise<readonly JournalLine[]> =
       throw environmentError('file-damaged', { path: home.journal }, error)
     }
   }
-  return currentView(await markImported(home, lines.map(parse)))
+  return markImported(home, upgradeJournal(lines.map(parse)))
 }
+
+/** The events that count now: see `currentView`. */
+export const readJournal = async (home: Home): Promise<readonly JournalLine[]> => currentView(await readAllLines(home))
 
 /**
  * Appends events and syncs them to disk. Each line has the hash of the one before, which reveals lines that were edited or
- * removed. An event without a time is dated now.
+ * removed. An event without a time is dated now, and an event without a workspace belongs to the open one.
  */
 export const appendJournal = async (
   home: Home,
@@ -82,7 +87,9 @@ export const appendJournal = async (
 ): Promise<void> => {
   const lock = await waitForLock(home.journalLock, 'journal')
   try {
-    await writingState(home.journal, () => append(home, events))
+    const workspace = await readOpenWorkspace(home)
+    const placed = events.map((event) => ({ ...event, workspace: event.workspace ?? workspace }))
+    await writingState(home.journal, () => append(home, placed))
   } finally {
     await lock.release()
   }

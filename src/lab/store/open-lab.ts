@@ -3,7 +3,7 @@ import type { Controllers } from '../../engine/engine.ts'
 import type { BusyProgram } from '../../engine/host-load.ts'
 import type { Home } from './home.ts'
 import type { LabRecord } from './record.ts'
-import { identityOf, readRecord } from './record.ts'
+import { identityOf, readRecord, writeRecord } from './record.ts'
 
 export interface ServicesOfHost {
   /** Changes when the services end or start, and when the engine fails a power action. */
@@ -42,6 +42,11 @@ export interface OpenLab {
 
 /** The factor for time limits. */
 export const slownessOf = (lab: Pick<OpenLab, 'record' | 'slowness'>): number => lab.slowness ?? lab.record.slowness
+
+export const withRecord = async (lab: OpenLab, record: LabRecord): Promise<OpenLab> => {
+  await writeRecord(lab.home, record)
+  return { ...lab, record }
+}
 
 /** The lab with its present record. A restore may have made another generation of a machine. */
 export const reread = async (lab: OpenLab): Promise<OpenLab> => {

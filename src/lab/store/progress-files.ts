@@ -16,16 +16,27 @@ export const nameOf = (file: keyof Home): string => relative(anyHome.folder, any
 
 export const recordingName = (run: string): string => `${nameOf('recordings')}/${run}.json`
 
+export const evidenceName = (run: string): string => `${nameOf('challenges')}/${run}.json`
+
+/** The folders with a file for each run of a drill or a challenge. */
+export const runFolders = (['recordings', 'challenges'] as const).map(nameOf)
+
 const singleNames = (['learner', 'journal', 'imported', 'key', 'student', 'places'] as const).map(nameOf)
 
 /** Only these names are accepted from elsewhere, because the sender must not choose paths on this computer. */
 export const isProgressName = (name: string, singles = singleNames): boolean =>
-  singles.includes(name) || new RegExp(`^${nameOf('recordings')}/[\\w-]{1,80}\\.json$`).test(name)
+  singles.includes(name) || new RegExp(`^(?:${runFolders.join('|')})/[\\w-]{1,80}\\.json$`).test(name)
+
+/** The names of the files in those folders. */
+export const listRunFiles = async (home: Home): Promise<readonly string[]> => {
+  const list = async (folder: string): Promise<readonly string[]> =>
+    (await readdir(join(home.folder, folder)).catch(() => [])).map((name) => `${folder}/${name}`)
+  return (await Promise.all(runFolders.map(list))).flat().filter((name) => isProgressName(name))
+}
 
 export const readProgressFiles = async (home: Home, singles = singleNames): Promise<ProgressFiles> => {
-  const recordings = (await readdir(home.recordings).catch(() => [])).map((name) => `${nameOf('recordings')}/${name}`)
   const files: Record<string, string> = {}
-  for (const name of [...singles, ...recordings.filter((one) => isProgressName(one))]) {
+  for (const name of [...singles, ...(await listRunFiles(home))]) {
     const path = join(home.folder, name)
     try {
       files[name] = await readFile(path, 'utf8')
@@ -52,7 +63,7 @@ export const writeProgressFiles = async (
 
 /** A script for `sh` that prints the files of a home on another machine, as lines of a name and base64. */
 export const printProgressScript = (folder: string, singles = singleNames): string =>
-  `[ -d ${folder} ] || exit 0; cd ${folder}; for name in ${singles.join(' ')} ${recordingName('*')}; do [ -f "$name" ] || continue; printf '%s ' "$name"; base64 -w 0 <"$name"; echo; done`
+  `[ -d ${folder} ] || exit 0; cd ${folder}; for name in ${singles.join(' ')} ${recordingName('*')} ${evidenceName('*')}; do [ -f "$name" ] || continue; printf '%s ' "$name"; base64 -w 0 <"$name"; echo; done`
 
 export const encodeProgress = (files: ProgressFiles): string =>
   Object.entries(files)

@@ -7,6 +7,7 @@ import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { contentsSchema } from './contents.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
+import { courseWorkspace, workspaceIdPattern } from './workspace-id.ts'
 
 const perNode = <T extends z.ZodType>(value: T) =>
   z.object({ controller1: value, controller2: value, controller3: value })
@@ -45,8 +46,11 @@ const snapshotSchema = z.object({
 /** A snapshot of all three controllers. */
 export type SnapshotRecord = z.infer<typeof snapshotSchema>
 
+const workspaceId = z.string().regex(workspaceIdPattern)
+
 export const recordSchema = z.object({
-  version: z.literal(1),
+  /** `upgradeHome` turns version 1 into version 2. */
+  version: z.literal([1, 2]),
   id: z.string().regex(/^[0-9a-f]{8}$/),
   engine: z.enum(engineKinds),
   prefix: z.string(),
@@ -57,8 +61,17 @@ export const recordSchema = z.object({
   generations: perNode(z.int().positive()),
   /** How much slower the processor of a controller was than the reference at the last `up`. The budgets of drills grow with it. */
   slowness: z.number().min(1),
+  /** The workspace that is on the controllers. */
+  workspace: workspaceId.default(courseWorkspace),
+  /** The snapshots of that workspace. The first one is its start, which cannot be deleted. */
   snapshots: z.array(snapshotSchema),
-  /** During an exam or a challenge: the snapshots from before it, which the learner cannot use meanwhile. */
+  /** All other workspaces. Each has a snapshot of the state in which the learner has left it. */
+  parked: z.array(z.object({ id: workspaceId, snapshots: z.array(snapshotSchema) })).default([]),
+  /** Set while a hand-in visits a workspace, or a new one is prepared. After a kill, the next command goes back to this one. */
+  returnTo: workspaceId.optional(),
+  /** The keys of snapshots that are in no list any more, and that the engine still has to delete. */
+  dropped: z.array(z.string()).optional(),
+  /** Only in version 1: the snapshots from before a running exam or challenge. */
   homework: z.array(snapshotSchema).optional(),
   /** The solved lab that the last repair began from. `digest` stands for the values and scripts that made it. */
   solvedForRepairs: z.object({ digest: z.string(), snapshot: snapshotSchema }).optional()
@@ -67,6 +80,12 @@ export const recordSchema = z.object({
 export type LabRecord = z.infer<typeof recordSchema>
 
 export const readRecord = (home: Home): Promise<LabRecord | undefined> => readJson(home.record, recordSchema)
+
+/** A damaged record must not keep an answer out of the journal, so this reads only one key. */
+export const readOpenWorkspace = async (home: Home): Promise<string> =>
+  (await readJson(home.record, z.object({ workspace: workspaceId })).catch(() => undefined))?.workspace ??
+  courseWorkspace
+
 export const writeRecord = (home: Home, record: LabRecord): Promise<void> => writeJson(home.record, record)
 export const removeRecord = (home: Home): Promise<void> => removeFile(home.record)
 
@@ -75,7 +94,7 @@ export const newRecord = (
   prefix: string,
   { size = 'small', release = defaultRelease }: { size?: MachineSize | undefined; release?: Release } = {}
 ): LabRecord => ({
-  version: 1,
+  version: 2,
   id: randomBytes(4).toString('hex'),
   engine,
   prefix,
@@ -84,8 +103,25 @@ export const newRecord = (
   createdAt: new Date().toISOString(),
   generations: { controller1: 1, controller2: 1, controller3: 1 },
   slowness: 1,
-  snapshots: []
+  workspace: courseWorkspace,
+  snapshots: [],
+  parked: []
 })
+
+export type WorkspaceLists = Pick<LabRecord, 'workspace' | 'snapshots' | 'parked'>
+
+/** All workspaces with their snapshots, the open one first. */
+export const listWorkspaces = ({ workspace, snapshots, parked }: WorkspaceLists): LabRecord['parked'] => [
+  { id: workspace, snapshots },
+  ...parked
+]
+
+/** Undefined for a workspace that does not exist. */
+export const findSnapshotsOf = (record: WorkspaceLists, id: string): readonly SnapshotRecord[] | undefined =>
+  listWorkspaces(record).find((workspace) => workspace.id === id)?.snapshots
+
+export const listAllSnapshots = (record: WorkspaceLists): readonly SnapshotRecord[] =>
+  listWorkspaces(record).flatMap(({ snapshots }) => snapshots)
 
 export const identityOf = (record: LabRecord): LabIdentity => ({
   id: record.id,

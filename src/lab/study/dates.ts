@@ -17,8 +17,9 @@ export const dateOfLab = (study: Study, lab: string, { messages, locale }: Langu
   if (study.briefing?.excused.includes(lab)) return messages.cli.labs.excused
   const exam = findExam(study.course, lab)
   if (exam) return messages.exam.period({ from: shown(exam.opens), to: shown(exam.closes) })
-  if (closure?.why === 'exam') return messages.cli.labs.inExam
-  if (closure) return messages.cli.labs.opens(shown(closure.until))
+  if (closure?.why === 'not-yet') return messages.cli.labs.opens(shown(closure.until))
+  if (closure) return closure.why === 'exam' ? messages.cli.labs.inExam : messages.workspace.afterExam
+  if (study.exam?.labs.includes(lab)) return undefined
   if (isOptional(study.course, lab) && !isInExam(study.course, lab)) return messages.cli.labs.optional
   return due && messages.cli.labs.due(shown(due))
 }

@@ -3,24 +3,18 @@
 import { type Course, type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { hasFailedWork, hasPassed, wasDoneElsewhere } from '../../score/earned.ts'
-import { computeProgress } from '../../score/progress.ts'
 import { isGreen } from '../../score/work.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { closedLabs } from './schedule.ts'
 import type { Study } from './study.ts'
 
-/** The lab that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
+/** The lab of the course's workspace that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
 export const labToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {
-  const progress = computeProgress(course.labs, journal)
   const closed = closedLabs(course, Date.now())
   const labs = course.labs.filter(
     (lab, index, all) =>
-      !isOfQuestions(lab) &&
-      (!isStandalone(course, lab) || progress.get(lab.id)?.opened) &&
-      !all.slice(0, index + 1).some(({ id }) => closed.has(id))
+      !isOfQuestions(lab) && !isStandalone(course, lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))
   )
-  // A look at a lab with a cluster of its own must not keep a learner from the labs behind it.
-  labs.sort((first, second) => Number(isStandalone(course, first)) - Number(isStandalone(course, second)))
   const next = labs.findLastIndex((lab) => hasPassed(journal, lab)) + 1
   const exam = labs.findIndex(({ id }) => isInExam(course, id))
   return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id

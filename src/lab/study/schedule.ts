@@ -10,7 +10,8 @@ import { type Briefing, isHeld } from '../store/classroom.ts'
 /** Why a lab cannot be worked on as homework now. */
 export type Closure =
   | { readonly why: 'not-yet'; readonly until: string }
-  | { readonly why: 'exam'; readonly exam: string }
+  /** `other-exam`: the learner is in an exam about other labs. */
+  | { readonly why: 'exam' | 'other-exam'; readonly exam: string }
 
 export const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean =>
   Date.parse(opens) <= now && now < Date.parse(closes)

@@ -1,124 +1,57 @@
 import { isInDesk } from '../../common/desk.ts'
 import { callError, type QuorateError } from '../../common/errors.ts'
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
-import { courseInChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { courseInExam, examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
+import { isOfQuestions } from '../../course/course.ts'
+import { isInExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { hasProductionPage } from '../../course/production.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
-import { drawValues, type Values } from '../../course/variables.ts'
-import type { EngineKind } from '../../engine/engines.ts'
-import { findPresentProgress } from '../../score/credit.ts'
-import { computeProgress, type LabProgress } from '../../score/progress.ts'
-import { isRightAnswer } from '../../score/recorded-answer.ts'
 import { nearest } from '../../text/nearest.ts'
-import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
-import { attemptsOf, runningAttempt } from '../store/attempts.ts'
-import { type ChallengeRun, keyOfValues, runningChallenge } from '../store/challenges.ts'
+import { buildTimeline } from '../snapshots/timeline.ts'
+import { listLinesOf } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
-import { appendJournal, type JournalLine, readJournal } from '../store/journal.ts'
+import { appendJournal, readAllLines } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
-import { findSavedCluster } from './saved-cluster.ts'
-import { type Calendar, type Closure, closedLabs } from './schedule.ts'
+import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
+import type { Study, StudySources } from './build-study.ts'
+import { buildStudy } from './build-study.ts'
+import { findHelpRule, findLastLab, findWorkspaceOfLab } from './workspace.ts'
 
-/** A course with the values and progress of one learner. */
-export interface Study extends Calendar {
-  /** During an exam or a challenge it has only the labs of that sitting. So have values, progress and journal. */
-  readonly course: Course
-  readonly exam: ScheduledExam | undefined
-  /** It is not ready where the controllers are others than its own, for example after a kill at its start. */
-  readonly challenge?: (ChallengeRun & { readonly isReady: boolean }) | undefined
-  /** Labs that are no homework now, by id. */
-  readonly closed: ReadonlyMap<string, Closure>
-  readonly values: Values
-  /** Determines what differs between learners: the values, and the order of choices. */
-  readonly seed: string
-  /** By the id of a lab or an exam. */
-  readonly progress: ReadonlyMap<string, LabProgress>
-  readonly journal: readonly JournalLine[]
-  readonly timeline: Timeline
-  /** Of the lab, if there is one. */
-  readonly engine?: EngineKind | undefined
-  /** The lab that was opened last, else the first one. In an exam of drills alone, the first one of the whole course. */
-  readonly current: CourseLab
-}
+export type { Study }
 
-/** Reads a course, and the learner's values and progress. It needs no machines. */
-export const openStudy = async (home: Home, courseFolder: string): Promise<Study> => {
-  const [whole, { seed }, record, journal, briefing] = await Promise.all([
+/** Reads a course, and the learner's files. It needs no machines. */
+export const readStudySources = async (home: Home, courseFolder: string): Promise<StudySources> => {
+  const [course, { seed }, record, lines, briefing] = await Promise.all([
     loadCourse(courseFolder, { folder: home.cache, version }),
     readLearner(home),
     readRecord(home),
-    readJournal(home),
+    readAllLines(home),
     isInDesk() ? readBriefing(home) : undefined
   ])
   // A desk has no time zone of its own, and all its times should agree with the deadlines.
-  if (isInDesk() && whole.file.grading?.timeZone) process.env['TZ'] = whole.file.grading.timeZone
-  const attempt = runningAttempt(journal)
-  const exam = findExam(whole, attempt?.exam)
-  const challenge = runningChallenge(journal)
-  if (challenge && !whole.labs.some(({ id }) => id === challenge.lab)) throw challengeRunning(challenge)
-  if (attempt !== undefined && exam === undefined && challenge === undefined)
-    throw callError('exam-not-in-course', { exam: attempt.exam.slice(0, 80) })
-  const course = exam ? courseInExam(whole, exam) : challenge ? courseInChallenge(whole, challenge) : whole
-  const valuesIn = (sitting: string | undefined): Values =>
-    drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), sitting)
-  const opened = journal.findLast((line) => line.event === 'opened' && course.labs.some(({ id }) => id === line.lab))
-  const current =
-    course.labs.find(({ id }) => opened?.event === 'opened' && id === opened.lab) ?? course.labs[0] ?? whole.labs[0]
-  if (current === undefined) throw callError('course-absent', { folder: courseFolder })
-  const closed = exam === undefined ? closedLabs(course, Date.now()) : new Map<string, Closure>()
-  const progress = new Map(computeProgress(course.labs, journal))
-  const timeline = buildTimeline(record ?? { snapshots: [] }, journal)
-  for (const lab of course.labs) {
-    const at = progress.get(lab.id)
-    if (at === undefined) continue
-    const present = findPresentProgress({ course, journal, timeline, briefing }, lab, at)
-    progress.set(lab.id, { ...at, ...present, savedCluster: findSavedCluster(timeline, lab) })
-  }
-  for (const [id, at] of progress) {
-    if (closed.has(id) && at.state === 'open') progress.set(id, { ...at, state: 'locked' })
-    // Right answers are not told, so each answered question is done.
-    if (exam !== undefined) progress.set(id, { ...at, understood: Object.keys(at.answers) })
-  }
-  for (const one of exam === undefined ? examsOf(course) : []) {
-    const lab = examAsLab(course, one)
-    const isSecret = one.withheld || Date.now() < Date.parse(one.closes)
-    for (const entry of computeProgress([lab], isSecret ? journal : withVerdicts(journal, lab, valuesIn(one.id))))
-      progress.set(...entry)
-  }
-  return {
-    course,
-    exam,
-    challenge: challenge && { ...challenge, isReady: record?.homework !== undefined },
-    closed,
-    values: valuesIn(challenge ? keyOfValues(challenge) : exam?.id),
-    seed,
-    progress,
-    journal,
-    timeline,
-    engine: record?.engine,
-    current,
-    attempts: attemptsOf(journal),
-    briefing
-  }
+  if (isInDesk() && course.file.grading?.timeZone) process.env['TZ'] = course.file.grading.timeZone
+  return { course, seed, record, lines, briefing }
 }
 
-/** Judges the answers of an exam, which the journal has without a verdict. */
-const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
-  journal.map((line) => {
-    if (line.event !== 'answered' || line.lab !== lab.id) return line
-    const question = lab.quiz.find(({ id }) => id === line.question)
-    return question ? { ...line, right: isRightAnswer(question, line, values) } : line
-  })
+/** @param workspace by default the one that the learner is in */
+export const openStudy = async (home: Home, courseFolder: string, workspace?: string): Promise<Study> =>
+  buildStudy(await readStudySources(home, courseFolder), workspace)
+
+/** The history of the workspace that is on the controllers. It needs no course. */
+export const readOpenTimeline = async (home: Home) => {
+  const [record, all] = await Promise.all([readRecord(home), readAllLines(home)])
+  const lines = listLinesOf(record?.workspace ?? courseWorkspace, all)
+  return { record, lines, timeline: buildTimeline(record ?? { snapshots: [] }, lines) }
+}
 
 /** The error for a lab that is closed now. */
-export const closureError = ({ closed, course, attempts }: Study, lab: string): QuorateError | undefined => {
+export const closureError = (
+  { closed, course, attempts }: Pick<Study, 'closed' | 'course' | 'attempts'>,
+  lab: string
+): QuorateError | undefined => {
   const closure = closed.get(lab)
   if (closure === undefined) return undefined
   return closure.why === 'not-yet'
@@ -126,26 +59,57 @@ export const closureError = ({ closed, course, attempts }: Study, lab: string): 
     : callError('lab-in-exam', { lab, exam: closure.exam, isTaken: attempts.has(closure.exam) })
 }
 
-/** A lab to work on. @throws call errors where it is unknown, closed, or not part of the sitting that runs */
-export const labToWorkOn = (study: Study, id: string): CourseLab => {
-  const { exam, challenge } = study
-  if (challenge?.isReady === false) throw callError('challenge-interrupted', { lab: challenge.lab })
-  if (challenge !== undefined && challenge.lab !== id) throw challengeRunning(challenge)
-  if (exam !== undefined && !exam.labs.includes(id)) throw examRunning(exam)
-  const error = closureError(study, id)
-  if (error !== undefined) throw error
-  return requireCourseLab(study.course, id)
+/** The error for a workspace whose rules do not let the learner leave it, if the open one is such. */
+export const findRefusalToLeave = ({ workspace: { rules, name, labs, exam } }: Study): QuorateError | undefined =>
+  rules.mayLeave
+    ? undefined
+    : callError('exam-running', { exam: name, labs: [...labs, ...(exam?.drills ?? [])].join(', ') })
+
+export const requireFreedomToLeave = (study: Study): void => {
+  const refusal = findRefusalToLeave(study)
+  if (refusal !== undefined) throw refusal
 }
 
-/** An exam and a challenge show only their own labs. */
-export const offersProductionPage = ({ course, exam, challenge }: Study): boolean =>
-  exam === undefined && challenge === undefined && hasProductionPage(course)
+/** A lab of the whole course that the learner may open now. @throws call errors where it is unknown or closed, or an exam runs */
+export const requireOpenableLab = (study: Study, id: string): CourseLab => {
+  const isHere = study.workspace.labs.includes(id)
+  if (!isHere) requireFreedomToLeave(study)
+  const error = closureError(study, id)
+  if (error !== undefined) throw error
+  return requireCourseLab(isHere ? study.course : study.whole.course, id)
+}
 
-export const examRunning = ({ id, labs, drills = [] }: ScheduledExam): QuorateError =>
-  callError('exam-running', { exam: id, labs: [...labs, ...drills].join(', ') })
+/** The error for a command that needs the workspace of a lab, while another one is open. */
+const otherWorkspaceError = ({ workspace }: Study, lab: string): QuorateError =>
+  callError('other-workspace', { lab, open: workspace.name })
 
-export const challengeRunning = ({ lab }: ChallengeRun): QuorateError =>
-  callError('challenge-running', { lab: lab.slice(0, 80) })
+/** A lab to read or to answer. All workspaces of homework share that. @throws call errors with the reason against it */
+export const labToWorkOn = (study: Study, id: string): CourseLab => {
+  const lab = requireOpenableLab(study, id)
+  if (!study.course.labs.includes(lab)) throw otherWorkspaceError(study, id)
+  return lab
+}
+
+/** Whether the controllers hold the work on a lab. A lab of questions needs none, and so does a home without controllers. */
+export const isLabAtHand = (study: Study, lab: CourseLab): boolean =>
+  study.workspace.labs.includes(lab.id) ||
+  (study.course.labs.includes(lab) && (isOfQuestions(lab) || study.engine === undefined))
+
+/** A lab to check or to roll back. @throws call errors with the reason against it */
+export const requireLabAtHand = (study: Study, id: string): CourseLab => {
+  const lab = requireOpenableLab(study, id)
+  if (!isLabAtHand(study, lab)) throw otherWorkspaceError(study, id)
+  return lab
+}
+
+/** @throws call error `drills-elsewhere` where the open workspace has no drills */
+export const requireDrills = ({ workspace, workspaces: [course] }: Study): void => {
+  if (!workspace.rules.hasDrills)
+    throw callError('drills-elsewhere', { lab: (course && findLastLab(course)) ?? '', open: workspace.name })
+}
+
+export const offersProductionPage = ({ whole, workspace }: Study): boolean =>
+  workspace.rules.help === 'free' && hasProductionPage(whole.course)
 
 /** Makes a lab the current one. */
 export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {
@@ -172,4 +136,31 @@ export const requireCourseLab = (course: Course, id: string, otherWords: readonl
   if (found !== undefined) return found
   const known = [...course.labs.map((lab) => lab.id), ...otherWords]
   throw callError('lab-unknown', { id: id.slice(0, 80), nearest: nearest(id, known) })
+}
+
+/** Why the controllers may not get the reference solutions of these labs now, if there is a reason. */
+export const findRefusalToSolve = (study: Study, labs: readonly CourseLab[]): QuorateError | undefined =>
+  labs
+    .map(({ id }) =>
+      isInExam(study.whole.course, id) ? callError('exam-no-help', { lab: id }) : closureError(study, id)
+    )
+    .find((error) => error !== undefined)
+
+/** @throws call errors where the rules of the workspace allow no reference solution */
+export const requireSolution = (study: Study, lab: string): void => {
+  const help = findHelpRule(study, lab)
+  if (help !== 'free')
+    throw help === 'none' ? callError('exam-no-help', { lab }) : callError('challenge-no-solution', {})
+}
+
+/** The workspace that has to be opened for the homework of a lab, if it is not open. */
+export const findSwitchFor = (
+  study: Study,
+  lab: CourseLab
+): { readonly id: string; readonly isNew: boolean } | undefined => {
+  // In an exam, its labs are at hand. Without controllers, there is nothing to switch.
+  if (!study.workspace.rules.mayLeave || study.engine === undefined) return undefined
+  const found = findWorkspaceOfLab(study.workspaces, lab.id)
+  if (found?.id === study.workspace.id) return undefined
+  return { id: found?.id ?? makeWorkspaceId('lab', lab.id), isNew: found === undefined }
 }

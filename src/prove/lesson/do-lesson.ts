@@ -10,7 +10,7 @@ import { takeSecondLook } from '../../lab/explaining/second-look.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import { providePackages } from '../../lab/solving/packages.ts'
 import { makeDefects } from '../../lab/solving/solve.ts'
-import { readJournal } from '../../lab/store/journal.ts'
+import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
@@ -43,6 +43,8 @@ export const reachStart = (run: LessonRun, lab: CourseLab, solved: readonly Cour
     const { open } = points.contextFor(lab)
     await providePackages(open, lab, run.job)
     await makeDefects(open, lab, run.study.values, run.job)
+    // The lesson of a standalone lab calls `check`, which has to find that lab on these controllers.
+    await appendJournal(open.home, { event: 'went-to', lab: lab.id })
   })
 
 /** The plain checks with their evidence, as a learner gets them. It waits only for the checks of the pages that are done. */

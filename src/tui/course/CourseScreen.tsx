@@ -1,9 +1,11 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
 import { describeSource } from '../../course/load/origin.ts'
-import { closureError, offersProductionPage } from '../../lab/study/study.ts'
+import type { Study } from '../../lab/study/build-study.ts'
+import { summarizeWorkspaces } from '../../lab/study/overview.ts'
+import { offersProductionPage } from '../../lab/study/study.ts'
 import { listLocks } from '../../score/progress.ts'
-import { sumPoints } from '../../score/total.ts'
+import { sumPresentTotal } from '../../score/total.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { type Size, windowStart } from '../frame/layout.ts'
@@ -11,12 +13,14 @@ import { noticeRows } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
-import { type LabState, type LabToOpen, labToOpen } from '../lab/lab-state.ts'
+import type { LabState } from '../lab/lab-state.ts'
 import { labRows, spokenLabs } from './course-rows.ts'
 import { goOnRow } from './go-on.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
+  /** The whole course, whichever workspace is open. */
+  readonly listed: Study
   /** The index of the chosen lab. */
   readonly chosen: number
   /** The labs as they were left. */
@@ -26,11 +30,7 @@ export interface CourseScreenProps {
   readonly State: ((props: { readonly size: Size }) => ReactElement) | undefined
   /** The last page of the course, once it is loaded. */
   readonly ProductionPage: (() => ReactElement) | undefined
-  readonly dispatch: (
-    action:
-      | { readonly type: 'choose-lab'; readonly by: number; readonly count: number }
-      | { readonly type: 'open-lab'; readonly lab: LabToOpen }
-  ) => void
+  readonly dispatch: (action: { readonly type: 'choose-lab'; readonly by: number; readonly count: number }) => void
 }
 
 /** Most rows for machines and snapshots, and from how many free rows on they show. */
@@ -38,6 +38,7 @@ const stateRows = { most: 13, least: 3 } as const
 
 /** The home of the learner: where to go on, the labs with their progress, the machines and the snapshots. */
 export const CourseScreen = ({
+  listed: study,
   chosen,
   left,
   notice,
@@ -45,7 +46,7 @@ export const CourseScreen = ({
   ProductionPage,
   dispatch
 }: CourseScreenProps): ReactElement => {
-  const { paint, language, size, study, sayProblem, overlay: opened, setOverlay } = useUi()
+  const { paint, language, size, openLab, overlay: opened, setOverlay } = useUi()
   const { locale, messages } = language
   const { labs, file } = study.course
   const lab = labs[chosen]
@@ -55,16 +56,13 @@ export const CourseScreen = ({
   const names = locks.map(({ title }) => messages.tui.course.quoted(title[locale].replace(/[:：].*$/, '')))
   const aboutLock =
     names.length === 0 ? undefined : messages.tui.course.locked(new Intl.ListFormat(locale).format(names))
-  const open = (): void => {
-    if (lab === undefined) return
-    const closure = closureError(study, lab.id)
-    if (closure !== undefined) sayProblem(closure)
-    else if (aboutLock === undefined) dispatch({ type: 'open-lab', lab: labToOpen(lab, paint) })
+  const openChosen = (): void => {
+    if (lab !== undefined && (aboutLock === undefined || study.workspace.challenge?.lab === lab.id)) openLab(lab)
   }
   const overlay = useScreen('course', {
     move: (by) => dispatch({ type: 'choose-lab', by, count: labs.length }),
     edge: (by) => dispatch({ type: 'choose-lab', by: by * labs.length, count: labs.length }),
-    open,
+    open: openChosen,
     ...(offersProductionPage(study) && { production: () => setOverlay('production') })
   })
   if (opened === 'production' && ProductionPage) return <ProductionPage />
@@ -81,7 +79,13 @@ export const CourseScreen = ({
     paint
   )
   const rows = size.rows - 3 - said.length
-  const head = lab === undefined ? [] : [goOnRow(lab, page, study, language, columns, paint), '']
+  const [open, ...others] = summarizeWorkspaces(study)
+  const place = open && others.length > 0 ? messages.workspace.inUi({ open, others }) : ''
+  const aboutWorkspaces = wrapText(place, columns - 3).map((row) => row && paint('quiet', `   ${row}`))
+  const head =
+    lab === undefined
+      ? []
+      : [goOnRow(lab, page, study, language, columns, paint), ...(place ? aboutWorkspaces : []), '']
   const summary = wrapText(lab?.summary[locale] ?? '', columns - 2).map((row) => paint('quiet', `  ${row}`))
   const list = paint.spoken
     ? spokenLabs(study, language, columns, chosen)
@@ -93,16 +97,12 @@ export const CourseScreen = ({
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least
   const upperSize = { columns, rows: hasState ? upper.length : rows }
-  const total = sumPoints(study.course, study.progress, study.journal, study.briefing?.excused)
+  const total = sumPresentTotal(study.whole)
   return (
     <Frame
       scope="course"
       title={`${file.title[locale]} (${describeSource(study.course.folder, messages)})`}
-      aside={
-        study.challenge
-          ? messages.challenge.inUi.aside(study.challenge)
-          : messages.cli.labs.points(total.points, total.possible)
-      }
+      aside={messages.cli.labs.points(total.credit, total.possible)}
       notice={said}
       foot={['open', 'move', ...(file.drills?.length ? ['drills' as const] : []), 'language', 'leave']}
     >

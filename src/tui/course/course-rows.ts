@@ -1,7 +1,7 @@
 import type { CourseLab } from '../../course/course.ts'
 import { examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { describeResults, resultsOf } from '../../lab/challenge/text.ts'
+import { describeLabWork } from '../../lab/challenge/text.ts'
 import { dateOfLab } from '../../lab/study/dates.ts'
 import { offersProductionPage, type Study } from '../../lab/study/study.ts'
 import { showState } from '../../score/progress.ts'
@@ -18,16 +18,13 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   return [
     findExam(study.course, lab.id) ? '' : texts.states[showState(lab, at)],
     dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
-    study.challenge ? '' : texts.points(at?.pointsNow ?? 0, lab.points)
+    texts.points(at?.pointsNow ?? 0, lab.points)
   ]
 }
 
-const describeChallenges = (lab: CourseLab, study: Study, language: Language): string =>
-  describeResults(study.challenge ? [study.challenge] : resultsOf(study, lab.id), language)
-
 /** The exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
-const examsIn = ({ course, exam, challenge }: Study, { messages }: Language): readonly CourseLab[] =>
-  (exam === undefined && challenge === undefined ? examsOf(course) : []).map((one) => {
+const examsIn = ({ whole: { course } }: Study, { messages }: Language): readonly CourseLab[] =>
+  examsOf(course).map((one) => {
     const lab = examAsLab(course, one)
     return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
   })
@@ -95,7 +92,7 @@ export const labRows = (study: Study, language: Language, columns: number, chose
     const { sign, tone } = labIcons[showState(lab, study.progress.get(lab.id))]
     const title = fitExactly(lab.title[locale], room)
     const [cursor, shown] = index === chosen ? [cursorSign, paint('strong', title)] : [' ', title]
-    const results = describeChallenges(lab, study, language)
+    const results = describeLabWork(study, lab.id, language)
     return [
       `${paint('accent', cursor)} ${paint(tone, sign)} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`,
       ...(results === ''
@@ -121,7 +118,7 @@ export const spokenLabs = (study: Study, { locale, messages }: Language, columns
     text: messages.tui.spoken.list([
       lab.title[locale],
       ...factsOf(lab, study, { locale, messages }),
-      ...[describeChallenges(lab, study, { locale, messages })].filter(Boolean)
+      ...[describeLabWork(study, lab.id, { locale, messages })].filter(Boolean)
     ]),
     isChosen: index === chosen
   }))

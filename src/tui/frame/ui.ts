@@ -2,6 +2,7 @@ import { createContext, type RefObject, useContext } from 'react'
 import type { CheckResult } from '../../check/outcome.ts'
 import type { Job } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
+import type { CourseLab } from '../../course/course.ts'
 import type { DrillRecording } from '../../drill/judge/recording.ts'
 import type { BeginOptions } from '../../drill/run/begin.ts'
 import type { EndOptions } from '../../drill/run/end.ts'
@@ -170,6 +171,8 @@ export interface Ui extends UiServices {
   readonly sayProblem: (error: unknown) => void
   /** Reads the learner's progress again. */
   readonly refreshProgress: () => void
+  /** Opens a lab of the whole course. If it belongs to another workspace, the UI is left for the switch. */
+  readonly openLab: (lab: CourseLab) => void
 }
 
 export const UiContext = createContext<Ui | undefined>(undefined)

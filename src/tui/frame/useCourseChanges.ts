@@ -40,7 +40,7 @@ export const useCourseChanges = (
       if (version === known.current) return
       const now = await openStudy(home, courseFolder)
       known.current = version
-      setStudy((before) => keepUnchanged(before, now))
+      setStudy((before) => (before.workspace.id === now.workspace.id ? keepUnchanged(before, now) : before))
     }
     // A course that is just being replaced is read the next time.
     const timer = setInterval(() => update().catch(() => undefined), period)

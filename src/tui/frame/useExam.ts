@@ -1,18 +1,18 @@
 import { useApp, useStdout } from 'ink'
 import { useEffect, useRef, useState } from 'react'
 import { examsOf } from '../../course/grading/exam.ts'
-import type { Messages } from '../../i18n/messages.ts'
+import type { Language } from '../../i18n/messages.ts'
 import { readBriefing } from '../../lab/store/classroom.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { type ExamState, examNotice, presentExam } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { toExam } from './switch-request.ts'
+import type { SwitchRequest } from './switch-request.ts'
 
 /** In milliseconds. */
 const period = 2000
 
 interface Surroundings {
-  readonly messages: Messages
+  readonly language: Language
   readonly say: (notice: string) => void
   /** Another program has the terminal, and the UI waits for it. */
   readonly isHandedOver: boolean
@@ -22,7 +22,7 @@ interface Surroundings {
 export const useExam = (
   home: Home,
   study: Study,
-  { messages, say, isHandedOver }: Surroundings
+  { language: { messages, locale }, say, isHandedOver }: Surroundings
 ): ExamState | undefined => {
   const { exit } = useApp()
   const { stdout } = useStdout()
@@ -51,7 +51,7 @@ export const useExam = (
   })
   const isOver = state?.kind === 'over'
   useEffect(() => {
-    if (isOver && !isHandedOver) exit(toExam)
-  }, [isOver, isHandedOver, exit])
+    if (isOver && !isHandedOver) exit({ target: 'exam', locale } satisfies SwitchRequest)
+  }, [isOver, isHandedOver, exit, locale])
   return state
 }

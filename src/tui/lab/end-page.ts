@@ -25,7 +25,7 @@ export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): b
  */
 export const endRows = (
   lab: CourseLab,
-  next: NextLab | string | undefined,
+  next: NextLab | undefined,
   groups: readonly Group[],
   progress: LabProgress | undefined,
   { locale, messages }: Language,
@@ -65,11 +65,8 @@ export const endRows = (
   const left = isComplete(lab, progress) ? [] : [...openTasks, ...(questions > 0 ? [words.questions(questions)] : [])]
   const section = (title: string, some: readonly Entry[]): readonly string[] =>
     some.length === 0 ? [] : ['', paint('strong', title), ...some.flatMap(listed)]
-  const offer =
-    typeof next === 'string'
-      ? messages.rollback.ui.savedCluster(next)
-      : next && words.next({ lab: next.lab.title[locale], minutes: next.lab.minutes })
-  const optional = typeof next === 'object' ? next.optional.map(({ title }) => title[locale]) : []
+  const offer = next && words.next({ lab: next.lab.title[locale], minutes: next.lab.minutes })
+  const optional = next?.optional.map(({ title }) => title[locale]) ?? []
   const onward = [
     ...(offer === undefined ? wrapped(words.last) : wrapped(offer).map((row) => paint('accent', row))),
     ...(optional.length === 0 ? [] : wrapped(words.optional)),

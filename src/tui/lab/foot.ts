@@ -18,7 +18,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   if (focus === 'shell') return ['leaveShell', 'shellPage']
   if (experiments.running !== undefined) return [{ command: 'experiment', words: words.stop }]
   if (state.page === 'end') {
-    const onward = model.savedCluster === undefined ? model.next && words.nextLab : words.savedCluster
+    const onward = model.next && words.nextLab
     return [
       ...(onward === undefined ? [] : [{ command: 'open', words: onward } as const]),
       ...(model.remarks.shown.length === 0 ? [] : (['dismiss'] as const)),

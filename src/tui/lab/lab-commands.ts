@@ -1,11 +1,8 @@
-import { callError } from '../../common/errors.ts'
 import { isBehaviour, isOfQuestions } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { questionsOf } from '../../course/quiz.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { skipQuestion } from '../../lab/actions/answers.ts'
-import { appendJournal } from '../../lab/store/journal.ts'
 import { fit } from '../../terminal/cells.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
@@ -15,16 +12,12 @@ import { firstOpenCheck } from './checklist.ts'
 import { isComplete } from './end-page.ts'
 import { firstExperiment } from './experiment.ts'
 import { redCheck } from './foot.ts'
-import { type LabAction, type LabToOpen, labToOpen } from './lab-state.ts'
+import { askForHint } from './help-commands.ts'
+import type { LabAction, LabToOpen } from './lab-state.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Unread } from './useUnread.ts'
 
-export type Dispatch = (
-  action:
-    | LabAction
-    | { readonly type: 'open-lab'; readonly lab: LabToOpen }
-    | { readonly type: 'machine-screen'; readonly screen: 'saved-cluster' }
-) => void
+export type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
 
 /** The commands of keys in the panes of a lab. */
 export const labCommands = (
@@ -104,8 +97,7 @@ export const labCommands = (
     },
     open: () => {
       if (state.page === 'end') {
-        if (model.savedCluster !== undefined) dispatch({ type: 'machine-screen', screen: 'saved-cluster' })
-        else if (next !== undefined) dispatch({ type: 'open-lab', lab: labToOpen(next.lab, ui.paint) })
+        if (next !== undefined) ui.openLab(next.lab)
         return
       }
       if (isOfQuestions(lab)) openQuestions()
@@ -122,7 +114,7 @@ export const labCommands = (
         return
       }
       // The first key shows the hints given so far again, which costs nothing. The next one takes a new hint.
-      if (state.page === 'hints' || hintsGiven === 0) takeHint(model, ui, confirmation)
+      if (state.page === 'hints' || hintsGiven === 0) askForHint(model, ui, confirmation)
       dispatch({ type: 'show', page: 'hints' })
     }
   }
@@ -154,19 +146,4 @@ const nextOfExperiment = ({ lab, state, entries, task, experiments }: LabModel, 
   else if (experiment !== undefined && state.page === 'check') experiments.run(experiment)
   else if (experiment !== undefined && (state.panes.focus === 'tasks' || !hasPassed(experiment.id))) show(experiment)
   else show(firstExperiment(lab, task?.id, hasPassed))
-}
-
-/** Records that the next hint of the task is given. */
-const takeHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui, { ask }: Confirmation): void => {
-  if (isInExam(ui.study.course, lab.id)) ui.sayProblem(callError('exam-no-help', { lab: lab.id }))
-  else if (task !== undefined && hintsGiven < task.hints.length) {
-    const take = (): void =>
-      void appendJournal(ui.home, { event: 'hint', lab: lab.id, task: task.id, rung: hintsGiven + 1 }).then(
-        ui.refreshProgress,
-        ui.sayProblem
-      )
-    const cost = ui.study.course.file.grading?.hintCost ?? 0
-    if (cost > 0) ask(ui.language.messages.tui.hints.confirm(cost), take)
-    else take()
-  }
 }

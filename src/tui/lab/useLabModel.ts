@@ -6,7 +6,7 @@ import { asShown } from '../../course/lesson/gaps.ts'
 import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { refuseChallenge } from '../../lab/challenge/refusal.ts'
+import { findChallengeRefusal } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import { findNextLab, type NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
@@ -52,8 +52,6 @@ export interface LabModel extends LabData {
   readonly groups: readonly Group[]
   readonly entries: readonly Entry[]
   readonly next: NextLab | undefined
-  /** The snapshot with the cluster that this lab has replaced. The lab's end offers it in place of the next lab. */
-  readonly savedCluster: string | undefined
   /** The parts of the lesson, and the task of the present one. */
   readonly sections: Lesson
   readonly task: TaskDefinition | undefined
@@ -148,10 +146,12 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     return listBlockStates(text.code, runs, { section: state.section, typedOn: state.typedOn })
   }, [shellRecord, lab, lesson, text, state.section, state.typedOn])
   const next = useMemo(() => findNextLab(study.course, study.progress, lab), [study, lab])
-  const savedCluster = progress?.savedCluster
   const pattern = state.search?.pattern
   const { challenge: run } = study
-  const offersChallenge = useMemo(() => refuseChallenge(study, lab, 'build') === undefined, [study, lab])
+  const offersChallenge = useMemo(
+    () => findChallengeRefusal(study, { lab: lab.id, kind: 'build' }) === undefined,
+    [study, lab]
+  )
   const review = challenge?.review ?? ''
   const concealedNote = challenge?.isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
   const rows = useMemo((): readonly string[] => {
@@ -164,7 +164,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     }
     if (state.page === 'end' && run) return resultRows(lab, run, { review, remarks: remarks.shown }, language, page)
     if (state.page === 'end')
-      return endRows(lab, savedCluster ?? next, groups, progress, language, page, remarks.shown, offersChallenge)
+      return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
     if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
     return withChosenCode(text, state.code, blockStates, page, messages.tui.code)
@@ -185,7 +185,6 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     page,
     messages,
     next,
-    savedCluster,
     progress,
     remarks.shown,
     experiments.running,
@@ -202,7 +201,6 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     groups,
     entries: entriesOf(groups),
     next,
-    savedCluster,
     sections,
     task,
     hintsGiven,

@@ -3,6 +3,7 @@ import { defect } from '../../common/errors.ts'
 import type { Report } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/messages.ts'
+import { watchChecks } from '../../lab/actions/watch.ts'
 import type { MachineAccess } from '../frame/machines.ts'
 import type { Trigger } from '../frame/trigger.ts'
 
@@ -44,63 +45,60 @@ export const pauseAfter = (quiet: number, shortest: number): number =>
   Math.min(30 * shortest, Math.max(shortest, quiet / 2))
 
 /** Opens a lab and runs its checks in a loop until the signal aborts. */
-export const watchLab = async (watch: Watch): Promise<void> => {
+export const watchLab = (watch: Watch): Promise<void> => {
   const { machines, lab, locale, pause, recheck, isTyping, signal } = watch
   let isBegun = false
-  let noted: string | undefined
-  let passed: readonly string[] = []
+  let isOverloaded = false
   let changedAt = performance.now()
   let reviewedAt = 0
   let isReviewing = false
-  while (!signal.aborted) {
-    try {
-      const reached = await machines.get()
-      if (!isBegun && !signal.aborted) {
-        await reached.begin(lab, watch.onKeeping, watch.onPackages)
-        isBegun = true
-      }
-      if (signal.aborted) return
-      const report = await reached.check(lab, locale, signal)
-      if (signal.aborted) return
-      const result = report.labs.find(({ id }) => id === lab.id)
-      if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
-      const lost = result.checks.flatMap(({ id, outcome }) => (outcome !== 'pass' && passed.includes(id) ? id : []))
-      // Healthy services miss their time limits on an overloaded machine. The notice of the lab says so.
-      const counts = !(lost.length > 0 && reached.live.getSnapshot().isOverloaded)
-      if (counts) {
-        watch.onResult(result)
-        passed = result.checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
-      } else watch.onDoubt?.(lost)
-      const outcomes = result.checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
-      if (counts && outcomes !== noted) {
-        await reached.note(report)
-        noted = outcomes
-        changedAt = performance.now()
-        watch.onNoted()
-      }
-      if (counts && result.outcome === 'pass' && watch.onRemarks && !isReviewing && reviewedAt < changedAt) {
-        isReviewing = true
-        reviewedAt = performance.now()
-        // The next run does not wait for this. If it fails, the checks will say why.
-        void reached
-          .review(lab, report)
-          .then(({ labs }) => watch.onRemarks?.(labs.flatMap(({ remarks = [] }) => remarks)))
-          .catch(() => undefined)
-          .finally(() => {
-            isReviewing = false
-          })
-      }
-    } catch (error) {
-      if (signal.aborted) return
+  const run = async () => {
+    const reached = await machines.get()
+    if (!isBegun && !signal.aborted) await reached.begin(lab, watch.onKeeping, watch.onPackages)
+    isBegun = true
+    signal.throwIfAborted()
+    const report = await reached.check(lab, locale, signal)
+    const result = report.labs.find(({ id }) => id === lab.id)
+    if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
+    isOverloaded = reached.live.getSnapshot().isOverloaded === true
+    return { reached, report, result }
+  }
+  return watchChecks<Awaited<ReturnType<typeof run>>>({
+    signal,
+    run,
+    isOverloaded: () => isOverloaded,
+    onResult: ({ result }) => watch.onResult(result),
+    onDoubt: watch.onDoubt,
+    note: async ({ reached, report }) => {
+      const isNoted = await reached.note(report)
+      changedAt = performance.now()
+      watch.onNoted()
+      return isNoted
+    },
+    onDone: ({ reached, report, result }) => {
+      if (result.outcome !== 'pass' || !watch.onRemarks || isReviewing || reviewedAt >= changedAt) return false
+      isReviewing = true
+      reviewedAt = performance.now()
+      // The next run does not wait for this. If it fails, the checks will say why.
+      void reached
+        .review(lab, report)
+        .then(({ labs }) => watch.onRemarks?.(labs.flatMap(({ remarks = [] }) => remarks)))
+        .catch(() => undefined)
+        .finally(() => {
+          isReviewing = false
+        })
+      return false
+    },
+    onProblem: async (error) => {
       watch.onProblem(error)
-      // Another command may have rolled the controllers back meanwhile.
-      noted = undefined
       changedAt = performance.now()
       await machines.drop().catch(() => undefined)
+    },
+    wait: async () => {
+      let hasFired = await recheck.wait(pauseAfter(performance.now() - changedAt, pause), signal)
+      // A run of checks makes typing slow. The end of the typed command fires the trigger.
+      while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
+      if (hasFired) changedAt = performance.now()
     }
-    let hasFired = await recheck.wait(pauseAfter(performance.now() - changedAt, pause), signal)
-    // A run of checks makes typing slow. The end of the typed command fires the trigger.
-    while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
-    if (hasFired) changedAt = performance.now()
-  }
+  })
 }

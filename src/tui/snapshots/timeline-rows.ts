@@ -42,6 +42,8 @@ const roleOf = ({ role, lab, before = '' }: Milestone, setting: TimelineSetting)
   switch (role) {
     case 'untouched':
       return words.untouched
+    case 'best':
+      return words.best(title ?? '')
     case 'undo':
       return setting.language.messages.rollback.before(before)
     case 'learner':

@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useState } from 'react'
 import { environmentError } from '../../common/errors.ts'
-import { buildTimeline, type Timeline } from '../../lab/snapshots/timeline.ts'
+import type { Timeline } from '../../lab/snapshots/timeline.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { readJournal } from '../../lab/store/journal.ts'
 import type { Pending } from '../../lab/store/pending.ts'
-import { type LabRecord, readRecord } from '../../lab/store/record.ts'
+import type { LabRecord } from '../../lab/store/record.ts'
 import { readUnfinished } from '../../lab/store/unfinished.ts'
+import { readOpenTimeline } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** The snapshots of the lab, or why they cannot be read. */
@@ -21,9 +21,9 @@ export type LoadedTimeline =
   | { readonly kind: 'problem'; readonly error: unknown }
 
 const readTimeline = async (home: Home): Promise<LoadedTimeline> => {
-  const [record, journal, unfinished] = await Promise.all([readRecord(home), readJournal(home), readUnfinished(home)])
+  const [{ record, timeline }, unfinished] = await Promise.all([readOpenTimeline(home), readUnfinished(home)])
   if (record === undefined) throw environmentError('lab-absent', {})
-  return { kind: 'timeline', timeline: buildTimeline(record, journal), record, unfinished }
+  return { kind: 'timeline', timeline, record, unfinished }
 }
 
 /** Reads the snapshots of the lab. The returned function reads them again. */

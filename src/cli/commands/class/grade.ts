@@ -1,7 +1,9 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
-import { type Examine, Grader } from '../../../class/grade.ts'
+import { Grader } from '../../../class/grade.ts'
+import type { LearnerGrading } from '../../../class/grade-learner.ts'
+import { countFiles, gradeHomework, gradeSavedExam } from '../../../class/grade-learner.ts'
 import { noteGrade } from '../../../class/remove.ts'
 import { remarksOnExam } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
@@ -12,32 +14,26 @@ import { writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { Adjustment, Finding } from '../../../grade/finding.ts'
-import { adjustGrade, allowanceOf, givenCredit, isExcused } from '../../../grade/gradebook/adjustments.ts'
+import { adjustGrade, allowanceOf } from '../../../grade/gradebook/adjustments.ts'
 import { withoutProblems } from '../../../grade/gradebook/adjustments-file.ts'
-import { findCounted } from '../../../grade/gradebook/counted.ts'
-import { gradeSubmission, readSubmission } from '../../../grade/gradebook/intake.ts'
 import { findStudentIn } from '../../../grade/gradebook/roster.ts'
-import {
-  type Examined,
-  gradeExamined,
-  labsToGrade,
-  needsControllers,
-  unexamined
-} from '../../../grade/hand-in/examine.ts'
-import { runAllChecks } from '../../../grade/hand-in/run-all-checks.ts'
+import type { ExaminedStop } from '../../../grade/hand-in/examine.ts'
+import { gradeExamined, listExamValues } from '../../../grade/hand-in/examine.ts'
+import { describeIncomplete, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
+import type { GradingPlan } from '../../../grade/hand-in/plan.ts'
+import { labsToGrade, needsControllers } from '../../../grade/hand-in/plan.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
+import { aboutChallenges } from '../../../grade/scoring/challenges.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
-import type { GradingContext } from '../../../grade/scoring/regrade.ts'
 import { filesFor } from '../../../grade/submission/file-for.ts'
 import { hasOtherControllers } from '../../../lab/store/attempts.ts'
-import { challengesPart } from '../../../score/challenges.ts'
+import type { Home } from '../../../lab/store/home.ts'
+import { challengesPart, gradesChallenges } from '../../../score/challenges.ts'
 import { drillsPart } from '../../../score/drills.ts'
 import { gradedParts } from '../../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
-import { incompleteText } from '../../grading/grade-labs.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
-import { type GradingPlan, planGrading, sealSubmission } from '../submit.ts'
 import { conclude, eachLearner, errorText, gradingClass, loadRules, seatLockerOf, shellWord } from './common.ts'
 import { feedbackText } from './feedback.ts'
 
@@ -53,48 +49,44 @@ interface SeatGrade {
   readonly feedback: string
 }
 
-/** Remarks on the labs whose newest result, among these files of one learner, is not the best. */
-const findFallen = async (
-  files: readonly string[],
-  labs: readonly string[],
-  own: readonly Adjustment[],
-  grading: GradingContext
-): Promise<readonly Finding[]> => {
-  const open = labs.filter((lab) => givenCredit(own, lab) === undefined && !isExcused(own, lab))
-  const rivals = files.filter((file) => readSubmission(file)?.labs.some((lab) => open.includes(lab)))
-  if (rivals.length < 2) return []
-  const results = await Promise.all(
-    rivals.map((file) => gradeSubmission(file, { ...grading, allowance: allowanceOf(own) }))
-  )
-  const graded = results.filter((result) => result.kind === 'graded')
-  return open.flatMap((lab) => findCounted(graded, lab, grading.course.file.grading?.counts)?.findings ?? [])
-}
-
-/** The grade of a new submission with the learner's own deadlines and time, in short and with its reasons. */
+/**
+ * The grade of a new submission with the learner's own deadlines and time, in short and with its reasons.
+ * @param counted of all files of the learner, the new one included
+ */
 const describeResult = async (
   context: CliContext,
-  { study, labs, drills, hasChallenges }: GradingPlan,
-  examined: Examined,
+  plan: GradingPlan,
+  results: readonly ExaminedStop[],
   own: readonly Adjustment[],
-  fallen: readonly Finding[]
+  counted: Awaited<ReturnType<typeof countFiles>>
 ): Promise<SeatGrade> => {
   const { messages, locale } = context
-  const reached = await gradeExamined(context, study, labs, examined, drills, {
-    allowance: allowanceOf(own),
-    hasChallenges
+  const { study, labs, drills } = plan
+  const examined = sumUpResults(results)
+  const reached = await gradeExamined(context.home, plan, examined, allowanceOf(own))
+  const grade = { ...adjustGrade(reached.labs, own), ...(plan.isWhole && counted.total) }
+  const document = buildDocument({
+    ...study,
+    ...examined,
+    examValues: listExamValues(plan),
+    grade,
+    locale,
+    drills: { all: drills, messages }
   })
-  const grade = adjustGrade(reached.labs, own)
-  const document = buildDocument({ ...study, ...examined, grade, locale, drills: { all: drills, messages } })
   const exceptions = own
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
   const text = feedbackText(context, document, study)
   const exam = labs.find(({ id }) => hasOtherControllers(study.journal, id))?.id
+  const findings: readonly Finding[] = [
+    ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
+    ...aboutChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
+    ...(exam === undefined ? [] : [{ code: 'other-controllers', exam } as const])
+  ]
   const remarks = [
-    ...fallen.map((finding) => messages.grade.finding(finding)),
+    ...findings.map((finding) => messages.grade.finding(finding)),
     ...exceptions,
-    ...incompleteText(context, examined.report),
-    ...(exam === undefined ? [] : [messages.grade.finding({ code: 'other-controllers', exam })])
+    ...describeIncomplete(messages, examined.report)
   ]
   const line = remarks.length === 0 ? messages.grade.of(grade) : `${messages.grade.of(grade)}. ${remarks.join(' ')}`
   return { line, feedback: [text, ...remarks].join('\n') }
@@ -128,50 +120,42 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     })
     const warn = (learner: Learner, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
-    const grader = new Grader(work, seatLockerOf(context), needsControllers(toGrade), (learner, error, isLeft) => {
-      warn(learner, error)
-      if (isLeft) context.remark(messages.class.copyLeft)
-    })
-    const examineFor =
-      (learner: Learner): Examine<SeatGrade> =>
-      async (home, boot) => {
-        // The copy has just been made.
-        const startedAt = new Date().toISOString()
-        // Several learners are graded at once, so they cannot share one line of progress.
-        const job = { signal: context.job.signal, report: () => undefined }
-        const quiet: CliContext = { ...context, home, job }
-        const plan = await planGrading(quiet, labIds)
-        const options = {
-          ...plan,
-          locale: context.locale,
-          job,
-          startedAt,
-          onEvent: tellGradeProgress({ ...quiet, remark: (text) => context.remark(`${learner.student}: ${text}`) }),
-          isByInstructor: exam === undefined
-        }
-        const examined = needsControllers(plan.labs)
-          ? await boot((lab, restore) => runAllChecks(lab, options, { restore }))
-          : unexamined()
-        const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-        const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
-        await writeOut(next, (await sealSubmission(quiet, plan, examined, learner.student)).sealed)
-        const own = adjustmentsOf(learner)
-        const result = await describeResult(
-          quiet,
-          plan,
-          examined,
-          own,
-          await findFallen([...earlier, next], labs, own, grading)
-        )
-        return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
+    const grader = new Grader(
+      work,
+      seatLockerOf(context),
+      needsControllers(toGrade) || gradesChallenges(course, labIds),
+      (learner, error, isLeft) => {
+        warn(learner, error)
+        if (isLeft) context.remark(messages.class.copyLeft)
       }
+    )
+    const writeFor = (learner: Learner) => async (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => {
+      const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
+      const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
+      await writeOut(next, (await sealSubmission(home, plan, results, learner.student)).sealed)
+      const own = adjustmentsOf(learner)
+      const result = await describeResult(
+        { ...context, home },
+        plan,
+        results,
+        own,
+        await countFiles([...earlier, next], own, grading)
+      )
+      return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
+    }
+    const gradingOf = ({ student }: Learner): LearnerGrading => {
+      // Several learners are graded at once, so they cannot share one line of progress.
+      const job = { signal: context.job.signal, report: () => undefined }
+      const onEvent = tellGradeProgress({ ...context, job, remark: (text) => context.remark(`${student}: ${text}`) })
+      return { grader, courseFolder: context.courseFolder, locale: context.locale, job, ids: labIds, onEvent }
+    }
     const gradeSeat = async (seat: SeatOnSite, learner: Learner): Promise<string> => {
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
       const grade = await (exam && attempt
-        ? grader.exam(seat, learner, exam, attempt, examineFor(learner))
-        : grader.homework(seat, learner, examineFor(learner)))
+        ? gradeSavedExam(seat, learner, { exam, attempt }, gradingOf(learner), writeFor(learner))
+        : gradeHomework(seat, learner, gradingOf(learner), writeFor(learner)))
       if (exam !== undefined) await changeClassAttempt(context.home, learner, exam, { gradedAt })
       await work.open.changeLearner(learner, (now) => noteGrade(now, labIds, gradedAt))
       if (feedback)

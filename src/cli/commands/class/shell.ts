@@ -7,6 +7,7 @@ import { callError } from '../../../common/errors.ts'
 import type { NodeName } from '../../../common/topology.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import type { OpenLab } from '../../../lab/store/open-lab.ts'
+import { readOpenWorkspace } from '../../../lab/store/record.ts'
 import { attachShell } from '../../../process/terminal.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -65,7 +66,7 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
       return atSeat(work, learner.seat, async (seat) => {
         if (exam !== undefined && attempt !== undefined) return copier.exam(seat, learner, exam, attempt, use)
         await sendMessage(work.open, seat, learner, texts.told)
-        return copier.homework(seat, learner, use)
+        return copier.homework(seat, learner, readOpenWorkspace, use)
       })
     }).finally(lock.release)
   })

@@ -12,7 +12,7 @@ import { incidentParagraphs, liveTitle } from '../../../drill/text/shift.ts'
 import { latestRows } from '../../../drill/text/timeline.ts'
 import { requireRecord } from '../../../lab/machines/session.ts'
 import { onCall, refuseDuringDrill, shownName } from '../../../lab/store/drill.ts'
-import { challengeRunning, noteOpened, openStudy, requireCourseLab, type Study } from '../../../lab/study/study.ts'
+import { noteOpened, openStudy, requireCourseLab, requireDrills, type Study } from '../../../lab/study/study.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -71,7 +71,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
 ) => {
   const { home, messages, locale } = context
   const study = await openStudy(home, context.courseFolder)
-  if (study.challenge) throw challengeRunning(study.challenge)
+  requireDrills(study)
   const overview = await readOverview(home, study)
   const { drills, standings, live } = overview
   // A course may have a drill of that name.

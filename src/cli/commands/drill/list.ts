@@ -1,7 +1,7 @@
 import { standingText } from '../../../drill/judge/standing.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
 import { paragraph } from '../../../drill/text/review.ts'
-import { challengeRunning } from '../../../lab/study/study.ts'
+import { requireDrills } from '../../../lab/study/study.ts'
 import type { CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
 import { table } from '../../output/table.ts'
@@ -10,7 +10,7 @@ import { table } from '../../output/table.ts'
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
   const study = await openStudyToRead(context)
-  if (study.challenge) throw challengeRunning(study.challenge)
+  requireDrills(study)
   const { drills, standings } = await readOverview(context.home, study)
   const listed = standings.map((standing, index) => ({ ...standing, title: drills.all[index]?.title[locale] ?? '' }))
   const words = messages.drill.list

@@ -1,14 +1,12 @@
 // The keys for help in a challenge.
 
-import { callError } from '../../../common/errors.ts'
 import type { HelpKind } from '../../../course/challenge/kinds.ts'
-import { isInExam } from '../../../course/grading/exam.ts'
-import { askForHelp } from '../../../lab/actions/help.ts'
-import { appendJournal } from '../../../lab/store/journal.ts'
+import { takeHelp } from '../../../lab/actions/help.ts'
 import type { Foot } from '../../frame/Frame.tsx'
 import type { CommandHandlers } from '../../frame/keys.ts'
 import type { Ui } from '../../frame/ui.ts'
 import type { Confirmation } from '../../frame/useConfirmation.ts'
+import { askForHelp, askForHint } from '../help-commands.ts'
 import type { LabAction } from '../lab-state.ts'
 import type { LabModel } from '../useLabModel.ts'
 
@@ -19,16 +17,12 @@ export const challengeCommands = (
   confirmation: Confirmation
 ): CommandHandlers => {
   const { lab, state, challenge: view, task, hintsGiven } = model
-  const { home, study, say, sayProblem } = ui
+  const { home, study, say } = ui
   const words = ui.language.messages.challenge.inUi
   if (view === undefined) return { explain: () => say(words.only), lesson: () => say(words.only) }
 
-  /** Only the first help needs a yes: it is the one that ends "passed alone". */
-  const withHelp = (kind: HelpKind, show: () => unknown): void => {
-    const take = (): void => void askForHelp(home, study, lab, kind).then(show).then(ui.refreshProgress, sayProblem)
-    if (study.challenge?.help === 0 && study.challenge.passedAt === undefined) confirmation.ask(words.ask, take)
-    else take()
-  }
+  const withHelp = (kind: HelpKind, show: () => unknown): void =>
+    askForHelp(model, ui, confirmation, kind, () => takeHelp(home, study, lab, kind).then(show))
   const turnTo = (isLesson: boolean): void => {
     view.showLesson(isLesson)
     dispatch({ type: 'go-to-section', section: 0, check: undefined })
@@ -54,13 +48,9 @@ export const challengeCommands = (
     },
     hint: () => {
       const show = (): void => dispatch({ type: 'show', page: 'hints' })
-      if (isInExam(study.course, lab.id)) sayProblem(callError('exam-no-help', { lab: lab.id }))
-      else if (task === undefined) say(view.checks.result ? words.allPass : ui.language.messages.tui.lab.looking)
+      if (task === undefined) say(view.checks.result ? words.allPass : ui.language.messages.tui.lab.looking)
       else if (hintsGiven > 0 && (state.page !== 'hints' || hintsGiven >= task.hints.length)) show()
-      else
-        withHelp('hint', () =>
-          appendJournal(home, { event: 'hint', lab: lab.id, task: task.id, rung: hintsGiven + 1 }).then(show)
-        )
+      else askForHint(model, ui, confirmation, show)
     },
     questions: () => say(words.noQuestions),
     ...(view.isMistakeHidden && { experiment: () => say(words.experimentsLater) }),

@@ -1,22 +1,31 @@
-// What a learner was asked at the hand-in, so that later edits of the course can be told from the learner's mistakes.
+// The values that a learner was given, so that a later edit of a variable changes no grade.
 
-import type { CourseFile, VariableDefinition } from '../../course/schema/course.ts'
-import { isNumeric, type Values } from '../../course/variables.ts'
-import type { Grade } from '../../score/grade.ts'
-import { drawnValue, type Submission } from './submission.ts'
+import * as z from 'zod'
+import { plainText } from '../text/plain-text.ts'
+import type { CourseFile, VariableDefinition } from './schema/course.ts'
+import { isNumeric, type Values } from './variables.ts'
 
-type Asked = NonNullable<Submission['asked']>
 type Variables = CourseFile['variables']
 
-export const recordAsked = (variables: Variables, values: Values, grade: Grade): Asked => {
-  const asked: Asked = { values: {}, passwordLengths: {}, items: [] }
+/** The value of a variable that is no secret. */
+const drawnValue = z.union([z.number(), plainText(1000)])
+
+const variableName = z.string().regex(/^[a-z][A-Za-z0-9]*$/)
+
+export const askedValuesSchema = z.strictObject({
+  values: z.record(variableName, drawnValue),
+  /** With the seed, a length gives the password. */
+  passwordLengths: z.record(variableName, z.int().min(8).max(64))
+})
+type Asked = z.infer<typeof askedValuesSchema>
+
+export const recordValues = (variables: Variables, values: Values): Asked => {
+  const asked: Asked = { values: {}, passwordLengths: {} }
   for (const [name, definition] of Object.entries(variables)) {
     const value = drawnValue.safeParse(values[name]).data
     if (definition.kind === 'password') asked.passwordLengths[name] = definition.length
     else if (definition.kind !== 'mysql-hash' && value !== undefined) asked.values[name] = value
   }
-  for (const { id, kind, task, points, possible, credit } of grade.labs.flatMap(({ items }) => items))
-    asked.items.push({ id, kind, points, possible, credit, ...(task && { task }) })
   return asked
 }
 

@@ -1,0 +1,110 @@
+// Grades the work of one learner of a class: a copy of each workspace in turn, and one submission for all.
+
+import { deskPrefix } from '../common/desk.ts'
+import type { Job } from '../common/job.ts'
+import type { Adjustment, Finding } from '../grade/finding.ts'
+import { allowanceOf, givenCredit } from '../grade/gradebook/adjustments.ts'
+import { findCounted } from '../grade/gradebook/counted.ts'
+import { gradeSubmission } from '../grade/gradebook/intake.ts'
+import type { ExaminedStop } from '../grade/hand-in/examine.ts'
+import { noteExamined } from '../grade/hand-in/examine.ts'
+import { examineStop } from '../grade/hand-in/hand-in.ts'
+import type { GradingPlan, Stop } from '../grade/hand-in/plan.ts'
+import { planGrading } from '../grade/hand-in/plan.ts'
+import type { CheckOptions } from '../grade/hand-in/run-all-checks.ts'
+import type { GradingContext } from '../grade/scoring/regrade.ts'
+import type { Home } from '../lab/store/home.ts'
+import { writeLearner } from '../lab/store/learner.ts'
+import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
+import { upgradeHome } from '../lab/workspace/upgrade-home.ts'
+import { sumTotal } from '../score/total.ts'
+import type { ClassAttempt } from './exam/attempt.ts'
+import type { Grader } from './grade.ts'
+import type { SeatOnSite } from './seats/seat.ts'
+import type { Learner } from './store.ts'
+
+export interface LearnerGrading extends Pick<CheckOptions, 'locale' | 'onEvent'> {
+  readonly grader: Grader
+  readonly courseFolder: string
+  readonly job: Job
+  /** The parts that were named; none for all homework. */
+  readonly ids: readonly string[]
+}
+
+/** Gets the instructor's copy of the learner's home, which has the results, for as long as it exists. */
+type Finish<T> = (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => Promise<T>
+
+/** The plan for a copy of a home. The seed and the addresses are the instructor's, whatever the desk says. */
+const planCopy = async (home: Home, { seed }: Learner, { courseFolder, ids }: LearnerGrading): Promise<GradingPlan> => {
+  await writeLearner(home, { version: 1, seed })
+  const record = await readRecord(home).catch(() => undefined)
+  await writeRecord(home, { ...(record ?? newRecord('lxd', deskPrefix)), prefix: deskPrefix })
+  await upgradeHome(home, courseFolder)
+  return planGrading({ home, courseFolder }, ids)
+}
+
+export const gradeHomework = async <T>(
+  seat: SeatOnSite,
+  learner: Learner,
+  grading: LearnerGrading,
+  finish: Finish<T>
+): Promise<T> => {
+  const results: ExaminedStop[] = []
+  const startedAt = new Date().toISOString()
+  const listOpen = ({ stops }: GradingPlan): readonly Stop[] =>
+    stops.filter(({ study }) => !results.some((done) => done.study.workspace.id === study.workspace.id))
+  // The learner works on, and may switch workspaces. So each copy is planned with the files that were fetched for it.
+  for (;;) {
+    const planned = Promise.withResolvers<GradingPlan>()
+    const choose = async (home: Home): Promise<string | undefined> => {
+      planned.resolve(await planCopy(home, learner, grading))
+      return listOpen(await planned.promise)[0]?.study.workspace.id
+    }
+    const done = await grading.grader.homework(seat, learner, choose, async (home, boot) => {
+      const plan = await planned.promise
+      const [stop, next] = listOpen(plan)
+      if (stop)
+        results.push({
+          ...stop,
+          ...(await boot((lab, restore) => examineStop(lab, stop, { ...grading, startedAt }, { restore })))
+        })
+      if (next) return undefined
+      for (const result of results) await noteExamined(home, result, true)
+      return { value: await finish(home, plan, results) }
+    })
+    if (done) return done.value
+  }
+}
+
+export const gradeSavedExam = <T>(
+  seat: SeatOnSite,
+  learner: Learner,
+  { exam, attempt }: { readonly exam: string; readonly attempt: ClassAttempt },
+  grading: LearnerGrading,
+  finish: Finish<T>
+): Promise<T> =>
+  grading.grader.exam(seat, learner, exam, attempt, async (home, boot) => {
+    const plan = await planGrading({ home, courseFolder: grading.courseFolder }, [exam])
+    const options = { ...grading, startedAt: new Date().toISOString() }
+    const results: ExaminedStop[] = []
+    for (const stop of plan.stops)
+      results.push({ ...stop, ...(await boot((lab, restore) => examineStop(lab, stop, options, { restore }))) })
+    for (const result of results) await noteExamined(home, result)
+    return finish(home, plan, results)
+  })
+
+/** What counts among the files of one learner, as the gradebook will have it: the total, and remarks on results that have fallen. */
+export const countFiles = async (files: readonly string[], own: readonly Adjustment[], grading: GradingContext) => {
+  const { course } = grading
+  const results = await Promise.all(
+    files.map((file) => gradeSubmission(file, { ...grading, allowance: allowanceOf(own) }))
+  )
+  const graded = results.filter((result) => result.kind === 'graded')
+  const findResult = (part: string) => findCounted(graded, part, course.file.grading?.counts)
+  const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
+  return {
+    total: sumTotal(course, (part) => givenCredit(own, part) ?? findResult(part)?.lab.credit, excused),
+    findFallen: (part: string): readonly Finding[] =>
+      givenCredit(own, part) === undefined && !excused.includes(part) ? (findResult(part)?.findings ?? []) : []
+  }
+}

@@ -1,0 +1,26 @@
+import type { CourseLab } from '../../course/course.ts'
+import type { OnSolve } from '../../lab/solving/solve.ts'
+import type { Study } from '../../lab/study/build-study.ts'
+import { describeWorkspaces } from '../../lab/study/overview.ts'
+import { findSwitchFor, openStudy } from '../../lab/study/study.ts'
+import type { CliContext } from '../context.ts'
+
+/** Says which task of which lab the reference solution is doing for a new workspace. */
+export const tellSolving =
+  ({ remark, messages }: CliContext): OnSolve =>
+  (lab, task) =>
+    remark(messages.cli.goto.solving(lab.id, task))
+
+/** Opens the workspace of a lab, unless it is open. A switch loses nothing, so it needs no question. @returns the study there */
+export const switchForLab = async (context: CliContext, study: Study, lab: CourseLab): Promise<Study> => {
+  const target = findSwitchFor(study, lab)
+  if (target === undefined) return study
+  const words = context.messages.workspace
+  const left = words.name(study.workspace)
+  context.remark(target.isNew ? words.building({ left, lab: lab.id }) : words.switching({ left, lab: lab.id }))
+  const { switchToLab } = await import('../../lab/workspace/open-lab.ts')
+  await switchToLab(context.lab, lab.id, context.job, tellSolving(context))
+  const there = await openStudy(context.home, context.courseFolder)
+  for (const line of describeWorkspaces(there, context.messages)) context.remark(line)
+  return there
+}

@@ -1,0 +1,237 @@
+// Grades and hands in a learner's work. `submit`, `grade` and the terminal UI all call this, and only show what it tells them.
+
+import type { CheckReport } from '../../check/outcome.ts'
+import { callError } from '../../common/errors.ts'
+import type { Job } from '../../common/job.ts'
+import { requireWritable } from '../../common/out-file.ts'
+import type { Language, Messages } from '../../i18n/messages.ts'
+import { scanWork } from '../../lab/checking/scan.ts'
+import type { ExperimentEvent } from '../../lab/experiment/events.ts'
+import type { LabContext } from '../../lab/machines/session.ts'
+import { withLab } from '../../lab/machines/session.ts'
+import type { Home } from '../../lab/store/home.ts'
+import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { courseWorkspace } from '../../lab/store/workspace-id.ts'
+import { openStudy } from '../../lab/study/study.ts'
+import type { Grade } from '../../score/grade.ts'
+import type { Total } from '../../score/total.ts'
+import { stripControl } from '../../text/control.ts'
+import { labOf, uncheckedIn } from '../finding.ts'
+import { loadSigningKey } from '../submission/key.ts'
+import { seal } from '../submission/seal.ts'
+import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
+import { maxJournalLength } from '../submission/submission.ts'
+import type { Examined, ExaminedStop } from './examine.ts'
+import { gradeExamined, joinReports, sumGrade, unexamined } from './examine.ts'
+import { findHostWarnings } from './host-warnings.ts'
+import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
+import type { GradingPlan, Stop } from './plan.ts'
+import { planGrading } from './plan.ts'
+import type { HandIn, ResumableHandIn } from './resume.ts'
+import { findResumable } from './resume.ts'
+import type { CheckOptions } from './run-all-checks.ts'
+import { runAllChecks } from './run-all-checks.ts'
+import type { SavedForGrade } from './saved-state.ts'
+import { savesState, tourWorkspaces } from './saved-state.ts'
+import { writeSubmissionFile } from './submission-file.ts'
+import { collectSubmission } from './submit.ts'
+
+export interface GradeContext extends Language {
+  readonly lab: LabContext
+  readonly job: Job
+}
+
+/** Gets what happens during a grade. */
+export interface GradeListener {
+  readonly onEvent: (event: ExperimentEvent) => void
+  readonly remark: (text: string) => void
+  /** Gets the trouble of this machine, before the work begins. */
+  readonly warnOfHost: (text: string) => void
+  /** Gets the remarks on the result. */
+  readonly warn: (text: string) => void
+}
+
+/** The warning for a grade with checks that have no verdict. */
+export const describeIncomplete = (messages: Messages, report: CheckReport): readonly string[] => {
+  const checks = uncheckedIn(report)
+  return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
+}
+
+/** The experiments of a challenge run in silence, because their lines name the causes of a failure. */
+export const examineStop = (
+  lab: OpenLab,
+  stop: Stop,
+  { onEvent, ...options }: Pick<CheckOptions, 'locale' | 'job' | 'startedAt' | 'onEvent'>,
+  saved?: SavedForGrade
+): Promise<Examined> => runAllChecks(lab, { ...stop, ...options, ...(!stop.study.challenge && { onEvent }) }, saved)
+
+/**
+ * Runs all checks of a plan, each in its own workspace. No other command may change the lab meanwhile.
+ * @param finish is called before the open workspace is restored
+ */
+export const gradePlan = async <T>(
+  { lab: context, job, messages, locale }: GradeContext,
+  plan: GradingPlan,
+  listener: GradeListener,
+  finish: (results: readonly ExaminedStop[]) => Promise<T>,
+  handIn?: HandIn
+): Promise<T> => {
+  const { stops } = plan
+  if (stops.length === 0) return finish([])
+  const startedAt = handIn?.startedAt ?? new Date().toISOString()
+  const labs = stops.flatMap((stop) => stop.labs)
+  return withLab(context, 'exclusively', job, async (open) => {
+    // A new hand-in has said this with its estimate.
+    if (handIn === undefined || handIn.resumed)
+      for (const text of (await findHostWarnings(open, labs, messages)).lines) listener.warnOfHost(text)
+    listener.remark(messages.grade.grading({ labs: plan.labs.length }))
+    if (savesState(stops, open.record.workspace)) listener.remark(messages.grade.keeping)
+    return tourWorkspaces(open, {
+      plan,
+      job,
+      handIn,
+      onStop: ({ study: { workspace } }) => {
+        if (stops.length > 1 || workspace.id !== open.record.workspace)
+          listener.remark(messages.workspace.grading(messages.workspace.name(workspace)))
+      },
+      examine: (lab, stop, saved) =>
+        examineStop(lab, stop, { locale, job, startedAt, onEvent: listener.onEvent }, saved),
+      finish: async (results) => {
+        const result = await finish(results)
+        for (const text of describeIncomplete(messages, joinReports(results))) listener.warn(text)
+        return result
+      },
+      onRollbackError: (error) => {
+        const { message, fix } = error.render(messages)
+        listener.warn(stripControl(messages.cli.sentences([messages.grade.notRolledBack, message, fix])))
+      }
+    })
+  })
+}
+
+/** The report and the date of a grade, from the results of its workspaces. */
+export const sumUpResults = (results: readonly ExaminedStop[]): Pick<Examined, 'report' | 'at'> => ({
+  report: joinReports(results),
+  at: results[0]?.at ?? new Date().toISOString()
+})
+
+export const sealSubmission = async (
+  home: Home,
+  plan: GradingPlan,
+  results: readonly ExaminedStop[],
+  student: string
+) => {
+  const grade = await gradeExamined(home, plan, sumUpResults(results))
+  const submission = await collectSubmission({ home, student, plan, results, grade })
+  return { grade, submission, sealed: seal(submission, await loadSigningKey(home)) }
+}
+
+/** Warns while there is still time to hand in, and says so where the file will be refused. */
+export const journalWarning = (journal: string, { grade: { submit: texts } }: Messages): string | undefined => {
+  const used = journal.length / maxJournalLength
+  if (used > 1) return texts.journalTooLong
+  return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
+}
+
+/** Checks the open workspace once, and says what a hand-in would get. */
+export const previewHandIn = async ({ lab: context, messages, job }: GradeContext, ids: readonly string[]) => {
+  const { home, courseFolder } = context
+  let plan = await planGrading(context, ids)
+  const inspect = async (open: OpenLab) => {
+    const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.record.workspace && !study.challenge)
+    const { timedOut = [] } = isGraded ? await scanWork(open, courseFolder) : {}
+    plan = await planGrading(context, ids)
+    const host = await findHostWarnings(
+      open,
+      plan.stops.flatMap(({ labs }) => labs),
+      messages
+    )
+    const estimate = await describeDuration(open, plan.stops, messages, host.isBusy)
+    return { remarks: timedOut.length === 0 ? [] : [messages.handIn.timedOut], aboutHost: host.lines, estimate }
+  }
+  const { remarks, aboutHost, estimate } =
+    plan.stops.length > 0
+      ? await withLab(context, 'exclusively', job, inspect)
+      : { remarks: [], aboutHost: [], estimate: undefined }
+  const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, unexamined())
+  return {
+    student: await readStudent(home),
+    lines: [...describeOpenPoints(plan.study, plan.labs, messages, others, plan.isWhole), ...remarks],
+    aboutHost,
+    estimate,
+    warnings: describeBetterStates(plan.study, plan.labs, messages)
+  }
+}
+
+/** The interrupted hand-in that can go on, with sentences about it. */
+export const findInterrupted = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
+  const found = await findResumable(home, (await openStudy(home, courseFolder)).whole.course)
+  if (found === undefined) return undefined
+  const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
+  const named = { labs: messages.check.list(found.labs), time: format.format(new Date(found.startedAt)) }
+  return {
+    ...found,
+    offer: messages.handIn.canResume({ ...named, hasResults: found.graded.some(({ results }) => results) }),
+    warning: messages.handIn.discards({ ...named, words: found.labs })
+  }
+}
+
+export const areSameLabs = (one: readonly string[], other: readonly string[]): boolean =>
+  one.toSorted().join() === other.toSorted().join()
+
+/** Without names, the labs are those of the interrupted hand-in. @throws call error `nothing-to-resume` */
+export const requireResumable = async (context: GradeContext, named: readonly string[]): Promise<ResumableHandIn> => {
+  const found = await findInterrupted(context)
+  if (found && (named.length === 0 || areSameLabs(named, found.labs))) return found
+  throw callError('nothing-to-resume', {})
+}
+
+export interface HandInOrder {
+  /** None for all graded work. */
+  readonly labs: readonly string[]
+  readonly student: string
+  readonly resume?: boolean | undefined
+  /** The time that counts for deadlines. */
+  readonly calledAt?: string
+  /** @param name the usual name of the file */
+  readonly chooseFile: (name: string) => Promise<string>
+  /** Called as soon as the file is written. */
+  readonly onWritten: (written: WrittenSubmission) => void
+}
+
+export interface WrittenSubmission {
+  readonly file: string
+  readonly grade: Grade
+  readonly total: Total
+  readonly report: CheckReport
+}
+
+/** Grades labs, and writes the submission. */
+export const handInWork = async (context: GradeContext, order: HandInOrder, listener: GradeListener): Promise<void> => {
+  const {
+    lab: { home, courseFolder },
+    messages
+  } = context
+  const { student, calledAt = new Date().toISOString() } = order
+  const resumed = order.resume ? await requireResumable(context, order.labs) : undefined
+  const { labs, startedAt } = resumed ?? { labs: order.labs, startedAt: calledAt }
+  const plan = await planGrading(context.lab, labs, Date.parse(startedAt))
+  const {
+    file: { id, grading }
+  } = plan.study.course
+  const file = await order.chooseFile(defaultFileName(student, labs.length > 0 ? labs : [id]))
+  await requireWritable(file)
+  await writeStudent(home, student)
+  const write = async (results: readonly ExaminedStop[]): Promise<void> => {
+    const { grade, submission, sealed } = await sealSubmission(home, plan, results, student)
+    const notes = await writeSubmissionFile(file, sealed, messages, grading?.counts)
+    const report = joinReports(results)
+    order.onWritten({ file, grade, total: sumGrade(plan, grade), report })
+    // Where a verdict is missing, an earlier state would do no better.
+    const judged = plan.labs.filter((lab) => !uncheckedIn(report).some((check) => labOf(check) === lab.id))
+    const better = describeBetterStates(await openStudy(home, courseFolder, courseWorkspace), judged, messages)
+    for (const text of [...notes, ...better, journalWarning(submission.journal, messages)])
+      if (text) listener.warn(text)
+  }
+  await gradePlan(context, plan, listener, write, { labs, startedAt, resumed })
+}

@@ -1,0 +1,143 @@
+// Chooses what is graded, and in which workspaces.
+
+import { isInDesk } from '../../common/desk.ts'
+import { callError } from '../../common/errors.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
+import { isOfQuestions } from '../../course/course.ts'
+import type { Drill } from '../../course/drills/drills.ts'
+import { loadDrills } from '../../course/drills/read.ts'
+import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
+import type { LabContext } from '../../lab/machines/session.ts'
+import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
+import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
+import type { Study } from '../../lab/study/build-study.ts'
+import { buildStudy } from '../../lab/study/build-study.ts'
+import { closedLabs } from '../../lab/study/schedule.ts'
+import { readStudySources, requireCourseLab, requireFreedomToLeave } from '../../lab/study/study.ts'
+import type { Workspace } from '../../lab/study/workspace.ts'
+import { findWorkspaceOfLab } from '../../lab/study/workspace.ts'
+import { challengesPart, gradesChallenges, pointsOfChallenges } from '../../score/challenges.ts'
+import { drillsPart } from '../../score/drills.ts'
+
+/**
+ * The labs to grade: the named ones, or all that count, without exams and labs that have not opened yet.
+ * @throws call error `exam-other-lab` where a named lab does not count
+ */
+export const labsToGrade = (
+  { course }: Pick<Study, 'course'>,
+  ids: readonly string[],
+  now = Date.now()
+): readonly CourseLab[] => {
+  const counting = gradedLabs(course)
+  const other = ids
+    .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)
+    .filter((id) => id !== challengesPart || !gradesChallenges(course, ids))
+    .map((id) => requireCourseLab({ ...course, labs: [...counting, ...course.labs] }, id))
+    .find((lab) => !counting.includes(lab))
+  if (other !== undefined) {
+    if (course.file.ungraded?.includes(other.id)) throw callError('lab-ungraded', { lab: other.id })
+    throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
+  }
+  const closed = closedLabs(course, now)
+  const isDue = (id: string): boolean => findExam(course, id) === undefined && closed.get(id)?.why !== 'not-yet'
+  return counting.filter(({ id }) => (ids.length === 0 ? isDue(id) : ids.includes(id)))
+}
+
+/** A workspace that a grade visits, with the labs that it checks there. */
+export interface Stop {
+  readonly study: Study
+  readonly labs: readonly CourseLab[]
+}
+
+export interface GradingPlan {
+  /** Of the course, whichever workspace is open. */
+  readonly study: Study
+  /** The labs and exams that get a grade. */
+  readonly labs: readonly CourseLab[]
+  /** All drills of the course, if those of the homework or of an exam are graded. */
+  readonly drills: readonly Drill[]
+  readonly hasDrills: boolean
+  readonly hasChallenges: boolean
+  /** Whether no part was named. The result is then shown against the maximum of the whole course. */
+  readonly isWhole: boolean
+  /** The open workspace first, because it needs no restore. */
+  readonly stops: readonly Stop[]
+}
+
+/** Whether controllers are needed to grade labs: questions alone need none. */
+export const needsControllers = (labs: readonly CourseLab[]): boolean => labs.some((lab) => !isOfQuestions(lab))
+
+/** @throws call errors where an exam that is named cannot be graded, or a desk lacks the answers of a lab */
+const requireGradable = ({ course, attempts }: Study, ids: readonly string[]): void => {
+  for (const exam of ids.filter((id) => findExam(course, id))) {
+    if (isInDesk()) throw callError('exam-graded-by-instructor', {})
+    if (!attempts.has(exam)) throw callError('exam-not-taken', { exam })
+  }
+  // A desk has no right answers of the labs of an exam that is being held.
+  const held = examsOf(course).find(({ withheld }) => withheld)
+  const lab = held?.labs.find((id) => ids.length === 0 || ids.includes(id))
+  if (held && lab) throw callError('lab-in-exam', { lab, exam: held.id, isTaken: attempts.has(held.id) })
+}
+
+/** A passed challenge has its evidence. An unfinished one may hold work that no check has seen, unless a grade has looked since. */
+const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, course: Course): boolean => {
+  const leftAt = timeline.milestones.find((milestone) => milestone.name === leftPoint)?.createdAt
+  const isExamined = lines.some(
+    (line) => line.event === 'checked' && line.outcome !== 'error' && leftAt && (line.startedAt ?? '') >= leftAt
+  )
+  return (
+    challenge !== undefined &&
+    !challenge.passedAt &&
+    !isExamined &&
+    pointsOfChallenges(course).some(([own]) => own === name)
+  )
+}
+
+/**
+ * @param ids the parts that were named; none for all graded work
+ * @param now a lab that has opened since then does not belong to the grade
+ * @throws call errors where an exam runs, or a part cannot be graded
+ */
+export const planGrading = async (
+  { home, courseFolder }: Pick<LabContext, 'home' | 'courseFolder'>,
+  ids: readonly string[],
+  now?: number
+): Promise<GradingPlan> => {
+  const sources = await readStudySources(home, courseFolder)
+  const open = buildStudy(sources)
+  requireFreedomToLeave(open)
+  const studyOf = (id: string): Study => (id === open.workspace.id ? open : buildStudy(sources, id))
+  const study = studyOf(courseWorkspace)
+  const { course, workspaces } = study
+  requireGradable(study, ids)
+  const ended = ids.length > 0 ? [] : workspaces.flatMap(({ exam }) => (exam ? exam.id : []))
+  const labs = [...labsToGrade(study, ids, now), ...gradedLabs(course).filter(({ id }) => ended.includes(id))]
+  const hasChallenges = gradesChallenges(course, ids)
+  const workspaceOf = ({ id }: CourseLab): string | undefined =>
+    findExam(course, id) ? makeWorkspaceId('exam', id) : findWorkspaceOfLab(workspaces, id)?.id
+  const ofLabs = [
+    ...Map.groupBy(
+      labs.filter((lab) => !isOfQuestions(lab)),
+      workspaceOf
+    )
+  ].flatMap(([id, own]): Stop[] =>
+    // An exam is graded as one lab of the whole course.
+    id === undefined ? [] : [{ study: { ...studyOf(id), ...study.whole }, labs: own }]
+  )
+  const ofChallenges = workspaces
+    .filter((workspace) => hasChallenges && mayHaveUnseenWork(workspace, course))
+    .map(({ id }) => studyOf(id))
+    .map((own): Stop => ({ study: own, labs: own.course.labs }))
+  const isOpen = (stop: Stop): number => Number(stop.study.workspace.id === open.workspace.id)
+  const hasDrills = ids.length === 0 || ids.includes(drillsPart)
+  const needsDrills = hasDrills || ids.some((id) => findExam(course, id)?.drills?.length)
+  return {
+    study,
+    labs,
+    drills: needsDrills ? (await loadDrills(course)).all : [],
+    hasDrills,
+    hasChallenges,
+    isWhole: ids.length === 0,
+    stops: [...ofLabs, ...ofChallenges].toSorted((first, second) => isOpen(second) - isOpen(first))
+  }
+}

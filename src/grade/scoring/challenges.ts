@@ -1,0 +1,116 @@
+// Judges the evidence of challenges with the checks of the course at hand, whichever course the learner had.
+
+import type { Judgement } from '../../check/evaluate.ts'
+import { evaluate } from '../../check/evaluate.ts'
+import type { ExperimentEnd } from '../../check/experiment.ts'
+import { stepsToRun } from '../../check/experiment.ts'
+import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
+import { topologyOf } from '../../common/topology.ts'
+import { restoreVariables } from '../../course/asked-values.ts'
+import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
+import { factChecksOf, isBehaviour } from '../../course/course.ts'
+import type { BehaviourCheck, CheckDefinition } from '../../course/schema/check.ts'
+import { drawValues } from '../../course/variables.ts'
+import type { ChallengeResult, ChallengeRun } from '../../lab/store/challenges.ts'
+import { findBestResults, keyOfValues, listChallengeRuns } from '../../lab/store/challenges.ts'
+import type { ChallengeEvidence } from '../../lab/store/evidence.ts'
+import type { JournalLine } from '../../lab/store/journal-line.ts'
+import type { JudgedRun } from '../../score/challenges.ts'
+import { challengesPart, isPassedUnrecorded, listRunsThatMayCount } from '../../score/challenges.ts'
+import type { Credit } from '../../score/grade.ts'
+import { countedChecks } from '../../score/work.ts'
+import type { Finding } from '../finding.ts'
+import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'
+import { asSubmitted } from './earlier-checks.ts'
+
+const judgeRun = (
+  course: Course,
+  seed: string,
+  run: ChallengeRun,
+  lab: CourseLab,
+  evidence: ChallengeEvidence
+): JudgedRun => {
+  const { variables } = restoreVariables(course.file.variables, evidence.asked)
+  const topology = topologyOf(evidence.prefix)
+  const values = drawValues(variables, seed, topology, keyOfValues(run))
+  const submitted = asSubmitted(lab, evidence)
+  const judgeFacts = (looks: ChallengeEvidence['looks']): readonly Judgement[] => {
+    // One missing section would make all facts of its probe unknown.
+    const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, { ...evidence, looks }))
+    const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology, evidence.quorate)
+    return evaluate(factChecksOf(submitted), facts, values)
+  }
+  /** Null for an experiment that has not passed for the learner, and undefined for a record of other steps. */
+  const judgeExperiment = (check: BehaviourCheck): ExperimentEnd | null | undefined => {
+    const record = evidence.experiments.find((other) => other.check === `${lab.id}.${check.id}`)
+    if (record === undefined) return null
+    return judgeRecordedExperiment(
+      stepsToRun(check, (name) => !record.untested?.includes(name)),
+      record,
+      values
+    )
+  }
+  const ends = new Map(submitted.checks.filter(isBehaviour).map((check) => [check.id, judgeExperiment(check)]))
+  const passed = [
+    ...judgeFacts(evidence.looks).flatMap(({ check, outcome }) => (outcome === 'pass' ? check.id : [])),
+    ...[...ends].flatMap(([id, end]) => (end?.kind === 'passed' ? id : []))
+  ]
+  const cannotJudge = (check: CheckDefinition): boolean =>
+    isBehaviour(check)
+      ? ends.get(check.id) === undefined || !evidence.checks.includes(check.id)
+      : !hasEvidence(check, evidence)
+  const isBroken = ({ outcome }: Judgement): boolean => outcome === 'fail' || outcome === 'not-yet'
+  const lacksStart = run.kind === 'repair' && !run.isUnrecorded && !judgeFacts(evidence.start ?? []).some(isBroken)
+  return {
+    passing: lacksStart ? [] : countedChecks(submitted, passed),
+    isIncomplete: lacksStart || submitted.checks.some((check) => !passed.includes(check.id) && cannotJudge(check))
+  }
+}
+
+/** @returns the verdicts on the runs that may count, by their ids */
+export const judgeChallenges = (
+  course: Course,
+  seed: string,
+  journal: readonly JournalLine[],
+  evidence: readonly ChallengeEvidence[] = []
+): ReadonlyMap<string, JudgedRun> =>
+  new Map(
+    listRunsThatMayCount(listChallengeRuns(journal)).map((run): [string, JudgedRun] => {
+      const [lab, own] = [course.labs.find(({ id }) => id === run.lab), evidence.find((other) => other.run === run.id)]
+      return [run.id, lab && own ? judgeRun(course, seed, run, lab, own) : { passing: [], isIncomplete: true }]
+    })
+  )
+
+/** The best result of each challenge of the course. A run is passed only if its evidence shows that. */
+export const listJudgedResults = (
+  { labs }: Course,
+  journal: readonly JournalLine[],
+  judged: ReadonlyMap<string, JudgedRun>
+): readonly ChallengeResult[] =>
+  findBestResults(
+    listChallengeRuns(journal).flatMap((run) => {
+      // Only names of the course get into a gradebook, whatever a journal says.
+      const lab = labs.find(({ id }) => id === run.lab)
+      const isProved = isPassedUnrecorded(run) || judged.get(run.id)?.passing.length === lab?.checks.length
+      return lab ? { ...run, passedAt: isProved ? run.passedAt : undefined } : []
+    })
+  )
+
+/** Names the challenges that the evidence cannot judge, and those whose points have no evidence. */
+export const aboutChallenges = (journal: readonly JournalLine[], items: readonly Credit[]): readonly Finding[] => {
+  const passed = listChallengeRuns(journal).filter(({ passedAt }) => passedAt !== undefined)
+  const isUnrecorded = ({ id }: Credit): boolean =>
+    passed.some(
+      (run) =>
+        run.isUnrecorded &&
+        id === `${challengesPart}.${nameOfChallenge(run)}` &&
+        (run.kind === 'repair' || isPassedUnrecorded(run))
+    )
+  const unjudged = items.flatMap(({ id, outcome }) => (outcome === 'error' ? id : []))
+  const unrecorded = items.flatMap((item) => (item.credit > 0 && isUnrecorded(item) ? item.id : []))
+  return [
+    ...(unjudged.length > 0 ? [{ code: 'other-checks', checks: unjudged } as const] : []),
+    ...(unrecorded.length > 0 ? [{ code: 'no-evidence', checks: unrecorded } as const] : [])
+  ]
+}

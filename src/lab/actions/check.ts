@@ -1,0 +1,125 @@
+// Checking for a learner: run the checks, explain them, and record the results. `check` and the terminal UI both do it here.
+
+import type { CheckReport } from '../../check/outcome.ts'
+import type { ExperimentSelection } from '../../check/plan/plan.ts'
+import type { CheckRun } from '../../check/run.ts'
+import type { Job } from '../../common/job.ts'
+import type { CourseLab } from '../../course/course.ts'
+import type { Locale } from '../../i18n/locales.ts'
+import { checkForLearner } from '../checking/after-experiments.ts'
+import type { Checker } from '../checking/checker.ts'
+import { openChecker } from '../checking/checker.ts'
+import { noteChallengeEvidence, recordExperiments, withProbeRun } from '../checking/evidence.ts'
+import { requireRunning } from '../checking/require-running.ts'
+import type { PassedLab } from '../checking/results.ts'
+import { isOutdated, noteResults, requireSameWorkspace } from '../checking/results.ts'
+import type { ExperimentEvent } from '../experiment/events.ts'
+import { openDifferenceFinder } from '../explaining/differences.ts'
+import { learnerReporterOf } from '../explaining/learner-report.ts'
+import { takeSecondLook } from '../explaining/second-look.ts'
+import type { ShellRecorder } from '../explaining/shell-record.ts'
+import { openShellRecorder } from '../explaining/shell-record.ts'
+import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
+import type { LabContext } from '../machines/session.ts'
+import { refuseDuringDrill } from '../store/drill.ts'
+import type { RecordedOutput } from '../store/evidence.ts'
+import { refuseDuringGrade } from '../store/grading.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import type { Study } from '../study/build-study.ts'
+import { openStudy } from '../study/study.ts'
+
+export interface LearnerRunOptions
+  extends Pick<Parameters<Checker['check']>[1], 'signal' | 'report' | 'onWait' | 'onLab'> {
+  readonly locale: Locale
+  /** Runs the checks again while a system that has just changed may still become right. */
+  readonly waits?: boolean
+  readonly experiments?: (ExperimentSelection & { readonly onEvent: (event: ExperimentEvent) => void }) | undefined
+}
+
+/** One run of the checks. */
+export interface CheckedRun {
+  readonly report: CheckReport
+  /** In milliseconds since 1970. */
+  readonly began: number
+  readonly evidence: RecordedOutput
+}
+
+export interface LearnerChecks {
+  /** @throws environment errors where a drill or a grade runs, another workspace is open, or no controller runs */
+  run(labs: readonly CourseLab[], options: LearnerRunOptions): Promise<CheckedRun>
+  /** Adds the causes, and what the shells have seen. @param shown the part of the report that needs them */
+  explain(run: Pick<CheckedRun, 'report' | 'began'>, shown?: CheckReport): Promise<CheckReport>
+  /** Adds the remarks to the labs that have passed. */
+  review(labs: readonly CourseLab[], report: CheckReport): Promise<CheckReport>
+  /** @returns the labs that are passed for the first time; undefined if the controllers were replaced since the run began */
+  note(run: CheckedRun): Promise<readonly PassedLab[] | undefined>
+  readonly shellRecord: ShellRecorder
+  readonly checkerIn: (locale: Locale) => Checker
+  close(): void
+}
+
+/** @param onlyLocale for a caller that does one thing at a time. All its questions can then share one channel to each controller */
+export const openLearnerChecks = (
+  { command, courseFolder }: Pick<LabContext, 'command' | 'courseFolder'>,
+  open: OpenLab,
+  study: Study,
+  job: Job,
+  onlyLocale?: Locale
+): LearnerChecks => {
+  const { home } = open
+  const checkers = new Map<Locale, Checker>()
+  const checkerIn = (locale: Locale): Checker => {
+    const checker = checkers.get(locale) ?? openChecker(open, study, locale)
+    checkers.set(locale, checker)
+    return checker
+  }
+  const shared = onlyLocale && checkerIn(onlyLocale)
+  const differences = openDifferenceFinder(open, study, shared)
+  const shellRecord = openShellRecorder(open, study)
+  const addWork = learnerReporterOf(home, study)
+  return {
+    shellRecord,
+    checkerIn,
+    run: async (labs, { locale, waits, experiments: asked, ...options }) => {
+      await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
+      await requireSameWorkspace(open)
+      const began = Date.now()
+      let evidence: RecordedOutput = { looks: [], experiments: [] }
+      const onProbeRun = (probeRun: RecordedProbeRun): void => {
+        evidence = { ...evidence, looks: withProbeRun(evidence.looks, probeRun) }
+      }
+      const experiments: CheckRun['experiments'] =
+        asked &&
+        (async (checked) => {
+          const { runExperiments } = await import('../experiment/runner.ts')
+          const running = { ...asked, job: { ...job, signal: options.signal }, lockFor: command }
+          const { report, results } = await runExperiments(open, checked, running)
+          evidence = { ...evidence, experiments: recordExperiments(results) }
+          return report
+        })
+      const checker = checkerIn(locale)
+      const report = await (waits
+        ? checkForLearner(home, checker, labs, { ...options, experiments, onProbeRun })
+        : checker.check(labs, { ...options, settle: false, onProbeRun }))
+      await requireRunning(open, report)
+      return { report, began, evidence }
+    },
+    explain: async ({ report, began }, shown) => {
+      const explained = await differences.explain(report, shown)
+      // The UI shows the record beside the lesson, so it reads the record with each run.
+      if (shared && explained.outcome !== 'pass') await shellRecord.read(shared)
+      return addWork(explained, shellRecord.getSnapshot(), began)
+    },
+    review: (labs, report) => takeSecondLook(open, study, labs, report, shared),
+    note: async ({ report, began, evidence }) => {
+      if (await isOutdated(home, began)) return undefined
+      const present = await openStudy(home, courseFolder)
+      if (present.workspace.id !== study.workspace.id) return undefined
+      await noteChallengeEvidence(home, present, report, evidence)
+      return noteResults(open, present, report, command, job)
+    },
+    close: () => {
+      for (const checker of checkers.values()) checker.close()
+    }
+  }
+}

@@ -1,0 +1,55 @@
+// Runs checks again and again, for `check --watch` and for the terminal UI.
+
+import type { CheckReport } from '../../check/outcome.ts'
+
+export interface CheckLoop<Run> {
+  readonly signal: AbortSignal
+  /** Runs the checks once. */
+  readonly run: () => Promise<Run & { readonly report: CheckReport }>
+  /** Records a run whose outcomes have changed. @returns false if the run was outdated, and is not recorded */
+  readonly note: (run: Run) => Promise<boolean>
+  readonly isOverloaded: () => boolean
+  readonly onResult: (run: Run) => unknown
+  /** Called instead, with the checks that no longer pass, while the machine is overloaded. */
+  readonly onDoubt?: ((checks: readonly string[]) => void) | undefined
+  /** Called last for each run that counts. @returns true to end the loop */
+  readonly onDone: (run: Run) => boolean
+  /** Without it, an error ends the loop. */
+  readonly onProblem?: (error: unknown) => Promise<void>
+  readonly wait: () => Promise<unknown>
+}
+
+/** Runs the checks until the signal aborts, or `onDone` ends the loop. */
+export const watchChecks = async <Run>(loop: CheckLoop<Run>): Promise<void> => {
+  const { signal } = loop
+  let noted: string | undefined
+  let passed: readonly string[] = []
+  const checkOnce = async (): Promise<boolean> => {
+    const run = await loop.run()
+    if (signal.aborted) return true
+    const checks = run.report.labs.flatMap((lab) => lab.checks)
+    const lost = checks.flatMap(({ id, outcome }) => (outcome !== 'pass' && passed.includes(id) ? id : []))
+    // Healthy services miss their time limits on an overloaded machine.
+    if (lost.length > 0 && loop.isOverloaded()) {
+      loop.onDoubt?.(lost)
+      return false
+    }
+    await loop.onResult(run)
+    passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
+    const outcomes = checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
+    if (outcomes !== noted) noted = (await loop.note(run)) ? outcomes : undefined
+    return loop.onDone(run)
+  }
+  while (!signal.aborted) {
+    try {
+      if (await checkOnce()) return
+    } catch (error) {
+      if (loop.onProblem === undefined) throw error
+      if (signal.aborted) return
+      // Another command may have rolled the controllers back meanwhile.
+      noted = undefined
+      await loop.onProblem(error)
+    }
+    await loop.wait()
+  }
+}

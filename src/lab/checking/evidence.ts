@@ -1,0 +1,108 @@
+// Collects what the controllers print during checks, and keeps the best state of a challenge.
+
+import { hash } from 'node:crypto'
+import type { CheckReport } from '../../check/outcome.ts'
+import { recordExperiment } from '../../check/recorded-experiment.ts'
+import { version } from '../../common/version.ts'
+import { recordValues } from '../../course/asked-values.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { isBehaviour, writtenPointsOf } from '../../course/course.ts'
+import { countedChecks } from '../../score/work.ts'
+import type { runExperiments } from '../experiment/runner.ts'
+import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
+import type { ChallengeEvidence, RecordedOutput } from '../store/evidence.ts'
+import { readChallengeEvidence, writeChallengeEvidence } from '../store/evidence.ts'
+import type { Home } from '../store/home.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { JournalEvent } from '../store/journal-line.ts'
+import type { Study } from '../study/build-study.ts'
+
+/** Adds a probe run, in place of the earlier ones whose sections it has asked again. */
+export const withProbeRun = (
+  looks: RecordedOutput['looks'],
+  { at, sections, nodes }: RecordedProbeRun
+): RecordedOutput['looks'] => [
+  ...looks.filter((earlier) => !earlier.sections.every((name) => sections.includes(name))),
+  { at, sections: [...sections], nodes }
+]
+
+export const recordExperiments = (
+  results: Awaited<ReturnType<typeof runExperiments>>['results']
+): RecordedOutput['experiments'] =>
+  results.map(({ id, check, end, steps, wasRepeated }) => ({
+    check: id,
+    ...recordExperiment(end, steps),
+    ...(wasRepeated && end.kind === 'passed' && { wasRepeated }),
+    ...(check.earlier?.length ? { revision: check.earlier.length } : {})
+  }))
+
+/** The evidence of a run in which no check has run yet. */
+export const newChallengeEvidence = (
+  run: string,
+  lab: CourseLab,
+  { course, values, prefix }: Pick<Study, 'course' | 'values' | 'prefix'>
+): ChallengeEvidence => ({
+  run,
+  quorate: version,
+  prefix,
+  asked: recordValues(course.file.variables, values),
+  checks: lab.checks.map(({ id }) => id),
+  looks: [],
+  experiments: []
+})
+
+/** More points are better, and with equal points more checks. */
+const compareResults = ({ checks }: CourseLab, first: readonly string[], second: readonly string[]): number => {
+  const pointsOf = (passing: readonly string[]): number =>
+    checks.reduce((sum, check) => sum + (passing.includes(check.id) ? writtenPointsOf(check) : 0), 0)
+  return pointsOf(first) - pointsOf(second) || first.length - second.length
+}
+
+/**
+ * Stores the evidence of a challenge, if these checks show a better state than the stored one. The plain checks have to pass
+ * together. An experiment counts from its first pass on, because a learner can run them one at a time.
+ * @param study of the challenge; any other workspace keeps no evidence
+ * @param reachedAt for a hand-in: when the controllers were in this state
+ */
+export const noteChallengeEvidence = async (
+  home: Home,
+  study: Study,
+  report: CheckReport,
+  seen: RecordedOutput,
+  reachedAt?: string
+): Promise<void> => {
+  const { challenge: run, current: lab, workspace } = study
+  if (run === undefined || run.passedAt !== undefined) return
+  const stored = await readChallengeEvidence(home, run.id)
+  const judgedBy = hash('sha256', JSON.stringify(lab.checks)).slice(0, 16)
+  const last = stored && run.scores.at(-1)
+  const fullId = (name: string): string => `${lab.id}.${name}`
+  const results = new Map(report.labs.flatMap(({ checks }) => checks.map((check) => [check.id, check])))
+  const passes = (id: string): boolean => results.get(id)?.outcome === 'pass'
+  const added = seen.experiments
+    .filter(({ check }) => passes(check))
+    .map((experiment) => ({
+      ...experiment,
+      untested: results.get(experiment.check)?.untested?.map(({ until }) => until)
+    }))
+  const kept = (stored?.experiments ?? []).filter(({ check }) => !added.some((other) => other.check === check))
+  const experiments = [...kept, ...added]
+  const passed = lab.checks.filter((check) =>
+    isBehaviour(check) ? experiments.some((other) => other.check === fullId(check.id)) : passes(fullId(check.id))
+  )
+  const passing = countedChecks(
+    lab,
+    passed.map(({ id }) => id)
+  )
+  // After an edit of the checks, the stored output may not be enough to judge them, so an equal result replaces it.
+  const gain = compareResults(lab, passing, last?.passing ?? [])
+  if (gain < 0 || (gain === 0 && (last === undefined || last.judgedBy === judgedBy))) {
+    if (stored && added.length > 0) await writeChallengeEvidence(home, { ...stored, experiments })
+    return
+  }
+  const evidence = { ...newChallengeEvidence(run.id, lab, study), start: stored?.start, looks: seen.looks, experiments }
+  await writeChallengeEvidence(home, evidence)
+  const events: JournalEvent[] = [{ event: 'challenge-scored', passing: [...passing], judgedBy, reachedAt }]
+  if (passing.length === lab.checks.length) events.push({ event: 'challenge-passed' })
+  await appendJournal(home, ...events.map((event) => ({ ...event, workspace: workspace.id })))
+}

@@ -1,0 +1,58 @@
+// Deletes expired undo points, but never the snapshot with the learner's best result of a lab.
+
+import type { Job } from '../../common/job.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { creditIn } from '../../score/credit.ts'
+import { bestSnapshotName, findSnapshot, freshName } from '../snapshots/snapshot-names.ts'
+import { deleteSnapshots } from '../snapshots/snapshots.ts'
+import type { Milestone } from '../snapshots/timeline.ts'
+import { isOfHomework } from '../snapshots/timeline.ts'
+import { listExpiredPoints } from '../snapshots/undo-points.ts'
+import { noContents } from '../store/contents.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { withRecord } from '../store/open-lab.ts'
+import type { Study } from '../study/build-study.ts'
+import { openStudy } from '../study/study.ts'
+
+/** A lab that has more points in this snapshot than in each of the others. */
+const findLabAtItsBest = (study: Study, { holds }: Milestone, others: readonly Milestone[]): CourseLab | undefined =>
+  study.course.labs.find((lab) => {
+    if (holds?.labs[lab.id] === undefined) return false
+    const credit = creditIn(study, lab, holds)
+    return others.every((other) => creditIn(study, lab, other.holds ?? noContents) < credit)
+  })
+
+const keepAsBest = async (open: OpenLab, { name, holds }: Milestone, lab: CourseLab): Promise<OpenLab> => {
+  const [usual, taken] = [bestSnapshotName(lab), open.record.snapshots.map((snapshot) => snapshot.name)]
+  const best = { name: taken.includes(usual) ? freshName(usual, taken) : usual, lab: lab.id, holds, before: undefined }
+  const snapshots = open.record.snapshots.map((snapshot) =>
+    snapshot.name === name ? { ...snapshot, ...best } : snapshot
+  )
+  const renamed = await withRecord(open, { ...open.record, snapshots })
+  await appendJournal(open.home, { event: 'snapshot-deleted', name })
+  return renamed
+}
+
+/** @param used the point that `undo` has just brought back; its state is on the controllers now */
+export const pruneUndoPoints = async (
+  before: OpenLab,
+  courseFolder: string,
+  job: Job,
+  used?: string
+): Promise<OpenLab> => {
+  const expired = (await listExpiredPoints(before, used)).map(({ name }) => name)
+  if (expired.length === 0) return before
+  const study = await openStudy(before.home, courseFolder)
+  let open = before
+  let kept = study.timeline.milestones.filter(isOfHomework)
+  for (const milestone of kept.filter(({ name, role }) => expired.includes(name) || role === 'best')) {
+    const others = kept.filter((other) => other !== milestone)
+    const lab = milestone.name === used ? undefined : findLabAtItsBest(study, milestone, others)
+    if (lab === undefined) {
+      open = await deleteSnapshots(open, [findSnapshot(open.record, milestone.name)], job)
+      kept = others
+    } else if (milestone.role === 'undo') open = await keepAsBest(open, milestone, lab)
+  }
+  return open
+}

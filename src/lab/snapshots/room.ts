@@ -1,0 +1,67 @@
+// What can go when the disk, or the number of snapshots of a seat, runs short.
+
+import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { listLinesOf } from '../store/attempts.ts'
+import { findChallengeRun } from '../store/challenges.ts'
+import { noWork } from '../store/contents.ts'
+import type { JournalLine } from '../store/journal-line.ts'
+import type { LabRecord, SnapshotRecord } from '../store/record.ts'
+import { listWorkspaces } from '../store/record.ts'
+import { courseWorkspace, parseWorkspaceId } from '../store/workspace-id.ts'
+import { withoutSnapshots, withoutWorkspace } from './parking.ts'
+import type { Milestone } from './timeline.ts'
+import { buildTimeline, isOfHomework } from './timeline.ts'
+
+/** Whether other snapshots have at least the same result in each lab, whatever points the course gives. */
+const isCovered = ({ holds }: Milestone, others: readonly Milestone[]): boolean =>
+  holds !== undefined &&
+  Object.entries(holds.labs).every(([lab, { passing, solved }]) =>
+    others.some((other) => {
+      const work = other.holds?.labs[lab] ?? noWork
+      return passing.every((id) => work.passing.includes(id)) && work.solved.every((task) => solved.includes(task))
+    })
+  )
+
+/** The older undo points, and the starts of passed labs. None of them may have the best result of a lab. */
+const listFinished = (snapshots: SnapshotRecord[], lines: readonly JournalLine[]): readonly SnapshotRecord[] => {
+  let kept = buildTimeline({ snapshots }, lines).milestones.filter(isOfHomework)
+  const isPassed = (lab: string | undefined): boolean =>
+    kept.some((other) => other.role === 'done' && other.lab === lab)
+  const candidates = [
+    ...kept.filter(({ role }) => role === 'undo').slice(0, -1),
+    ...kept.slice(1).filter(({ role, lab }) => role === 'start' && isPassed(lab))
+  ]
+  return snapshots.filter(({ name }) => {
+    const candidate = candidates.find((milestone) => milestone.name === name)
+    const others = kept.filter((milestone) => milestone !== candidate)
+    if (candidate === undefined || !isCovered(candidate, others)) return false
+    kept = others
+    return true
+  })
+}
+
+/** The record without passed challenges, the solved lab for repairs, and the finished snapshots of each workspace. */
+export const withoutFinished = (record: LabRecord, lines: readonly JournalLine[]): LabRecord => {
+  const { solvedForRepairs: solved, dropped = [] } = record
+  return listWorkspaces(record).reduce<LabRecord>(
+    (smaller, { id, snapshots }) =>
+      ![record.workspace, record.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
+        ? withoutWorkspace(smaller, id)
+        : withoutSnapshots(smaller, id, listFinished(snapshots, listLinesOf(id, lines))),
+    { ...record, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
+  )
+}
+
+/** The name by which a learner knows a workspace: `course`, `power`, `galera.build` or `midterm`. */
+export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string => {
+  const run = findChallengeRun(lines, id)
+  return run ? nameOfChallenge(run) : parseWorkspaceId(id).name || id
+}
+
+/** What only the learner may delete, as the arguments of `snapshot delete`. */
+export const listDeletable = (record: LabRecord, lines: readonly JournalLine[]): readonly string[] => [
+  ...record.snapshots.slice(1).flatMap(({ name }) => (name.includes('/') ? [] : name)),
+  ...record.parked.flatMap(({ id }) =>
+    [courseWorkspace, record.returnTo].includes(id) ? [] : `--workspace ${nameWorkspace(id, lines)}`
+  )
+]

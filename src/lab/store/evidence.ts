@@ -1,0 +1,91 @@
+// The output of the controllers, from which an instructor's course judges the checks again. All sizes in it are limited.
+
+import { join } from 'node:path'
+import * as z from 'zod'
+import { hostTroubles } from '../../check/experiment.ts'
+import { isPrefix, nodeNames } from '../../common/topology.ts'
+import { askedValuesSchema } from '../../course/asked-values.ts'
+import { unknownReasons } from '../../probe/probe.ts'
+import { plainText } from '../../text/plain-text.ts'
+import { readJson, writeJson } from './files.ts'
+import type { Home } from './home.ts'
+
+export const checkId = z.string().regex(/^[a-z][a-z0-9-]{0,63}\.[a-z][a-z0-9-]{0,63}$/)
+
+/** The name of a section. Other versions may have other sections. */
+const section = z.string().regex(/^[a-z]{1,40}\.[a-zA-Z]{1,40}$/)
+export const perNode = <T extends z.ZodType>(value: T) =>
+  z.strictObject({ controller1: value, controller2: value, controller3: value })
+
+/** At most as long as the output of a script may be (`probe/script.ts`). */
+const output = z.string().max(1_000_000)
+
+const reply = z.union([
+  z.strictObject({ nonce: z.string().regex(/^[0-9a-f]{32}$/), output }),
+  z.strictObject({ reason: z.enum(unknownReasons) })
+])
+
+const experiment = z.strictObject({
+  check: checkId,
+  /** The results of each step that was run. */
+  steps: z
+    .array(
+      z
+        .array(
+          z.strictObject({
+            node: z.enum(nodeNames),
+            exitCode: z.int().nullable(),
+            printed: z.string().max(16_000)
+          })
+        )
+        .max(3)
+        .readonly()
+    )
+    .max(500)
+    .readonly(),
+  /** How many earlier versions the check had. Without it, none. */
+  revision: z.int().min(1).optional(),
+  /** It has passed, but not in its first try. */
+  wasRepeated: z.literal(true).optional(),
+  /** Whether all changes were undone. */
+  undone: z.boolean(),
+  /** The lab host's finding on why the experiment got no answer. */
+  noAnswer: z.enum([...hostTroubles, 'cluster']).optional()
+})
+
+export const looksSchema = z
+  .array(z.strictObject({ at: z.iso.datetime(), sections: z.array(section).max(200), nodes: perNode(reply) }))
+  .max(10)
+
+export const recordedExperimentsSchema = z.array(experiment).max(200)
+
+export interface RecordedOutput {
+  readonly looks: z.infer<typeof looksSchema>
+  readonly experiments: z.infer<typeof recordedExperimentsSchema>
+}
+
+/** The best state of one run of a challenge, and each experiment that has passed in it. */
+export const challengeEvidenceSchema = z.strictObject({
+  run: z.string().regex(/^[\w-]{1,80}$/),
+  /** The version of Quorate, and the addresses and the values of the controllers. */
+  quorate: plainText(40),
+  prefix: z.string().refine(isPrefix),
+  asked: askedValuesSchema,
+  /** The names of the checks that the learner's course had. */
+  checks: z.array(z.string().max(64)).max(500),
+  /** For a repair: the controllers before the learner got them. */
+  start: looksSchema.optional(),
+  looks: looksSchema,
+  /** `untested` names the checks whose promises the experiment has left out, because they had not passed yet. */
+  experiments: z.array(experiment.extend({ untested: z.array(z.string().max(64)).max(500).optional() })).max(200)
+})
+export type ChallengeEvidence = z.infer<typeof challengeEvidenceSchema>
+
+export const challengeEvidenceFile = (home: Home, run: string): string => join(home.challenges, `${run}.json`)
+
+/** A damaged file counts as none. The grade then says that the evidence is missing. */
+export const readChallengeEvidence = (home: Home, run: string): Promise<ChallengeEvidence | undefined> =>
+  readJson(challengeEvidenceFile(home, run), challengeEvidenceSchema).catch(() => undefined)
+
+export const writeChallengeEvidence = (home: Home, evidence: ChallengeEvidence): Promise<void> =>
+  writeJson(challengeEvidenceFile(home, evidence.run), evidence)

@@ -1,0 +1,150 @@
+// Works out where a learner stands, from the course, the lab's record and the journal. The desk and the room share this.
+
+import { callError } from '../../common/errors.ts'
+import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { courseInChallenge } from '../../course/challenge/challenge.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
+import { courseInExam, examAsLab, examsOf } from '../../course/grading/exam.ts'
+import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Values } from '../../course/variables.ts'
+import { drawValues } from '../../course/variables.ts'
+import type { EngineKind } from '../../engine/engines.ts'
+import { findPresentProgress } from '../../score/credit.ts'
+import type { LabProgress } from '../../score/progress.ts'
+import { computeProgress } from '../../score/progress.ts'
+import { isRightAnswer } from '../../score/recorded-answer.ts'
+import type { Timeline } from '../snapshots/timeline.ts'
+import { buildTimeline } from '../snapshots/timeline.ts'
+import { attemptsOf, runningAttempt, withExamsAsLabs } from '../store/attempts.ts'
+import type { ChallengeRun } from '../store/challenges.ts'
+import type { Briefing } from '../store/classroom.ts'
+import type { JournalLine } from '../store/journal-line.ts'
+import type { LabRecord, WorkspaceLists } from '../store/record.ts'
+import { listWorkspaces } from '../store/record.ts'
+import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
+import type { Calendar, Closure } from './schedule.ts'
+import { closedLabs } from './schedule.ts'
+import type { Workspace } from './workspace.ts'
+import { describeWorkspace, findLastLab, findWorkspaceOfLab } from './workspace.ts'
+
+/** The whole course, whichever workspace is open. */
+export interface WholeCourse {
+  readonly course: Course
+  /** By the id of a lab or an exam. Each lab has the points of its own workspace. */
+  readonly progress: ReadonlyMap<string, LabProgress>
+  /** The journal for grades. */
+  readonly journal: readonly JournalLine[]
+  /** Labs that are no homework now, by id. */
+  readonly closed: ReadonlyMap<string, Closure>
+  readonly briefing: Briefing | undefined
+}
+
+/** A course with the values and progress of one learner, as one workspace has them. */
+export interface Study extends Calendar, WholeCourse {
+  readonly workspace: Workspace
+  /** In an exam or a challenge it has only the labs of that workspace. So have values, progress and journal. */
+  readonly course: Course
+  readonly whole: WholeCourse
+  /** All workspaces that the controllers have, the course first. */
+  readonly workspaces: readonly Workspace[]
+  readonly exam: ScheduledExam | undefined
+  readonly challenge?: ChallengeRun | undefined
+  readonly values: Values
+  /** Determines what differs between learners: the values, and the order of choices. */
+  readonly seed: string
+  /** The first two numbers of the controllers' addresses. */
+  readonly prefix: string
+  readonly timeline: Timeline
+  /** Of the lab, if there is one. */
+  readonly engine?: EngineKind | undefined
+  /** The lab of this workspace that was opened last, else its first one. In an exam of drills alone, the first one of the whole course. */
+  readonly current: CourseLab
+}
+
+export interface StudySources {
+  readonly course: Course
+  readonly seed: string
+  readonly record: (WorkspaceLists & Partial<Pick<LabRecord, 'id' | 'prefix' | 'engine' | 'returnTo'>>) | undefined
+  /** The lines of all workspaces. */
+  readonly lines: readonly JournalLine[]
+  readonly briefing: Briefing | undefined
+}
+
+const noRecord: WorkspaceLists = { workspace: courseWorkspace, snapshots: [], parked: [] }
+
+/** Judges the answers of an exam, which the journal has without a verdict. */
+const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
+  journal.map((line) => {
+    if (line.event !== 'answered' || line.lab !== lab.id) return line
+    const question = lab.quiz.find(({ id }) => id === line.question)
+    return question ? { ...line, right: isRightAnswer(question, line, values) } : line
+  })
+
+const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: string) => Timeline) => {
+  const progress = new Map(computeProgress(part.course.labs, part.journal))
+  for (const lab of part.course.labs) {
+    const at = progress.get(lab.id)
+    if (at === undefined) continue
+    const state = part.closed.has(lab.id) && at.state === 'open' ? 'locked' : at.state
+    progress.set(lab.id, { ...at, ...findPresentProgress({ ...part, timeline: timelineOf(lab.id) }, lab, at), state })
+  }
+  return { ...part, progress }
+}
+
+/** An exam and a challenge have a course, a journal and a progress of their own. */
+const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: WholeCourse): WholeCourse => {
+  const course = exam ? courseInExam(whole.course, exam) : challenge && courseInChallenge(whole.course, challenge)
+  if (course === undefined) return whole
+  const own = withProgress({ ...whole, course, journal, closed: exam ? new Map() : whole.closed }, () => timeline)
+  const recorded = challenge?.scores.at(-1)?.passing ?? []
+  for (const [id, at] of own.progress) {
+    // Right answers are not told, so each answered question is done.
+    if (exam) own.progress.set(id, { ...at, understood: Object.keys(at.answers) })
+    // An experiment is owed until the evidence has its pass.
+    else if (challenge?.passedAt === undefined) {
+      const passedAt = Object.fromEntries(Object.entries(at.passedAt).filter(([check]) => recorded.includes(check)))
+      own.progress.set(id, { ...at, passedAt })
+    }
+  }
+  return own
+}
+
+/**
+ * @param id of the workspace; by default the one that the learner is in
+ * @throws call errors where the course lacks the exam or the challenge of that workspace
+ */
+export const buildStudy = ({ course, seed, record, lines, briefing }: StudySources, id?: string): Study => {
+  const forGrades = withExamsAsLabs(lines)
+  const sources = { course, record: record ?? noRecord, lines, forGrades }
+  const workspaces = [courseWorkspace, ...listWorkspaces(sources.record).map((stored) => stored.id)]
+    .filter((other, index, all) => all.indexOf(other) === index)
+    .map((other) => describeWorkspace(sources, other))
+  // An exam goes on even if its controllers are lost.
+  const attempt = runningAttempt(lines)
+  const ownId = id ?? (attempt ? makeWorkspaceId('exam', attempt.exam) : (record?.returnTo ?? sources.record.workspace))
+  const workspace = workspaces.find((other) => other.id === ownId) ?? describeWorkspace(sources, ownId)
+  const prefix = record?.prefix ?? defaultPrefix
+  const valuesFor = (key: string | undefined): Values =>
+    drawValues(course.file.variables, seed, topologyOf(prefix), key)
+  const whole = withProgress(
+    { course, journal: forGrades, closed: closedLabs(course, Date.now()), briefing },
+    (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])
+  )
+  for (const exam of examsOf(course)) {
+    const lab = examAsLab(course, exam)
+    const isSecret = exam.withheld || Date.now() < Date.parse(exam.closes) || attempt?.exam === exam.id
+    for (const entry of computeProgress([lab], isSecret ? forGrades : withVerdicts(forGrades, lab, valuesFor(exam.id))))
+      whole.progress.set(...entry)
+  }
+  const own = narrowTo(workspace, whole)
+  if (workspace.kind === 'exam' && !workspace.exam)
+    throw callError('exam-not-in-course', { exam: workspace.name.slice(0, 80) })
+  if (workspace.kind === 'challenge' && !own.course.labs.some((lab) => workspace.labs.includes(lab.id)))
+    throw callError('challenge-not-in-course', {})
+  const lastLab = findLastLab(workspace)
+  const current = own.course.labs.find((lab) => lab.id === lastLab) ?? course.labs[0]
+  if (current === undefined) throw callError('course-absent', { folder: course.folder })
+  const { exam, challenge, timeline, valuesKey } = workspace
+  const learner = { seed, prefix, values: valuesFor(valuesKey), engine: record?.engine, attempts: attemptsOf(lines) }
+  return { ...own, ...learner, whole, workspace, workspaces, exam, challenge, timeline, current }
+}

@@ -1,0 +1,57 @@
+// Opens the workspace with the homework of a lab.
+
+import { environmentError } from '../../common/errors.ts'
+import type { Job } from '../../common/job.ts'
+import { topologyOf } from '../../common/topology.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { isOfQuestions, neededFor } from '../../course/course.ts'
+import { drawValues } from '../../course/variables.ts'
+import type { LabContext } from '../machines/session.ts'
+import { startSnapshotName } from '../snapshots/snapshot-names.ts'
+import { providePackages } from '../solving/packages.ts'
+import type { OnSolve } from '../solving/solve.ts'
+import { makeDefects } from '../solving/solve.ts'
+import { appendJournal } from '../store/journal.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { makeWorkspaceId } from '../store/workspace-id.ts'
+import type { Study } from '../study/build-study.ts'
+import { findRefusalToSolve, findSwitchFor, openStudy, requireCourseLab, requireOpenableLab } from '../study/study.ts'
+import { prepareControllers, waitUntilLabs } from './prepare.ts'
+import { createWorkspace, resumeWorkspace, withSwitch } from './switch.ts'
+
+/** The labs that a standalone lab starts with. @throws call errors where their solutions may not be shown now */
+const listSolvedNeeds = (study: Study, lab: CourseLab): readonly CourseLab[] => {
+  const needs = neededFor(study.whole.course, lab).filter((need) => !isOfQuestions(need))
+  const refusal = findRefusalToSolve(study, needs)
+  if (refusal !== undefined) throw refusal
+  return needs
+}
+
+const createForLab = (open: OpenLab, study: Study, lab: CourseLab, job: Job, onSolve: OnSolve): Promise<void> => {
+  const solved = listSolvedNeeds(study, lab)
+  const values = drawValues(study.whole.course.file.variables, study.seed, topologyOf(study.prefix))
+  const prepare = async (empty: OpenLab): Promise<OpenLab> => {
+    const ready = await prepareControllers(empty, { solved, labs: [], values, onSolve }, job)
+    job.report({ step: 'wait-for-checks' })
+    if (solved.length > 0 && !(await waitUntilLabs('right', ready, solved, values, job)))
+      throw environmentError('workspace-not-ready', { lab: lab.id })
+    await providePackages(ready, lab, job)
+    await makeDefects(ready, lab, values, job)
+    await appendJournal(open.home, { event: 'went-to', lab: lab.id })
+    return ready
+  }
+  const enter = (): Promise<void> => appendJournal(open.home, { event: 'opened', lab: lab.id })
+  const start = { name: startSnapshotName(lab), lab: lab.id }
+  return createWorkspace(open, { id: makeWorkspaceId('lab', lab.id), start, prepare, enter }, job)
+}
+
+/** Saves the open workspace, and brings back that of a lab. A standalone lab gets its workspace at the first call. */
+export const switchToLab = (context: LabContext, id: string, job: Job, onSolve: OnSolve): Promise<void> =>
+  withSwitch(context, job, async (open) => {
+    const study = await openStudy(context.home, context.courseFolder)
+    requireOpenableLab(study, id)
+    const lab = requireCourseLab(study.whole.course, id)
+    const target = findSwitchFor(study, lab)
+    if (target?.isNew) await createForLab(open, study, lab, job, onSolve)
+    else if (target) await resumeWorkspace(open, target.id, job)
+  })

@@ -1,0 +1,128 @@
+// Brings a home of version 0.9.0 or earlier to today's form. There, all activities shared one list of snapshots.
+
+import { mkdir, rename } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { version } from '../../common/version.ts'
+import type { Course } from '../../course/course.ts'
+import { isStandalone } from '../../course/course.ts'
+import { loadCourse } from '../../course/load/loader.ts'
+import { findLastHomework } from '../snapshots/parking.ts'
+import { endSnapshotName, leftPoint, startSnapshotName, untouched } from '../snapshots/snapshot-names.ts'
+import { buildTimeline } from '../snapshots/timeline.ts'
+import { listLinesOf } from '../store/attempts.ts'
+import type { Contents } from '../store/contents.ts'
+import { earlierFile } from '../store/earlier.ts'
+import { readJson, writeJson } from '../store/files.ts'
+import type { Home } from '../store/home.ts'
+import { appendJournal, readAllLines } from '../store/journal.ts'
+import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
+import { waitForLock } from '../store/lock.ts'
+import type { LabRecord, SnapshotRecord } from '../store/record.ts'
+import { listWorkspaces, readRecord, writeRecord } from '../store/record.ts'
+import { oldReturnPoint } from '../store/upgrade-journal.ts'
+import { courseWorkspace, makeWorkspaceId, parseWorkspaceId } from '../store/workspace-id.ts'
+
+type Stored = LabRecord['parked'][number]
+
+interface Upgrade {
+  readonly record: LabRecord
+  /** They tell the history of each workspace where it stands, because the old lines are common to all homework. */
+  readonly events: readonly JournalEvent[]
+}
+
+/** Makes a snapshot the state in which a workspace was left. It also stays in the list, unless only Quorate has used it. */
+const leaveAt = ({ id, snapshots }: Stored, state: SnapshotRecord | undefined, events: JournalEvent[]): Stored => {
+  if (state === undefined) return { id, snapshots }
+  events.push(
+    { event: 'snapshot-restored', name: state.name, workspace: id },
+    { event: 'snapshot-saved', name: leftPoint, workspace: id }
+  )
+  const left = { ...state, name: leftPoint, lab: undefined, before: undefined, holds: undefined }
+  return { id, snapshots: [...snapshots.filter(({ name }) => name !== oldReturnPoint), left] }
+}
+
+/** The exam or the challenge that is on the controllers. */
+const findOldSitting = ({ homework }: LabRecord, lines: readonly JournalLine[]): string | undefined => {
+  const begun = homework && lines.findLast(({ event }) => event === 'exam-begun' || event === 'challenge-begun')
+  return begun?.event === 'exam-begun' ? makeWorkspaceId('exam', begun.exam) : begun?.workspace
+}
+
+/** Sorts the snapshots of the homework into the course, the standalone labs and the ended exams. */
+const sortHomework = (course: Course, old: LabRecord, lines: readonly JournalLine[], events: JournalEvent[]) => {
+  const all = old.homework ?? old.snapshots
+  const { milestones, present } = buildTimeline({ ...old, snapshots: all }, listLinesOf(courseWorkspace, lines))
+  const workspaceWith = (holds: Contents | undefined): string => {
+    const lab = course.labs.find(({ id }) => id === holds?.wentTo)
+    return lab && isStandalone(course, lab) ? makeWorkspaceId('lab', lab.id) : courseWorkspace
+  }
+  const ownerOf = ({ name }: SnapshotRecord): string =>
+    name.endsWith(endSnapshotName({ id: '' }))
+      ? makeWorkspaceId('exam', name.replace(/\/.*/, ''))
+      : workspaceWith(milestones.find((milestone) => milestone.name === name)?.holds)
+  const returnPoint = all.find(({ name }) => name === oldReturnPoint)
+  const lastOpen = returnPoint ? ownerOf(returnPoint) : workspaceWith(present)
+  const pristine = all.filter(({ name }) => name === untouched)
+  const workspaces = [...new Set([courseWorkspace, lastOpen, ...all.map(ownerOf)])].map((id): Stored => {
+    const own = all.filter((snapshot) => ownerOf(snapshot) === id)
+    const { kind, name } = parseWorkspaceId(id)
+    // Without its start, `reset` builds a standalone lab from the new controllers.
+    const lacksStart = kind === 'lab' && own[0]?.name !== startSnapshotName({ id: name })
+    const workspace = { id, snapshots: lacksStart ? [...pristine, ...own] : own }
+    // Whatever replaced the controllers saved them first, so the newest snapshot is the last state of a workspace.
+    return leaveAt(workspace, id === lastOpen ? returnPoint : own.at(-1), events)
+  })
+  return { workspaces, lastOpen }
+}
+
+export const upgradeRecord = (course: Course, old: LabRecord, lines: readonly JournalLine[]): Upgrade => {
+  const events: JournalEvent[] = []
+  const { workspaces, lastOpen } = sortHomework(course, old, lines, events)
+  const sitting = findOldSitting(old, lines)
+  const workspace = sitting ?? lastOpen
+  const snapshots = sitting ? old.snapshots : (workspaces.find(({ id }) => id === lastOpen)?.snapshots ?? [])
+  const parked = workspaces.filter(({ id }) => id !== workspace)
+  // The room of a class takes the open workspace from the last line.
+  if (events.length > 0) events.push({ event: 'snapshot-deleted', name: oldReturnPoint, workspace })
+  return { record: { ...old, version: 2, homework: undefined, workspace, snapshots, parked }, events }
+}
+
+const oldHandInSchema = z.looseObject({ saved: z.object({ key: z.string() }) })
+
+/** An interrupted hand-in had one snapshot. Its results are of another version, so its checks run again. */
+const upgradeHandIn = async (home: Home, record: LabRecord): Promise<void> => {
+  const old = await readJson(home.handIn, oldHandInSchema).catch(() => undefined)
+  if (old === undefined) return
+  const { key } = old.saved
+  const owner = listWorkspaces(record).find(({ snapshots }) => snapshots.some((snapshot) => snapshot.key === key))
+  await writeJson(home.handIn, { ...old, graded: owner && [{ workspace: owner.id, key }] })
+}
+
+/** The setups of the homework were set aside during an exam or a challenge. They only explain, so a failure does not matter. */
+const moveEarlierSetups = async (home: Home, record: LabRecord): Promise<void> => {
+  await mkdir(home.earlier, { recursive: true, mode: 0o700 })
+  const owners = { 'earlier.json': record.workspace, 'earlier.json.homework': findLastHomework(record) }
+  for (const [name, workspace] of Object.entries(owners))
+    await rename(join(home.folder, name), earlierFile(home, workspace)).catch(() => undefined)
+}
+
+/** Does nothing to a home of today's form. The record is written last, so the next call repeats an interrupted upgrade. */
+export const upgradeHome = async (home: Home, courseFolder: string): Promise<void> => {
+  if ((await readRecord(home))?.version !== 1) return
+  const lock = await waitForLock(home.lock, 'upgrade')
+  try {
+    const [course, stored, lines] = await Promise.all([
+      loadCourse(courseFolder, { folder: home.cache, version }),
+      readRecord(home),
+      readAllLines(home)
+    ])
+    if (stored?.version !== 1) return
+    const { record, events } = upgradeRecord(course, stored, lines)
+    await upgradeHandIn(home, record)
+    await moveEarlierSetups(home, record)
+    await appendJournal(home, ...events)
+    await writeRecord(home, record)
+  } finally {
+    await lock.release()
+  }
+}
