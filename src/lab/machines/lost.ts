@@ -5,13 +5,21 @@ import { isInDesk } from '../../common/desk.ts'
 import { callError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { mapNodes } from '../../common/topology.ts'
+import type { Engine } from '../../engine/engine.ts'
+import type { EngineKind } from '../../engine/engines.ts'
 import { chooseEngine } from '../../engine/open.ts'
 import { adoptedPrefix, untouched } from '../snapshots/snapshot-names.ts'
-import { homeOf } from '../store/home.ts'
+import { type Home, homeOf } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
 import type { SnapshotRecord } from '../store/record.ts'
 import { identityOf, type LabRecord, listAllSnapshots, readRecord, recordSchema } from '../store/record.ts'
-import type { LabContext } from './session.ts'
+
+/** The part of `LabContext` that finds the engine. */
+interface EngineAccess {
+  readonly home: Home
+  readonly connect: (kind: EngineKind) => Promise<Engine>
+  readonly engine: EngineKind | undefined
+}
 
 /** Only users of the engine can read a note, and they can read the passwords on the controllers anyway. */
 const noteSchema = z.object({ user: z.int(), home: z.string(), seed: z.string().min(1), record: recordSchema })
@@ -33,7 +41,7 @@ const withoutDetails = ({ name, key, createdAt, lab }: SnapshotRecord): Snapshot
 })
 
 /** Tells the engine whose lab this is, and which workspace is open. The instructor's record has that for a class. */
-export const noteOwner = async ({ home, connect }: LabContext): Promise<void> => {
+export const noteOwner = async ({ home, connect }: EngineAccess): Promise<void> => {
   const [record, user] = [await readRecord(home), process.getuid?.()]
   if (record === undefined || user === undefined || isInDesk()) return
   const { seed } = await readLearner(home)
@@ -59,7 +67,7 @@ const asLostLab = async (id: string, text: string): Promise<readonly LostLab[]> 
   }
 }
 
-export const findLostLabs = async ({ home, connect, engine }: LabContext): Promise<readonly LostLab[]> => {
+export const findLostLabs = async ({ home, connect, engine }: EngineAccess): Promise<readonly LostLab[]> => {
   if (isInDesk()) return []
   const own = await readRecord(home).catch(ignoreTrouble)
   const { notes } = await connect(own?.engine ?? (await chooseEngine(engine)))
@@ -69,7 +77,7 @@ export const findLostLabs = async ({ home, connect, engine }: LabContext): Promi
 }
 
 /** @throws call error `lab-not-lost` */
-export const requireLostLab = async (context: LabContext, id: string): Promise<LostLab> => {
+export const requireLostLab = async (context: EngineAccess, id: string): Promise<LostLab> => {
   const lost = await findLostLabs(context)
   const found = lost.find(({ record }) => record.id === id)
   if (found === undefined)
@@ -81,7 +89,7 @@ export const requireLostLab = async (context: LabContext, id: string): Promise<L
  * The note has the snapshots of the parked workspaces. The names of the other snapshots were in the home, and they all join the
  * open workspace. The oldest of them is its start, which cannot be deleted.
  */
-export const recoverRecord = async ({ connect }: LabContext, { record }: LostLab): Promise<LabRecord> => {
+export const recoverRecord = async ({ connect }: EngineAccess, { record }: LostLab): Promise<LabRecord> => {
   const { generations, snapshots } = (await (await connect(record.engine)).notes?.findRemains(record.id)) ?? record
   const exists = ({ key }: SnapshotRecord): boolean => snapshots.some((found) => found.key === key)
   const parked = record.parked
@@ -99,7 +107,7 @@ export const recoverRecord = async ({ connect }: LabContext, { record }: LostLab
 }
 
 /** Looks again whether the lab is lost, because its home may have come back while the question was open. */
-export const removeLostLab = async (context: LabContext, id: string, job: Job): Promise<void> => {
+export const removeLostLab = async (context: EngineAccess, id: string, job: Job): Promise<void> => {
   const { record } = await requireLostLab(context, id)
   const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
   await controllers.remove(job).finally(() => controllers.close())

@@ -17,6 +17,7 @@ import { acquire, findHolder, type Lock } from '../store/lock.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
+import { noteOwner } from './lost.ts'
 
 export type Connect = (kind: EngineKind) => Promise<Engine>
 
@@ -123,6 +124,8 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
         record = await requireRecord(context)
         controllers = controllers.withIdentity(identityOf(record))
       }
+      // A killed switch has not told the engine which workspace is open.
+      await noteOwner(context)
       if (!keepsLock) await release()
     }
     const startHostServices = async (): Promise<void> => {
