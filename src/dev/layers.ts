@@ -180,7 +180,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/actions': {
     job: 'has what a learner does in a lab, for the command line and the terminal UI alike',
-    imports: ['lab', 'score', 'check', 'course']
+    imports: [...ofWork, 'lab/machines', 'lab/checking', 'lab/explaining', 'lab/experiment', 'check']
   },
   'lab/rollback': {
     job: "replaces the controllers' state for a learner, and says before what that loses",
