@@ -10,7 +10,7 @@ export const workspace: Messages['workspace'] = {
   total: (p) => `整门课程：${p.credit}/${p.possible} 分。`,
   open: (named) => `控制节点上现在是这个工作区：${named}。`,
   others: '以下工作区的进度已保存：',
-  saved: (p) => (p.command ? `${p.name}：quorate ${p.command}` : p.name),
+  saved: (p) => (p.command ? `${p.name}：运行 quorate ${p.command}` : p.name),
   wayBack: (command) => `返回：quorate ${command}`,
   mark: (p) =>
     `${p.kind === 'lab' ? '独立工作区' : p.kind === 'exam' ? `考试 ${p.name}` : p.name}：${p.isOpen ? '已打开' : '已保存'}`,
