@@ -4,6 +4,9 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { packBackup, readBackup, unpackBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
+import { parseJournal } from '../../src/lab/store/journal.ts'
+import { identifyLine } from '../../src/lab/store/journal-line.ts'
+import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
 import { start } from './journals.ts'
 
 const files = { 'learner.json': '{"version":1,"seed":"s"}', 'journal.jsonl': start }
@@ -12,11 +15,26 @@ const submission = readFileSync('test/fixtures/released/submission-1.quorate')
 const edit = (file: Buffer, from: string, to: string) => gzipSync(gunzipSync(file).toString().replace(from, to))
 
 describe('the file of an import', () => {
-  it.each(globSync('test/fixtures/released/*.quorate*'))('can be %s, whose journal arrives unchanged', async (path) => {
+  const released = globSync('test/fixtures/released/*.quorate*')
+  const withOldChallenge = released.filter((path) => path.includes('0.9.0'))
+
+  it.each(withOldChallenge)("can be %s, whose challenge arrives in today's form", async (path) => {
     const backup = await readBackup(path)
-    expect(backup.files['journal.jsonl']).toContain('lab-created')
-    expect(planImport({}, backup.files).after['journal.jsonl']).toBe(backup.files['journal.jsonl'])
+    const before = parseJournal(backup.files['journal.jsonl'] ?? '')
+    const after = parseJournal(planImport({}, backup.files).after['journal.jsonl'] ?? '')
+    expect(after.lines.map(({ event }) => event)).toContain('challenge-begun')
+    expect(after.lines.map(identifyLine)).toEqual(upgradeJournal(before.lines).map(identifyLine))
+    expect(after.brokenAt).toBeUndefined()
   })
+
+  it.each(released.filter((path) => !withOldChallenge.includes(path)))(
+    'can be %s, whose journal arrives unchanged',
+    async (path) => {
+      const backup = await readBackup(path)
+      expect(backup.files['journal.jsonl']).toContain('lab-created')
+      expect(planImport({}, backup.files).after['journal.jsonl']).toBe(backup.files['journal.jsonl'])
+    }
+  )
 
   it.each([
     ['nothing in it', 'foreign', () => Buffer.alloc(0)],

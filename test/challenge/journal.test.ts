@@ -1,16 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { asChallenge } from '../../src/course/challenge/challenge.ts'
+import { leftPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { currentView } from '../../src/lab/store/attempts.ts'
 import { findBestResults, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
+import { oldReturnPoint, upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
 import { gradeChallenges } from '../../src/score/challenges.ts'
 import { computeProgress } from '../../src/score/progress.ts'
 import { checkedLine, lab, line, reportWith } from '../grade/lab.ts'
-import { help, passed, wholeRun } from './runs.ts'
+import { help, passed, scored, wholeRun } from './runs.ts'
 
-const journalOf = (...events: JournalEvent[]) => currentView(events.map((event, minute) => line(minute, event)))
+const journalOf = (...events: JournalEvent[]) =>
+  currentView(upgradeJournal(events.map((event, minute) => line(minute, event))))
+
+const course = { labs: [lab] }
+const allPass = [scored('running', 'enabled', 'joined'), passed]
 
 describe('the help of a challenge', () => {
   const helpIn = (...events: JournalEvent[]) =>
@@ -26,32 +32,43 @@ describe('the help of a challenge', () => {
 })
 
 describe('a challenge lowers nothing', () => {
-  const homework = [
-    checkedLine(0, 'running', 'enabled', 'joined'),
-    { event: 'snapshot-saved', name: examPoint }
-  ] as const
+  const done = checkedLine(0, 'running', 'enabled', 'joined')
+  const homework = [done, { event: 'snapshot-saved', name: leftPoint }] as const
   const inside: JournalEvent[] = [checkedLine(0), { event: 'hint', lab: 'ring', task: 'join', rung: 3 }, help('hint')]
-  const [away, back] = ['untouched', examPoint].map((name): JournalEvent => ({ event: 'snapshot-restored', name }))
 
   it('with its hints and its failed checks', () => {
     const progressAfter = (...events: JournalEvent[]) => computeProgress([lab], journalOf(...homework, ...events))
     expect(progressAfter(...wholeRun('a', 'ring', 'build', ...inside))).toEqual(progressAfter())
   })
 
-  it('where a kill has put the rollback before the line that ends it', () => {
-    const journal = journalOf(...homework, away!, ...wholeRun('a', 'ring', 'build', ...inside, back!))
+  it('with a rollback in its own workspace', () => {
+    const rollback = { event: 'snapshot-restored', name: 'untouched' } as const
+    const journal = journalOf(...homework, ...wholeRun('a', 'ring', 'build', ...inside, rollback))
+    expect(buildTimeline({ snapshots: [] }, journal).present.labs['ring']?.passing).toHaveLength(3)
+  })
+
+  it('where a kill of version 0.9.0 has put the rollback before the line that ends it', () => {
+    const journal = journalOf(
+      done,
+      { event: 'snapshot-saved', name: oldReturnPoint },
+      { event: 'snapshot-restored', name: 'untouched' },
+      { event: 'exam-begun', exam: 'a', challenge: { lab: 'ring', kind: 'build', mistakes: [] } },
+      ...inside,
+      { event: 'snapshot-restored', name: oldReturnPoint },
+      { event: 'exam-ended', exam: 'a' }
+    )
     expect(buildTimeline({ snapshots: [] }, journal).present.labs['ring']?.passing).toHaveLength(3)
   })
 
   it('with a later run that is worse', () => {
     const journal = journalOf(
-      ...wholeRun('a', 'ring', 'build', help('hint'), help('hint'), passed),
-      ...wholeRun('b', 'ring', 'build', help('hint'), passed),
+      ...wholeRun('a', 'ring', 'build', help('hint'), help('hint'), ...allPass),
+      ...wholeRun('b', 'ring', 'build', help('hint'), ...allPass),
       ...wholeRun('c', 'ring', 'build')
     )
     expect(findBestResults(listChallengeRuns(journal))).toMatchObject([{ help: 1, passedAt: expect.any(String) }])
     const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 }, helpCost: 25 } }
-    expect(gradeChallenges({ grading, journal })).toMatchObject([
+    expect(gradeChallenges(course, { grading, journal })).toMatchObject([
       { id: 'challenges.ring.build', outcome: 'pass', credit: 30 },
       { id: 'challenges.ring.repair', outcome: 'not-yet', credit: 0 }
     ])
@@ -61,9 +78,9 @@ describe('a challenge lowers nothing', () => {
 it('a challenge that is passed after the deadline counts less', () => {
   const late = { due: '2026-02-28T12:00:00Z', labs: {}, perDay: 10, most: 100 }
   const grading = { hintCost: 0, late, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
-  expect(gradeChallenges({ grading, journal: journalOf(...wholeRun('a', 'ring', 'build', passed)) })).toMatchObject([
-    { credit: 36 }
-  ])
+  expect(
+    gradeChallenges(course, { grading, journal: journalOf(...wholeRun('a', 'ring', 'build', ...allPass)) })
+  ).toMatchObject([{ credit: 36 }])
 })
 
 describe('a result without help', () => {

@@ -1,29 +1,37 @@
 import { mkdirSync } from 'node:fs'
 import type { ChallengeKind, HelpKind } from '../../src/course/challenge/kinds.ts'
+import { sealMistake } from '../../src/lab/store/challenges.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalEvent } from '../../src/lab/store/journal.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { courseWorkspace, makeWorkspaceId } from '../../src/lab/store/workspace-id.ts'
 
 export const begun = (id: string, lab: string, kind: ChallengeKind, mistakes: string[] = []): JournalEvent => ({
-  event: 'exam-begun',
-  exam: id,
-  challenge: { lab, kind, mistakes }
+  event: 'challenge-begun',
+  workspace: makeWorkspaceId('challenge', id),
+  lab,
+  kind,
+  mistakes: mistakes.map((name) => sealMistake(id, name))
 })
 
 export const help = (kind: HelpKind): JournalEvent => ({ event: 'challenge-help', kind })
 
+export const scored = (...passing: string[]): JournalEvent => ({ event: 'challenge-scored', passing, judgedBy: '' })
+
 export const passed: JournalEvent = { event: 'challenge-passed' }
 
-/** The lines of a run that has ended. */
-export const wholeRun = (id: string, lab: string, kind: ChallengeKind, ...events: JournalEvent[]): JournalEvent[] => [
-  begun(id, lab, kind),
-  ...events,
-  { event: 'exam-ended', exam: id }
-]
+/** The lines of a run, all in its workspace. */
+export const wholeRun = (id: string, lab: string, kind: ChallengeKind, ...events: JournalEvent[]): JournalEvent[] =>
+  [begun(id, lab, kind), ...events].map((event) => ({ ...event, workspace: makeWorkspaceId('challenge', id) }))
 
 /** The files of a home after the start of a challenge, for commands that reach no controller. */
 export const enterChallenge = async (home: Home, lab: string, kind: ChallengeKind, mistakes: string[] = []) => {
+  const id = 'challenge-1'
   mkdirSync(home.folder, { recursive: true })
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), homework: [] })
-  await appendJournal(home, begun('challenge-1', lab, kind, mistakes))
+  await writeRecord(home, {
+    ...newRecord('lxd', '10.77'),
+    workspace: makeWorkspaceId('challenge', id),
+    parked: [{ id: courseWorkspace, snapshots: [] }]
+  })
+  await appendJournal(home, begun(id, lab, kind, mistakes))
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import type { Counts } from '../../src/grade/gradebook/counted.ts'
 import { writeSubmissionFile } from '../../src/grade/hand-in/submission-file.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
 import { type OpenedSubmission, seal, unseal } from '../../src/grade/submission/seal.ts'
@@ -9,21 +10,22 @@ import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
-it('a submission keeps every earlier file of its name, and warns where that has more points', async () => {
+it('a submission keeps every earlier file of its name, and warns where that has more points and the newest counts', async () => {
   const folder = folderWith({ 'work.quorate': 'notes' })
   const key = await loadSigningKey(homeOf({ QUORATE_HOME: folder }))
   const { submission } = unseal(readFileSync('test/fixtures/released/submission-1.quorate')) as OpenedSubmission
   const withCredit = (credit: number) => seal({ ...submission, claimed: { ...submission.claimed, credit } }, key)
-  const write = (credit: number, counts?: 'best') =>
+  const write = (credit: number, counts?: Counts) =>
     writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en, counts)
-  expect(await write(31)).toHaveLength(1)
-  expect((await write(2))[1]).toContain('work.earlier-2.quorate has more points for the same labs (31)')
+  expect(await write(31, 'newest')).toHaveLength(1)
+  expect((await write(2, 'newest'))[1]).toContain('work.earlier-2.quorate has more points for the same labs (31)')
   const files = ['work.earlier-1', 'work.earlier-2', 'work'].map((name) =>
     readFileSync(join(folder, `${name}.quorate`))
   )
   expect(files).toEqual([Buffer.from('notes'), withCredit(31), withCredit(2)])
-  expect((await write(1))[1]).toContain('the newer one counts')
-  expect((await write(0, 'best'))[1]).toContain('the best result of each lab counts')
+  expect((await write(1, 'newest'))[1]).toContain('the newer file counts')
+  expect(await write(0.5, 'best')).toHaveLength(1)
+  expect(await write(0)).toHaveLength(1)
 })
 
 it('the default name of a submission is never a path or an option', () => {

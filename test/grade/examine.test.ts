@@ -5,8 +5,10 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { gradeExamined, unexamined } from '../../src/grade/hand-in/examine.ts'
-import { labsToGrade, needsControllers } from '../../src/grade/hand-in/plan.ts'
+import { sumUpResults } from '../../src/grade/hand-in/hand-in.ts'
+import { labsToGrade, needsControllers, planGrading } from '../../src/grade/hand-in/plan.ts'
 import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
+import { tourWorkspaces } from '../../src/grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../src/grade/hand-in/submit.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
 import { seal, unseal } from '../../src/grade/submission/seal.ts'
@@ -82,48 +84,41 @@ const open = (): OpenLab => {
   return { home, record, controllers }
 }
 
-const options = (ids: readonly string[]) => ({
-  study,
-  course: study.course,
-  labs: labsToGrade(study, ids),
-  locale: 'en' as const,
-  job: { report: () => undefined, signal: new AbortController().signal },
-  startedAt: new Date().toISOString()
-})
+const job = { report: () => undefined, signal: new AbortController().signal }
+const planFor = (...ids: string[]) => planGrading({ home, courseFolder: 'labs' }, ids)
 
 describe('grading on the lab', () => {
   it('keeps its result before the rollback, whose failure is only a warning', async () => {
     machines.refuse = (call) => call.startsWith('restore')
     const seen: string[] = []
-    const keep = async () => seen.push(`kept after ${machines.calls.filter(machines.refuse).length} restores`)
-    await withSavedState(open(), { ...options(['memcached']), onRollbackError: ({ code }) => seen.push(code) }, keep)
+    await tourWorkspaces(open(), {
+      plan: await planFor('memcached'),
+      job,
+      examine: async () => unexamined(),
+      finish: async () => seen.push(`kept after ${machines.calls.filter(machines.refuse).length} restores`),
+      onRollbackError: ({ code }) => seen.push(code)
+    })
     expect(seen).toEqual(['kept after 0 restores', 'engine-refused'])
   })
 
   it('looks before the state is put back, writes down what it saw, and what is handed in fits', async () => {
-    const asked = options(['memcached'])
-    const examined = await withSavedState(
-      open(),
-      { ...asked, onRollbackError: () => expect.unreachable() },
-      (lab, saved) => runAllChecks(lab, asked, saved)
-    )
-    const checks = examined.report.labs[0]?.checks ?? []
+    const plan = await planFor('memcached')
+    const startedAt = new Date().toISOString()
+    const results = await tourWorkspaces(open(), {
+      plan,
+      job,
+      examine: (lab, stop, saved) => runAllChecks(lab, { ...stop, locale: 'en', job, startedAt }, saved),
+      finish: async (all) => all,
+      onRollbackError: () => expect.unreachable()
+    })
+    const checks = results[0]?.report.labs[0]?.checks ?? []
     expect(checks.filter(({ outcome }) => outcome === 'pass').length).toBeGreaterThan(5)
     expect(machines.calls.filter((call) => call.startsWith('restore'))).toHaveLength(3)
     const events = (await readJournal(home)).map(({ event }) => event)
     expect(events).toEqual(['lab-created', 'snapshot-saved', 'checked', 'snapshot-restored', 'snapshot-deleted'])
 
-    const grade = await gradeExamined({ home }, study, asked.labs, examined)
-    const { course, values } = study
-    const submission = await collectSubmission({
-      home,
-      student: 's',
-      course,
-      values,
-      labs: asked.labs,
-      examined,
-      grade
-    })
+    const grade = await gradeExamined(home, plan, sumUpResults(results))
+    const submission = await collectSubmission({ home, student: 's', plan, results, grade })
     expect(submission.files.controller1).toEqual([
       { path: '/etc/nova/nova.conf', text: 'password = {{dbPassword}}\ntoken = ***\n' }
     ])

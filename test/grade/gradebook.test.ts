@@ -47,7 +47,7 @@ const buildGradebook = (all: readonly ComparedSubmission[], roster: readonly Enr
 const bookOf = (...all: readonly SubmissionResult[]): Gradebook => buildGradebook(compare(all), undefined)
 
 describe('submissions beside one another', () => {
-  it('of one student with one key: the newest counts', () => {
+  it('of one student with one key: the best counts, or the newest where the course says so', () => {
     const key = { ...one.fingerprints, key: 'same', lab: 'l', machines: [], journal: '' }
     const all = compare([
       graded('new', 's', 10, { createdAt: '2026-03-02T00:00:00Z', fingerprints: key }),
@@ -57,7 +57,9 @@ describe('submissions beside one another', () => {
       [{ code: 'twice', counts: 'new', files: ['new', 'old'] }],
       [{ code: 'twice', counts: 'new', files: ['new', 'old'] }]
     ])
-    expect(buildGradebook(all, undefined).rows).toMatchObject([{ standing: 'graded', file: 'new' }])
+    expect(buildGradebook(all, undefined).rows).toMatchObject([{ standing: 'graded', file: 'old' }])
+    const scope = { parts: [{ id: 'memcached', points: 200 }], adjustments: [], counts: 'newest' } as const
+    expect(gradebookIn(all, undefined, scope).rows).toMatchObject([{ standing: 'graded', file: 'new' }])
   })
 
   it.each(['key', 'lab', 'machine', 'journal'] as const)(
@@ -112,7 +114,7 @@ describe('a roster', () => {
     ])
     expect(all.map(({ findings }) => findings.map(({ code }) => code))).toEqual([['twice'], ['twice']])
     const book = buildGradebook(all, studentsOf(table('student\ns-1\n')))
-    expect(book.rows).toMatchObject([{ standing: 'graded', file: 'a' }])
+    expect(book.rows).toMatchObject([{ standing: 'graded', file: 'b' }])
   })
 
   it('finds students by address, and takes two ways to name one for one student', () => {
@@ -123,7 +125,7 @@ describe('a roster', () => {
       graded('a', 'ann@x.example', 7, { fingerprints: own, createdAt: '2026-03-02T00:00:00Z' }),
       graded('b', 's-1', 9, { fingerprints: own })
     ]
-    expect(buildGradebook(compare(all, find), students).rows[0]).toMatchObject({ standing: 'graded', file: 'a' })
+    expect(buildGradebook(compare(all, find), students).rows[0]).toMatchObject({ standing: 'graded', file: 'b' })
   })
 
   it.each([

@@ -6,6 +6,7 @@ import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { checkedEvent } from '../../src/lab/checking/results.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
@@ -81,8 +82,8 @@ describe('a hand-in is dated by its start', () => {
     const between = await regraded(base)
     const home = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
     await appendJournal(home, { event: 'snapshot-restored', name: 'grade/before' })
-    await noteChecked(home, between.report)
-    await noteChecked(home, between.report, false, startedAt)
+    const results = between.report.labs.map(checkedEvent)
+    await appendJournal(home, ...results, ...results.map((result) => ({ ...result, startedAt })))
     const submission = { ...base, createdAt: new Date().toISOString(), journal: await readJournalText(home) }
     expect(parseJournal(submission.journal).lines.at(-1)).toMatchObject({ startedAt })
     const grading = { ...own, course: courseWith(dueAt('2026-03-01T12:59:00Z')), now: Date.now() }

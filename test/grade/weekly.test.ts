@@ -35,6 +35,9 @@ const handIn = (week: number, credits: Readonly<Record<string, number>>): Submis
 const bookOf = (files: readonly SubmissionResult[], adjustments: readonly Adjustment[] = [], asked = parts) =>
   buildGradebook(compare(files), [{ student: 's-1' }], { parts: asked, adjustments })
 
+const newestOf = (...files: SubmissionResult[]) =>
+  buildGradebook(compare(files), [{ student: 's-1' }], { parts, adjustments: [], counts: 'newest' })
+
 const creditsIn = ({ rows: [row] }: ReturnType<typeof bookOf>) => ids.map((id) => row && labGradeOf(row, id)?.credit)
 
 const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
@@ -43,7 +46,7 @@ const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
 }
 
 describe('the files of one student', () => {
-  it('give each lab its newest result, in whatever order they are read', () => {
+  it('give each lab its best result, or its newest where the course says so, in whatever order they are read', () => {
     const credits = fc.dictionary(fc.constantFrom(...ids), fc.nat(20), { minKeys: 1 })
     const files = fc
       .array(credits, { minLength: 1, maxLength: 5 })
@@ -52,9 +55,12 @@ describe('the files of one student', () => {
       )
     fc.assert(
       fc.property(files, ([weeks, shuffled]) => {
-        const book = bookOf(shuffled.map(([week, one]) => handIn(week, one)))
-        expect(creditsIn(book)).toEqual(ids.map((id) => weeks.findLast((one) => id in one)?.[id]))
-        expect(book.rows[0]?.standing).toBe('graded')
+        const handedIn = shuffled.map(([week, one]) => handIn(week, one))
+        const [best, newest] = [bookOf(handedIn), newestOf(...handedIn)]
+        const results = ids.map((id) => weeks.flatMap((one) => one[id] ?? []))
+        expect(creditsIn(best)).toEqual(results.map((all) => all.toSorted((a, b) => a - b).at(-1)))
+        expect(creditsIn(newest)).toEqual(results.map((all) => all.at(-1)))
+        expect([best.rows[0]?.standing, newest.rows[0]?.standing]).toEqual(['graded', 'graded'])
       })
     )
   })
@@ -149,22 +155,22 @@ describe('an incomplete lab', () => {
 
   it.each([
     ['alone', bookOf([first])],
-    ['after a complete result', bookOf([handIn(0, { memcached: 20 }), first])],
+    ['after a complete result, where the newest counts', newestOf(handIn(0, { memcached: 20 }), first)],
     ['after a newer result of another lab', bookOf([first, handIn(2, { concepts: 20 })])],
     ['if it could become the best result', bestOf(handIn(0, { memcached: 16 }), first, handIn(2, { concepts: 20 }))],
-    ['from a new computer, if it could have been better', bookOf([handIn(0, { memcached: 16 }), withNewKey(first)])]
+    ['from a new computer, if it could have been better', newestOf(handIn(0, { memcached: 16 }), withNewKey(first))]
   ])('withholds the grade %s', (_, book) => {
     expect(book.rows[0]?.standing).toBe('withheld')
     expect(canvas(book)).toEqual(['7', '8', '33'])
   })
 
   it.each([
-    ['a newer, complete result', bookOf([first, handIn(2, { memcached: 12 })]), 12],
+    ['a newer, complete result, where the newest counts', newestOf(first, handIn(2, { memcached: 12 })), 12],
     ['a newer, complete result that is not the best', bestOf(first, handIn(2, { memcached: 12 })), 14],
     ['a best result that it cannot exceed', bestOf(handIn(0, { memcached: 18 }), first), 18],
     [
       'a result of another computer that it cannot exceed',
-      bookOf([handIn(0, { memcached: 18 }), withNewKey(first)]),
+      newestOf(handIn(0, { memcached: 18 }), withNewKey(first)),
       18
     ],
     ['a credit', bookOf([first], [{ ...exception, kind: 'credit', credit: 19 }]), 19],

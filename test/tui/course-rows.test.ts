@@ -35,7 +35,7 @@ describe('the list of labs', () => {
     }
     const grading = { hintCost: 0, timeZone: 'UTC', exams: [exam], late: { due: '2027-03-01T23:59:00Z', labs: {} } }
     const course = { ...study.course, file: { ...study.course.file, grading } } as Study['course']
-    const [row] = /Exam: .*/.exec(await draw({ ...study, course }, 80))!
+    const [row] = /Exam: .*/.exec(await draw({ ...study, course, whole: { ...study.whole, course } }, 80))!
     expect(row).toContain('Feb 2, 09:00 UTC to Feb 2, 12:00 UTC')
     expect(row).not.toContain('Mar')
   })

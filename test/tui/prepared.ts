@@ -133,14 +133,15 @@ export class PreparedMachines implements LabConnection {
     return { ...report, labs: report.labs.map((lab) => ({ ...lab, remarks: this.remarks })) }
   }
 
-  async note({ labs }: CheckReport): Promise<void> {
+  async note({ labs }: CheckReport): Promise<boolean> {
     const [result] = labs
-    if (result === undefined) return
+    if (result === undefined) return true
     const { id: lab, outcome, points, possible } = result
     const checks = Object.fromEntries(result.checks.map((check) => [check.id.slice(lab.length + 1), check.outcome]))
     await appendJournal(this.home, { event: 'checked', lab, outcome, points, possible, checks })
     if (outcome === 'pass') await appendJournal(this.home, { event: 'passed', lab })
     this.noted += 1
+    return true
   }
 
   readonly shellRecord = new PreparedShellRecord()

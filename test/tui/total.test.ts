@@ -4,15 +4,19 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
 import { gradedParts } from '../../src/score/parts.ts'
+import { sumPresentTotal } from '../../src/score/total.ts'
 
 const course = await loadCourse('labs')
 const exam = { hintCost: 0, exam: { labs: ['galera'], drills: ['database-errors'], minutes: 60 } }
+
+const totalOf = (one: Course, journal: readonly JournalLine[] = []) =>
+  sumPresentTotal({ course: one, progress: new Map(), journal, briefing: undefined })
 
 it.each<Course>([course, { ...course, file: { ...course.file, grading: exam } }])(
   'a learner reads the same maximum as the gradebook has',
   (one) => {
     const parts = gradedParts(one, { locale: 'en', messages: en })
-    expect(sumPoints(one, new Map(), []).possible).toBe(parts.reduce((sum, { points }) => sum + points, 0))
+    expect(totalOf(one).possible).toBe(parts.reduce((sum, { points }) => sum + points, 0))
   }
 )
 
@@ -22,5 +26,5 @@ it('the total has the run of a drill that counts, not the one for practice', () 
     { event: 'drill-ended', run, score }
   ]
   const journal = [...runOf('a', 100), ...runOf('b', 65)] as JournalLine[]
-  expect(sumPoints(course, new Map(), journal).points).toBe(6.5)
+  expect(totalOf(course, journal).credit).toBe(6.5)
 })

@@ -11,6 +11,7 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { labToResume } from '../../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
+import { listParts } from '../../../src/score/parts.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 
@@ -56,13 +57,14 @@ describe('the standing of a learner', () => {
     ])
   })
 
-  it('begins an exam at its first lab, without the points of the homework', () => {
+  it('begins an exam at its first lab, without the points of the homework, which stay in the total', () => {
     const exams = [{ id: 'midterm', labs: ['rabbitmq'], opens: at(0), closes: at(50), minutes: 30, taught: true }]
     const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams } } } as typeof course
     const journal = [opened, allPass, line(3, { event: 'exam-begun', exam: 'midterm' })]
     expect(summarizeLearner(withExam, journal)).toMatchObject({
       lab: 'rabbitmq',
-      total: { reached: 0, possible: ofChecks }
+      points: { reached: 0, possible: ofChecks },
+      total: { reached: ofChecks, possible: listParts(withExam).reduce((sum, { points }) => sum + points, 0) }
     })
   })
 

@@ -20,8 +20,8 @@ const flaws = {
 const failures = Object.keys(flaws).map((id) => `${id} fail`)
 
 type HandedIn = Awaited<ReturnType<typeof handIn>>
-const endOfRegrade = ({ examined, labs: [lab], values }: HandedIn) =>
-  judgeRecordedExperiment(lab!.checks.find(isBehaviour)!, examined.evidence.experiments[0]!, values)!
+const endOfRegrade = ({ examined: { labs, evidence, study } }: HandedIn) =>
+  judgeRecordedExperiment(labs[0]!.checks.find(isBehaviour)!, evidence.experiments[0]!, study.values)!
 const regraded = (result: HandedIn) => outcomeOf(endOfRegrade(result))
 
 describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance) => {

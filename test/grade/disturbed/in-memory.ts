@@ -1,15 +1,17 @@
 // Runs the real `submit` in a simulated world. The checks of facts always pass.
 
-import { vi } from 'vitest'
+import { assert, vi } from 'vitest'
 import { reportLabs, sumUp } from '../../../src/check/report.ts'
 import { run as submit } from '../../../src/cli/commands/submit.ts'
 import type { CliContext } from '../../../src/cli/context.ts'
 import { Interrupted } from '../../../src/common/errors.ts'
 import type { HostService } from '../../../src/common/topology.ts'
 import { type CourseLab, factChecksOf } from '../../../src/course/course.ts'
+import { unexamined } from '../../../src/grade/hand-in/examine.ts'
 import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
+import { appendJournal } from '../../../src/lab/store/journal.ts'
 import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
@@ -29,6 +31,7 @@ vi.mock('../../../src/lab/store/files.ts', async (real) => ({
 vi.mock('../../../src/lab/store/journal.ts', () => {
   const lines = () => (world.files.get('journal') ?? []) as object[]
   return {
+    readAllLines: async () => lines(),
     readJournal: async () => lines(),
     appendJournal: async (_home: unknown, ...events: object[]) =>
       world.files.set('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
@@ -97,11 +100,11 @@ vi.mock('../../../src/lab/host-services/fencing.ts', () => ({ readFencing: async
 vi.mock('../../../src/lab/checking/scan.ts', () => ({
   scanWork: async () => {
     const study = await openStudy(home, 'labs')
-    const withPassing = (lab: CourseLab) => ({
-      ...study.progress.get(lab.id),
-      passing: factChecksOf(lab).map(({ id }) => id)
-    })
-    return { study: { ...study, progress: new Map(study.course.labs.map((lab) => [lab.id, withPassing(lab)])) } }
+    for (const lab of study.course.labs.filter(({ id }) => study.workspace.labs.includes(id))) {
+      const checks = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
+      await appendJournal(home, { event: 'checked', lab: lab.id, outcome: 'pass', points: 0, possible: 0, checks })
+    }
+    return { study: await openStudy(home, 'labs') }
   }
 }))
 vi.mock('../../../src/lab/explaining/differences.ts', () => ({
@@ -197,7 +200,9 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
   } finally {
     vi.useRealTimers()
   }
-  const { examined, ...submission } = written as SubmissionParts
+  const { results, ...submission } = written as SubmissionParts
+  assert.isAtMost(results.length, 1, 'the labs are not graded in one workspace')
+  const [examined = { study: submission.plan.study, labs: [], ...unexamined() }] = results
   const checks = examined.report.labs.flatMap((lab) => lab.checks)
   const notPassed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [] : `${id} ${outcome}`))
   return { ...submission, examined, notPassed, world, startedAt, output: lines.join('\n') }

@@ -6,6 +6,7 @@ import { differencesOf, toJson } from '../../../src/check/json.ts'
 import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { openDifferenceFinder } from '../../../src/lab/explaining/differences.ts'
+import { earlierFile } from '../../../src/lab/store/earlier.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
 import { identityOf, type LabRecord, newRecord } from '../../../src/lab/store/record.ts'
@@ -158,8 +159,8 @@ describe('the differences that may explain a failed check', () => {
     await explain(reportOf('pass'))
     for (const node of nodeNames) files[node] = 'a = 3'
     expect(await explain(reportOf('fail', ['controller1']))).toMatchObject([{ here: ['a = 3'], there: ['a = 2'] }])
-    await rm(home.earlier)
-    await mkdir(home.earlier)
+    await rm(earlierFile(home, record.workspace))
+    await mkdir(earlierFile(home, record.workspace))
     expect(await explain(reportOf('pass'))).toEqual([])
   })
 
@@ -176,7 +177,7 @@ describe('the differences that may explain a failed check', () => {
   it('belong to one lab, and keep no secrets on disk', async () => {
     for (const node of nodeNames) files[node] = 'password = hunter2\nb = 0'
     await (await finder())(reportOf('pass'))
-    expect(await readFile(home.earlier, 'utf8')).not.toContain('hunter2')
+    expect(await readFile(earlierFile(home, record.workspace), 'utf8')).not.toContain('hunter2')
     record = newRecord('lxd', '10.77')
     files.controller1 = 'password = hunter2\nb = 1'
     expect(await (await finder())(reportOf('fail', nodeNames))).toEqual([

@@ -8,6 +8,7 @@ import { homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import type { JournalEvent } from '../../../src/lab/store/journal-line.ts'
 import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { courseWorkspace, makeWorkspaceId } from '../../../src/lab/store/workspace-id.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -30,24 +31,31 @@ const done = (lab: string) =>
   )
 const restored = (name: string): JournalEvent => ({ event: 'snapshot-restored', name })
 
-/** Plans in a home of a released version, whose snapshots say nothing of themselves. A text is the name of a saved one. */
+/**
+ * Plans in the course, whose snapshots say nothing of themselves, as in a released version. A text is the name of a saved one.
+ * From a `went-to` on, the history is that of the parked workspace of that lab.
+ */
 const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEvent | string)[]) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
-  const all = ['untouched', ...history]
-  const snapshots = all
-    .filter((name) => typeof name === 'string')
-    .map((name) => ({
-      name,
-      key: name,
-      createdAt: new Date(Date.now() - 24 * 60_000).toISOString(),
-      machines,
-      lab: /^(.*)\/(?:start|done)/.exec(name)?.[1]
-    }))
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots })
-  await appendJournal(
-    home,
-    ...all.map((name): JournalEvent => (typeof name === 'string' ? { event: 'snapshot-saved', name } : name))
-  )
+  let workspace = courseWorkspace
+  const events = ['untouched', ...history].map((item): JournalEvent => {
+    const event: JournalEvent = typeof item === 'string' ? { event: 'snapshot-saved', name: item } : item
+    if (event.event === 'went-to') workspace = makeWorkspaceId('lab', event.lab)
+    return { ...event, workspace }
+  })
+  const snapshotsOf = (id: string) =>
+    events
+      .flatMap((event) => (event.event === 'snapshot-saved' && event.workspace === id ? event.name : []))
+      .map((name) => ({
+        name,
+        key: name,
+        createdAt: new Date(Date.now() - 24 * 60_000).toISOString(),
+        machines,
+        lab: /^(.*)\/(?:start|done)/.exec(name)?.[1]
+      }))
+  const parked = workspace === courseWorkspace ? [] : [{ id: workspace, snapshots: snapshotsOf(workspace) }]
+  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: snapshotsOf(courseWorkspace), parked })
+  await appendJournal(home, ...events)
   const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
   const plan = planChange({ study, holds: study.timeline.present }, request)
   const { lines, forfeits } = describeChange(plan, { messages: en, locale: 'en' })
@@ -105,11 +113,10 @@ describe('a standalone lab', () => {
     expect(await wayAfter(to('takeover'), done('capstone'), 'capstone/done')).toEqual(['untouched', 'capstone'])
   })
 
-  it('takes no points for good, and saves the cluster that it replaces', async () => {
+  it('takes no points for good', async () => {
     const { text, forfeits } = await planAfter(to('two-nodes'), done('galera'))
     expect(forfeits).toBe(false)
     expect(text).toContain('earn no points in this state')
-    expect(text).toContain('quorate snapshot restore before-two-nodes')
     expect((await planAfter(to('two-nodes'), done('galera'), done('pacemaker'))).text).not.toContain('earn no points')
   })
 

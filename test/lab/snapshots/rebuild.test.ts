@@ -67,8 +67,13 @@ describe('a rebuild', () => {
   })
 
   it('does not take the starting point of an exam for a new controller', async () => {
-    const homework = lab.record.snapshots
-    const record = { ...lab.record, homework, snapshots: homework.map((one) => ({ ...one, key: 'exam' })) }
+    const { workspace: id, snapshots } = lab.record
+    const record = {
+      ...lab.record,
+      workspace: 'exam/midterm',
+      snapshots: snapshots.map((one) => ({ ...one, key: 'exam' })),
+      parked: [{ id, snapshots }]
+    }
     lab.controllers.snapshots.restore = async (_node, key) => void machines.calls.push(`restore ${key}`)
     await ensureRebuilt({ ...lab, record }, node, job)
     expect(calls(/^restore.*/)).toEqual(['restore first'])

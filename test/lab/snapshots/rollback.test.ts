@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted } from '../../../src/common/errors.ts'
 import { recover } from '../../../src/lab/snapshots/recover.ts'
 import { isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshots/rollback.ts'
-import { gradePoint, handInPoint } from '../../../src/lab/snapshots/snapshot-names.ts'
+import { gradePoint, handInPoint, leftPoint } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { writeHandIn } from '../../../src/lab/store/hand-in.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
@@ -71,23 +71,23 @@ describe('the state of the controllers', () => {
 
   it('of a killed hand-in is kept for it, also by a command that will replace the present one', async () => {
     record = await saveSnapshot(open(), gradePoint, job())
-    const saved = { key: record.snapshots[0]!.key, checksum: '', results: {} }
-    await writeHandIn(home, { labs: [], startedAt: new Date().toISOString(), saved })
+    const saved = { workspace: record.workspace, key: record.snapshots[0]!.key, checksum: '', results: {} }
+    await writeHandIn(home, { labs: [], startedAt: new Date().toISOString(), graded: [saved] })
     await rollBack(open(), 'replace', job())
     expect((await readRecord(home))?.snapshots).toMatchObject([{ name: handInPoint, key: saved.key }])
   })
 
-  it('from before an exam is restored also by a command that will replace it', async () => {
-    record = await saveSnapshot(open(), examPoint, job())
+  it('of a workspace that was left is restored also by a command that will replace it', async () => {
+    record = await saveSnapshot(open(), leftPoint, job())
     await rollBack(open(), 'replace', job())
     expect([restores(), await leftBehind()]).toEqual([3, false])
   })
 
   it('is not restored a second time where the learner may have gone on working', async () => {
-    record = await saveSnapshot(open(), examPoint, job())
+    record = await saveSnapshot(open(), leftPoint, job())
     const pending = {
       action: 'restore',
-      name: examPoint,
+      name: leftPoint,
       key: record.snapshots[0]?.key ?? '',
       isStarted: true
     } as const

@@ -47,7 +47,10 @@ const watch = async (
     check: async () => reportOf('fail'),
     experiment: () => Promise.reject(new Error('no experiment')),
     review: async (_, report) => report,
-    note: async () => say('note'),
+    note: async () => {
+      say('note')
+      return true
+    },
     openShell: () => Promise.reject(new Error('no shell')),
     close: async () => say('close'),
     live: noLive,
