@@ -15,7 +15,7 @@ describe('a shell in a pane', () => {
     const row = shell.getSnapshot().rows.find((text) => plain(text).startsWith('bin|'))
     expect(row?.trimEnd()).toBe('\u001b[1;34mbin\u001b[0m|你好|')
     expect(widthOf(row ?? '')).toBe(80)
-    expect(shell.getSnapshot().cursor).toEqual({ x: 2, y: 2 })
+    await vi.waitFor(() => expect(shell.getSnapshot().cursor).toEqual({ x: 2, y: 2 }), timeout)
   })
 
   it('colours what ls lists', async () => {
