@@ -63,7 +63,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     const { course, current, workspace } = start.study
     const { labs } = course
     const lab = labs.find(({ id }) => id === start.lab)
-    const last = workspace.labs.find((id) => id === start.places.lab) ?? current.id
+    const last = start.lab ?? workspace.labs.find((id) => id === start.places.lab) ?? current.id
     return initialState({
       chosen: start.study.whole.course.labs.findIndex(({ id }) => id === last),
       lab: lab && labToOpen(lab, paint),

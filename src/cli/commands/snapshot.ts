@@ -3,12 +3,16 @@ import { snapshotSummaries } from '../../lab/machines/status.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
 import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import { isOfHomework } from '../../lab/snapshots/timeline.ts'
+import { isHomeworkId } from '../../lab/store/workspace-id.ts'
 import { describeWorkspaces } from '../../lab/study/overview.ts'
 import { openStudy } from '../../lab/study/study.ts'
+import { findLastLab } from '../../lab/study/workspace.ts'
 import { deleteWorkspace, requireParkedWorkspace, withSwitch } from '../../lab/workspace/switch.ts'
 import { listWork } from '../../score/work.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
+import { switchForLab } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
 import { table } from '../output/table.ts'
 
@@ -56,8 +60,16 @@ export const save: CommandHandler<[string]> = async (context, name) => {
   return act(context, 'save', name)
 }
 
-/** `quorate snapshot restore NAME` */
+/** `quorate snapshot restore NAME`: a snapshot that only another workspace of homework has opens that workspace first. */
 export const restore: CommandHandler<[string]> = async (context, name) => {
+  const study = await openStudy(context.home, context.courseFolder)
+  const [owner] = [study.workspace, ...study.workspaces.filter(({ id }) => isHomeworkId(id))].filter(({ timeline }) =>
+    timeline.milestones.some(
+      (milestone) => milestone.name === name && isOfHomework(milestone) && milestone.role !== 'undo'
+    )
+  )
+  const lab = owner && owner !== study.workspace && study.whole.course.labs.find(({ id }) => id === findLastLab(owner))
+  if (lab) await switchForLab(context, study, lab)
   checkAct(await requireRecord(context.lab), { kind: 'restore', name })
   return act(context, 'restore', name)
 }

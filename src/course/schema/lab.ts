@@ -77,7 +77,9 @@ export const labSchema = z.strictObject({
   standalone: z
     .literal(true)
     .optional()
-    .describe('The lab starts on untouched controllers, with only the reference solutions of the labs that it needs'),
+    .describe(
+      'The lab has a workspace of its own, which starts with only the reference solutions of the labs that it needs'
+    ),
   defects: z
     .strictObject({
       seed: z.string().describe('Decides which are drawn. With a variable in it, learners get different defects'),

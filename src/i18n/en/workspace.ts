@@ -15,15 +15,9 @@ export const workspace = {
   saved: (p: { name: string; command: string | undefined }) => (p.command ? `${p.name}: quorate ${p.command}` : p.name),
   wayBack: (command: string) => `To go back: quorate ${command}`,
   mark: (p: NamedWorkspace & { isOpen: boolean }) =>
-    `${p.kind === 'lab' ? 'own workspace' : p.kind === 'exam' ? `exam ${p.name}` : p.name}: ${p.isOpen ? 'open' : 'saved'}`,
+    `${p.kind === 'lab' ? 'its own workspace' : name(p)} is ${p.isOpen ? 'open' : p.kind === 'challenge' ? 'paused' : 'saved'}`,
   inUi: (p: { open: NamedWorkspace; others: readonly NamedWorkspace[] }) =>
-    `Open: ${name(p.open)}. Saved: ${p.others.map(name).join(', ')}. ${
-      p.open.kind === 'exam'
-        ? 'E ends the exam.'
-        : p.open.kind === 'challenge'
-          ? 'E goes back.'
-          : 'Enter, B or P switches.'
-    }`,
+    `Open: ${name(p.open)}. Saved: ${p.others.map(name).join(', ')}. ${p.open.kind === 'exam' ? 'E ends the exam.' : 'Enter, B or P on a lab switches.'}`,
   afterExam: 'after the exam',
   buildQuestion: (lab: string) =>
     `The lab ${lab} has a workspace of its own, and building it can take some minutes.\nYour present work is saved, and comes back when you open one of its labs. Build it?`,

@@ -13,15 +13,9 @@ export const workspace: Messages['workspace'] = {
   saved: (p) => (p.command ? `${p.name}：运行 quorate ${p.command}` : p.name),
   wayBack: (command) => `返回：quorate ${command}`,
   mark: (p) =>
-    `${p.kind === 'lab' ? '独立工作区' : p.kind === 'exam' ? `考试 ${p.name}` : p.name}：${p.isOpen ? '已打开' : '已保存'}`,
+    `${p.kind === 'lab' ? '独立工作区' : name(p)}：${p.isOpen ? '已打开' : p.kind === 'challenge' ? '已暂停' : '已保存'}`,
   inUi: (p) =>
-    `当前：${name(p.open)}。已保存：${p.others.map(name).join('、')}。${
-      p.open.kind === 'exam'
-        ? '按 E 结束考试。'
-        : p.open.kind === 'challenge'
-          ? '按 E 返回。'
-          : '按 Enter、B 或 P 切换。'
-    }`,
+    `当前：${name(p.open)}。已保存：${p.others.map(name).join('、')}。${p.open.kind === 'exam' ? '按 E 结束考试。' : '在实验上按 Enter、B 或 P 即可切换。'}`,
   afterExam: '考试结束后开放',
   buildQuestion: (lab) =>
     `实验 ${lab} 有独立的工作区，搭建它可能需要几分钟。\n当前的进度会先保存，再次打开其中的实验时就会恢复。现在搭建吗？`,

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { version } from '../../common/version.ts'
 import type { Course } from '../../course/course.ts'
-import { isStandalone } from '../../course/course.ts'
+import { type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import { endSnapshotName, leftPoint, startSnapshotName, untouched } from '../snapshots/snapshot-names.ts'
@@ -48,14 +48,26 @@ const findOldSitting = ({ homework }: LabRecord, lines: readonly JournalLine[]):
   return begun?.event === 'exam-begun' ? makeWorkspaceId('exam', begun.exam) : begun?.workspace
 }
 
+/** Whether the learner went on with the course on the cluster of a standalone lab. That cluster then stays the course's. */
+const hasCarriedTheCourse = (course: Course, lab: CourseLab, states: readonly Contents[]): boolean => {
+  const holds = (other: CourseLab, isOfLab: boolean): boolean =>
+    states.some(({ labs, wentTo }) => (wentTo === lab.id) === isOfLab && labs[other.id] !== undefined)
+  const needs = neededFor(course, lab)
+  return course.labs.some(
+    (other) => !isStandalone(course, other) && !needs.includes(other) && holds(other, true) && !holds(other, false)
+  )
+}
+
 /** Sorts the snapshots of the homework into the course, the standalone labs and the ended exams. */
 const sortHomework = (course: Course, old: LabRecord, lines: readonly JournalLine[], events: JournalEvent[]) => {
   const all = old.homework ?? old.snapshots
   const { milestones, present } = buildTimeline({ ...old, snapshots: all }, listLinesOf(courseWorkspace, lines))
-  const workspaceWith = (holds: Contents | undefined): string => {
-    const lab = course.labs.find(({ id }) => id === holds?.wentTo)
-    return lab && isStandalone(course, lab) ? makeWorkspaceId('lab', lab.id) : courseWorkspace
-  }
+  const states = [present, ...milestones.flatMap(({ holds }) => holds ?? [])]
+  const apart = course.labs.filter((lab) => isStandalone(course, lab) && !hasCarriedTheCourse(course, lab, states))
+  const workspaceWith = (holds: Contents | undefined): string =>
+    holds?.wentTo && apart.some(({ id }) => id === holds.wentTo)
+      ? makeWorkspaceId('lab', holds.wentTo)
+      : courseWorkspace
   const ownerOf = ({ name }: SnapshotRecord): string =>
     name.endsWith(endSnapshotName({ id: '' }))
       ? makeWorkspaceId('exam', name.replace(/\/.*/, ''))
