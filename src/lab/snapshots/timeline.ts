@@ -89,11 +89,12 @@ const findPoint = (
   name: string
 ): Point | undefined => {
   const adopted = snapshots.find((snapshot) => snapshot.name === name && name.startsWith(adoptedPrefix))
-  const isRenamed = (point: Point): boolean => !snapshots.some((snapshot) => snapshot.name === point.name)
-  return (
-    points.get(name) ??
-    (adopted && [...points.values()].find((point) => isRenamed(point) && point.at >= adopted.createdAt))
-  )
+  if (adopted === undefined || points.has(name)) return points.get(name)
+  const isRenamed = (point: Point): boolean =>
+    !snapshots.some((snapshot) => snapshot.name === point.name && snapshot.createdAt <= point.at)
+  return [...points.values()]
+    .toSorted((first, second) => first.at.localeCompare(second.at))
+    .find((point) => isRenamed(point) && point.at >= adopted.createdAt)
 }
 
 const afterLine = (
@@ -119,9 +120,13 @@ const afterLine = (
     }
     case 'snapshot-saved': {
       const point = { name: line.name, at: line.at, before: last?.point, holds: present, opened }
+      const points = new Map(history.points).set(line.name, point)
+      // After an adoption, a new snapshot can get the old name of an adopted one.
+      const namesake = history.points.get(line.name)
+      if (namesake) points.set(`${namesake.name} ${namesake.at}`, namesake)
       return {
         ...history,
-        points: new Map(history.points).set(line.name, point),
+        points,
         last: { point, how: 'saved', at: line.at },
         present: [gradePoint, leftPoint, handInPoint].includes(line.name) ? present : { ...present, from: line.name }
       }
