@@ -7,7 +7,8 @@ import { stopHostServices } from '../../src/lab/host-services/host-services.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { begin, environment, program, quorate, testPrefix, withControllers } from '../dev/program.ts'
-import { courseFolder, type System, wander } from '../wander/model.ts'
+import { wander } from '../wander/model.ts'
+import { courseFolder, type System } from '../wander/system.ts'
 
 const home = homeOf(environment)
 

@@ -27,10 +27,11 @@ import { currentView } from '../../src/lab/store/attempts.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { markImported } from '../../src/lab/store/imported.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
+import { readOpenWorkspace } from '../../src/lab/store/record.ts'
 import { remember } from '../../src/runtime/remember.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { beforeChange, memory, type newControllers, newEngine } from './memory.ts'
-import { courseFolder, type Disturbance } from './model.ts'
+import { courseFolder, type Disturbance } from './system.ts'
 
 const { write, once } = vi.hoisted(() => ({
   write: async (path: string, value?: unknown) => {
@@ -85,11 +86,18 @@ vi.mock('../../src/lab/store/files.ts', async (real) => ({
 }))
 vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
   ...(await real()),
+  readAllLines: () => markImported(home, storedLines()),
   readJournal: async () => currentView(await markImported(home, storedLines())),
   readJournalText: async () => journalText(),
   appendJournal: async (_home, ...events) => {
     await beforeChange()
-    const added = events.map((event) => ({ at: new Date().toISOString(), previous: '', ...event }))
+    const open = await readOpenWorkspace(home)
+    const added = events.map((event) => ({
+      at: new Date().toISOString(),
+      previous: '',
+      ...event,
+      workspace: event.workspace ?? open
+    }))
     memory.files.set(home.journal, [...storedLines(), ...added])
   }
 }))
@@ -216,7 +224,10 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
   if (memory.files.get(home.importing)) await finishImport(home)
   if (command === 'export') return exportProgress(context, first)
   if (command === 'import') return importProgress(context, first)
-  if (command === 'challenge') return first === 'end' ? endChallenge(context) : challenge(context, first, {})
+  if (command === 'challenge')
+    return first === 'end'
+      ? endChallenge(context)
+      : challenge(context, first, { giveUp: second === '--give-up', again: second === '--again' })
   if (command === 'status') return status(context)
   if (command === 'up') return up(context, { [first.slice(2)]: second })
   if (command === 'destroy') return destroy(context, { lost: second })
@@ -224,7 +235,8 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
     return check(context, first === '--all' ? [] : [first], { all: first === '--all', experiments: second !== '' })
   if (command === 'goto') return goTo(context, first, { needed: second !== '' })
   if (command === 'snapshot') return (first === 'save' ? save : restore)(context, second)
-  if (command === 'submit') return submit(context, [first], { student: 's1', out: '/out/work.quorate' })
+  if (command === 'submit')
+    return submit(context, first === '' ? [] : [first], { student: 's1', out: '/out/work.quorate' })
   if (command === 'solve')
     return solve(context, first, second.match(/^\w+/)?.[0], { fromStart: rest.includes('--from-start') })
   return command === 'reset' ? reset(context, first) : (command === 'undo' ? undo : labs)(context)

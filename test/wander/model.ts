@@ -1,49 +1,18 @@
 // A learner who does things in any order, and the promises that have to hold after each step.
 // The same steps run on controllers in memory and on real ones.
 
-import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import fc from 'fast-check'
 import { assert } from 'vitest'
 import { connectLab } from '../../src/lab/connection/connection.ts'
-import type { LabContext } from '../../src/lab/machines/session.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
 import { readRecord } from '../../src/lab/store/record.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import type { Ran } from '../dev/program.ts'
 import { assertScreensAgree } from './screens.ts'
+import { courseFolder, type Disk, labs, readScreen, type System, scripts, succeed, tasks } from './system.ts'
+import { assertOthersUnchanged, excursions, type Move, newWorkspaces, noteNewHome, travel } from './workspaces.ts'
 
-export const courseFolder = resolve('test/fixtures/courses/wander')
-
-const labs = ['clock', 'cache', 'store', 'api']
-const tasks = ['install', 'start']
 const needsOf = (lab: string) => (lab === 'api' ? ['cache', 'store'] : [])
-
-/** The files of /srv/wander. `LAB.TASK` says who did that task. With `mistake`, the store cannot start. */
-export type Disk = Readonly<Record<string, string>>
-
-export interface Disturbance {
-  /** The learner is at a terminal, and declines each question. */
-  readonly saysNo?: boolean
-  /** The number of probe runs in which the store does not answer in time. */
-  readonly timeOuts?: number
-}
-
-export interface System {
-  readonly context: LabContext
-  /** Runs a command with `--yes`. With `killAt`, from 0 to 1, it is killed on its way, and ends with 137. */
-  quorate(args: readonly string[], killAt?: number): Promise<Ran>
-  /** Runs a script on all controllers, as in a shell: Quorate does not see it. */
-  shell(script: string): Promise<void>
-  /** Applies until the next call. Real controllers do not have it. */
-  disturb?(how: Disturbance): void
-  readDisk(): Promise<Disk>
-  countSubmissions(): Promise<number>
-  /** The path of a file that outlives the home. */
-  pathOf(name: string): string
-  /** Deletes the home, while its controllers keep running. */
-  loseHome(): Promise<void>
-}
 
 const newModel = () => ({
   disk: {} as Disk,
@@ -70,9 +39,21 @@ const newModel = () => ({
   wasStoreFaulty: false,
   submissions: 0,
   /** The file of the last export. */
-  backup: undefined as string | undefined
+  backup: undefined as string | undefined,
+  /** The other fields are about the workspace of the course. */
+  workspaces: newWorkspaces()
 })
 type Model = ReturnType<typeof newModel>
+
+/** Their names and the undo points are lost with the home. */
+const forgetSnapshots = (model: Model) =>
+  void Object.assign(model, {
+    saved: new Map(),
+    pointsIn: new Map(),
+    starts: new Map(),
+    replaced: undefined,
+    unseen: new Set()
+  })
 
 const labOf = (file: string) => file.split('.')[0] ?? ''
 const isBegun = (disk: Disk, lab: string) => `${lab}.install` in disk
@@ -93,20 +74,6 @@ const allowedPoints = ({ disk, forfeited, passed, interrupted }: Model, lab: str
     return passed.has(file) ? [0, ...points] : [0]
   })
   return ofInstall.flatMap((first) => ofStart.map((second) => first + second))
-}
-
-const succeed = async (system: System, ...args: string[]) => {
-  const ran = await system.quorate(args)
-  assert.equal(ran.code, 0, `${args.join(' ')}: ${ran.stderr}`)
-  return ran
-}
-
-const readScreen = async (system: System) => {
-  const { stdout } = await succeed(system, 'labs')
-  return (lab: string) => {
-    const [, state, points] = new RegExp(`The ${lab} +(\\w+(?: before)?) +(\\d+)/`).exec(stdout) ?? []
-    return { state, points: Number(points) }
-  }
 }
 
 /** Holds after each step. @param said what the step has told the learner */
@@ -137,6 +104,7 @@ const verify = async (model: Model, system: System, said: string, name: string) 
     model.isStoreFaulty = false
   }
   await assertScreensAgree(system.context.home, courseFolder)
+  await assertOthersUnchanged(model.workspaces, system)
   for (const lab of labs.filter((id) => !model.unseen.has(id)))
     assert.include(allowedPoints(model, lab, [0, 4]), screen(lab).points, `wrong points on the screen: ${lab}`)
 }
@@ -165,15 +133,6 @@ const open =
     model.unseen.delete(id)
     return undefined
   }
-
-const scripts = new Map(
-  labs.flatMap((lab, at) =>
-    tasks.map((task, place) => [
-      `${lab}.${task}`,
-      readFileSync(`${courseFolder}/0${at + 1}-${lab}/solution/0${place + 1}-${task}.sh`, 'utf8')
-    ])
-  )
-)
 
 /** Does the next task of a lab by hand, or repairs it. */
 const work =
@@ -272,34 +231,26 @@ const goTo =
     return ran
   }
 
-/** Goes to the lab that replaces the cluster, and takes the way back that the question has named. */
-const visitSide: Act = async (model, system) => {
-  const { disk } = model
-  await system.quorate(['check', '--all'])
-  const before = await readScreen(system)
-  // A restore may have led there already. The cluster is then that lab's own, and the earlier one stays on offer.
-  const isThere = (await openStudy(system.context.home, courseFolder)).timeline.present.wentTo === 'side'
-  const ran = await change(model, system, 'goto', 'side')
-  const name = / snapshot restore (before-side\S*)/.exec(ran.stderr)?.[1]
-  if (Object.keys(disk).length > 0 && !isThere) assert(name, 'the cluster was not saved')
-  await verify(model, system, `\n${ran.stderr}`, 'goto side')
-  if (name) assert.equal((await openStudy(system.context.home, courseFolder)).progress.get('side')?.savedCluster, name)
-  const back = await change(model, system, ...(name ? ['snapshot', 'restore', name] : ['undo']))
-  assert.deepEqual(back.disk, disk, 'the saved cluster is another one')
-  const after = await readScreen(system)
-  for (const id of labs) assert.isAtLeast(after(id).points, before(id).points, `looking around has cost points: ${id}`)
-  return back
-}
-
-/** Passes a challenge by hand. That is no work on the lab itself. */
-const challenge: Act = async (model, system) => {
-  await succeed(system, 'challenge', 'cache')
-  for (const task of tasks) await system.shell(scripts.get(`cache.${task}`) ?? '')
-  await succeed(system, 'check', 'cache')
-  const ran = await succeed(system, 'challenge', 'end')
-  assert.deepEqual(await system.readDisk(), model.disk, 'a challenge has changed the homework')
-  return ran
-}
+/** Visits other workspaces, and comes back to the course. */
+const excursion =
+  (moves: readonly Move[]): Act =>
+  async (model, system) => {
+    await travel(model.workspaces, system, moves, {
+      files: model,
+      onHandIn: (pointsOf) => {
+        for (const id of labs)
+          assert.include(allowedPoints(model, id, [4]), pointsOf(id), `wrong points in a hand-in: ${id}`)
+        model.unseen.clear()
+      },
+      onAdoption: () => {
+        forgetSnapshots(model)
+        model.unseen = new Set(labs)
+      }
+    })
+    assert.deepEqual(await system.readDisk(), model.disk, 'the course has not come back as it was left')
+    model.submissions = await system.countSubmissions()
+    return undefined
+  }
 
 const solve =
   (lab: string): Act =>
@@ -451,13 +402,8 @@ const loseHome =
     if (isImportFirst) await getControllers()
     assert.notInclude((await succeed(system, 'status')).stdout, record.id)
     assert.deepEqual(await listSolved(system), solved, 'the import has given points back')
-    Object.assign(model, {
-      saved: new Map(),
-      pointsIn: new Map(),
-      starts: new Map(),
-      replaced: undefined,
-      unseen: new Set()
-    })
+    forgetSnapshots(model)
+    await noteNewHome(model.workspaces, system, how)
     if (how === 'adopt') return system.quorate(['check', '--all'])
     model.disk = {}
     const ran = await goTo('api', ['--needed'])(model, system)
@@ -504,7 +450,10 @@ const steps = fc.oneof(
     .map(([id, options]) => step(['goto', id, ...options].join(' '), goTo(id, options))),
   lab.map((id) => step(`solve ${id}`, solve(id))),
   fc.constant(step('undo', undo)),
-  fc.constantFrom(step('visit side', visitSide), step('challenge', challenge)),
+  {
+    arbitrary: excursions.map((moves) => step(`[${moves.map(({ name }) => name).join(', ')}]`, excursion(moves))),
+    weight: 3
+  },
   fc.constantFrom(step('export', backUp), step('import', importEarlier)),
   fc
     .tuple(fc.constantFrom('adopt', 'remove'), fc.boolean(), fc.nat(45))

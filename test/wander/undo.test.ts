@@ -13,13 +13,16 @@ const install = (lab: string) => system.shell(`echo own > /srv/wander/${lab}.ins
 const record = () => memory.files.get(system.context.home.record) as LabRecord
 const points = () => record().snapshots.flatMap(({ name, before }) => (before ? name : []))
 
-it('three undo points are kept, and the learner is warned before the best result goes', async () => {
+it('three undo points are kept, and an older one stays under a new name if it has the best result', async () => {
   await install('clock')
   for (const _ of [1, 2, 3]) expect((await run('reset clock')).stderr).not.toContain('is deleted')
   expect((await run('labs')).stdout).toContain('clock: you had 1 point in snapshot undo/1')
   expect((await run('submit clock')).stderr).toContain('quorate snapshot restore undo/1, then quorate submit clock')
-  expect((await run('reset clock')).stderr).toContain('undo/1, is deleted. It has your best result of clock')
+  expect((await run('reset clock')).stderr).not.toContain('is deleted')
   expect(points()).toEqual(['undo/2', 'undo/3', 'undo/4'])
+  expect((await run('labs')).stdout).toContain('clock: you had 1 point in snapshot clock/best')
+  await run('snapshot restore clock/best')
+  expect(await system.readDisk()).toEqual({ 'clock.install': 'own' })
 })
 
 it('a repeated undo pushes no older point out', async () => {
