@@ -2,15 +2,17 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
-import { ensureLearner } from '../../src/lab/store/learner.ts'
+import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
-import { begun, enterChallenge, help, passed, wholeRun } from './runs.ts'
+import { passedRun, seed, writeEvidence } from './evidence.ts'
+import { begun, enterChallenge, help, wholeRun } from './runs.ts'
 
 const learnerOf = async (grading = '{}') => {
   const [course, folder] = [courseWith(grading, copyFirstLabs), folderWith({})]
@@ -46,21 +48,26 @@ describe('during a challenge', () => {
     expect(await json('hint')).toMatchObject({ task: 'size', rung: 1 })
   })
 
-  it('there is no solution, no other lab, and no hand-in', async () => {
+  it('there is no solution, and no other lab to read or to check', async () => {
     const { home, errorOf } = await learnerOf()
     await enterChallenge(home, 'memcached', 'build')
-    const calls = [['solve', 'memcached'], ['read', 'ntp'], ['goto', 'galera'], ['grade']]
+    const calls = [
+      ['solve', 'memcached'],
+      ['read', 'ntp'],
+      ['check', 'galera']
+    ]
     expect(await Promise.all(calls.map((call) => errorOf(...call)))).toEqual([
       'challenge-no-solution',
-      ...Array(3).fill('challenge-running')
+      'other-workspace',
+      'other-workspace'
     ])
   })
 
-  it('whose controllers are gone, its checks are refused, and its end says what the mistake was', async () => {
-    const { home, run, errorOf } = await learnerOf()
+  it('whose controllers are gone, the learner is in the course again', async () => {
+    const { home, run, json, errorOf } = await learnerOf()
     await appendJournal(home, begun('challenge-1', 'memcached', 'repair', ['loopback']))
-    expect(await errorOf('check', '--all')).toBe('challenge-interrupted')
-    expect((await run('challenge', 'end')).stdout).toMatch(/not passed yet.*-l 127\.0\.0\.1.*management address/s)
+    expect((await json('challenge')).challenge).toBeNull()
+    expect(await run('read', 'ntp')).toMatchObject({ code: 0 })
     expect(await errorOf('challenge', 'end')).toBe('challenge-none-running')
   })
 })
@@ -105,15 +112,21 @@ describe('an exam with a challenge', () => {
 })
 
 describe('the results of challenges', () => {
-  const handIn = async (grading: string, part: string) => {
+  const handIn = async (
+    grading: string,
+    part: string,
+    withEvidence: readonly ChallengeKind[] = ['build', 'repair']
+  ) => {
     const learner = await learnerOf(grading)
     const { home, run } = learner
+    await writeLearner(home, { version: 1, seed })
     await appendJournal(
       home,
-      ...wholeRun('a', 'memcached', 'build', passed),
-      ...wholeRun('b', 'memcached', 'repair', help('causes'), passed),
+      ...passedRun('build'),
+      ...passedRun('repair', help('causes')),
       ...wholeRun('c', 'galera', 'build')
     )
+    for (const kind of withEvidence) await writeEvidence(home, kind)
     const folder = join(folderWith({}), 'files')
     mkdirSync(folder)
     expect(await run('submit', part, '--student', 's1', '--out', join(folder, 's1.quorate'))).toMatchObject({ code: 0 })
@@ -144,5 +157,11 @@ describe('the results of challenges', () => {
       { standing: 'graded', credit: 55, possible: 120 }
     ])
     expect((await run('grade', 'challenges')).stdout).toMatch(/Build of galera.*55 of 120/s)
+  })
+
+  it('give no points for a pass that only the journal tells of', async () => {
+    const grading = '{ challenges: { points: { memcached.build: 40, memcached.repair: 20 } } }'
+    const { run } = await handIn(grading, 'challenges', ['repair'])
+    expect((await run('grade', 'challenges')).stdout).toContain('15 of 60')
   })
 })

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
+import { listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { readPlaces } from '../../src/lab/store/places.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
@@ -23,7 +24,7 @@ const openWithFailure = async (kind: ChallengeKind) => {
   return window
 }
 
-const helpOf = async ({ home }: Window) => runningChallenge(await readJournal(home))?.help
+const helpOf = async ({ home }: Window) => listChallengeRuns(await readJournal(home))[0]?.help
 
 it('a build shows its sheet and which checks pass, and the cause only after a yes', async () => {
   const window = await openWithFailure('build')
@@ -72,7 +73,7 @@ it('the lesson counts once, and its page is not kept as the place of the homewor
   window.press('L')
   await window.shows('After this lab, you can')
   window.press('E')
-  expect(await window.exited).toEqual({ request: 'end', locale: 'en' })
+  expect(await window.exited).toEqual({ target: 'end', locale: 'en' })
   expect([await helpOf(window), (await readPlaces(window.home)).lessons]).toEqual([1, {}])
 })
 
@@ -80,5 +81,5 @@ it('B leaves the UI to begin the build of the open lab', async () => {
   const window = await Window.open({ lab: 'memcached', course: 'shipped' })
   await window.shows('After this lab, you can')
   window.press('B')
-  expect(await window.exited).toEqual({ request: { lab: 'memcached', kind: 'build' }, locale: 'en' })
+  expect(await window.exited).toEqual({ target: { lab: 'memcached', kind: 'build' }, locale: 'en' })
 })

@@ -37,10 +37,13 @@ describe('while an exam is open', () => {
     ])
   })
 
-  it('a learner in it sees the time and its labs only, and is not told whether an answer is right', async () => {
+  it('a learner in it sees the time, can open only its labs, and is not told whether an answer is right', async () => {
     const { run, errorOf, home } = learnerOf(openExam('concepts'))
     await appendJournal(home, { event: 'passed', lab: 'concepts' }, begun)
-    expect((await run('labs')).stdout).toMatch(/concepts .* open .*\nExam midterm \(concepts\).*: 60 min left\n$/)
+    const { stdout } = await run('labs')
+    expect(stdout).toMatch(
+      /concepts .* open .*\n +the exam midterm is open\n(?:.* after the exam\n){4}Exam midterm \(concepts\).*: 60 min left\n/
+    )
     for (const answer of ['a', 'b'])
       expect(await run('quiz', 'concepts', '--answer', `replication=${answer}`)).toMatchObject({
         code: 0,

@@ -19,6 +19,7 @@ import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/jo
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { identityOf, readRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
+import { upgradeHome } from '../../src/lab/workspace/upgrade-home.ts'
 import { ownGradingContext } from '../grade/handed-in.ts'
 
 /** Samples from the first release of each format: a home with a lab on LXD and its snapshots, and a file that was handed in. */
@@ -138,12 +139,12 @@ describe('the work of a learner of version 0.7.0', () => {
 
   it('goes on with its interrupted hand-in, from its snapshot and with its time', async () => {
     await cp(interrupted, home.folder, { recursive: true })
+    await upgradeHome(home, 'labs')
     expect(await findResumable(home, (await openStudy(home, 'labs')).course)).toEqual({
       labs: ['memcached'],
       startedAt: '2027-01-03T13:45:36.336Z',
-      snapshot: expect.objectContaining({ name: 'hand-in/interrupted', key: 's-5f78d66ebb' }),
       // Another version's results are not used.
-      results: undefined
+      graded: [{ workspace: 'course', key: 's-5f78d66ebb', results: undefined }]
     })
   })
 })
@@ -186,12 +187,13 @@ describe('the work of a learner of version 0.8.0', () => {
 
   it('has its ended exam, and goes on with its interrupted hand-in', async () => {
     await cp(interrupted, home.folder, { recursive: true })
+    await upgradeHome(home, withExam)
     const { course, attempts } = await openStudy(home, withExam)
     expect(attempts.get('midterm')).toMatchObject({ isEnded: true, stoppedAt: '2027-01-05T02:49:20.401Z' })
     expect(await findResumable(home, course)).toMatchObject({
       labs: ['memcached'],
       startedAt: '2027-01-05T02:52:10.010Z',
-      snapshot: { name: 'hand-in/interrupted', key: 's-e49316246b' }
+      graded: [{ workspace: 'course', key: 's-e49316246b' }]
     })
   })
 })
@@ -200,15 +202,18 @@ it('every format that was released has a sample', async () => {
   expect((await readdir(released)).sort()).toEqual([
     'backup-0.7.0.quorate-backup',
     'backup-0.8.0.quorate-backup',
+    'backup-0.9.0.quorate-backup',
     'backup-1.quorate-backup',
     'class-1',
     'exam-0.8.0.quorate',
+    'homes-0.9.0',
     'interrupted-0.7.0',
     'interrupted-0.8.0',
     'proof-1',
     'state-1',
     'submission-0.7.0.quorate',
     'submission-0.8.0.quorate',
+    'submission-0.9.0.quorate',
     'submission-1-solved.quorate',
     'submission-1-unchecked.quorate',
     'submission-1.quorate'

@@ -59,7 +59,7 @@ describe('an exam that opens', () => {
     window.press(key.right)
     await window.shows('ping -c 1')
     window.press('E')
-    expect(await window.exited).toBe(toExam)
+    expect(await window.exited).toEqual({ target: 'exam', locale: 'en' })
   })
 
   it('covers the lesson of its own lab, ignores the keys for it, and gives it back at the end', async () => {

@@ -1,0 +1,62 @@
+// The evidence of challenges of memcached, made of what real controllers have printed.
+
+import { expect } from 'vitest'
+import { mapNodes, topologyOf } from '../../src/common/topology.ts'
+import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { drawValues } from '../../src/course/variables.ts'
+import { readSubmission } from '../../src/grade/gradebook/intake.ts'
+import { factsToGrade } from '../../src/grade/submission/evidence.ts'
+import { newChallengeEvidence } from '../../src/lab/checking/evidence.ts'
+import { keyOfValues } from '../../src/lab/store/challenges.ts'
+import { writeChallengeEvidence } from '../../src/lab/store/evidence.ts'
+import type { Home } from '../../src/lab/store/home.ts'
+import type { JournalEvent } from '../../src/lab/store/journal.ts'
+import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { nameOfSection, sectionsToJudge } from '../../src/probe/registry.ts'
+import { nonce, onlySections, untouched } from '../probe/recorded.ts'
+import { passed, scored, wholeRun } from './runs.ts'
+
+const course = await loadCourse('labs')
+const lab = requireCourseLab(course, 'memcached')
+
+/** A hand-in in which all checks of memcached pass. */
+const solved = readSubmission('test/fixtures/released/submission-0.9.0.quorate') ?? expect.unreachable()
+const { prefix } = solved.lab
+const wanted = drawValues(course.file.variables, solved.seed, topologyOf(prefix))
+
+const valuesOf = (seed: string, id: string, kind: ChallengeKind) =>
+  drawValues(course.file.variables, seed, topologyOf(prefix), keyOfValues({ id, lab: lab.id, kind }))
+
+/** The first name that leads to the values of that hand-in. */
+const findName = (valuesWith: (name: string) => ReturnType<typeof valuesOf>): string => {
+  for (let number = 0; ; number += 1) {
+    const values = valuesWith(`n-${number}`)
+    if (['memcachedMemory', 'memcachedConnections', 'deadRetry'].every((name) => values[name] === wanted[name]))
+      return `n-${number}`
+  }
+}
+
+/** The learner of these runs needs this seed. */
+export const seed = findName((name) => valuesOf(name, '', 'repair'))
+const ids = { build: findName((name) => valuesOf(seed, name, 'build')), repair: 'repair' }
+
+const sections = sectionsToJudge(factsToGrade([lab])).map(nameOfSection)
+const broken = {
+  at: new Date().toISOString(),
+  sections,
+  nodes: mapNodes((node) => ({ nonce, output: onlySections(untouched(node), sections) }))
+}
+
+/** The lines of a run that was passed after these events. */
+export const passedRun = (kind: ChallengeKind, ...events: JournalEvent[]): JournalEvent[] =>
+  wholeRun(ids[kind], lab.id, kind, ...events, scored(...lab.checks.map(({ id }) => id)), passed)
+
+export const writeEvidence = (home: Home, kind: ChallengeKind): Promise<void> =>
+  writeChallengeEvidence(home, {
+    ...newChallengeEvidence(ids[kind], lab, { course, prefix, values: valuesOf(seed, ids[kind], kind) }),
+    start: kind === 'repair' ? [broken] : undefined,
+    quorate: solved.quorate,
+    looks: solved.looks,
+    experiments: solved.experiments
+  })
