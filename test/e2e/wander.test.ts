@@ -76,5 +76,5 @@ it('a learner who wanders on real controllers loses neither work nor points unas
   timeout: 15 * 60_000 * Number(process.env['QUORATE_WANDER_RUNS'] ?? 1)
 }, () => {
   const folder = folderWith({})
-  return wander(() => newSystem(folder), { seed: 217, numRuns: 1, minLength: 15, endOnFailure: true })
+  return wander(() => newSystem(folder), { seed: 739, numRuns: 1, minLength: 15, endOnFailure: true })
 })
