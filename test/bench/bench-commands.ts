@@ -85,7 +85,7 @@ const saveSnapshot = (): Promise<void> => quorate('snapshot', 'save', snapshot)
 /** Saves the snapshot for the rollbacks, if it is not there yet. */
 const makeSnapshot = (): Promise<void> => saveSnapshot().catch(() => undefined)
 
-const endChallenge = (): Promise<void> => quorate('challenge', 'end').catch(() => undefined)
+const endChallenge = (): Promise<void> => quorate('challenge', '--give-up', '--yes').catch(() => undefined)
 
 interface RollBack {
   /** Until a login on each controller works. */

@@ -12,6 +12,7 @@ import { allChecksRows, galeraCheckRows } from './bench-passed-checks.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
 import { rollbackRows } from './bench-rollback.ts'
 import { startRows } from './bench-start.ts'
+import { switchRows } from './bench-switch.ts'
 import { uiRows } from './bench-ui.ts'
 import { endWeb, webRows } from './bench-web.ts'
 import { measure, tableFor } from './measure.ts'
@@ -28,6 +29,7 @@ const rows = [
   ...probeRunRows(openSolved),
   ...liveRows(openSolved),
   ...rollbackRows,
+  ...switchRows,
   ...allChecksRows,
   ...handInRows,
   ...classRows,

@@ -1,7 +1,7 @@
 // Values of repeated runs, and the table that shows them against their budgets. Pure, but for the clock.
 
 /** The unit of a row's values. */
-export type Unit = 'ms' | 'MB' | 'B/s'
+export type Unit = 'ms' | 'MB' | 'B/s' | '%'
 
 /** One thing that is measured. */
 export interface BenchRow {

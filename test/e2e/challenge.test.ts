@@ -51,7 +51,9 @@ beforeAll(async () => {
 })
 
 // The other files share this lab.
-afterAll(() => quorate(['challenge', 'end', '--yes']))
+afterAll(async () => {
+  for (const kind of [[], ['--repair']]) await quorate(['challenge', 'memcached', ...kind, '--give-up', '--yes'])
+})
 
 describe('a challenge on real controllers', () => {
   it('is built from fresh controllers with new values, and is passed only with its experiments', async () => {
@@ -59,7 +61,7 @@ describe('a challenge on real controllers', () => {
     await once(watching.child.stdout!, 'data')
     homework = await homeworkNow()
     await json(['challenge', 'memcached'])
-    expect(await watching.done).toMatchObject({ code: 3, stderr: expect.stringContaining('other values now') })
+    expect(await watching.done).toMatchObject({ code: 3, stderr: expect.stringContaining('another workspace') })
     await on('all', 'test ! -e /root/homework')
     expect((await studyNow()).values['memcachedMemory']).not.toBe(homework.values['memcachedMemory'])
     await build()
@@ -99,9 +101,9 @@ describe('a challenge on real controllers', () => {
   })
 
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
-    const next = await quorate([...(await repairCall()), '--yes'])
+    const next = await quorate([...(await repairCall()), '--again', '--yes'])
     expect(next).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Solving') })
-    await json(['challenge', 'end', '--yes'])
+    await json(['challenge', '--give-up', '--yes'])
     await expectHomework()
   })
 

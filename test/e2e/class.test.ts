@@ -7,6 +7,7 @@ import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { classProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
+import { rewriteYaml } from '../../src/course/load/copy.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { allOf } from '../../src/runtime/all-of.ts'
 import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
@@ -22,6 +23,7 @@ import {
   newToken
 } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'
+import { folderWith } from '../dev/folder.ts'
 import { environment, program, quorate } from '../dev/program.ts'
 
 let instructor: Instructor
@@ -36,6 +38,7 @@ beforeAll(async () => {
   const [lab] = globSync(join(instructor.course, '*-first'))
   for (const lesson of globSync(join(lab ?? '', 'lesson.*.md')))
     writeFileSync(lesson.replace('lesson.', 'sheet.'), '# A cache\n\nmemcached has to run on each controller.\n')
+  await rewriteYaml(globSync(join(instructor.course, '*-second', 'lab.yaml'))[0] ?? '', { standalone: true })
   const small = ['--memory', '1', '--first-port', '22201']
   await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
   await instructor.succeed('class', 'open')
@@ -202,6 +205,26 @@ describe('a learner of a class, with nothing but ssh', () => {
     ])
     expect((await desk(`${installMemcached}; quorate check first --behaviour`)).stdout).toContain('passed alone')
     expect(await desk('quorate challenge end && quorate check first')).toMatchObject({ code: 0 })
+  })
+
+  it('keeps the points of that lab while a standalone lab is open, and gets one file with both labs', async () => {
+    const bare = 'quorate goto second && quorate exec all -- test ! -e /usr/bin/memcached'
+    expect(await desk(bare)).toMatchObject({ code: 0 })
+    const out = join(folderWith({}), 'submissions')
+    const { stderr } = await instructor.succeed('class', 'grade', '--out', out)
+    const [row] = (await instructor.json('gradebook', out)).students
+    expect(row).toMatchObject({
+      standing: 'graded',
+      labs: [
+        { id: 'first', credit: 2 },
+        { id: 'second', credit: 0 }
+      ]
+    })
+    expect(stderr).toContain(`ada: ${row.credit} of ${row.possible}`)
+    expect((await instructor.json('class')).learners).toMatchObject([
+      { lab: 'second', total: { reached: row.credit, possible: row.possible } }
+    ])
+    expect(await desk('quorate goto first && quorate check first')).toMatchObject({ code: 0 })
   })
 
   it('takes an exam on that lab without its solution, and is graded as it ran at the end, whatever happens then', async () => {

@@ -33,10 +33,11 @@ describe("an exam on a learner's own machine", () => {
 
     expect(await succeed('exam', 'end', '--yes')).toContain(`submit ${id}`)
     await succeed('exec', 'all', '--', 'sh', '-c', 'test -e /root/homework && ! command -v memcached')
-    expect(await succeed('snapshot', 'list')).toMatch(/homework.*exam-\d+\/end/s)
+    expect(await succeed('snapshot', 'list')).toContain('homework')
+    expect(await succeed('status')).toContain(`the exam ${id}`)
     expect(await run('destroy')).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('also removes your saved exam')
+      stderr: expect.stringMatching(`also removes your work in these workspaces: .*${id}`)
     })
     expect(await run('submit', id, '--student', 'ada', '--out', join(folder, 'ada.quorate'))).toMatchObject({
       code: 0,
@@ -47,6 +48,6 @@ describe("an exam on a learner's own machine", () => {
     expect(ada.credit).toBeGreaterThan(0)
     await succeed('exec', 'all', '--', 'test', '-e', '/root/homework')
     await succeed('snapshot', 'delete', 'homework', '--yes')
-    await succeed('snapshot', 'delete', `${id}/end`, '--yes')
+    await succeed('snapshot', 'delete', id, '--workspace', '--yes')
   })
 })

@@ -26,7 +26,7 @@ describe('a learner of the lab memcached', () => {
   it('who names takeover by mistake keeps these controllers, and is told how to get its cluster', async () => {
     const stderr = expect.stringContaining(' goto takeover')
     expect(await quorate(['solve', 'takeover'])).toMatchObject({ code: 2, stderr })
-    expect(await quorate(['check', 'memcached', 'takeover'])).toMatchObject({ code: 1, stderr })
+    expect(await quorate(['check', 'memcached', 'takeover'])).toMatchObject({ code: 2, stderr })
   })
 
   it('who only installs it sees why the others are refused, with evidence and where to look', async () => {

@@ -2,7 +2,7 @@ import { callError, exitCodeOf } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import type { SolveEnd } from '../../lab/rollback/solve-lab.ts'
-import { openStudy, requireOpenableLab, requireSolution, requireTask } from '../../lab/study/study.ts'
+import { openStudy, requireLabAtHand, requireOpenableLab, requireSolution, requireTask } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
@@ -37,7 +37,8 @@ export const run: CommandHandler<[string, string | undefined, { readonly fromSta
 ) => {
   const texts = context.messages.cli.solve
   const before = await openStudy(context.home, context.courseFolder)
-  const lab = requireOpenableLab(before, labId)
+  // A mistyped name must not build a workspace, and take the points of its lab for good.
+  const lab = (fromStart ? requireOpenableLab : requireLabAtHand)(before, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   requireSolution(before, lab.id)
   const only = task && requireTask(lab, task).id

@@ -84,7 +84,7 @@ export const gradePlan = async <T>(
     // A new hand-in has said this with its estimate.
     if (handIn === undefined || handIn.resumed)
       for (const text of (await findHostWarnings(open, labs, messages)).lines) listener.warnOfHost(text)
-    listener.remark(messages.grade.grading({ labs: plan.labs.length }))
+    listener.remark(messages.grade.grading({ labs: new Set([...plan.labs, ...labs]).size }))
     if (savesState(stops, open.record.workspace)) listener.remark(messages.grade.keeping)
     return tourWorkspaces(open, {
       plan,

@@ -37,7 +37,7 @@ export const challenge = {
   price: (percent: number) =>
     `Help is counted${percent > 0 ? `, and costs ${percent} % of the points` : ''}. This run is then not "passed alone".`,
   lostBy: {
-    checks: 'a challenge is not passed yet',
+    checks: 'checks of a challenge have not passed, or only late or with help',
     evidence: 'a challenge has no evidence for the checks of this course'
   },
   preparing: 'Saving your work, and preparing the controllers for the challenge',

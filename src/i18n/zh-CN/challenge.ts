@@ -32,7 +32,10 @@ export const challenge = {
     `${p.lab} 的${kinds[p.kind]}挑战已保留。如要继续：quorate challenge ${p.lab}${p.kind === 'repair' ? ' --repair' : ''}`,
   price: (percent: number) =>
     `求助会计入次数${percent > 0 ? `，并扣除 ${percent}% 的分数` : ''}，这一次就不算“独立通过”。`,
-  lostBy: { checks: '有挑战尚未通过', evidence: '有挑战缺少本课程的检查所需的证据' },
+  lostBy: {
+    checks: '挑战中有检查没有通过，或者求助之后、逾期之后才通过',
+    evidence: '有挑战缺少本课程的检查所需的证据'
+  },
   preparing: '正在保存你的工作，并为挑战准备控制节点',
   steps: { 'make-mistakes': '正在制造错误' },
   begun: {

@@ -7,7 +7,7 @@ import { nodeNames } from '../../../src/common/topology.ts'
 import { openEngine } from '../../../src/engine/open.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { readPending } from '../../../src/lab/store/pending.ts'
-import { identityOf, readRecord } from '../../../src/lab/store/record.ts'
+import { identityOf, listAllSnapshots, readRecord } from '../../../src/lab/store/record.ts'
 import { quorate } from '../../dev/program.ts'
 import { crashAt, crashOf, fullPoints, work } from './crash.ts'
 
@@ -37,7 +37,7 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
     await onAll('test -e /root/homework; systemctl is-active worker')
     const record = await readRecord(home)
     if (record === undefined) throw new Error('no lab')
-    expect([record.snapshots.map(({ name }) => name), record.homework, await readPending(home)]).toEqual([
+    expect([record.snapshots.map(({ name }) => name), record.returnTo, await readPending(home)]).toEqual([
       snapshots,
       undefined,
       undefined
@@ -47,7 +47,7 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
       controllers.close()
     )
     expect(keys.map((own) => own.toSorted())).toEqual(
-      nodeNames.map(() => record.snapshots.map(({ key }) => key).sort())
+      nodeNames.map(() => [...new Set(listAllSnapshots(record).map(({ key }) => key))].sort())
     )
   }
   const snapshotNames = async () => (await readRecord(home))?.snapshots.map(({ name }) => name) ?? []
@@ -74,9 +74,9 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
       await onAll(`test ! -e /root/homework\n${work}`)
       const end = await crash(['exam', 'end'], endAt)
       await run(['exam', 'end'])
-      await expectHomework([...before, `${id}/end`])
+      await expectHomework(before)
       expect(JSON.parse(await succeed(...submit(id)))).toMatchObject({ credit: fullPoints })
-      await succeed('snapshot', 'delete', `${id}/end`)
+      await succeed('snapshot', 'delete', id, '--workspace')
       await expectHomework(before)
       return { begin, end }
     }

@@ -1,0 +1,145 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it, vi } from 'vitest'
+import { reportLabs } from '../../src/check/report.ts'
+import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import { countFiles } from '../../src/class/grade-learner.ts'
+import { summarizeLearner } from '../../src/class/room/standing.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { drawCause } from '../../src/drill/judge/draw.ts'
+import { hashRecording } from '../../src/drill/judge/recording.ts'
+import { writeRecording } from '../../src/drill/run/recordings.ts'
+import { labOf } from '../../src/grade/finding.ts'
+import { compare } from '../../src/grade/gradebook/compare.ts'
+import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
+import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
+import { sumGrade } from '../../src/grade/hand-in/examine.ts'
+import { sealSubmission } from '../../src/grade/hand-in/hand-in.ts'
+import { planGrading } from '../../src/grade/hand-in/plan.ts'
+import { feedbackPage } from '../../src/grade/report/feedback.ts'
+import { packResult } from '../../src/grade/report/packed.ts'
+import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
+import type { GradingContext } from '../../src/grade/scoring/regrade.ts'
+import { regrade } from '../../src/grade/scoring/regrade.ts'
+import type { OpenedSubmission } from '../../src/grade/submission/seal.ts'
+import { unseal } from '../../src/grade/submission/seal.ts'
+import { splitByWorkspace } from '../../src/grade/submission/submission.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import type { Home } from '../../src/lab/store/home.ts'
+import { appendJournal, parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
+import { readLearner } from '../../src/lab/store/learner.ts'
+import { openStudy } from '../../src/lab/study/study.ts'
+import { gradedParts } from '../../src/score/parts.ts'
+import { sumPresentTotal, sumTotal } from '../../src/score/total.ts'
+import { folderWith } from '../dev/folder.ts'
+import { drillNamed, judged, recorded } from '../drill/recorded.ts'
+import { homeInTerm, term } from './homes.ts'
+
+const courseFolder = join(term, 'course')
+const language = { messages: en, locale: 'en' } as const
+
+const nodes = ['controller1', 'controller2', 'controller3'] as const
+const recording = recorded('no-primary.newest-first', {
+  answer: { isWrong: true, system: 'galera', cause: 'no-primary', nodes: [...nodes] }
+})
+
+/** Adds a real run of the drill to the homework, after its practice run. Runs that were broken off lead to its cause. */
+const addDrill = async (home: Home) => {
+  const drill = drillNamed(recording.drill)
+  const { seed } = await readLearner(home)
+  const attempt = [...Array(50).keys()].find(
+    (one) => one > 0 && drawCause(drill, { seed, attempt: one }).id === recording.cause
+  )!
+  const begun = (run: string) => ({ event: 'drill-begun', drill: drill.id, run, isPractice: false }) as const
+  const ended = (run: string, digest: string) =>
+    ({ event: 'drill-ended', drill: drill.id, run, score: judged(recording).total, digest }) as const
+  const brokenOff = Array.from({ length: attempt - 1 }, (_, index) => begun(`broken-${index}`))
+  await writeRecording(home, recording)
+  await appendJournal(
+    home,
+    begun('practice'),
+    ended('practice', ''),
+    ...brokenOff,
+    begun(recording.run),
+    ended(recording.run, hashRecording(recording))
+  )
+}
+
+/** The home of a stage, in which the drill was done before the exam began. */
+const homeWithDrill = async (stage: 'before' | 'during' | 'after') => {
+  const home = homeInTerm(stage)
+  const later = (await readAllLines(home)).slice((await readAllLines(homeInTerm('before'))).length)
+  writeFileSync(home.journal, readFileSync(join(term, 'before', 'journal.jsonl')))
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse((await readAllLines(home)).at(-1)!.at) })
+  await addDrill(home)
+  vi.useRealTimers()
+  await appendJournal(home, ...later.map(({ previous: _, ...line }) => line))
+  return home
+}
+
+/** Hands in again, with the output that the controllers really gave at that stage. */
+const handIn = async (home: Home, stage: 'before' | 'after', grading: GradingContext) => {
+  const opened = unseal(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
+  const { report, at } = await regrade(opened, grading)
+  const plan = await planGrading({ home, courseFolder }, [])
+  const results = plan.stops.map((stop) => {
+    const ids = stop.labs.map(({ id }) => id)
+    const own = splitByWorkspace(opened.submission).find(({ labs }) => labs.includes(ids[0]!))!
+    const experiments = own.experiments.filter(({ check }) => ids.includes(labOf(check)))
+    return {
+      ...stop,
+      at,
+      report: reportLabs(
+        report.labs.filter(({ id }) => ids.includes(id)),
+        0
+      ),
+      evidence: { ...own, experiments }
+    }
+  })
+  const { grade, sealed } = await sealSubmission(home, plan, results, 's2')
+  const file = join(folderWith({}), 's2.quorate')
+  writeFileSync(file, sealed)
+  return { file, total: sumGrade(plan, grade) }
+}
+
+const onScreens = async (home: Home) => {
+  const { whole, seed } = await openStudy(home, courseFolder)
+  const { total } = summarizeLearner(whole.course, parseJournal(await readJournalText(home)).lines, { seed })
+  return [sumPresentTotal(whole), { credit: total?.reached, possible: total?.possible }]
+}
+
+describe('a course with labs, a drill, challenges and an exam', () => {
+  it.each([
+    ['before', 123.5],
+    ['after', 128.5]
+  ] as const)(
+    'has one total %s the exam: in the UI, the room, a hand-in, a class, the gradebook and the feedback',
+    async (stage, credit) => {
+      const home = await homeWithDrill(stage)
+      const grading = { ...(await loadGradingContext(home, courseFolder, en, 'en')), now: Infinity }
+      const { file, total } = await handIn(home, stage, grading)
+      const parts = gradedParts(grading.course, language)
+      const graded = packResult(await gradeSubmission(file, grading), grading, false)
+      const [row] = buildGradebook(compare([graded]), undefined, { parts, adjustments: [] }).rows
+      const totals = [...(await onScreens(home)), total, (await countFiles([file], [], grading)).total, row?.grade]
+      for (const shown of totals) expect(shown).toMatchObject({ credit, possible: 506 })
+      const page = feedbackPage(row!, { ...language, course: grading.course, parts, at: row!.submittedAt! })
+      expect(page).toContain(en.grade.of({ credit, possible: 506 }))
+    }
+  )
+
+  it('has the same maximum during the exam, and the homework keeps its points', async () => {
+    expect(await onScreens(await homeWithDrill('during'))).toEqual(Array(2).fill({ credit: 128.5, possible: 506 }))
+  })
+
+  it.each([
+    ['is held', 'midterm', '[memcached]'],
+    ['has labs that a desk does not get', undefined, '[power], taught: false']
+  ])('has the same maximum on a desk while the exam %s', async (_, held, labs) => {
+    const text = readFileSync(join(courseFolder, 'course.yaml'), 'utf8').replace('labs: [ntp]', `labs: ${labs}`)
+    const course = await loadCourse(folderWith({ 'course.yaml': text }))
+    const onDesk = await loadCourse(await courseForDesks(homeInTerm('before'), course, held))
+    expect(onDesk.folder).not.toBe(course.folder)
+    expect(sumTotal(onDesk, () => 0)).toEqual(sumTotal(course, () => 0))
+  })
+})

@@ -1,0 +1,128 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { readBackup } from '../../src/backup/file.ts'
+import { planImport } from '../../src/backup/plan.ts'
+import { summarizeLearner } from '../../src/class/room/standing.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { heaviest } from '../../src/grade/finding.ts'
+import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
+import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { revealMistakes } from '../../src/lab/challenge/text.ts'
+import { isRollbackDue } from '../../src/lab/snapshots/rollback.ts'
+import { findReturnPoint } from '../../src/lab/snapshots/snapshot-names.ts'
+import { earlierFile } from '../../src/lab/store/earlier.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
+import { readProgressFiles, writeProgressFiles } from '../../src/lab/store/progress-files.ts'
+import { findSnapshotsOf, listAllSnapshots, readRecord } from '../../src/lab/store/record.ts'
+import { summarizeWorkspaces } from '../../src/lab/study/overview.ts'
+import { openStudy } from '../../src/lab/study/study.ts'
+import { upgradeHome, upgradeRecord } from '../../src/lab/workspace/upgrade-home.ts'
+import { sumPresentTotal } from '../../src/score/total.ts'
+import { folderWith } from '../dev/folder.ts'
+import { copyHome, released } from './homes.ts'
+
+const homes = join(released, 'homes-0.9.0')
+const course = join(homes, 'course')
+
+const upgraded = async (name: string) => {
+  const home = copyHome(join(homes, name))
+  const old = (await readRecord(home))!
+  await upgradeHome(home, course)
+  return { home, old, record: (await readRecord(home))!, study: await openStudy(home, course) }
+}
+
+describe.each([
+  ['after-power', 'course', ['power']],
+  ['in-power', 'power', ['course']],
+  ['in-exam', 'midterm', ['course', 'power']],
+  ['after-exam', 'course', ['midterm', 'power']],
+  ['in-challenge', 'memcached.repair', ['course', 'midterm', 'power']]
+])('the home %s of version 0.9.0', (name, open, others) => {
+  it('opens in the workspace that was on its controllers, with each other one saved', async () => {
+    const { study, record } = await upgraded(name)
+    const [first, ...saved] = summarizeWorkspaces(study).map((workspace) => workspace.name)
+    expect([first, saved.toSorted()]).toEqual([open, others])
+    for (const { snapshots } of record.parked) expect(findReturnPoint(snapshots)).toBeDefined()
+    expect(isRollbackDue(record)).toBe(false)
+  })
+
+  it('keeps every snapshot', async () => {
+    const { old, record } = await upgraded(name)
+    const keys = (snapshots: readonly { key: string }[]) => new Set(snapshots.map(({ key }) => key))
+    expect(keys(listAllSnapshots(record))).toEqual(keys([...old.snapshots, ...(old.homework ?? [])]))
+    expect(record.solvedForRepairs).toEqual(old.solvedForRepairs)
+  })
+
+  it('has the points of its lab and of its passed build, on the desk and in the room', async () => {
+    const { home, study } = await upgraded(name)
+    expect(study.whole.progress.get('memcached')?.pointsNow).toBe(24)
+    expect(sumPresentTotal(study.whole).credit).toBe(84)
+    const standing = summarizeLearner(study.whole.course, parseJournal(await readJournalText(home)).lines)
+    expect(standing.total?.reached).toBe(84)
+  })
+
+  it('is upgraded only once, and keeps the hashes of its journal', async () => {
+    const { home } = await upgraded(name)
+    const read = () => [home.record, home.journal].map((file) => readFileSync(file, 'utf8'))
+    const before = read()
+    await upgradeHome(home, course)
+    expect(read()).toEqual(before)
+    expect(parseJournal(await readJournalText(home)).brokenAt).toBeUndefined()
+  })
+})
+
+it('the cluster that a standalone lab has replaced is the one that the course goes on with', async () => {
+  const { old, record } = await upgraded('in-power')
+  const saved = old.snapshots.find(({ name }) => name === 'before-power')
+  const own = findSnapshotsOf(record, 'course')
+  expect(findReturnPoint(own)?.key).toBe(saved?.key)
+  expect(own).toContainEqual(saved)
+})
+
+it('a cluster of a standalone lab on which the learner went on with the course stays that of the course', async () => {
+  const home = copyHome(join(homes, 'in-power'))
+  const line = {
+    event: 'checked',
+    lab: 'ntp',
+    outcome: 'fail',
+    points: 1,
+    possible: 9,
+    checks: { running: 'pass' }
+  } as const
+  const lines = [...(await readAllLines(home)), { ...line, at: new Date().toISOString(), previous: '' }]
+  const { record } = upgradeRecord(await loadCourse(course), (await readRecord(home))!, lines)
+  expect(record).toMatchObject({ workspace: 'course', parked: [] })
+})
+
+it('the setups of the homework stay out of an exam that runs', async () => {
+  const { home } = await upgraded('in-exam')
+  expect([earlierFile(home, 'course'), earlierFile(home, 'exam/midterm')].map(existsSync)).toEqual([true, false])
+})
+
+it('a repair that runs still knows its mistake', async () => {
+  const { challenge: run, current, values } = (await upgraded('in-challenge')).study
+  expect(await revealMistakes(current, run!, values, { locale: 'en', messages: en })).toHaveLength(1)
+})
+
+it('a challenge in a submission of version 0.9.0 keeps its points, with a note that it has no evidence', async () => {
+  const grading = await loadGradingContext(homeOf({ QUORATE_HOME: folderWith({}) }), course, en, 'en')
+  const result = await gradeSubmission(join(released, 'submission-0.9.0.quorate'), {
+    ...grading,
+    now: Date.UTC(2030, 0)
+  })
+  const { grade, findings } = result.kind === 'graded' ? result.regraded : expect.fail()
+  expect(grade.credit).toBe(84)
+  expect(findings).toContainEqual({ code: 'no-evidence', checks: ['challenges.memcached.build'] })
+  expect(heaviest(findings)).toBe('note')
+})
+
+it('a backup of version 0.9.0 joins a home that is inside a challenge, and leaves that challenge as it is', async () => {
+  const { home, record, study } = await upgraded('in-challenge')
+  const { files } = await readBackup(join(released, 'backup-0.9.0.quorate-backup'))
+  await writeProgressFiles(home, planImport(await readProgressFiles(home), files, record.id).after)
+  const after = await openStudy(home, course)
+  expect([after.challenge, sumPresentTotal(after.whole)]).toEqual([study.challenge, sumPresentTotal(study.whole)])
+})
