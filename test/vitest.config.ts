@@ -66,7 +66,7 @@ const withoutControllers = {
     QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
   },
   globalSetup: ['test/dev/course-cache.setup.ts'],
-  setupFiles: ['test/dev/low-priority.setup.ts', 'test/dev/seed.setup.ts'],
+  setupFiles: ['test/dev/low-priority.setup.ts', 'test/dev/seed.setup.ts', 'test/dev/environment.setup.ts'],
   unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
