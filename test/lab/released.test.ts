@@ -216,6 +216,7 @@ it('every format that was released has a sample', async () => {
     'submission-0.9.0.quorate',
     'submission-1-solved.quorate',
     'submission-1-unchecked.quorate',
-    'submission-1.quorate'
+    'submission-1.quorate',
+    'term-0.10.0'
   ])
 })
