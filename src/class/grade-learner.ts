@@ -6,11 +6,9 @@ import type { Adjustment, Finding } from '../grade/finding.ts'
 import { allowanceOf, givenCredit } from '../grade/gradebook/adjustments.ts'
 import { findCounted } from '../grade/gradebook/counted.ts'
 import { gradeSubmission } from '../grade/gradebook/intake.ts'
-import type { ExaminedStop } from '../grade/hand-in/examine.ts'
-import { noteExamined } from '../grade/hand-in/examine.ts'
+import { type ExaminedStop, noteExamined } from '../grade/hand-in/examine.ts'
 import { examineStop } from '../grade/hand-in/hand-in.ts'
-import type { GradingPlan, Stop } from '../grade/hand-in/plan.ts'
-import { planGrading } from '../grade/hand-in/plan.ts'
+import { type GradingPlan, planGrading, type Stop } from '../grade/hand-in/plan.ts'
 import type { CheckOptions } from '../grade/hand-in/run-all-checks.ts'
 import type { GradingContext } from '../grade/scoring/regrade.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -40,7 +38,7 @@ const planCopy = async (home: Home, { seed }: Learner, { courseFolder, ids }: Le
   const record = await readRecord(home).catch(() => undefined)
   await writeRecord(home, { ...(record ?? newRecord('lxd', deskPrefix)), prefix: deskPrefix })
   await upgradeHome(home, courseFolder)
-  return planGrading({ home, courseFolder }, ids)
+  return planGrading({ home, courseFolder, isInClass: true }, ids)
 }
 
 export const gradeHomework = async <T>(

@@ -67,7 +67,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   tui: {
     job: 'opens the terminal UI and its screens',
-    imports: ['tui', 'drill', 'lab', 'check', 'course', 'probe', 'engine', 'process', 'markdown', 'terminal']
+    imports: ['tui', 'drill', 'lab', 'score', 'check', 'course', 'probe', 'engine', 'process', 'markdown', 'terminal']
   },
   'tui/class': {
     job: "shows the room of a class, and a learner's screen",
@@ -200,10 +200,10 @@ export const layers: Readonly<Record<string, Layer>> = {
       'process'
     ]
   },
-  'lab/exam': { job: 'begins and ends an exam', imports: [...ofWork, 'lab/workspace', 'lab/solving'] },
+  'lab/exam': { job: 'begins and ends an exam', imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/solving'] },
   'lab/challenge': {
     job: 'begins a challenge, and says its result',
-    imports: [...ofWork, 'lab/workspace', 'lab/checking', 'lab/solving']
+    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/checking', 'lab/solving']
   },
   'lab/workspace': {
     job: 'puts another workspace on the controllers',
@@ -211,7 +211,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/checking': {
     job: 'runs checks on the controllers, and records their results',
-    imports: [...ofWork, 'check', 'engine']
+    imports: [...ofWork, 'lab/experiment/runner.ts', 'check', 'engine']
   },
   'lab/explaining': {
     job: "collects the evidence of a learner's failed checks",
@@ -245,7 +245,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/snapshots': {
     job: 'keeps and restores snapshots',
-    imports: ['lab/experiment', 'lab/inspect', 'lab/store', 'engine']
+    imports: ['lab/experiment', 'lab/inspect', 'lab/store', 'course/challenge/kinds.ts', 'engine']
   },
   'lab/inspect': {
     job: 'reads the state of controllers',

@@ -2,13 +2,9 @@
 
 import { nameOfChallenge } from '../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../course/course.ts'
-import type { ChallengeRun } from '../lab/store/challenges.ts'
-import { listChallengeRuns } from '../lab/store/challenges.ts'
-import type { Credit } from './grade.ts'
+import { type ChallengeRun, listChallengeRuns } from '../lab/store/challenges.ts'
+import { type Credit, challengesPart } from './grade.ts'
 import { type CreditRules, creditOf, hundredths, reductionsOf } from './reductions.ts'
-
-/** In a grade, the challenges that have points stand together like one more lab, under this id. */
-export const challengesPart = 'challenges'
 
 /** The points that the course gives, by the name of the challenge. */
 export const pointsOfChallenges = ({ file }: Pick<Course, 'file'>): readonly (readonly [string, number])[] =>

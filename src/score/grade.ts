@@ -1,12 +1,14 @@
 import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
-import { challengesPart } from './challenges.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 import { countPoints, latest } from './points.ts'
 import { isRightAnswer } from './recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from './reductions.ts'
 import { listForfeitedTasks } from './solved.ts'
+
+/** In a grade, the challenges that have points stand together like one more lab, under this id. */
+export const challengesPart = 'challenges'
 
 /** The result of a question. The first answer counts. */
 export type AnswerOutcome = 'right' | 'wrong' | 'unanswered'

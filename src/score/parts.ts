@@ -1,8 +1,9 @@
 import type { Course } from '../course/course.ts'
 import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../course/grading/exam.ts'
 import type { Language } from '../i18n/messages.ts'
-import { challengesPart, pointsOfChallenges } from './challenges.ts'
+import { pointsOfChallenges } from './challenges.ts'
 import { drillsPart } from './drills.ts'
+import { challengesPart } from './grade.ts'
 
 /** A column of a table of grades: a lab, all drills together, or all challenges. */
 export interface GradedPart {

@@ -3,8 +3,7 @@ import { mapNodes } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { listDeletable, withoutFinished } from '../../src/lab/snapshots/room.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import type { LabRecord, SnapshotRecord } from '../../src/lab/store/record.ts'
-import { newRecord } from '../../src/lab/store/record.ts'
+import { type LabRecord, newRecord, type SnapshotRecord } from '../../src/lab/store/record.ts'
 
 const machines = mapNodes((hostName) => ({ machineId: '', hostName, services: [], health: {} }))
 

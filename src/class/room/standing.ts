@@ -8,8 +8,7 @@ import type { Briefing } from '../../lab/store/classroom.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
 import { courseWorkspace, isHomeworkId } from '../../lab/store/workspace-id.ts'
-import type { Study, StudySources } from '../../lab/study/build-study.ts'
-import { buildStudy } from '../../lab/study/build-study.ts'
+import { buildStudy, type Study, type StudySources } from '../../lab/study/build-study.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 
 /** As the learner's desk counts them. In an exam, only checks have points: nobody judges answers before the grade. */

@@ -11,8 +11,12 @@ import { type CourseLab, isBehaviour, isOfQuestions, isOptional } from '../../co
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
-import type { CheckedRun, LearnerChecks, LearnerRunOptions } from '../../lab/actions/check.ts'
-import { openLearnerChecks } from '../../lab/actions/check.ts'
+import {
+  type CheckedRun,
+  type LearnerChecks,
+  type LearnerRunOptions,
+  openLearnerChecks
+} from '../../lab/actions/check.ts'
 import { requireHelp, takeHelp } from '../../lab/actions/help.ts'
 import { watchChecks } from '../../lab/actions/watch.ts'
 import { forLearner } from '../../lab/checking/checker.ts'

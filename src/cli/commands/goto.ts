@@ -2,14 +2,7 @@ import { callError } from '../../common/errors.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import type { StartKind } from '../../lab/rollback/way-to-start.ts'
 import { labToResumeForFree } from '../../lab/study/resume.ts'
-import {
-  findSwitchFor,
-  isLabAtHand,
-  noteOpened,
-  openStudy,
-  requireOpenableLab,
-  type Study
-} from '../../lab/study/study.ts'
+import { findSwitchFor, noteOpened, openStudy, requireOpenableLab, type Study } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'
@@ -34,9 +27,10 @@ export const bringTo = async (context: CliContext, before: Study, id: string, ho
   const texts = context.messages.cli.goto
   const lab = requireOpenableLab(before, id)
   // `reset` is about the work that the learner sees, which may be a challenge.
-  const study = how === 'reset' && isLabAtHand(before, lab) ? before : await switchForLab(context, before, lab)
+  const study =
+    how === 'reset' && before.challenge?.lab === id ? before : await switchForLab(context, before, lab, true)
   const { timeline, current } = study
-  const isNew = findSwitchFor(before, lab)?.isNew === true
+  const isNew = findSwitchFor(before, lab, true)?.isNew === true
   const isWhereLeft = timeline.present.labs[id] !== undefined || current.id === id
   if (study !== before && (isNew || (how !== 'reset' && isWhereLeft))) {
     await noteOpened(context.home, study, lab)

@@ -4,8 +4,7 @@ import { writeOut } from '../../common/out-file.ts'
 import { secondLookRows } from '../../failure/remark-rows.ts'
 import { weightOf } from '../../grade/finding.ts'
 import { adjustGrade, remarksOnAdjustments } from '../../grade/gradebook/adjustments.ts'
-import type { ComparedSubmission } from '../../grade/gradebook/compare.ts'
-import { studentOf } from '../../grade/gradebook/compare.ts'
+import { type ComparedSubmission, studentOf } from '../../grade/gradebook/compare.ts'
 import { findCounted } from '../../grade/gradebook/counted.ts'
 import { weighFindings } from '../../grade/gradebook/held-back.ts'
 import { type Inputs, withInputs } from '../../grade/gradebook/inputs.ts'
@@ -129,10 +128,15 @@ const printJson = async (context: CliContext, { judged, exceptions, inputs }: Re
     }))
     const { createdAt, secondLook } = submission.kind === 'graded' ? submission.regraded : {}
     const grade = documentOf(submission, exceptions, 'course')
-    const { files, experiments } = (context.verbose && grade && readSubmission(file, await inputs.read(file))) || {}
+    const {
+      files,
+      experiments,
+      workspaces: others
+    } = (context.verbose && grade && readSubmission(file, await inputs.read(file))) || {}
+    const workspaces = others?.map((workspace) => ({ labs: workspace.labs, files: workspace.files }))
     await context.printParts([
       index === 0 ? '' : ',',
-      JSON.stringify({ file, fileId, findings, createdAt, files, experiments, grade, secondLook })
+      JSON.stringify({ file, fileId, findings, createdAt, files, workspaces, experiments, grade, secondLook })
     ])
   }
   await context.printParts([`],"proof":${JSON.stringify(words.proof)}}\n`])

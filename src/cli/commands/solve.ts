@@ -42,7 +42,7 @@ export const run: CommandHandler<[string, string | undefined, { readonly fromSta
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   requireSolution(before, lab.id)
   const only = task && requireTask(lab, task).id
-  const study = await switchForLab(context, before, lab)
+  const study = await switchForLab(context, before, lab, fromStart)
   const result = await askAndChange(context, { kind: 'solve', lab: lab.id, task: only, fromStart })
   if (result?.solution === undefined) return 1
   const { solved, end } = result.solution

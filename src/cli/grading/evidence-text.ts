@@ -28,7 +28,16 @@ export const evidenceText = async (
     '',
     context.paint('strong', stripControl(text).replace(/\s/g, ' '))
   ]
-  const files = nodeNames.flatMap((node) => submission.files[node].map((own) => ({ ...own, node })))
+  const { workspaces = [] } = submission
+  const files = [submission, ...workspaces].flatMap((workspace, index) =>
+    nodeNames.flatMap((node) =>
+      workspace.files[node].map(({ path, text }) => ({
+        node,
+        text,
+        path: index === 0 ? path : `${path} (${workspace.labs.join(', ')})`
+      }))
+    )
+  )
   return [
     ...heading(words.checks),
     checkText(context, result.regraded.report, gradedLabs(grading.course), result.regraded.values),

@@ -3,8 +3,12 @@
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { uncheckedIn } from '../../grade/finding.ts'
-import type { GradeListener, HandInOrder, WrittenSubmission } from '../../grade/hand-in/hand-in.ts'
-import { handInWork } from '../../grade/hand-in/hand-in.ts'
+import {
+  type GradeListener,
+  type HandInOrder,
+  handInWork,
+  type WrittenSubmission
+} from '../../grade/hand-in/hand-in.ts'
 import { describeLostPoints } from '../../grade/hand-in/lost-points.ts'
 import { outbox } from '../../vm/route.ts'
 import type { CliContext } from '../context.ts'

@@ -12,14 +12,19 @@ export const tellSolving =
     remark(messages.cli.goto.solving(lab.id, task))
 
 /** Opens the workspace of a lab, unless it is open. A switch loses nothing, so it needs no question. @returns the study there */
-export const switchForLab = async (context: CliContext, study: Study, lab: CourseLab): Promise<Study> => {
-  const target = findSwitchFor(study, lab)
+export const switchForLab = async (
+  context: CliContext,
+  study: Study,
+  lab: CourseLab,
+  goesToStart = false
+): Promise<Study> => {
+  const target = findSwitchFor(study, lab, goesToStart)
   if (target === undefined) return study
   const words = context.messages.workspace
   const left = words.name(study.workspace)
   context.remark(target.isNew ? words.building({ left, lab: lab.id }) : words.switching({ left, lab: lab.id }))
   const { switchToLab } = await import('../../lab/workspace/open-lab.ts')
-  await switchToLab(context.lab, lab.id, context.job, tellSolving(context))
+  await switchToLab(context.lab, lab.id, context.job, tellSolving(context), goesToStart)
   const there = await openStudy(context.home, context.courseFolder)
   for (const line of describeWorkspaces(there, context.messages)) context.remark(line)
   return there

@@ -1,7 +1,6 @@
 // What a learner should know before a hand-in.
 
-import type { Plan } from '../../check/plan/plan.ts'
-import { planExperiments } from '../../check/plan/plan.ts'
+import { type Plan, planExperiments } from '../../check/plan/plan.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportLabs } from '../../check/report.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
@@ -10,8 +9,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { estimateGrade, readDurations } from '../../lab/experiment/durations.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { challengesPart } from '../../score/challenges.ts'
-import type { LabGrade } from '../../score/grade.ts'
+import { challengesPart, type LabGrade } from '../../score/grade.ts'
 import type { LabProgress } from '../../score/progress.ts'
 import { hundredths } from '../../score/reductions.ts'
 import { sumPresentTotal } from '../../score/total.ts'

@@ -2,22 +2,20 @@
 
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
-import { isOfQuestions } from '../../course/course.ts'
+import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
 import type { LabContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
-import type { Study } from '../../lab/study/build-study.ts'
-import { buildStudy } from '../../lab/study/build-study.ts'
+import { buildStudy, type Study } from '../../lab/study/build-study.ts'
 import { closedLabs } from '../../lab/study/schedule.ts'
 import { readStudySources, requireCourseLab, requireFreedomToLeave } from '../../lab/study/study.ts'
-import type { Workspace } from '../../lab/study/workspace.ts'
-import { findWorkspaceOfLab } from '../../lab/study/workspace.ts'
-import { challengesPart, gradesChallenges, pointsOfChallenges } from '../../score/challenges.ts'
+import { findWorkspaceOfLab, type Workspace } from '../../lab/study/workspace.ts'
+import { gradesChallenges, pointsOfChallenges } from '../../score/challenges.ts'
 import { drillsPart } from '../../score/drills.ts'
+import { challengesPart } from '../../score/grade.ts'
 
 /**
  * The labs to grade: the named ones, or all that count, without exams and labs that have not opened yet.
@@ -99,7 +97,11 @@ const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, cour
  * @throws call errors where an exam runs, or a part cannot be graded
  */
 export const planGrading = async (
-  { home, courseFolder }: Pick<LabContext, 'home' | 'courseFolder'>,
+  {
+    home,
+    courseFolder,
+    isInClass = isInDesk()
+  }: Pick<LabContext, 'home' | 'courseFolder'> & { readonly isInClass?: boolean },
   ids: readonly string[],
   now?: number
 ): Promise<GradingPlan> => {
@@ -110,7 +112,11 @@ export const planGrading = async (
   const study = studyOf(courseWorkspace)
   const { course, workspaces } = study
   requireGradable(study, ids)
-  const ended = ids.length > 0 ? [] : workspaces.flatMap(({ exam }) => (exam ? exam.id : []))
+  // In a class, an exam is graded only from the instructor's copy: a learner could name any snapshot as its end.
+  const ended =
+    ids.length > 0 || isInClass
+      ? []
+      : workspaces.flatMap(({ exam }) => (exam && study.attempts.has(exam.id) ? exam.id : []))
   const labs = [...labsToGrade(study, ids, now), ...gradedLabs(course).filter(({ id }) => ended.includes(id))]
   const hasChallenges = gradesChallenges(course, ids)
   const workspaceOf = ({ id }: CourseLab): string | undefined =>

@@ -16,8 +16,7 @@ import { redact } from '../../secrets/redact.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
-import type { ExaminedStop } from './examine.ts'
-import { joinReports, readEvidenceToHandIn, unexamined } from './examine.ts'
+import { type ExaminedStop, joinReports, readEvidenceToHandIn, unexamined } from './examine.ts'
 import type { GradingPlan } from './plan.ts'
 
 export interface SubmissionParts {

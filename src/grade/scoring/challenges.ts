@@ -1,24 +1,25 @@
 // Judges the evidence of challenges with the checks of the course at hand, whichever course the learner had.
 
-import type { Judgement } from '../../check/evaluate.ts'
-import { evaluate } from '../../check/evaluate.ts'
-import type { ExperimentEnd } from '../../check/experiment.ts'
-import { stepsToRun } from '../../check/experiment.ts'
+import { evaluate, type Judgement } from '../../check/evaluate.ts'
+import { type ExperimentEnd, stepsToRun } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
-import { factChecksOf, isBehaviour } from '../../course/course.ts'
+import { type Course, type CourseLab, factChecksOf, isBehaviour } from '../../course/course.ts'
 import type { BehaviourCheck, CheckDefinition } from '../../course/schema/check.ts'
 import { drawValues } from '../../course/variables.ts'
-import type { ChallengeResult, ChallengeRun } from '../../lab/store/challenges.ts'
-import { findBestResults, keyOfValues, listChallengeRuns } from '../../lab/store/challenges.ts'
+import {
+  type ChallengeResult,
+  type ChallengeRun,
+  findBestResults,
+  keyOfValues,
+  listChallengeRuns
+} from '../../lab/store/challenges.ts'
 import type { ChallengeEvidence } from '../../lab/store/evidence.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
-import type { JudgedRun } from '../../score/challenges.ts'
-import { challengesPart, isPassedUnrecorded, listRunsThatMayCount } from '../../score/challenges.ts'
-import type { Credit } from '../../score/grade.ts'
+import { isPassedUnrecorded, type JudgedRun, listRunsThatMayCount } from '../../score/challenges.ts'
+import { type Credit, challengesPart } from '../../score/grade.ts'
 import { countedChecks } from '../../score/work.ts'
 import type { Finding } from '../finding.ts'
 import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'

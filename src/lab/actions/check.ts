@@ -3,22 +3,20 @@
 import type { CheckReport } from '../../check/outcome.ts'
 import type { ExperimentSelection } from '../../check/plan/plan.ts'
 import type { CheckRun } from '../../check/run.ts'
+import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/locales.ts'
 import { checkForLearner } from '../checking/after-experiments.ts'
-import type { Checker } from '../checking/checker.ts'
-import { openChecker } from '../checking/checker.ts'
+import { type Checker, openChecker } from '../checking/checker.ts'
 import { noteChallengeEvidence, recordExperiments, withProbeRun } from '../checking/evidence.ts'
 import { requireRunning } from '../checking/require-running.ts'
-import type { PassedLab } from '../checking/results.ts'
-import { isOutdated, noteResults, requireSameWorkspace } from '../checking/results.ts'
+import { isOutdated, noteResults, type PassedLab, requireSameWorkspace } from '../checking/results.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
 import { openDifferenceFinder } from '../explaining/differences.ts'
 import { learnerReporterOf } from '../explaining/learner-report.ts'
 import { takeSecondLook } from '../explaining/second-look.ts'
-import type { ShellRecorder } from '../explaining/shell-record.ts'
-import { openShellRecorder } from '../explaining/shell-record.ts'
+import { openShellRecorder, type ShellRecorder } from '../explaining/shell-record.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import type { LabContext } from '../machines/session.ts'
 import { refuseDuringDrill } from '../store/drill.ts'
@@ -83,6 +81,11 @@ export const openLearnerChecks = (
     run: async (labs, { locale, waits, experiments: asked, ...options }) => {
       await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
       await requireSameWorkspace(open)
+      // A UI that has connected again may still show a lab of the workspace before.
+      const isHere = ({ id, challenge }: CourseLab): boolean =>
+        study.workspace.labs.includes(id) &&
+        study.course.labs.some((own) => own.id === id && own.challenge === challenge)
+      if (!labs.every(isHere)) throw environmentError('workspace-changed', {})
       const began = Date.now()
       let evidence: RecordedOutput = { looks: [], experiments: [] }
       const onProbeRun = (probeRun: RecordedProbeRun): void => {

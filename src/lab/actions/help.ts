@@ -1,10 +1,8 @@
 // Hints, causes and the lesson as help: what they cost, and how they are recorded. Commands and the terminal UI share this.
 
 import { callError } from '../../common/errors.ts'
-import type { HelpKind } from '../../course/challenge/kinds.ts'
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { isOfQuestions } from '../../course/course.ts'
+import { type HelpKind, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { hasMistake } from '../store/challenges.ts'
 import type { Home } from '../store/home.ts'

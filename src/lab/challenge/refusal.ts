@@ -2,10 +2,8 @@
 
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
-import type { Challenge } from '../../course/challenge/kinds.ts'
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { neededFor } from '../../course/course.ts'
+import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { Study } from '../study/build-study.ts'
 import { findRefusalToLeave, findRefusalToSolve, requireCourseLab } from '../study/study.ts'
 import type { Workspace } from '../study/workspace.ts'

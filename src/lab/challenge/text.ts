@@ -29,7 +29,7 @@ export const resultsOf = ({ whole }: Pick<Study, 'whole'>, lab: string): readonl
   findBestResults(listChallengeRuns(whole.journal).filter((run) => run.lab === lab))
 
 /** One line for the list of labs. Empty where the learner has tried no challenge of the lab. */
-export const describeResults = (results: readonly ChallengeResult[], language: Language): string => {
+const describeResults = (results: readonly ChallengeResult[], language: Language): string => {
   const words = language.messages.challenge
   return challengeKinds
     .flatMap((kind) => results.filter((result) => result.kind === kind))

@@ -5,13 +5,16 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { recordExperiment } from '../../check/recorded-experiment.ts'
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { isBehaviour, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, isBehaviour, writtenPointsOf } from '../../course/course.ts'
 import { countedChecks } from '../../score/work.ts'
-import type { runExperiments } from '../experiment/runner.ts'
+import type { RunResult } from '../experiment/runner.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
-import type { ChallengeEvidence, RecordedOutput } from '../store/evidence.ts'
-import { readChallengeEvidence, writeChallengeEvidence } from '../store/evidence.ts'
+import {
+  type ChallengeEvidence,
+  type RecordedOutput,
+  readChallengeEvidence,
+  writeChallengeEvidence
+} from '../store/evidence.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
@@ -26,9 +29,7 @@ export const withProbeRun = (
   { at, sections: [...sections], nodes }
 ]
 
-export const recordExperiments = (
-  results: Awaited<ReturnType<typeof runExperiments>>['results']
-): RecordedOutput['experiments'] =>
+export const recordExperiments = (results: RunResult['results']): RecordedOutput['experiments'] =>
   results.map(({ id, check, end, steps, wasRepeated }) => ({
     check: id,
     ...recordExperiment(end, steps),

@@ -1,6 +1,5 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
-import type { NodeName } from '../../common/topology.ts'
-import { forEachNode } from '../../common/topology.ts'
+import { forEachNode, type NodeName } from '../../common/topology.ts'
 import {
   descriptionScript,
   detailsScript,

@@ -12,8 +12,7 @@ import { readPages } from '../../course/lesson/lesson-steps.ts'
 import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
 import { remember } from '../../runtime/remember.ts'
 import type { Home } from '../store/home.ts'
-import type { Study } from '../study/study.ts'
-import { readOpenTimeline } from '../study/study.ts'
+import { readOpenTimeline, type Study } from '../study/study.ts'
 import { listTaskWork } from './task-work.ts'
 
 /** @param began when the checks began, in ms since 1970. They have not seen the work of later commands. */

@@ -11,8 +11,14 @@ import { chooseEngine } from '../../engine/open.ts'
 import { adoptedPrefix, untouched } from '../snapshots/snapshot-names.ts'
 import { type Home, homeOf } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
-import type { SnapshotRecord } from '../store/record.ts'
-import { identityOf, type LabRecord, listAllSnapshots, readRecord, recordSchema } from '../store/record.ts'
+import {
+  identityOf,
+  type LabRecord,
+  listAllSnapshots,
+  readRecord,
+  recordSchema,
+  type SnapshotRecord
+} from '../store/record.ts'
 
 /** The part of `LabContext` that finds the engine. */
 interface EngineAccess {

@@ -21,7 +21,15 @@ import { forgetEarlier } from '../store/earlier.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { type OpenLab, reread } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
-import { labToWorkOn, noteOpened, openStudy, readOpenTimeline, requireLabAtHand, type Study } from '../study/study.ts'
+import {
+  labToWorkOn,
+  noteOpened,
+  openStudy,
+  readOpenTimeline,
+  requireLabAtHand,
+  type Study,
+  wouldReplaceCourse
+} from '../study/study.ts'
 import { buildStart } from './build-start.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, goesToStart, planChange } from './plan.ts'
 import { pruneUndoPoints } from './prune.ts'
@@ -39,6 +47,7 @@ export const previewChange = async (context: LabContext, request: ChangeRequest,
     // The services of an interrupted restore may still be starting.
     if ((await readPending(home))?.action === 'restore') return { study, holds: undefined }
     const lab = 'lab' in request ? requireLabAtHand(study, request.lab) : undefined
+    if (lab && goesToStart(request) && wouldReplaceCourse(study, lab)) throw callError('other-cluster', { lab: lab.id })
     // Its scripts expect the defects that the lab starts with.
     if (request.kind === 'solve' && !request.fromStart && lab && (await lacksDefects(open, lab, job.signal)))
       throw callError('other-cluster', { lab: request.lab })

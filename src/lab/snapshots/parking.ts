@@ -1,7 +1,6 @@
 // Moves workspaces between the open place and the parked ones. Each move is one write of the record, so a kill cannot split it.
 
-import type { LabRecord, SnapshotRecord, WorkspaceLists } from '../store/record.ts'
-import { findSnapshotsOf } from '../store/record.ts'
+import { findSnapshotsOf, type LabRecord, type SnapshotRecord, type WorkspaceLists } from '../store/record.ts'
 import { courseWorkspace, isHomeworkId } from '../store/workspace-id.ts'
 import { findReturnPoint } from './snapshot-names.ts'
 

@@ -5,12 +5,10 @@ import { listLinesOf } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import type { LabRecord, SnapshotRecord } from '../store/record.ts'
-import { listWorkspaces } from '../store/record.ts'
+import { type LabRecord, listWorkspaces, type SnapshotRecord } from '../store/record.ts'
 import { courseWorkspace, parseWorkspaceId } from '../store/workspace-id.ts'
 import { withoutSnapshots, withoutWorkspace } from './parking.ts'
-import type { Milestone } from './timeline.ts'
-import { buildTimeline, isOfHomework } from './timeline.ts'
+import { buildTimeline, isOfHomework, type Milestone } from './timeline.ts'
 
 /** Whether other snapshots have at least the same result in each lab, whatever points the course gives. */
 const isCovered = ({ holds }: Milestone, others: readonly Milestone[]): boolean =>

@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
 import { nearest } from '../../text/nearest.ts'
-import type { LabRecord, SnapshotRecord, WorkspaceLists } from '../store/record.ts'
-import { findSnapshotsOf } from '../store/record.ts'
+import { findSnapshotsOf, type LabRecord, type SnapshotRecord, type WorkspaceLists } from '../store/record.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** The snapshot of the new controllers. It cannot be deleted. */

@@ -8,8 +8,7 @@ import { remember } from '../../runtime/remember.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { withRecord } from '../store/open-lab.ts'
+import { type OpenLab, withRecord } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import {
   identityOf,

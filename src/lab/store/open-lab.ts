@@ -2,8 +2,7 @@ import type { HostService } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import type { BusyProgram } from '../../engine/host-load.ts'
 import type { Home } from './home.ts'
-import type { LabRecord } from './record.ts'
-import { identityOf, readRecord, writeRecord } from './record.ts'
+import { identityOf, type LabRecord, readRecord, writeRecord } from './record.ts'
 
 export interface ServicesOfHost {
   /** Changes when the services end or start, and when the engine fails a power action. */

@@ -3,8 +3,7 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { Study } from './build-study.ts'
 import type { Closure } from './schedule.ts'
-import type { Workspace } from './workspace.ts'
-import { findLastLab } from './workspace.ts'
+import { findLastLab, type Workspace } from './workspace.ts'
 
 /** The whole course. The labs of a running exam stand in it with their points in that exam. */
 export const listWholeCourse = (study: Study): Study => {

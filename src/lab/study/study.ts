@@ -1,8 +1,7 @@
 import { isInDesk } from '../../common/desk.ts'
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { version } from '../../common/version.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
-import { isOfQuestions } from '../../course/course.ts'
+import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { hasProductionPage } from '../../course/production.ts'
@@ -16,8 +15,7 @@ import { appendJournal, readAllLines } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
-import type { Study, StudySources } from './build-study.ts'
-import { buildStudy } from './build-study.ts'
+import { buildStudy, type Study, type StudySources } from './build-study.ts'
 import { findHelpRule, findLastLab, findWorkspaceOfLab } from './workspace.ts'
 
 export type { Study }
@@ -153,14 +151,25 @@ export const requireSolution = (study: Study, lab: string): void => {
     throw help === 'none' ? callError('exam-no-help', { lab }) : callError('challenge-no-solution', {})
 }
 
-/** The workspace that has to be opened for the homework of a lab, if it is not open. */
+/** Whether the start of a lab would replace the course's cluster: an old home may have work on a standalone lab there. */
+export const wouldReplaceCourse = ({ workspace, whole }: Study, lab: CourseLab): boolean =>
+  workspace.kind === 'course' && isStandalone(whole.course, lab)
+
+/**
+ * The workspace that has to be opened for the homework of a lab, if it is not open.
+ * @param goesToStart whether the lab is to begin again
+ */
 export const findSwitchFor = (
   study: Study,
-  lab: CourseLab
+  lab: CourseLab,
+  goesToStart = false
 ): { readonly id: string; readonly isNew: boolean } | undefined => {
   // In an exam, its labs are at hand. Without controllers, there is nothing to switch.
   if (!study.workspace.rules.mayLeave || study.engine === undefined) return undefined
   const found = findWorkspaceOfLab(study.workspaces, lab.id)
-  if (found?.id === study.workspace.id) return undefined
+  if (found?.id === study.workspace.id)
+    return goesToStart && wouldReplaceCourse(study, lab)
+      ? { id: makeWorkspaceId('lab', lab.id), isNew: true }
+      : undefined
   return { id: found?.id ?? makeWorkspaceId('lab', lab.id), isNew: found === undefined }
 }

@@ -1,20 +1,15 @@
 // A workspace is one line of work on the three controllers. Exactly one is on the controllers, and each other one is a snapshot.
 
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import type { Course } from '../../course/course.ts'
-import { isStandalone } from '../../course/course.ts'
+import { type Course, isStandalone } from '../../course/course.ts'
 import { findExam, isInExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
-import type { Timeline } from '../snapshots/timeline.ts'
-import { buildTimeline } from '../snapshots/timeline.ts'
-import { listLinesOf } from '../store/attempts.ts'
-import type { ChallengeRun } from '../store/challenges.ts'
-import { findChallengeRun, keyOfValues } from '../store/challenges.ts'
+import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
+import { listLinesOf, runningAttempt } from '../store/attempts.ts'
+import { type ChallengeRun, findChallengeRun, keyOfValues } from '../store/challenges.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import type { WorkspaceLists } from '../store/record.ts'
-import { findSnapshotsOf } from '../store/record.ts'
-import type { WorkspaceKind } from '../store/workspace-id.ts'
-import { isHomeworkId, makeWorkspaceId, parseWorkspaceId } from '../store/workspace-id.ts'
+import { findSnapshotsOf, type WorkspaceLists } from '../store/record.ts'
+import { isHomeworkId, makeWorkspaceId, parseWorkspaceId, type WorkspaceKind } from '../store/workspace-id.ts'
 
 /** What a learner may do in a workspace. */
 export interface WorkspaceRules {
@@ -89,7 +84,9 @@ export const describeWorkspace = (sources: WorkspaceSources, id: string): Worksp
   if (kind === 'course') return { ...shared, name: id, labs: listLabsOfCourse(sources, timeline) }
   if (kind === 'lab') return { ...shared, labs: [name] }
   const exam = kind === 'exam' ? findExam(course, name) : undefined
-  if (exam) return { ...shared, exam, labs: exam.labs, valuesKey: exam.id }
+  // A desk can get an older journal back, beside the controllers of an exam. Nothing must hold the learner there.
+  const mayLeave = runningAttempt(sources.lines)?.exam !== name
+  if (exam) return { ...shared, rules: { ...shared.rules, mayLeave }, exam, labs: exam.labs, valuesKey: exam.id }
   const challenge = findChallengeRun(lines, id)
   return challenge
     ? {

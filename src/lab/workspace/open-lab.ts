@@ -3,14 +3,12 @@
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { topologyOf } from '../../common/topology.ts'
-import type { CourseLab } from '../../course/course.ts'
-import { isOfQuestions, neededFor } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, neededFor } from '../../course/course.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { LabContext } from '../machines/session.ts'
 import { startSnapshotName } from '../snapshots/snapshot-names.ts'
 import { providePackages } from '../solving/packages.ts'
-import type { OnSolve } from '../solving/solve.ts'
-import { makeDefects } from '../solving/solve.ts'
+import { makeDefects, type OnSolve } from '../solving/solve.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { OpenLab } from '../store/open-lab.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
@@ -46,12 +44,18 @@ const createForLab = (open: OpenLab, study: Study, lab: CourseLab, job: Job, onS
 }
 
 /** Saves the open workspace, and brings back that of a lab. A standalone lab gets its workspace at the first call. */
-export const switchToLab = (context: LabContext, id: string, job: Job, onSolve: OnSolve): Promise<void> =>
+export const switchToLab = (
+  context: LabContext,
+  id: string,
+  job: Job,
+  onSolve: OnSolve,
+  goesToStart: boolean
+): Promise<void> =>
   withSwitch(context, job, async (open) => {
     const study = await openStudy(context.home, context.courseFolder)
     requireOpenableLab(study, id)
     const lab = requireCourseLab(study.whole.course, id)
-    const target = findSwitchFor(study, lab)
+    const target = findSwitchFor(study, lab, goesToStart)
     if (target?.isNew) await createForLab(open, study, lab, job, onSolve)
     else if (target) await resumeWorkspace(open, target.id, job)
   })

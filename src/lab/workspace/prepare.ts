@@ -11,8 +11,7 @@ import { findPristine } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import { providePackages } from '../solving/packages.ts'
 import { applySolution, makeDefects, type OnSolve, runText } from '../solving/solve.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { slownessOf } from '../store/open-lab.ts'
+import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { waitFor } from '../store/wait.ts'
 
 /** Whether the engine has a snapshot that is in no list. A seat may have been moved, or built anew. */

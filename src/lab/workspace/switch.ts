@@ -3,8 +3,7 @@
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { noteOwner } from '../machines/lost.ts'
-import type { LabContext } from '../machines/session.ts'
-import { requireRecord, withLab } from '../machines/session.ts'
+import { type LabContext, requireRecord, withLab } from '../machines/session.ts'
 import { findLastHomework, withoutWorkspace } from '../snapshots/parking.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
 import { nameWorkspace } from '../snapshots/room.ts'
@@ -15,10 +14,8 @@ import { runningAttempt } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { forgetEarlier } from '../store/earlier.ts'
 import { readAllLines } from '../store/journal.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { reread, withRecord } from '../store/open-lab.ts'
-import type { SnapshotRecord } from '../store/record.ts'
-import { writeRecord } from '../store/record.ts'
+import { type OpenLab, reread, withRecord } from '../store/open-lab.ts'
+import { type SnapshotRecord, writeRecord } from '../store/record.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** Whether the open workspace is saved before the controllers get another one. A passed challenge needs no controllers. */
@@ -83,8 +80,11 @@ export const deleteWorkspace = async (open: OpenLab, id: string): Promise<OpenLa
 }
 
 /** Holds the lock of the lab during a switch. The engine is told afterwards, so that an adopted lab has its workspaces. */
-export const withSwitch = async <T>(context: LabContext, job: Job, work: (open: OpenLab) => Promise<T>): Promise<T> => {
-  const result = await withLab(context, 'to-switch', job, work)
-  await noteOwner(context)
-  return result
-}
+export const withSwitch = <T>(context: LabContext, job: Job, work: (open: OpenLab) => Promise<T>): Promise<T> =>
+  withLab(context, 'to-switch', job, async (open) => {
+    try {
+      return await work(open)
+    } finally {
+      await noteOwner(context)
+    }
+  })

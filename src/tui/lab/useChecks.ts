@@ -62,7 +62,11 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
           setState((before) => (isDeepStrictEqual(before.remarks ?? [], remarks) ? before : { ...before, remarks })),
         onDoubt: (doubtful) => setState((before) => ({ ...before, doubtful })),
         onNoted: refreshProgress,
-        onProblem: (problem) => setState(({ result }) => ({ isKeeping: false, result, problem }))
+        onProblem: (problem) => {
+          setState(({ result }) => ({ isKeeping: false, result, problem }))
+          // Another command may have opened another workspace.
+          refreshProgress()
+        }
       })
     last.current = last.current.then(watching)
     return () => stop.abort()
