@@ -345,7 +345,7 @@ describe('an instructor', () => {
   })
 
   it('is asked before ungraded work is removed, and leaves nothing on the server', async () => {
-    await desk('quorate check second')
+    await desk('quorate goto second && quorate check second')
     const asked = await instructor.run('class', 'remove')
     expect(asked).toMatchObject({ code: 2, stderr: expect.stringMatching(/not graded yet.*: ada \(.*second/) })
     const { id, learners } = JSON.parse(
