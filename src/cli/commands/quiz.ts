@@ -74,8 +74,8 @@ const questionText = (context: CliContext, { values }: Study, lab: CourseLab, qu
   ].join('\n')
 }
 
-const verdictText = ({ messages, locale, paint, columns }: CliContext, { exam }: Study, verdict: Verdict): string => {
-  if (exam !== undefined) return messages.exam.noted
+const verdictText = ({ messages, locale, paint, columns }: CliContext, study: Study, verdict: Verdict): string => {
+  if (study.workspace.rules.hidesVerdicts) return messages.exam.noted
   const texts = messages.cli.quiz
   const mark = verdict.right ? texts.right : verdict.isPartial === true ? texts.partly : texts.wrong
   const text = messages.cli.sentences([mark, ...verdict.explanations.map((explanation) => explanation[locale])])
@@ -113,7 +113,7 @@ const listQuestions = async (
         // `right` is about the first answer, which earns the points; `understood` about any answer.
         ...(answers[question.id] === undefined
           ? {}
-          : study.exam
+          : study.workspace.rules.hidesVerdicts
             ? { answered: true }
             : { right: answers[question.id], understood: understood.includes(question.id) })
       }))
@@ -156,19 +156,20 @@ const takeAnswers = async (
       if (verdict.passesLab) context.print(passedText(context, lab))
     }
   }
+  const { hidesVerdicts } = study.workspace.rules
   if (context.json) {
     context.printJson({
       lab: lab.id,
       answers: results.map(({ question, verdict }) => ({
         id: question.id,
-        ...(study.exam === undefined && { right: verdict.right, points: verdict.counts ? verdict.points : 0 }),
+        ...(!hidesVerdicts && { right: verdict.right, points: verdict.counts ? verdict.points : 0 }),
         counted: verdict.counts,
         possible: question.points,
         explanations: verdict.explanations.map((explanation) => explanation[context.locale])
       }))
     })
   }
-  return study.exam !== undefined || results.every(({ verdict }) => verdict.right) ? 0 : 1
+  return hidesVerdicts || results.every(({ verdict }) => verdict.right) ? 0 : 1
 }
 
 const passedText = ({ messages, paint }: CliContext, lab: CourseLab): string =>
@@ -186,21 +187,21 @@ const askAll = async (
   const { understood = [] } = study.progress.get(lab.id) ?? {}
   const open = questions.filter(({ id }) => !understood.includes(id))
   const asked = (open.length > 0 ? open : questions).map((question) => inOwnOrder(question, study.seed))
-  if (study.exam !== undefined) print(paint('quiet', context.messages.exam.lastCounts))
+  if (study.workspace.rules.hidesVerdicts) print(paint('quiet', context.messages.exam.lastCounts))
   else if (open.length === 0) print(paint('quiet', texts.practice))
   else if (open.length < questions.length) print(paint('quiet', texts.left(open.length, questions.length)))
   let right = 0
   let isPassedNow = false
   for (const question of asked) {
     print(questionText(context, study, lab, question))
-    if (study.exam === undefined)
+    if (!study.workspace.rules.hidesVerdicts)
       print(paint('quiet', remarkOnPoints(question, isAnswered(study, lab, question), context.messages)))
     const verdict = await askUntilUnderstood(context, study, lab, question)
     if (verdict.right) right += 1
     isPassedNow ||= verdict.passesLab
     print(`${verdictText(context, study, verdict)}\n`)
   }
-  if (study.exam !== undefined) return 0
+  if (study.workspace.rules.hidesVerdicts) return 0
   print(texts.sum(right, asked.length))
   if (right < asked.length) print(texts.onceMore)
   if (isPassedNow) print(passedText(context, lab))

@@ -90,11 +90,12 @@ export const giveAnswer = async (
 ): Promise<Given | undefined> => {
   const answer = readAnswer(question, typed)
   if (answer === undefined) return undefined
-  const { exam } = study
+  const { hidesVerdicts } = study.workspace.rules
   await requireTimeLeft(home, study)
-  const verdict: Verdict =
-    exam === undefined ? judge(question, answer, study.values) : { right: false, points: 0, explanations: [] }
-  const counts = exam !== undefined || !isAnswered(study, lab, question)
+  const verdict: Verdict = hidesVerdicts
+    ? { right: false, points: 0, explanations: [] }
+    : judge(question, answer, study.values)
+  const counts = hidesVerdicts || !isAnswered(study, lab, question)
   const original = lab.quiz.find(({ id }) => id === question.id) ?? question
   const given = {
     question: question.id,

@@ -15,8 +15,10 @@ import { isHomeworkId, makeWorkspaceId, parseWorkspaceId, type WorkspaceKind } f
 export interface WorkspaceRules {
   /** Hints, and in a challenge also the causes and the lesson. Only free help includes the reference solution. */
   readonly help: 'free' | 'counted' | 'none'
-  /** Whether a clock ends the work. Answers are then judged only afterwards. */
+  /** Whether a clock ends the work. */
   readonly hasClock: boolean
+  /** Whether the verdict on an answer is kept back. The learner can then change the answer, and the last answer counts. */
+  readonly hidesVerdicts: boolean
   /** Whether the learner may open another workspace, or hand in. */
   readonly mayLeave: boolean
   readonly hasDrills: boolean
@@ -29,6 +31,7 @@ export interface WorkspaceRules {
 const homeworkRules = {
   help: 'free',
   hasClock: false,
+  hidesVerdicts: false,
   mayLeave: true,
   showsPoints: true,
   savesMilestones: true
@@ -38,7 +41,7 @@ const rulesByKind: Readonly<Record<WorkspaceKind, WorkspaceRules>> = {
   course: { ...homeworkRules, hasDrills: true },
   lab: { ...homeworkRules, hasDrills: false },
   challenge: { ...homeworkRules, help: 'counted', hasDrills: false, showsPoints: false, savesMilestones: false },
-  exam: { ...homeworkRules, help: 'none', hasDrills: true, hasClock: true, mayLeave: false }
+  exam: { ...homeworkRules, help: 'none', hasDrills: true, hasClock: true, hidesVerdicts: true, mayLeave: false }
 }
 
 export interface Workspace {

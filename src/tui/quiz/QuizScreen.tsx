@@ -43,6 +43,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     [lab, quiz, study.seed]
   )
   const question = questions.find(({ id }) => id === quiz.question) ?? questions[0]
+  const { hidesVerdicts } = study.workspace.rules
   const progress = study.progress.get(lab.id)
   const understood = progress?.understood ?? []
   const place = { columns: size.columns, rows: size.rows - 3 - notice.length }
@@ -76,7 +77,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     const answer = answerOf(quiz, question)
     if (readAnswer(question, answer) === undefined)
       say(choices > 0 ? messages.tui.quiz.needsMark : messages.cli.quiz.needsNumber)
-    else if (quiz.isPrediction || (study.exam === undefined && isAnswered(study, lab, question))) void give()
+    else if (quiz.isPrediction || (!hidesVerdicts && isAnswered(study, lab, question))) void give()
     else
       confirmation.ask(
         messages.tui.quiz[quiz.marked.length > 1 ? 'confirmSeveral' : 'confirm'](answer),
@@ -84,7 +85,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       )
   }
   const goOn = (): void => {
-    const next = nextQuestion(questions, quiz, study.exam ? [...understood, quiz.question] : understood)
+    const next = nextQuestion(questions, quiz, hidesVerdicts ? [...understood, quiz.question] : understood)
     if (next !== undefined) {
       change({ type: 'go', question: next.id })
       return
@@ -94,7 +95,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     const right = lab.quiz.filter(({ id }) => understood.includes(id)).length
     const points = { points: progress?.pointsNow ?? 0, possible: lab.points }
     say(
-      study.exam
+      hidesVerdicts
         ? messages.exam.answered(right, lab.quiz.length)
         : messages.cli.questions.standing({ right, of: lab.quiz.length, ...points })
     )
@@ -141,7 +142,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       scope="quiz"
       title={messages.tui.quiz.title(lab.title[locale])}
       aside={[
-        (study.exam ? messages.exam.answered : messages.tui.quiz.count)(
+        (hidesVerdicts ? messages.exam.answered : messages.tui.quiz.count)(
           lab.quiz.filter(({ id }) => understood.includes(id)).length,
           lab.quiz.length
         ),

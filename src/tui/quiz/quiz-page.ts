@@ -91,7 +91,8 @@ const headRows = (
 }
 
 const iconOf = (question: Question, lab: CourseLab, study: Study) => {
-  if (study.exam !== undefined && isAnswered(study, lab, question)) return { sign: '●', tone: 'accent' } as const
+  if (study.workspace.rules.hidesVerdicts && isAnswered(study, lab, question))
+    return { sign: '●', tone: 'accent' } as const
   if (study.progress.get(lab.id)?.understood.includes(question.id) === true) return outcomeIcons.pass
   return isAnswered(study, lab, question) ? outcomeIcons.fail : outcomeIcons['not-yet']
 }
@@ -129,7 +130,7 @@ const remarkRows = (
     ? quiet(messages.tui.quiz[isSingleChoice(question, study) ? 'choose' : 'chooseSeveral'], page)
     : []),
   ...quiet(
-    study.exam
+    study.workspace.rules.hidesVerdicts
       ? messages.exam.lastCounts
       : remarkOnPoints(question, isPractice || isAnswered(study, lab, question), messages),
     page
@@ -147,6 +148,7 @@ const verdictRows = (
   page: MarkdownPage
 ): readonly string[] => {
   const { marked } = quiz
+  const { hidesVerdicts } = study.workspace.rules
   const words = messages.cli.quiz
   const { sign, tone } = given.right ? outcomeIcons.pass : outcomeIcons.fail
   const mark = given.right ? words.right : given.isPartial === true ? words.partly : words.wrong
@@ -156,10 +158,10 @@ const verdictRows = (
     const verdict = question.choices[choice]?.correct ? words.right : words.wrong
     return hanging(`${choiceLetter(choice)}) `, messages.cli.sentences([verdict, explanation[locale]]), page)
   })
-  const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(study.exam ? [quiz.question] : [])]
+  const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(hidesVerdicts ? [quiz.question] : [])]
   const next = nextQuestion(questionsIn(lab.quiz, quiz), quiz, understood)
   return [
-    ...(study.exam
+    ...(hidesVerdicts
       ? renderInline(messages.exam.noted, page)
       : hanging(page.paint.spoken ? '' : `${page.paint(tone, sign)} `, mark, page)),
     ...reasons,
