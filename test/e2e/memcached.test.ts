@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -102,9 +103,12 @@ describe('a learner of the lab memcached', () => {
     expect(ran.code).toBe(2)
   })
 
-  it('watches until it is solved, and has it as JUnit XML', async () => {
+  it('watches until it is solved, also while no controller runs, and has it as JUnit XML', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-junit-'))
     const watching = begin(['check', 'memcached', '--watch', '--junit', join(folder, 'result.xml')])
+    await once(watching.child.stdout!, 'data')
+    await Promise.all([once(watching.child.stdout!, 'data'), json(['down'])])
+    await json(['up'])
     expect(await quorate(['solve', 'memcached'])).toMatchObject({ code: 0 })
     expect(await watching.done).toMatchObject({ code: 0 })
     const xml = readFileSync(join(folder, 'result.xml'), 'utf8')

@@ -362,7 +362,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   }
   await watchChecks<CheckedRun>({
     signal,
-    run: () => checks.run(labs, { locale, signal }),
+    run: () => checks.run(labs, { locale, signal, allowsStopped: last !== undefined }),
     isOverloaded: isHostOverloaded,
     onResult: async (run) => {
       if (last === undefined) await revealCauses(session, run.report)

@@ -31,6 +31,8 @@ export interface LearnerRunOptions
   readonly locale: Locale
   /** Runs the checks again while a system that has just changed may still become right. */
   readonly waits?: boolean
+  /** Stopped controllers give a report and no error, so a watch can go on through a rollback or a loss of power. */
+  readonly allowsStopped?: boolean
   readonly experiments?: (ExperimentSelection & { readonly onEvent: (event: ExperimentEvent) => void }) | undefined
 }
 
@@ -78,7 +80,7 @@ export const openLearnerChecks = (
   return {
     shellRecord,
     checkerIn,
-    run: async (labs, { locale, waits, experiments: asked, ...options }) => {
+    run: async (labs, { locale, waits, allowsStopped, experiments: asked, ...options }) => {
       await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
       await requireSameWorkspace(open)
       // A UI that has connected again may still show a lab of the workspace before.
@@ -104,7 +106,9 @@ export const openLearnerChecks = (
       const report = await (waits
         ? checkForLearner(home, checker, labs, { ...options, experiments, onProbeRun })
         : checker.check(labs, { ...options, settle: false, onProbeRun }))
-      await requireRunning(open, report)
+      // A switch may have begun while the checks ran.
+      await requireSameWorkspace(open)
+      if (!allowsStopped) await requireRunning(open, report)
       return { report, began, evidence }
     },
     explain: async ({ report, began }, shown) => {
