@@ -17,7 +17,8 @@ const mostLines = 12
 
 const forgetLab = async () => {
   await quorate(['destroy', '--yes'])
-  await rm(home.journal, { force: true })
+  // An import refuses the backup of another student, and other tests hand in under other names.
+  for (const file of [home.journal, home.student]) await rm(file, { force: true })
 }
 afterAll(forgetLab)
 

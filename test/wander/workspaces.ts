@@ -84,8 +84,9 @@ const readOverview = async (system: System) => {
   }
   return {
     open,
-    existing: places.filter((place) => place === open || stdout.includes(`\n  ${names[place]}: quorate `)),
-    wayToCourse: /the course: quorate (.*)/.exec(stdout)?.[1]?.split(' ') ?? [],
+    existing: places.filter((place) => place === open || stdout.includes(`\n  ${names[place]}: `)),
+    // The program names itself as it was started, which is not always `quorate`.
+    wayToCourse: /the course: .* (goto .*)/.exec(stdout)?.[1]?.split(' ') ?? [],
     points
   }
 }
