@@ -54,7 +54,7 @@ export interface Workspace {
   /** Its values are drawn with this key. Homework has none, because it has the learner's own values. */
   readonly valuesKey: string | undefined
   readonly rules: WorkspaceRules
-  /** What has happened on its controllers, with the results of its checks. */
+  /** The journal lines of this workspace, including the results of checks. */
   readonly lines: readonly JournalLine[]
   /** Its snapshots and undo points, and what it holds now. */
   readonly timeline: Timeline
