@@ -1,10 +1,11 @@
 // A class keeps a copy of its course, so that a command without `--course` cannot replace it.
 
 import { existsSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
+import { writePrivateFile } from '../common/private-file.ts'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -26,7 +27,7 @@ export const keepCourse = (
     const file = join(copy, 'course.yaml')
     const document = parseDocument(await readFile(file, 'utf8'))
     document.setIn(['grading', 'timeZone'], assumedZone)
-    await writeFile(file, document.toString())
+    await writePrivateFile(file, document.toString())
   })
 
 /** What learners would notice of another course. */

@@ -1,9 +1,15 @@
-import { access, constants, lstat, writeFile } from 'node:fs/promises'
+// Writes the files and folders that a call names as its output.
+
+import { access, chmod, constants, lstat, mkdir, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { callError, messageOf } from './errors.ts'
+import { makePrivateFolder, privateFileMode, writePrivateFile } from './private-file.ts'
 
-/** Whether a path is a device, a pipe or the like, which can be written to but not replaced. */
+/** Who may read an output. For `everybody`, the user's umask decides, so that a web server can read a published page. */
+export type Readers = 'owner' | 'everybody'
+
+/** Whether a path is a device, a pipe, a link or the like, which can be written to but not replaced. */
 const isSpecialFile = async (path: string): Promise<boolean> => {
   try {
     return !(await lstat(path)).isFile()
@@ -12,20 +18,32 @@ const isSpecialFile = async (path: string): Promise<boolean> => {
   }
 }
 
-/** Writes an output file that was named in the call, whole or not at all. @throws call error `file-unwritable` */
-export const writeOut = async (file: string, content: string | Buffer, mode?: number): Promise<void> => {
+/** @throws call error `file-unwritable` */
+const writingOut = async (path: string, write: () => Promise<unknown>): Promise<void> => {
   try {
-    await ((await isSpecialFile(file)) ? writeFile(file, content) : writeFileAtomic(file, content, { mode }))
+    await write()
   } catch (error) {
-    throw callError('file-unwritable', { path: file, detail: messageOf(error) }, error)
+    throw callError('file-unwritable', { path, detail: messageOf(error) }, error)
   }
 }
 
 /** For work that takes minutes: its result must not be lost to a mistyped folder. @throws call error `file-unwritable` */
-export const requireWritable = async (file: string): Promise<void> => {
-  try {
-    await access((await isSpecialFile(file)) ? file : dirname(file), constants.W_OK)
-  } catch (error) {
-    throw callError('file-unwritable', { path: file, detail: messageOf(error) }, error)
-  }
-}
+export const requireWritable = (file: string): Promise<void> =>
+  writingOut(file, async () => access((await isSpecialFile(file)) ? file : dirname(file), constants.W_OK))
+
+/** Writes a file whole or not at all, into a folder that exists. @throws call error `file-unwritable` */
+export const writeOut = (file: string, content: string | Buffer, readers: Readers = 'owner'): Promise<void> =>
+  writingOut(file, async () => {
+    const isSpecial = await isSpecialFile(file)
+    if (readers === 'everybody') return isSpecial ? writeFile(file, content) : writeFileAtomic(file, content)
+    // A folder that is missing is probably mistyped.
+    await access(dirname(file))
+    if (!isSpecial) return writePrivateFile(file, content)
+    const linked = await stat(file).catch(() => undefined)
+    if (linked?.isFile()) await chmod(file, privateFileMode)
+    return writeFile(file, content, { mode: privateFileMode })
+  })
+
+/** Creates a folder and its missing parents. @throws call error `file-unwritable` */
+export const makeOutFolder = (folder: string, readers: Readers = 'owner'): Promise<void> =>
+  writingOut(folder, () => (readers === 'owner' ? makePrivateFolder(folder) : mkdir(folder, { recursive: true })))

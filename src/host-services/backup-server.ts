@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
+import { open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
+import { makePrivateFolder, privateFileMode } from '../common/private-file.ts'
 import { clientLimits, serve } from './http.ts'
 import type { Listener } from './service.ts'
 
@@ -50,9 +51,9 @@ export const listenForBackups = async (store: BackupStore, address: string, port
     const others = (await listFiles(folder)).filter((file) => file.name !== name)
     if (others.length >= maxFiles) return full
     const free = others.reduce((left, { size }) => left - size, maxBytes)
-    await mkdir(uploads, { recursive: true })
+    await makePrivateFolder(uploads)
     const path = join(uploads, randomUUID())
-    const file = await open(path, 'wx', 0o600)
+    const file = await open(path, 'wx', privateFileMode)
     let size = 0
     try {
       for await (const chunk of request.iterator({ destroyOnReturn: false })) {
@@ -62,7 +63,7 @@ export const listenForBackups = async (store: BackupStore, address: string, port
         await file.appendFile(chunk)
       }
       await file.close()
-      await mkdir(folder, { recursive: true })
+      await makePrivateFolder(folder)
       await rename(path, join(folder, name))
       bytes.stored += size
       return [201, `Stored ${name}, ${size} bytes.`]

@@ -1,6 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import writeFileAtomic from 'write-file-atomic'
+import { writePrivateFile } from '../common/private-file.ts'
 
 /** The TLS key and certificate of the virtual BMC, as PEM. */
 export interface Certificate {
@@ -64,7 +65,7 @@ export const keptCertificate = async (paths: CertificatePaths, address: string):
   const kept = await readPair(paths)
   if (kept !== undefined && isFor(address, kept)) return kept
   const made = await makeCertificate(address)
-  await writeFileAtomic(paths.key, made.key, { mode: 0o600 })
+  await writePrivateFile(paths.key, made.key)
   await writeFileAtomic(paths.certificate, made.certificate, { mode: 0o644 })
   return made
 }

@@ -28,7 +28,7 @@ export const saveExport = async (
   const found = await stat(file).catch(() => undefined)
   if (found?.isFile() && found.size > 0 && !(await supersedes(content, file)))
     throw callError('export-exists', { file })
-  await writeOut(file, content, 0o600)
+  await writeOut(file, content)
   if (context.json) context.printJson({ file, bytes: content.length })
   else context.remark(context.messages.backup.exported(stripControl(file)))
   return 0

@@ -57,7 +57,8 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../course/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context)
+      (await import('../course/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context),
+      'everybody'
     )
   // A learner without the UI runs the lesson's commands next.
   const isOnlyRead = lab === undefined || handout || html !== undefined || context.json

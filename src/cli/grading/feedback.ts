@@ -1,13 +1,13 @@
 // Writes the pages of `gradebook --feedback` into a folder or a ZIP archive.
 
-import { createWriteStream } from 'node:fs'
-import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
+import { constants, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, sep } from 'node:path'
-import { Readable } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
+import { PassThrough, Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import { ZipFile } from 'yazl'
-import { callError, Interrupted, messageOf } from '../../common/errors.ts'
-import { requireWritable, writeOut } from '../../common/out-file.ts'
+import { callError, Interrupted } from '../../common/errors.ts'
+import { makeOutFolder, requireWritable, writeOut } from '../../common/out-file.ts'
+import { privateFileMode } from '../../common/private-file.ts'
 import type { Gradebook, GradebookRow } from '../../grade/gradebook/gradebook.ts'
 import { findUngraded } from '../../grade/gradebook/ungraded.ts'
 import { findUpload } from '../../grade/platforms/uploads.ts'
@@ -56,38 +56,28 @@ export const linkFeedback = (rows: readonly GradebookRow[], target: string, page
 /** Each page is made only when it is written, so that a large class fits into the memory. */
 type Pages = ReadonlyMap<string, () => string>
 
-/** The archive gets its name only when it is complete. */
+/** Only the packed pages are in the memory together. They stay private when they are unpacked. */
 const packPages = async (path: string, pages: Pages): Promise<void> => {
-  const partial = join(dirname(path), `.${basename(path)}.partial`)
-  const [zip, file] = [new ZipFile(), createWriteStream(partial)]
-  try {
-    const written = pipeline(zip.outputStream, file)
-    for (const [name, render] of pages)
-      zip.addReadStreamLazy(name, (give) => {
-        if (file.destroyed) return
-        Promise.resolve()
-          .then(render)
-          .then(
-            (page) => give(null, Readable.from(Buffer.from(page))),
-            (error: Error) => file.destroy(error)
-          )
-      })
-    zip.end()
-    await written
-    await rename(partial, path)
-  } catch (error) {
-    await rm(partial, { force: true })
-    throw error instanceof Interrupted ? error : callError('file-unwritable', { path, detail: messageOf(error) }, error)
-  }
+  const [zip, packed] = [new ZipFile(), new PassThrough()]
+  zip.outputStream.pipe(packed)
+  for (const [name, render] of pages)
+    zip.addReadStreamLazy(name, { mode: constants.S_IFREG | privateFileMode }, (give) => {
+      Promise.resolve()
+        .then(render)
+        .then(
+          (page) => give(null, Readable.from(Buffer.from(page))),
+          (error: Error) => packed.destroy(error)
+        )
+    })
+  zip.end()
+  await writeOut(path, await buffer(packed))
 }
 
 /** @returns the number of pages in the folder that are from another run */
 const writePages = async (folder: string, pages: Pages): Promise<number> => {
   for (const [name, render] of pages) {
     const path = join(folder, name)
-    await mkdir(dirname(path), { recursive: true }).catch((error: unknown) => {
-      throw callError('file-unwritable', { path, detail: messageOf(error) }, error)
-    })
+    await makeOutFolder(dirname(path))
     await writeOut(path, render())
   }
   const names = await readdir(folder, { recursive: true }).catch(() => [])

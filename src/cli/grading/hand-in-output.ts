@@ -1,7 +1,7 @@
 // Shows a grade and a hand-in, in a terminal or in the terminal UI.
 
-import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { makeOutFolder } from '../../common/out-file.ts'
 import { uncheckedIn } from '../../grade/finding.ts'
 import {
   type GradeListener,
@@ -25,7 +25,7 @@ export const listenToGrade = (context: CliContext, warn = context.remark): Grade
 /** In a virtual machine, the Quorate outside fetches the files of one folder. */
 const defaultFile = async (name: string): Promise<string> => {
   if (!process.env['QUORATE_LAUNCHER']) return resolve(name)
-  await mkdir(outbox, { recursive: true })
+  await makeOutFolder(outbox)
   return join(outbox, name)
 }
 

@@ -1,11 +1,11 @@
 // `quorate read --all --html FOLDER`
 
 import { existsSync } from 'node:fs'
-import { mkdir, readFile, rm } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
-import { callError, messageOf } from '../../common/errors.ts'
-import { writeOut } from '../../common/out-file.ts'
+import { callError } from '../../common/errors.ts'
+import { makeOutFolder, type Readers, writeOut } from '../../common/out-file.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { namesIn } from '../../course/load/sources.ts'
 import { withPlaceholders } from '../../course/variables.ts'
@@ -59,11 +59,10 @@ export const writeSite = async (
     (path) => existsSync(join(folder, path)) && !earlier.some((page) => page.path === join(path))
   )
   if (foreign !== undefined) throw callError('site-would-replace', { file: join(folder, foreign) })
+  const readers: Readers = hasAnswers ? 'owner' : 'everybody'
   for (const [path, text] of files) {
-    await mkdir(dirname(join(folder, path)), { recursive: true }).catch((error: unknown) => {
-      throw callError('file-unwritable', { path: folder, detail: messageOf(error) }, error)
-    })
-    await writeOut(join(folder, path), text)
+    await makeOutFolder(dirname(join(folder, path)), readers)
+    await writeOut(join(folder, path), text, readers)
   }
   // A lab may have left the course, or have become part of an exam.
   const written = [...files.keys()].map((path) => join(path))

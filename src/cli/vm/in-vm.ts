@@ -141,7 +141,7 @@ export const runInVm = async (
         loaded?.file.grading?.counts
       )
       for (const note of [context.messages.handIn.copied(output.outside), ...notes]) context.remark(note)
-    } else await writeOut(output.outside, content)
+    } else await writeOut(output.outside, content, command === 'read' ? 'everybody' : 'owner')
     // Removed, so that a later command that fails does not seem to have written it.
     await launcher.fetch('rm "./$1"', output.inside)
   }

@@ -1,9 +1,10 @@
 // Copies of a course, for a class and for the virtual machine.
 
 import { existsSync } from 'node:fs'
-import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
-import { basename, join, relative } from 'node:path'
+import { readdir, readFile, rename, rm, stat } from 'node:fs/promises'
+import { basename, join } from 'node:path'
 import { parse, stringify } from 'yaml'
+import { makePrivateFolder, writePrivateFile } from '../../common/private-file.ts'
 import { releases } from '../../common/release.ts'
 import type { Course } from '../course.ts'
 import { loadDrills } from '../drills/read.ts'
@@ -15,24 +16,24 @@ import { experimentsFolder, readCourseBytes } from './sources.ts'
 
 /** Writes a YAML file anew with other values for some keys, which also drops its comments. */
 export const rewriteYaml = async (file: string, changes: object): Promise<void> =>
-  writeFile(file, stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false }))
+  writePrivateFile(
+    file,
+    stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false })
+  )
 
-/** @param name the path that it gets in the copy */
+/** Copies a file or a folder, if it exists, and follows links. @param name the path that the part gets in the copy */
 const copyPart = async (from: string, copy: string, name: string): Promise<void> => {
-  const isCopied = (path: string): boolean => path !== '.git' && !isOnlyForAuthors(path)
-  if (existsSync(from))
-    await cp(from, join(copy, name), {
-      recursive: true,
-      dereference: true,
-      filter: (path) => isCopied(join(name, relative(from, path)))
-    })
+  if (name === '.git' || isOnlyForAuthors(name) || !existsSync(from)) return
+  const to = join(copy, name)
+  if (!(await stat(from)).isDirectory()) return writePrivateFile(to, await readFile(from), { fsync: false })
+  await makePrivateFolder(to)
+  for (const entry of await readdir(from)) await copyPart(join(from, entry), copy, join(name, entry))
 }
 
 /** Makes a course that needs no other from one that extends the built-in course. */
 const copyWithInherited = async (course: Course, diagnoses: readonly string[], copy: string): Promise<void> => {
   const { folder, file, labs } = course
-  await mkdir(copy, { recursive: true })
-  await writeFile(
+  await writePrivateFile(
     join(copy, 'course.yaml'),
     stringify({ ...file, extends: undefined }, { aliasDuplicateObjects: false })
   )

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
-import { mkdir, readFile } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { readFile } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
+import { writePrivateFile } from '../../common/private-file.ts'
 import type { Course } from '../course.ts'
 import { forDisplay } from './problem.ts'
 import { type CourseBytes, decodeSources, readCourseBytes, readSources } from './sources.ts'
@@ -82,12 +83,6 @@ const readCache = async (file: string): Promise<CachedCourse | undefined> => {
   }
 }
 
-const writeCache = async (file: string, kept: CachedCourse): Promise<void> => {
-  try {
-    const { default: writeFileAtomic } = await import('write-file-atomic')
-    await mkdir(dirname(file), { recursive: true })
-    await writeFileAtomic(file, JSON.stringify(kept), { fsync: false })
-  } catch {
-    // The course works without the cache, for example on a full disk.
-  }
-}
+/** The course works without the cache, for example on a full disk. */
+const writeCache = (file: string, kept: CachedCourse): Promise<void> =>
+  writePrivateFile(file, JSON.stringify(kept), { fsync: false }).catch(() => undefined)

@@ -32,7 +32,7 @@ export const writeSubmissionFile = async (
     let number = 1
     while (existsSync(nameWith(number))) number += 1
     const earlier = await readFile(file)
-    await writeOut(nameWith(number), earlier, found.mode)
+    await writeOut(nameWith(number), earlier)
     notes.push(handIn.keptEarlier(nameWith(number)))
     const [before, now] = [claimOf(earlier), claimOf(content)]
     if (before && before.labs === now?.labs && before.points > now.points && counts === 'newest')

@@ -1,7 +1,7 @@
 import { appendFile, mkdir, readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import writeFileAtomic from 'write-file-atomic'
 import * as z from 'zod'
+import { writePrivateFile } from '../../common/private-file.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { type PowerAction, powerOutcomes, resetTypes } from '../../host-services/power.ts'
 import { isMissing } from '../store/files.ts'
@@ -49,7 +49,7 @@ export const recordFencing = async (path: string, action: PowerAction): Promise<
   const lines = (await readText(path)).split('\n')
   if (lines.length > 2 * maxActions) {
     const kept = [...lines.flatMap(parseLine), action].slice(-maxActions)
-    await writeFileAtomic(path, kept.map(lineOf).join(''), { mode: 0o600 })
+    await writePrivateFile(path, kept.map(lineOf).join(''))
     return
   }
   // An incomplete line of a killed process needs a line end.

@@ -1,10 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { link, mkdir, readFile, rm } from 'node:fs/promises'
-import { dirname } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
-import writeFileAtomic from 'write-file-atomic'
+import { link, readFile, rm } from 'node:fs/promises'
 import type * as z from 'zod'
 import { environmentError, isSystemError } from '../../common/errors.ts'
+import { writePrivateFile } from '../../common/private-file.ts'
 
 /** Whether a file operation failed because the file does not exist. */
 export const isMissing = (error: unknown): boolean =>
@@ -40,27 +38,9 @@ export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T
   }
 }
 
-/** Windows refuses to replace a file while another process reads it. That takes milliseconds. */
-const replaceFile = async (
-  path: string,
-  text: string,
-  triesLeft = process.platform === 'win32' ? 40 : 0
-): Promise<void> => {
-  try {
-    await writeFileAtomic(path, text, { mode: 0o600 })
-  } catch (error) {
-    if (triesLeft === 0 || !(isSystemError(error) && ['EPERM', 'EBUSY', 'EACCES'].includes(error.code))) throw error
-    await pause(50)
-    await replaceFile(path, text, triesLeft - 1)
-  }
-}
-
 /** Replaces a file atomically and syncs it to disk. */
 export const writeJson = (path: string, value: unknown): Promise<void> =>
-  writingState(path, async () => {
-    await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-    await replaceFile(path, `${JSON.stringify(value, undefined, 2)}\n`)
-  })
+  writingState(path, () => writePrivateFile(path, `${JSON.stringify(value, undefined, 2)}\n`))
 
 /**
  * Creates a file atomically and syncs it to disk.

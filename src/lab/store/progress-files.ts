@@ -1,9 +1,9 @@
 // The files with a learner's progress. A backup, the virtual machine and a desk of a class all move them in this form.
 
-import { mkdir, readdir, readFile } from 'node:fs/promises'
-import { dirname, join, relative } from 'node:path'
-import writeFileAtomic from 'write-file-atomic'
+import { readdir, readFile } from 'node:fs/promises'
+import { join, relative } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
+import { writePrivateFile } from '../../common/private-file.ts'
 import { isMissing, writingState } from './files.ts'
 import { type Home, homeOf } from './home.ts'
 
@@ -54,10 +54,7 @@ export const writeProgressFiles = async (
 ): Promise<void> => {
   for (const [name, content] of Object.entries(files)) {
     const path = join(home.folder, name)
-    await writingState(path, async () => {
-      await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-      await writeFileAtomic(path, content, { mode: 0o600 })
-    })
+    await writingState(path, () => writePrivateFile(path, content))
   }
 }
 

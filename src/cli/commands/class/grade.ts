@@ -1,4 +1,3 @@
-import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { Grader } from '../../../class/grade.ts'
@@ -8,8 +7,8 @@ import { remarksOnExam } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type Learner, learnersNamed } from '../../../class/store.ts'
-import { callError, explained, messageOf, type QuorateError } from '../../../common/errors.ts'
-import { writeOut } from '../../../common/out-file.ts'
+import { callError, explained, type QuorateError } from '../../../common/errors.ts'
+import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { Adjustment, Finding } from '../../../grade/finding.ts'
@@ -113,9 +112,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
-    await mkdir(out, { recursive: true }).catch((error: unknown) => {
-      throw callError('file-unwritable', { path: out, detail: messageOf(error) }, error)
-    })
+    await makeOutFolder(out)
     const warn = (learner: Learner, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
     const grader = new Grader(

@@ -44,8 +44,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
         toCsv(
           header,
           rows.map(({ line }) => line)
-        ),
-        0o600
+        )
       )
     }
     if (slips !== undefined)
@@ -54,8 +53,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
         slipsPage(
           rows.map(({ slip }) => slip),
           context
-        ),
-        0o600
+        )
       )
     if (context.json) context.printJson({ learners: rows.map(({ shown }) => shown) })
     else {
