@@ -4,10 +4,10 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { makePrivateFolder, privateFileMode } from '../common/private-file.ts'
-import { clientLimits, serve } from './http.ts'
+import { clientLimits, type LabService, onlyForLab, serve } from './http.ts'
 import type { Listener } from './service.ts'
 
-export interface BackupStore {
+export interface BackupStore extends LabService {
   /** The stored files. None is ever changed in place, so snapshots can share them. */
   readonly folder: string
   /** Uploads under way, on the same file system. */
@@ -106,11 +106,16 @@ export const listenForBackups = async (store: BackupStore, address: string, port
   // A killed process may have left some.
   await rm(uploads, { recursive: true, force: true })
   const server = createServer({ ...clientLimits, requestTimeout: uploadLimit })
-  return serve(server, address, port, async (request, response) => {
-    const [status, text] = (await answer(request, response)) ?? []
-    if (status === undefined) return
-    // The sender of a refused upload reads the answer only if the connection stays open.
-    request.resume()
-    response.writeHead(status, { 'Content-Type': 'text/plain' }).end(text && `${text}\n`)
-  })
+  return serve(
+    server,
+    address,
+    port,
+    onlyForLab(store, async (request, response) => {
+      const [status, text] = (await answer(request, response)) ?? []
+      if (status === undefined) return
+      // The sender of a refused upload reads the answer only if the connection stays open.
+      request.resume()
+      response.writeHead(status, { 'Content-Type': 'text/plain' }).end(text && `${text}\n`)
+    })
+  )
 }

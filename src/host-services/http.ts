@@ -26,13 +26,24 @@ export const readBody = async (request: IncomingMessage, longest: number): Promi
   return Buffer.concat(chunks).toString('utf8')
 }
 
+type Respond = (request: IncomingMessage, response: ServerResponse) => Promise<void>
+
+/** A service without a password, which tells its lab from others by the sender's address. */
+export interface LabService {
+  readonly accepts: (address: string) => boolean
+}
+
+/** Refuses each request of a sender that the service does not accept. */
+export const onlyForLab =
+  ({ accepts }: LabService, answer: Respond): Respond =>
+  async (request, response) => {
+    if (accepts(request.socket.remoteAddress ?? '')) return answer(request, response)
+    response.writeHead(403, { 'Content-Type': 'text/plain', Connection: 'close' })
+    response.end('This service answers only the controllers of its own lab. Run the command on a controller.\n')
+  }
+
 /** Lets a server answer requests. @throws the system's error where the port cannot be bound */
-export const serve = async (
-  server: Server,
-  address: string,
-  port: number,
-  answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>
-): Promise<Listener> => {
+export const serve = async (server: Server, address: string, port: number, answer: Respond): Promise<Listener> => {
   server.maxConnections = maxConnections
   server.on('request', (request, response) => {
     // A client may disconnect at any time.

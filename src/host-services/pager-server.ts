@@ -1,11 +1,11 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { performance } from 'node:perf_hooks'
-import { clientLimits, readBody, serve } from './http.ts'
+import { clientLimits, type LabService, onlyForLab, readBody, serve } from './http.ts'
 import { afterRing, oneLine, type Pager, readRings } from './pages.ts'
 import { rateLimiter } from './rate.ts'
 import type { Listener } from './service.ts'
 
-export interface PagerStore {
+export interface PagerStore extends LabService {
   readonly read: () => Promise<Pager>
   /** Changes are made one after another. */
   readonly change: (change: (pager: Pager) => Pager) => Promise<void>
@@ -48,9 +48,14 @@ export const listenForPages = (store: PagerStore, address: string, port: number)
     return [200, { accepted: rings.length }]
   }
 
-  return serve(createServer(clientLimits), address, port, async (request, response) => {
-    const [status, body] = await answer(request)
-    response.writeHead(status, { 'Content-Type': 'application/json', Connection: 'close' })
-    response.end(`${JSON.stringify(body)}\n`)
-  })
+  return serve(
+    createServer(clientLimits),
+    address,
+    port,
+    onlyForLab(store, async (request, response) => {
+      const [status, body] = await answer(request)
+      response.writeHead(status, { 'Content-Type': 'application/json', Connection: 'close' })
+      response.end(`${JSON.stringify(body)}\n`)
+    })
+  )
 }

@@ -19,7 +19,11 @@ beforeEach(async () => {
   await once(free, 'listening')
   port = (free.address() as AddressInfo).port
   await once(free.close(), 'close')
-  listener = await listenForBackups({ ...backupPaths(home), maxBytes: 100, maxFiles: 3 }, '127.0.0.1', port)
+  listener = await listenForBackups(
+    { ...backupPaths(home), maxBytes: 100, maxFiles: 3, accepts: () => true },
+    '127.0.0.1',
+    port
+  )
 })
 afterEach(() => listener.close())
 

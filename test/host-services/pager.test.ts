@@ -78,7 +78,8 @@ describe('the pager', () => {
         change: async (change) => {
           pager = change(pager)
         },
-        nameOf: () => 'controller3'
+        nameOf: () => 'controller3',
+        accepts: () => true
       },
       '127.0.0.1',
       port

@@ -1,7 +1,7 @@
 import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { environmentError } from '../../common/errors.ts'
-import { hostPorts, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { hostPorts, isInsideLab, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { Controllers, Engine } from '../../engine/engine.ts'
 import { listenForBackups } from '../../host-services/backup-server.ts'
@@ -141,13 +141,15 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     onUnauthorised: (by: string) => log('unauthorised', by)
   }
 
+  const accepts = (address: string): boolean => isInsideLab(topology, address)
   const pager: PagerStore = {
+    accepts,
     read: () => readPager(home.pager),
     change: (change) => inOrder(async () => writeJson(home.pager, change(await readPager(home.pager)))),
     nameOf: namesIn(topology)
   }
 
-  const backups = { ...backupPaths(home), ...storeLimits }
+  const backups = { ...backupPaths(home), ...storeLimits, accepts }
 
   const states: Record<keyof typeof hostPorts, ServiceState> = {
     time: 'waiting',

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises'
+import { get } from 'node:http'
 import { request } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -97,6 +98,22 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
     const asked = request({ host: address, port: hostPorts.bmc, path: '/redfish', ca, agent: false }).end()
     const [response] = await once(asked, 'response')
     expect(await json(response)).toEqual({ v1: '/redfish/v1/' })
+  })
+
+  it("refuse the lab host's users and other labs at the pager and the backup store", async () => {
+    await begin()
+    await untilRunning()
+    const statusFor = async (localAddress: string, port: number, path: string): Promise<number | undefined> => {
+      const [response] = await once(get({ host: address, port, path, localAddress, agent: false }), 'response')
+      return response.resume().statusCode
+    }
+    const expected = { '0.11': 200, '0.10': 200, '1.13': 200, '0.99': 200, '0.1': 403, '2.11': 403, '10.11': 403 }
+    const senders = Object.entries(expected).map(([end, status]) => [`${prefix}.${end}`, status] as const)
+    for (const [sender, status] of [...senders, ['127.0.0.11', 403] as const])
+      expect(
+        [await statusFor(sender, hostPorts.pager, '/pages'), await statusFor(sender, hostPorts.store, '/')],
+        sender
+      ).toEqual([status, status])
   })
 
   it('run only once, however often they are started', async () => {
