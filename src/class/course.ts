@@ -1,7 +1,6 @@
 // A class keeps a copy of its course, so that a command without `--course` cannot replace it.
 
 import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
@@ -9,6 +8,7 @@ import { writePrivateFile } from '../common/private-file.ts'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../lab/store/home.ts'
+import { readText } from '../text/decode.ts'
 import { classFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
@@ -25,7 +25,7 @@ export const keepCourse = (
   copyCourse(folder, folderOf(home), async (copy) => {
     if (assumedZone === undefined) return
     const file = join(copy, 'course.yaml')
-    const document = parseDocument(await readFile(file, 'utf8'))
+    const document = parseDocument(await readText(file))
     document.setIn(['grading', 'timeZone'], assumedZone)
     await writePrivateFile(file, document.toString())
   })

@@ -89,7 +89,7 @@ export const totalWords =
 
 /** Parts of the names of roles that teachers have. A role that has one of `studentRoles`, too, is that of a student. */
 export const staffRoles =
-  /teach|instructor|professor|lecturer|tutor|assistant|\bTA\b|manager|designer|observer|reader|trainer|dozent|lehr|betreuer|enseignant|formateur|gestionnaire|profesor|docente|gestor|formador|insegnante|docent|leraar|преподавател|ассистент|учитель|lärare|lærer|opettaja|öğretmen|eğitmen|nauczyciel|prowadz|教师|助教|老师|教師|講師|교사|조교/iu
+  /teach|instructor|professor|lecturer|tutor|assistant|\bTA\b|manager|administra(?:tor|teur|dor)|designer|observer|reader|trainer|dozent|lehr|betreuer|enseignant|formateur|gestionnaire|profesor|docente|gestor|formador|insegnante|docent|leraar|преподавател|ассистент|учитель|lärare|lærer|opettaja|öğretmen|eğitmen|nauczyciel|prowadz|教师|助教|管理员|老师|教師|講師|교사|조교/iu
 export const studentRoles =
   /student|learner|teilnehm|étudiant|estudiante|alumn|aluno|studente|participant|deelnemer|студент|öğrenci|学生|學生|학생/iu
 

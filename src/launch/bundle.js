@@ -1,6 +1,7 @@
 // Bundles the program, which then starts faster: Node reads and compiles a few files instead of a thousand.
 
 import { readFile } from 'node:fs/promises'
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as esbuild from 'esbuild'
 
@@ -89,6 +90,32 @@ const zodPlugin = {
   setup: ({ onLoad }) => onLoad({ filter: /zod\/v4\/locales\/index\.js$/ }, () => ({ contents: 'export {}' }))
 }
 
+/**
+ * Keeps the tables of old encodings out of each start, which reads `course.yaml`. They become files that are read when a text needs
+ * them. jschardet's last step is left out: it would unpack all models to name the language of a text, which takes 60 ms.
+ * @type {esbuild.Plugin}
+ */
+const encodingPlugin = {
+  name: 'encoding',
+  setup: ({ onResolve, onLoad }) => {
+    onLoad({ filter: /jschardet.build.pipeline.language\.js$/ }, () => ({
+      contents: 'export const fillLanguages = (_, results) => results'
+    }))
+    onLoad({ filter: /iconv-lite.encodings.tables.*\.json$/ }, async ({ path }) => ({
+      contents: await readFile(path),
+      loader: 'copy'
+    }))
+    onLoad({ filter: /jschardet.build.models.\w+\.bin\.js$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8')
+      const [line = '', data] = /^const data = (".*");$/m.exec(source) ?? []
+      const lazy = `require('${basename(path, '.js')}.json')`
+      return { contents: source.replace(line, '').replaceAll('(data', `(${lazy}`), pluginData: data }
+    })
+    onResolve({ filter: /^\w+\.bin\.json$/ }, ({ path, pluginData }) => ({ path, namespace: 'model', pluginData }))
+    onLoad({ filter: /./, namespace: 'model' }, ({ pluginData }) => ({ contents: pluginData, loader: 'copy' }))
+  }
+}
+
 /** Variables that CommonJS packages expect, and that ES modules lack. */
 const commonJsNames = `
 import { createRequire as createRequireOfBundle } from 'node:module'
@@ -121,7 +148,7 @@ export const bundle = (entry, folder) =>
     // Selects the production build of React.
     define: { 'process.env.NODE_ENV': '"production"' },
     banner: { js: commonJsNames },
-    plugins: [yogaPlugin, widthPlugin, codePlugin, builtinPlugin, zodPlugin],
+    plugins: [yogaPlugin, widthPlugin, codePlugin, builtinPlugin, zodPlugin, encodingPlugin],
     // Native code, which ssh2 can do without, and an optional package of Ink that is not installed.
     external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
   })

@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { isLocalProxy, proxyVariables } from '../common/downloads.ts'
 import type { RunProgram } from '../process/run.ts'
+import { decodeText } from '../text/decode.ts'
 import { type VmManager, versionIn, vmName } from './vm.ts'
 
 const user = 'student'
@@ -41,7 +42,7 @@ const keepRunning: VmManager['keepRunning'] = ({ ProgramFiles = '' }) => {
 /** Only with this setting does WSL share the loopback address of Windows. Notepad may write the file in UTF-16. */
 const isMirrored = ({ USERPROFILE = homedir() }: NodeJS.ProcessEnv): boolean => {
   const file = join(USERPROFILE, '.wslconfig')
-  const text = existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\0', '') : ''
+  const text = existsSync(file) ? decodeText(readFileSync(file)).text : ''
   return /^\s*networkingMode\s*=\s*mirrored/im.test(text)
 }
 

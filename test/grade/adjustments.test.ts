@@ -22,8 +22,14 @@ const errorOf = (text: string) => {
 }
 
 describe('a file of adjustments', () => {
+  it('may repeat a value with an alias of YAML', () => {
+    const text =
+      '- { student: a, lab: galera, credit: &c 3, reason: &r strike }\n- { student: b, lab: galera, credit: *c, reason: *r }'
+    expect(read(text)[1]).toEqual({ kind: 'credit', student: 'b', lab: 'galera', credit: 3, reason: 'strike' })
+  })
+
   it('is read as people write it: ids keep their zeros, and decimals may have a comma', () => {
-    const text = '\ufeff- student: 00417\r\n  lab: galera\r\n  credit: 12,5\r\n  reason: seen in class\r\n'
+    const text = '- student: 00417\r\n  lab: galera\r\n  credit: 12,5\r\n  reason: seen in class\r\n'
     expect(read(text)).toEqual([
       { kind: 'credit', student: '00417', lab: 'galera', credit: 12.5, reason: 'seen in class' }
     ])

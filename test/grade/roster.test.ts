@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import iconv from 'iconv-lite'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { findStudentIn, likelyStudentIn, parseRoster } from '../../src/grade/gradebook/roster.ts'
 import { parseTable, readTable, readTables } from '../../src/grade/table/table-file.ts'
@@ -32,6 +33,10 @@ describe('the list of a class', () => {
     [
       'of Gradescope, without its teachers',
       'First Name,Last Name,SID,Email,Role\nZoë,Lang,k7,z@x.example,Student\nAnn,Ford,p1,a@x.example,Instructor\nBo,Ek,k8,b@x.example,Student\n'
+    ],
+    [
+      'of ILIAS, without its teachers',
+      'Rolle/Status,Benutzername,Vorname,Nachname\nKursmitglied,k7,Zoë,Lang\nKursadministrator,p1,Ann,Ford\nKursmitglied,k8,Bo,Ek\n'
     ],
     ['of Brightspace', 'OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#k7,Lang,Zoë,#\n#k8,Ek,Bo,#\n'],
     ['of a Chinese platform', '序号,学生姓名,学号/工号\n1,Zoë Lang,k7\n2,Bo Ek,k8\n'],
@@ -73,18 +78,16 @@ describe('the list of a class', () => {
   })
 
   it.each([
-    [
-      'Chinese',
-      'gb18030',
-      [0xd1, 0xa7, 0xba, 0xc5, 0x2c, 0xd0, 0xd5, 0xc3, 0xfb, 0x0a, 0x6b, 0x37, 0x2c, 0xcd, 0xf5, 0xce, 0xb0],
-      '王伟'
-    ],
-    ['Russian', 'windows-1251', [...Buffer.from('student,name\nk7,'), 0xc8, 0xe2, 0xe0, 0xed, 0xee, 0xe2], 'Иванов'],
-    ['Polish', 'windows-1250', [...Buffer.from('student,name\nk7,'), 0xa3, 0x75, 0x6b, 0x61, 0x73, 0x7a], 'Łukasz']
-  ])('in an old %s encoding is read as %s, and says so', (_, guessed, bytes, name) => {
-    const table = parseTable('class.csv', Uint8Array.from(bytes))
-    expect(table.guessed).toBe(guessed)
-    expect(parseRoster([table]).students).toEqual([{ student: 'k7', name }])
+    ['gb18030', '学号,姓名', ['王伟']],
+    ['gb18030', 'student,name', ['王伟', '李娜', '张梓涵']],
+    ['cp949', 'student,name', ['김민준', '이서연']],
+    ['cp1251', 'student,name', ['Иванов']],
+    ['cp1250', 'student,name', ['Łukasz Wójcik', 'Michał Wiśniewski']]
+  ])('in %s with the columns %s is read, and says so', (encoding, header, names) => {
+    const text = [header, ...names.map((name, index) => `BM${index},${name}`)].join('\r\n')
+    const table = parseTable('class.csv', iconv.encode(text, encoding))
+    expect(table.guessed?.encoding).toBe(encoding)
+    expect(parseRoster([table]).students.map(({ name }) => name)).toEqual(names)
   })
 
   it('in a workbook is read from the sheet that has it, and no platform gets one', async () => {

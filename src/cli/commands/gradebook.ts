@@ -4,7 +4,7 @@ import { gradedLabs } from '../../course/grading/exam.ts'
 import { heaviest } from '../../grade/finding.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
-import { parseRoster, type Roster } from '../../grade/gradebook/roster.ts'
+import type { Roster } from '../../grade/gradebook/roster.ts'
 import { labsToGrade } from '../../grade/hand-in/plan.ts'
 import {
   type Filled,
@@ -17,15 +17,16 @@ import { classPage } from '../../grade/report/class-page.ts'
 import { shortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { readTable, readTables, textOfTable } from '../../grade/table/table-file.ts'
+import { readTable, textOfTable } from '../../grade/table/table-file.ts'
 import { type GradedPart, gradedParts } from '../../score/parts.ts'
-import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
 import { describeUnused, loadExceptions, withAllowances } from '../grading/adjusted.ts'
 import { feedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
-import { encodingRemark, showGradebook } from '../grading/gradebook-text.ts'
+import { showGradebook } from '../grading/gradebook-text.ts'
+import { loadRoster } from '../grading/roster-file.ts'
 import { gradeFiles, isTroubled } from '../grading/submissions.ts'
+import { remarkOnEncodings } from '../output/encoding.ts'
 
 interface Options {
   readonly lab?: readonly string[]
@@ -57,13 +58,12 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)
   if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
   // Reads and tries all named files first: their faults should show before minutes are spent on grading.
-  const [lists, canvas, brightspace, worksheet] = await Promise.all([
-    options.roster === undefined ? undefined : readTables(options.roster),
+  const [roster, canvas, brightspace, worksheet] = await Promise.all([
+    loadRoster(context, options),
     options.canvas === undefined ? undefined : readTable(options.canvas),
     options.brightspace === undefined ? undefined : readTable(options.brightspace),
     options.moodleWorksheet === undefined ? undefined : readTable(options.moodleWorksheet)
   ])
-  const roster = lists && parseRoster(lists, options.studentColumn)
   const empty: Gradebook = { rows: [], refused: [], judged: [] }
   const fill = (book: Gradebook): readonly Filled[] => [
     ...(canvas === undefined ? [] : [fillCanvas(canvas, book, course, options.assignment, only)]),
@@ -74,13 +74,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const { feedback, html } = options
   if (feedback !== undefined) await requireFeedbackTarget(feedback, paths)
   for (const file of [options.out, html, options.moodle]) if (file !== undefined) await requireWritable(file)
-  if (roster?.leftOut)
-    context.remark(stripControl(messages.grade.leftOut({ file: roster.path, lines: roster.leftOut })))
-  for (const line of [...(lists ?? []), canvas, brightspace, worksheet].flatMap((one) =>
-    encodingRemark(context, one)
-  )) {
-    context.remark(line)
-  }
+  remarkOnEncodings(context, [canvas, brightspace, worksheet])
 
   const { gradebook, notes } = await gradeClass(context, paths, options, { grading, parts, roster })
   // A table in which everybody is missing could replace a good one.
@@ -141,6 +135,7 @@ const gradeClass = (
   const others = [...Object.values(files), ...(options.feedback ? [feedbackFolder(options.feedback)] : [])]
   return withInputs(paths, others, async (inputs) => {
     const early = await loadExceptions(home, grading, options.adjustments, roster?.students)
+    remarkOnEncodings(context, [early])
     const judged = await gradeFiles(context, inputs, early, options.feedback === undefined)
     const exceptions = await loadExceptions(
       home,

@@ -3,12 +3,14 @@ import { join, relative, sep } from 'node:path'
 import { lintCourse } from '../../check/lint.ts'
 import { callError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
+import { listEncodings } from '../../course/lint/encodings.ts'
 import { adviseOnWords } from '../../course/lint/glossary.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { courseFolderOf } from '../../course/load/origin.ts'
 import { isWarning } from '../../course/load/problem.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { remarkOnEncodings } from '../output/encoding.ts'
 
 interface Options {
   readonly new?: string
@@ -25,6 +27,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (options.new !== undefined) return begin(context, folder, options.new)
   const { messages, paint } = context
   const found = await lintCourse(folder)
+  remarkOnEncodings(context, listEncodings(folder))
   const [problems, warnings] = [found.filter((one) => !isWarning(one)), found.filter(isWarning)]
   const advice = await adviseOnWords(folder)
   const lines = problems.map((problem) => messages.course.problem(problem))

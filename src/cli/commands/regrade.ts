@@ -9,13 +9,11 @@ import { findCounted } from '../../grade/gradebook/counted.ts'
 import { weighFindings } from '../../grade/gradebook/held-back.ts'
 import { type Inputs, withInputs } from '../../grade/gradebook/inputs.ts'
 import { readSubmission } from '../../grade/gradebook/intake.ts'
-import { parseRoster } from '../../grade/gradebook/roster.ts'
 import type { GradeDocument } from '../../grade/report/document.ts'
 import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
 import { documentIn } from '../../grade/report/packed.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { readTables } from '../../grade/table/table-file.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -23,7 +21,9 @@ import { withClassCourse } from '../course/class-course.ts'
 import { type Exceptions, loadExceptions, withAllowances } from '../grading/adjusted.ts'
 import { evidenceText } from '../grading/evidence-text.ts'
 import { gradeText } from '../grading/grade-text.ts'
+import { loadRoster } from '../grading/roster-file.ts'
 import { countSubmissions, decisionAdvice, findingLines, gradeFiles, isTroubled } from '../grading/submissions.ts'
+import { remarkOnEncodings } from '../output/encoding.ts'
 
 interface Options {
   readonly out?: string
@@ -69,9 +69,9 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
   const { out } = options
   const format = out === undefined ? options.format : formatFor(out, options.format)
   const grading = await loadGradingContext(home, courseFolder, messages, locale)
-  const roster =
-    options.roster === undefined ? undefined : parseRoster(await readTables(options.roster), options.studentColumn)
+  const roster = await loadRoster(context, options)
   const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students)
+  remarkOnEncodings(context, [exceptions])
   const others = [options.adjustments ?? [], options.roster ?? [], out ?? []].flat()
   return withInputs(paths, others, async (inputs) => {
     if (format !== undefined && inputs.files.length > 1)

@@ -23,7 +23,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { gradedParts } from '../../score/parts.ts'
 
-export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines'> {
+export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
   readonly adjustments: readonly Adjustment[]
   readonly ownClass: ClassRecord | undefined
@@ -48,7 +48,8 @@ export const loadExceptions = async (
     adjustments: written,
     decisions,
     edits,
-    lines
+    lines,
+    guessed
   } = path === undefined ? parseAdjustments('', '', rules) : withoutProblems(await readAdjustments(path, rules))
   const students = roster ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
   const [find, inClass] = [findStudentIn(students ?? []), findStudentIn(ownClass?.learners ?? [])]
@@ -61,6 +62,7 @@ export const loadExceptions = async (
     decisions,
     edits,
     lines,
+    guessed,
     ownClass,
     students,
     find,

@@ -6,7 +6,6 @@ import type { Roster } from '../../grade/gradebook/roster.ts'
 import type { Filled } from '../../grade/platforms/platforms.ts'
 import { describeDeductions, groupNotes } from '../../grade/report/words.ts'
 import { sumHelp } from '../../grade/scoring/help.ts'
-import type { TableFile } from '../../grade/table/table-file.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
 import { fit } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
@@ -16,14 +15,6 @@ import { countSubmissions, decisionAdvice, findingLines, openEditLines } from '.
 
 /** Columns of the longest name that is shown whole. */
 const maxNameWidth = 40
-
-/** A table that is not UTF-8 may be misread. A text from it lets the instructor see whether it was. */
-export const encodingRemark = ({ messages }: CliContext, file: TableFile | undefined): readonly string[] => {
-  if (file?.guessed === undefined) return []
-  const cells = [...file.rows, file.header].flat()
-  const sample = stripControl(cells.find((cell) => /[^ -~\s]/.test(cell)) ?? '').slice(0, maxNameWidth)
-  return [messages.grade.encoding({ file: file.path, encoding: file.guessed, sample })]
-}
 
 interface Outcome {
   readonly notes: readonly string[]

@@ -1,6 +1,5 @@
 // The pages of a lab that are Markdown: lesson, sheet, questions and solutions.
 
-import { readFile } from 'node:fs/promises'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
@@ -8,6 +7,7 @@ import { listPredictions, quote, showPredictions } from '../../course/lesson/pre
 import { choiceLetter } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { solutionScripts } from '../../course/scripts.ts'
+import { readText } from '../../text/decode.ts'
 import { listChoices, withOutcomesAtEnd } from '../course/predictions.ts'
 import type { Edition } from './edition.ts'
 
@@ -97,7 +97,7 @@ export const solutionsText = async (
       `## ${title[locale]}`,
       hints.length === 0 ? '' : `### ${words.hints}`,
       hints.map((hint, index) => listItem(`${index + 1}.`, hint[locale])).join('\n'),
-      ...(script ? [`### ${words.script}`, fenced(await readFile(script.file, 'utf8'))] : [])
+      ...(script ? [`### ${words.script}`, fenced(await readText(script.file))] : [])
     )
   })
   return paragraphs(

@@ -1,11 +1,11 @@
 // The mistakes of a lab for its instructor: the check that turns red, and the cause.
 
-import { readFile } from 'node:fs/promises'
 import type { CourseLab } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { mistakeScript } from '../../course/scripts.ts'
 import { fill, findPlaceholders } from '../../course/variables.ts'
 import { html, type Markup, withCode } from '../../grade/report/markup.ts'
+import { readText } from '../../text/decode.ts'
 import type { Edition } from './edition.ts'
 
 export interface Mistake {
@@ -19,7 +19,7 @@ export interface Mistake {
 
 /** The comment at the top of a script, which its author wrote in one language only. */
 const readComment = async (file: string): Promise<string> => {
-  const [comment = ''] = /^(?:# .*\n)+/m.exec((await readFile(file, 'utf8')).replaceAll('\r', '')) ?? []
+  const [comment = ''] = /^(?:# .*\n)+/m.exec((await readText(file)).replaceAll('\r', '')) ?? []
   return comment
     .replace(/^# (?:shellcheck .*)?/gm, '')
     .replaceAll('\n', ' ')

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import { drawnNodes } from '../../common/draw.ts'
 import { messageOf } from '../../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { decodeText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { languagesOf } from '../course.ts'
 import { examsOf, gapsOf } from '../grading/exam.ts'
@@ -42,7 +43,7 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
   }
   /** The text of a further file that has to be there. */
   const textOf = (file: string, path: Path): string | undefined => {
-    if (existsSync(file)) return withVariables({ file, text: readFileSync(file, 'utf8') })
+    if (existsSync(file)) return withVariables({ file, text: decodeText(readFileSync(file)).text })
     problems.push({ code: 'missing-file', name: basename(file), place: places.of(path) })
     return undefined
   }

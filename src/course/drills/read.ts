@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
 import { callError, isSystemError, messageOf } from '../../common/errors.ts'
+import { readText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { forDisplay, type Problem } from '../load/problem.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
@@ -17,7 +17,7 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
   if (ids.length === 0) return { all: [], common: undefined, problems }
   const read = async <T>(file: string, schema: z.ZodType<T>): Promise<{ value: T; source: SourceFile } | undefined> => {
     try {
-      const source = { file, text: await readFile(file, 'utf8') }
+      const source = { file, text: await readText(file) }
       const reading = readYaml(source, schema)
       if (reading.ok) return { value: reading.value, source }
       problems.push(...reading.problems)

@@ -2,7 +2,7 @@
 
 import type { Locale } from '../../i18n/messages.ts'
 import type { Grading } from '../schema/course.ts'
-import { type MomentOptions, needsTimeZone, parseMoment } from './moment.ts'
+import { type MomentOptions, needsTimeZone, ownTimeZone, parseMoment } from './moment.ts'
 
 /** The deadline of a lab, if the course has deadlines. */
 export const dueOf = (grading: Grading | undefined, lab: string): string | undefined =>
@@ -36,5 +36,5 @@ export const withOffsets = (written: Grading): { readonly grading: Grading; read
     ...(opens && { opens: readAll(opens, 'start') }),
     ...(exams && { exams: exams.map((one) => ({ ...one, opens: read(one.opens, 'start'), closes: read(one.closes) })) })
   }
-  return isAssumed ? { grading, assumedZone: new Intl.DateTimeFormat().resolvedOptions().timeZone } : { grading }
+  return isAssumed ? { grading, assumedZone: ownTimeZone() } : { grading }
 }

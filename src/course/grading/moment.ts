@@ -13,13 +13,24 @@ const offsetAt = (instant: number, timeZone: string | undefined): string => {
 const offsetOf = (local: string, timeZone: string | undefined): string =>
   offsetAt(Date.parse(local + offsetAt(Date.parse(`${local}Z`), timeZone)), timeZone)
 
+/** An abbreviation can stand for several zones: CST for China or for Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
+const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
+
+/** Whether a name can mean only one time zone. */
 export const isTimeZone = (timeZone: string): boolean => {
+  if (ambiguousZone.test(timeZone)) return false
   try {
     offsetAt(0, timeZone)
     return true
   } catch {
     return false
   }
+}
+
+/** The time zone of this machine, in a form that `course.yaml` accepts. */
+export const ownTimeZone = (): string => {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
+  return isTimeZone(timeZone) ? timeZone : offsetAt(Date.now(), undefined)
 }
 
 /** Whether a date has no offset from UTC of its own. */

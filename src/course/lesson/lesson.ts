@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
+import { readText } from '../../text/decode.ts'
 import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 
 export const lessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
@@ -10,7 +10,7 @@ export const lessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): stri
 
 /** Reads a file in this language, or else in the one that the course is written in. */
 export const readInLanguage = async (fileOf: (locale: Locale) => string, locale: Locale): Promise<string> =>
-  readFile([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale), 'utf8')
+  readText([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale))
 
 /** @throws call error `lesson-absent` */
 export const readLessonText = async (lab: CourseLab, locale: Locale): Promise<string> => {

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { avoidedWords } from '../../i18n/zh-CN/glossary.ts'
+import { readText } from '../../text/decode.ts'
 import { findCodeBlocks } from '../lesson/lesson.ts'
 import type { WordAdvice } from '../load/problem.ts'
 import { readSources } from '../load/sources.ts'
@@ -21,7 +21,7 @@ export const adviseOnWords = async (folder: string): Promise<readonly WordAdvice
 /** The Chinese lesson of a lab, if there is one. */
 const lessonBeside = async (labFile: string): Promise<SourceFile | undefined> => {
   const file = join(dirname(labFile), 'lesson.zh-CN.md')
-  const text = await readFile(file, 'utf8').catch(() => undefined)
+  const text = await readText(file).catch(() => undefined)
   return text === undefined ? undefined : { file, text }
 }
 

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { codeKinds, parseCodeInfo } from '../../text/code-kind.ts'
+import { readText } from '../../text/decode.ts'
 import { nearest } from '../../text/nearest.ts'
 import { fillGaps } from '../lesson/gaps.ts'
 import { instructionForms } from '../lesson/instructions.ts'
@@ -16,7 +16,7 @@ import { parseScript } from './shell.ts'
 /** The commands that `commands.yaml` declares; none where there is no such file. */
 export const knownCommands = async (folder: string, report: ReportProblem): Promise<readonly string[]> => {
   const file = join(folder, 'commands.yaml')
-  const text = await readFile(file, 'utf8').catch(() => undefined)
+  const text = await readText(file).catch(() => undefined)
   if (text === undefined) return []
   const reading = readYaml({ file, text }, commandsSchema)
   if (!reading.ok) {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
+import { readText } from '../../text/decode.ts'
 import { sheetFile } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, languagesOf } from '../course.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from '../lesson/lesson.ts'
@@ -86,7 +86,7 @@ const isIgnored = (name: string): boolean => name.startsWith('.') || /^README.*\
 
 const stray = (file: string, report: ReportProblem): void => report({ file }, { code: 'stray', name: basename(file) })
 
-const textOf = (file: string): Promise<string | undefined> => readFile(file, 'utf8').catch(() => undefined)
+const textOf = (file: string): Promise<string | undefined> => readText(file).catch(() => undefined)
 
 const lintExperimentsFiles = async ({ folder, experiments }: ParsedCourse, report: ReportProblem): Promise<void> => {
   if (experiments === undefined) return

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { callError } from '../../common/errors.ts'
+import { readText } from '../../text/decode.ts'
 import { forDisplay } from '../load/problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 
@@ -11,7 +11,7 @@ import type { CourseFile } from '../schema/course.ts'
  */
 export const readMachineSettings = async (folder: string): Promise<Pick<CourseFile, 'release' | 'boxes'>> => {
   const file = join(folder, 'course.yaml')
-  const text = await readFile(file, 'utf8').catch(() => undefined)
+  const text = await readText(file).catch(() => undefined)
   if (text === undefined) return {}
   const [{ courseSchema }, { readYaml }] = await Promise.all([import('../schema/course.ts'), import('../load/yaml.ts')])
   const read = readYaml({ file, text }, courseSchema)

@@ -6,6 +6,7 @@ import { basename, join } from 'node:path'
 import { parse, stringify } from 'yaml'
 import { makePrivateFolder, writePrivateFile } from '../../common/private-file.ts'
 import { releases } from '../../common/release.ts'
+import { readText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { loadDrills } from '../drills/read.ts'
 import { productionFiles } from '../production.ts'
@@ -16,10 +17,7 @@ import { experimentsFolder, readCourseBytes } from './sources.ts'
 
 /** Writes a YAML file anew with other values for some keys, which also drops its comments. */
 export const rewriteYaml = async (file: string, changes: object): Promise<void> =>
-  writePrivateFile(
-    file,
-    stringify({ ...parse(await readFile(file, 'utf8')), ...changes }, { aliasDuplicateObjects: false })
-  )
+  writePrivateFile(file, stringify({ ...parse(await readText(file)), ...changes }, { aliasDuplicateObjects: false }))
 
 /** Copies a file or a folder, if it exists, and follows links. @param name the path that the part gets in the copy */
 const copyPart = async (from: string, copy: string, name: string): Promise<void> => {

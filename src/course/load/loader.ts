@@ -5,7 +5,8 @@ import { callError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
 import type { Course } from '../course.ts'
 import { forDisplay } from './problem.ts'
-import { type CourseBytes, decodeSources, readCourseBytes, readSources } from './sources.ts'
+import { type CourseBytes, decodeSources, readCourseBytes, readSources, type SourceGroup } from './sources.ts'
+import type { SourceFile } from './yaml.ts'
 
 export interface CourseCache {
   readonly folder: string
@@ -50,19 +51,18 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
 export const courseDigest = async (folder: string): Promise<string> => {
   const { course, base, labs, diagnoses, experiments } = await readSources(folder)
   if (course === undefined) throw callError('course-absent', { folder })
-  const ofLabs = labs.map((lab) => [
-    lab.id,
-    ...[lab, ...Object.values(lab.parts), ...lab.scripts.values()].map(({ text }) => text)
-  ])
-  const others = [
-    ...(base ? [base] : []),
-    ...diagnoses,
-    ...Object.values(experiments.parts),
-    ...experiments.scripts.values()
+  const textsOf = ({ parts, scripts }: SourceGroup): readonly string[] => [
+    ...Object.values(parts).map(withBom),
+    ...[...scripts.values()].map(({ text }) => text)
   ]
-  const texts = [course.text, ...ofLabs, ...others.map(({ text }) => text)]
+  const ofLabs = labs.map((lab) => [lab.id, withBom(lab), ...textsOf(lab)])
+  const others = [...(base ? [base] : []), ...diagnoses].map(withBom)
+  const texts = [withBom(course), ...ofLabs, ...others, ...textsOf(experiments)]
   return sha256(JSON.stringify(texts))
 }
+
+/** The digests in released submissions include the byte order mark of a YAML file. */
+const withBom = ({ text, hasBom }: SourceFile): string => (hasBom ? `\ufeff${text}` : text)
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 

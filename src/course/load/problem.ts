@@ -95,6 +95,7 @@ export type ProblemDetail =
   | { readonly code: 'id-differs'; readonly found: string; readonly folder: string }
   | { readonly code: 'in-two-files'; readonly key: string }
   | { readonly code: 'unquoted-colon' }
+  | { readonly code: 'decimal-comma'; readonly number: string }
   | { readonly code: 'ambiguous'; readonly id: string; readonly meant: readonly string[] }
   | { readonly code: 'lab-unread'; readonly name: string; readonly id: string }
   | { readonly code: 'stray'; readonly name: string }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { readdir, readFile } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { decodeText, readText } from '../../text/decode.ts'
 import { builtInFolder } from './built-in.ts'
 import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
@@ -54,8 +55,8 @@ const labFolder = /^\d\d-(?<id>.+)$/
 /** Mends what editors and web pages leave behind: lines that end in CR alone, and a no-break space after a key. */
 const asTyped = (text: string): string => text.replace(/\r(?!\n)/g, '\n').replace(/^([ -]*[\w-]+:)\u00a0/gm, '$1 ')
 
-/** Bash takes a byte order mark and the line ends of Windows as parts of commands. */
-const asScript = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+/** Bash takes the line ends of Windows as parts of commands. */
+const asScript = (text: string): string => text.replace(/\r\n?/g, '\n')
 
 /** The folder of a lab, and which of the optional files it has. */
 interface LabListing {
@@ -92,7 +93,7 @@ export interface CourseBytes {
 
 /** The labs that a course chooses, if it extends the built-in one. Other courses start without loading the parser. */
 const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefined> => {
-  const text = asTyped(await readFile(file, 'utf8').catch(() => ''))
+  const text = asTyped(await readText(file).catch(() => ''))
   if (!/extends["']?\s*:/.test(text)) return undefined
   const written = (await import('./yaml.ts')).parseYaml({ file, text })
   const { extends: base, labs } = Object(written.ok && written.value)
@@ -116,7 +117,7 @@ const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
     .map((name) => join(folder, 'diagnoses', name))
 
 /** For many small files, the thread pool costs more time than the reading. */
-const readBytes = (path: string): Buffer | string => {
+export const readBytes = (path: string): Buffer | string => {
   try {
     return readFileSync(path)
   } catch (error) {
@@ -151,9 +152,12 @@ export const decodeSources = ({ folder, base, labs, diagnoses, experiments, file
   const problems: Problem[] = []
   const decode = (file: string, mend = asTyped): readonly SourceFile[] => {
     const content = files.get(file) ?? 'ENOENT'
-    if (typeof content !== 'string') return [{ file, text: mend(content.toString('utf8')) }]
-    problems.push({ code: 'unreadable', reason: content, place: { file } })
-    return []
+    if (typeof content === 'string') {
+      problems.push({ code: 'unreadable', reason: content, place: { file } })
+      return []
+    }
+    const { text, hasBom } = decodeText(content)
+    return [{ file, text: mend(text), hasBom }]
   }
   const decodeGroup = ({ path: group, parts, scripts }: LabListing): Pick<SourceGroup, 'parts' | 'scripts'> => ({
     parts: Object.fromEntries(parts.flatMap((key) => decode(join(group, `${key}.yaml`)).map((part) => [key, part]))),

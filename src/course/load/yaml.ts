@@ -1,4 +1,15 @@
-import { type Document, isAlias, isMap, isNode, isScalar, LineCounter, type Node, parse, parseDocument } from 'yaml'
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  LineCounter,
+  type Node,
+  parse,
+  parseDocument,
+  visit
+} from 'yaml'
 import * as z from 'zod'
 import { messageOf } from '../../common/errors.ts'
 import { remember } from '../../runtime/remember.ts'
@@ -22,6 +33,8 @@ export interface SourceFile {
   /** The path as messages show it, beginning with the course's folder. */
   readonly file: string
   readonly text: string
+  /** Whether a byte order mark stood before the text. */
+  readonly hasBom?: boolean
   /** Other files that hold the values of some of its top-level keys. */
   readonly parts?: Readonly<Record<string, SourceFile>>
 }
@@ -63,8 +76,25 @@ export const validateYaml = <T>(source: SourceFile, written: unknown, schema: z.
   const result = schema.safeParse(written, { error: legalKeysAsMessage })
   if (result.success) return { ok: true, value: result.data }
   const places = locateValues(source)
-  const problems = result.error.issues.flatMap((issue) => explain(issue, written, places))
+  const commas = [source, ...Object.values(source.parts ?? {})].flatMap(decimalCommas)
+  const problems = commas.length > 0 ? commas : result.error.issues.flatMap((issue) => explain(issue, written, places))
   return { ok: false, problems }
+}
+
+/** In `{ weight: 1,5 }`, YAML reads the 5 as a further key. The schema's complaint about that key would mislead. */
+const decimalCommas = ({ file, text }: SourceFile): readonly Problem[] => {
+  const lines = new LineCounter()
+  const problems: Problem[] = []
+  visit(parseDocument(text, { ...options, lineCounter: lines }), {
+    Pair: (_, { value }, path) => {
+      const [parent, start] = [path.at(-1), isScalar(value) ? value.range?.[0] : undefined]
+      if (start === undefined || !isMap(parent) || !parent.flow) return
+      const [number] = /^\d+,\d+(?=\s*[,}])/.exec(text.slice(start)) ?? []
+      const { line, col } = lines.linePos(start)
+      if (number !== undefined) problems.push({ code: 'decimal-comma', number, place: { file, line, column: col } })
+    }
+  })
+  return problems
 }
 
 const syntaxProblems = (source: SourceFile): readonly Problem[] => {

@@ -1,8 +1,9 @@
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isNode, isSeq, parseDocument, stringify } from 'yaml'
 import { callError, isSystemError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
+import { readText } from '../../text/decode.ts'
 import { lessonFile } from '../lesson/lesson.ts'
 import { type CourseSources, namesIn, readSources } from '../load/sources.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
@@ -69,17 +70,16 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   }
 
   const commandsFile = join(course, 'commands.yaml')
-  const commands = await readFile(commandsFile, 'utf8').catch(() => undefined)
+  const commands = await readText(commandsFile).catch(() => undefined)
   if (commands !== undefined) change(commandsFile, withCommand({ file: commandsFile, text: commands }))
   // The controllers have the same commands in every course.
-  else if (sources.base === undefined)
-    add(commandsFile, 'commands', await readFile(join(ownCourse, 'commands.yaml'), 'utf8'))
+  else if (sources.base === undefined) add(commandsFile, 'commands', await readText(join(ownCourse, 'commands.yaml')))
 
   // Existing schemas may be from another version.
   for (const [name, schema] of schemas === ownSchemas ? [] : Object.entries(jsonSchemas)) {
     const file = join(schemas, `${name}.json`)
     const text = toJsonSchema(schema)
-    const old = await readFile(file, 'utf8').catch(() => undefined)
+    const old = await readText(file).catch(() => undefined)
     if (old === undefined) created.set(file, text)
     else if (old !== text) changed.set(file, text)
   }

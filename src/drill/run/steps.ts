@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import { type Kept, lastLineOf, lastLinesOf, selectNodes } from '../../check/experiment.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -12,6 +11,7 @@ import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
+import { readText } from '../../text/decode.ts'
 
 /** A lab in which a drill takes place. */
 export interface Stage {
@@ -26,7 +26,7 @@ export interface Stage {
 export const scriptOfStep = async (
   course: Course,
   step: Extract<DrillStep, { run: string } | { script: string }>
-): Promise<string> => ('run' in step ? step.run : readFile(drillFiles(course).script(step.script), 'utf8'))
+): Promise<string> => ('run' in step ? step.run : readText(drillFiles(course).script(step.script)))
 
 const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
   const { home, controllers } = lab

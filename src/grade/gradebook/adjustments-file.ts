@@ -1,11 +1,12 @@
 // Reads the instructor's exceptions for single students. Each entry is read by itself, so a wrong one takes no other with it.
 
 import { readFile } from 'node:fs/promises'
-import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
+import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import * as z from 'zod'
 import { callError, messageOf, QuorateError } from '../../common/errors.ts'
 import { parseMoment } from '../../course/grading/moment.ts'
 import type { GradedPart } from '../../score/parts.ts'
+import { decodeText, type GuessedEncoding } from '../../text/decode.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
 import { fileIdLength } from './decisions.ts'
@@ -25,6 +26,7 @@ export interface AdjustmentsFile {
   readonly lines: ReadonlyMap<Adjustment | Decision | EditDecision, number>
   /** One for each wrong entry, with its line and key. */
   readonly problems: readonly QuorateError[]
+  readonly guessed?: GuessedEncoding | undefined
 }
 
 interface Field {
@@ -44,10 +46,15 @@ interface Entry {
 
 const parseEntries = (text: string, linesBefore: number): readonly Entry[] => {
   const lineCounter = new LineCounter()
+  const document = parseDocument(text.trimEnd(), { schema: 'failsafe', lineCounter, prettyErrors: false })
   const {
     errors: [error],
     contents
-  } = parseDocument(text.trimEnd(), { schema: 'failsafe', lineCounter, prettyErrors: false })
+  } = document
+  const textIn = (node: unknown): string | undefined => {
+    const value = isAlias(node) ? node.resolve(document) : node
+    return isScalar(value) ? String(value.value ?? '').trim() : undefined
+  }
   const lineAt = (offset = 0): number => linesBefore + lineCounter.linePos(offset).line
   if (error !== undefined) return [{ line: lineAt(error.pos[0]), syntax: error.message }]
   if (contents === null || (isScalar(contents) && !contents.value)) return []
@@ -57,7 +64,7 @@ const parseEntries = (text: string, linesBefore: number): readonly Entry[] => {
     ...(isMap(item) && {
       fields: item.items.map(({ key, value }) => ({
         key: String(key).slice(0, 60),
-        value: isScalar(value) ? String(value.value ?? '').trim() : undefined,
+        value: textIn(value),
         line: lineAt((isNode(key) ? key : item).range?.[0])
       }))
     })
@@ -138,10 +145,7 @@ export const parseAdjustments = (path: string, content: string, rules: Adjustmen
   const problems: QuorateError[] = []
   const lines = new Map<Adjustment | Decision | EditDecision, number>()
   // Text that is copied from a web page may have no-break spaces, which YAML does not take for spaces.
-  const text = content
-    .replace(/^\ufeff/, '')
-    .replace(/\r\n?/g, '\n')
-    .replaceAll('\u00a0', ' ')
+  const text = content.replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' ')
   for (const entry of findEntries(text)) {
     try {
       lines.set(toAdjustment(path, entry, rules), entry.line)
@@ -161,16 +165,18 @@ export const parseAdjustments = (path: string, content: string, rules: Adjustmen
 }
 
 export const readAdjustments = (path: string, rules: AdjustmentRules): Promise<AdjustmentsFile> =>
-  readFile(path, 'utf8').then(
-    (content) => parseAdjustments(path, content, rules),
-    (error: unknown) => ({
-      adjustments: [],
-      decisions: [],
-      edits: [],
-      lines: new Map(),
-      problems: [callError('table-unreadable', { path, detail: messageOf(error) }, error)]
-    })
-  )
+  readFile(path)
+    .then(decodeText)
+    .then(
+      ({ text, guessed }) => ({ ...parseAdjustments(path, text, rules), guessed }),
+      (error: unknown) => ({
+        adjustments: [],
+        decisions: [],
+        edits: [],
+        lines: new Map(),
+        problems: [callError('table-unreadable', { path, detail: messageOf(error) }, error)]
+      })
+    )
 
 /** For grades, which must not be written while an exception is missing. @throws the first problem */
 export const withoutProblems = <T extends Pick<AdjustmentsFile, 'problems'>>(file: T): T => {

@@ -1,21 +1,19 @@
+import { isUtf8 } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { parse } from 'csv-parse/sync'
 import { stringify } from 'csv-stringify/sync'
 import { callError, messageOf } from '../../common/errors.ts'
+import { decodeText, type ReadFile } from '../../text/decode.ts'
 import { meaningOf } from './columns.ts'
-import { decodeText } from './encoding.ts'
 import { detectKind, readWorkbook } from './workbook.ts'
 
 /** A table of another program, with the details needed to write it back in the same form. */
-export interface TableFile {
-  readonly path: string
+export interface TableFile extends ReadFile {
   readonly header: readonly string[]
   readonly rows: readonly (readonly string[])[]
   readonly hasBom: boolean
   readonly delimiter: string
   readonly lineEnd: string
-  /** The encoding, if the file does not state it and it is not UTF-8. */
-  readonly guessed?: string
 }
 
 /** More than any class needs. */
@@ -49,13 +47,14 @@ export const readTables = async (path: string): Promise<readonly TableFile[]> =>
 }
 
 /** The table in the content of a file. @throws call errors that name the file */
-export const parseTable = (path: string, content: Uint8Array): TableFile => {
+export const parseTable = (path: string, content: Buffer): TableFile => {
   if (content.length > maxBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
   const kind = detectKind(content)
   if (kind !== undefined) throw callError('table-kind', { path, kind })
-  const decoded = decodeText(content)
-  if (decoded === undefined) throw callError('table-encoding', { path })
-  const { text, delimiter } = withoutSeparatorLine(decoded.text)
+  const { text: whole, hasBom, guessed } = decodeText(content)
+  // The replacement character stands for bytes that are no text in the encoding.
+  if (whole.includes('\ufffd') && !isUtf8(content)) throw callError('table-encoding', { path })
+  const { text, delimiter } = withoutSeparatorLine(whole)
   const records = recordsIn(path, text, delimiter ?? delimiterOf(path, text))
   const [header, ...rows] = records.rows
   if (header === undefined) throw callError('table-empty', { path })
@@ -63,17 +62,17 @@ export const parseTable = (path: string, content: Uint8Array): TableFile => {
     path,
     header,
     rows,
-    hasBom: decoded.text.startsWith('\ufeff'),
+    hasBom,
     // Learning platforms read no others. Excel writes tabs as "Unicode text".
     delimiter: records.delimiter === ';' ? ';' : ',',
     lineEnd: text.includes('\r\n') ? '\r\n' : '\n',
-    ...(decoded.guessed === undefined ? {} : { guessed: decoded.guessed })
+    guessed
   }
 }
 
 /** Excel reads the separator from a first line like `sep=;`, and never shows that line. */
 const withoutSeparatorLine = (text: string): { readonly text: string; readonly delimiter?: string } => {
-  const [line, delimiter] = /^\ufeff?"?sep=(.)"?[^\S\r\n]*(?:\r\n|\n|\r)/i.exec(text) ?? []
+  const [line, delimiter] = /^"?sep=(.)"?[^\S\r\n]*(?:\r\n|\n|\r)/i.exec(text) ?? []
   return line === undefined || delimiter === undefined ? { text } : { text: text.slice(line.length), delimiter }
 }
 
@@ -86,7 +85,6 @@ interface Records {
 const recordsIn = (path: string, text: string, delimiter: string, most?: number): Records => {
   const read = (ltrim: boolean): string[][] =>
     parse(text, {
-      bom: true,
       delimiter,
       ltrim,
       record_delimiter: lineEnds,

@@ -43,7 +43,8 @@ const forms: Record<Form, string> = {
   moment: 'a date with the year first, such as 2026-03-01 or 2026-03-01 14:30',
   version: 'a version with three numbers, such as 0.6.0',
   weight: 'a factor in steps of 0.25, such as 0.5 or 3',
-  'time-zone': 'the name of a time zone, such as Europe/Berlin',
+  'time-zone':
+    'a time zone by its region and city, such as Europe/Berlin or Asia/Shanghai, because names such as CST or GMT+8 have several meanings',
   exam: 'labs or drills, with at least one entry',
   'one-kind-of-exam': 'either exam or exams',
   'drill-step': 'a step with one of run, script, power or bmc'
@@ -120,6 +121,8 @@ const problems = {
   'in-two-files': (p) => `lab.yaml has «${p.key}», too. Keep this list in only one of the two files.`,
   'unquoted-colon': () =>
     'This value contains a colon. Put the whole value in quotes, as in title: "Cloud: High availability".',
+  'decimal-comma': (p) =>
+    `The comma in «${p.number}» ends the value. Write a number with a decimal point: ${p.number.replace(',', '.')}`,
   ambiguous: (p) => `«${p.id}» names both a check and a question. Write ${p.meant.join(' or ')}.`,
   'lab-unread': (p) =>
     `The lab in «${p.name}» is not read. Name its folder with two digits and the lab's id, such as 01-${p.id}, and list the id in «labs». To change only points, use grading.points.`,

@@ -206,9 +206,9 @@ export const grade = {
     `${p.file} holds percent: import it into a new grade item, or into one of 100 points. Moodle would cut other grades off without a word.`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} leaves out names that a spreadsheet would run as a formula: ${p.students.join(', ')}`,
-  /** For a table in an encoding that had to be guessed. `sample` has letters that show whether it is right. */
+  /** For a file in an encoding that had to be guessed. `sample` has words that show whether the guess is right. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
-    `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If that is wrong, save it again as «CSV UTF-8».`,
+    `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If these words are wrong, save the file again as UTF-8 (in Excel, as «CSV UTF-8»).`,
   /** If no submission is of a student in the roster. */
   leftOut: (p: { file: string; lines: readonly string[] }) =>
     `${p.file}: left out, because they are no students or no longer enrolled: ${p.lines.join('; ')}`,

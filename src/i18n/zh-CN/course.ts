@@ -43,7 +43,7 @@ const forms: Record<Form, string> = {
   moment: '年份在前的日期，例如 2026-03-01 或 2026-03-01 14:30',
   version: '由三个数字组成的版本号，例如 0.6.0',
   weight: '0.25 的整数倍，例如 0.5 或 3',
-  'time-zone': '时区的名称，例如 Asia/Shanghai',
+  'time-zone': '以地区和城市表示的时区，例如 Asia/Shanghai，因为 CST、GMT+8 这类名称有多种含义',
   exam: 'labs 或 drills，其中至少有一项',
   'one-kind-of-exam': 'exam 和 exams 中的一个',
   'drill-step': '带有 run、script、power、bmc 之一的步骤'
@@ -119,6 +119,7 @@ const problems = {
   'id-differs': (p) => `实验的 id 是“${p.found}”，文件夹却以“${p.folder}”命名。`,
   'in-two-files': (p) => `lab.yaml 里也有“${p.key}”。请只在其中一个文件里保留这个列表。`,
   'unquoted-colon': () => '这个值含有冒号。请给整个值加上引号，例如 title: "Cloud: High availability"。',
+  'decimal-comma': (p) => `“${p.number}”中的逗号结束了这个值。请用小数点书写数字：${p.number.replace(',', '.')}`,
   ambiguous: (p) => `“${p.id}”既是检查的名称，也是题目的名称。请写 ${p.meant.join(' 或 ')}。`,
   'lab-unread': (p) =>
     `“${p.name}”中的实验不会被读取。目录名应由两位数字和实验 id 组成，例如 01-${p.id}，并且这个 id 要列在“labs”中。如果只想改分数，请用 grading.points。`,

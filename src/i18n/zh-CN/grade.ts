@@ -193,9 +193,9 @@ export const grade = {
     `${p.file} 中的成绩是百分比：请导入到新的评分项，或满分为 100 的评分项。满分不同时，Moodle 会截断成绩而不提示。`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} 中略去了会被电子表格当作公式运行的名称：${p.students.join('、')}`,
-  /** For a table in an encoding that had to be guessed. */
+  /** For a file in an encoding that had to be guessed. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
-    `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果文字不对，请另存为“CSV UTF-8”格式。`,
+    `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果这些文字不对，请把文件另存为 UTF-8 编码（在 Excel 中选择“CSV UTF-8”）。`,
   /** If no submission is of a student in the roster. */
   leftOut: (p: { file: string; lines: readonly string[] }) =>
     `${p.file}：以下各行不是学生或已经退课，没有计入：${p.lines.join('；')}`,

@@ -1,7 +1,6 @@
 // Builds the workspace of a challenge.
 
 import { hash, randomBytes } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { topologyOf } from '../../common/topology.ts'
@@ -12,6 +11,7 @@ import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { solutionScripts } from '../../course/scripts.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
+import { readText } from '../../text/decode.ts'
 import { newChallengeEvidence, withProbeRun } from '../checking/evidence.ts'
 import { judgeOnce } from '../checking/scan.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
@@ -33,10 +33,7 @@ const solvedPoint = 'challenge/solved'
 /** A snapshot of the solved lab is outdated when the values or the solutions have changed. */
 const digestOf = async ({ solved, values }: Start): Promise<string> => {
   const scripts = (await Promise.all(solved.map((lab) => solutionScripts(lab)))).flat()
-  return hash(
-    'sha256',
-    JSON.stringify([values, ...(await Promise.all(scripts.map(({ file }) => readFile(file, 'utf8'))))])
-  )
+  return hash('sha256', JSON.stringify([values, ...(await Promise.all(scripts.map(({ file }) => readText(file))))]))
 }
 
 /** Solves the lab, or restores the snapshot of the last time. That snapshot is in no list, because it is not the learner's work. */

@@ -1,11 +1,11 @@
 // The words about a challenge, the same for the terminal UI and the command line.
 
-import { readFile } from 'node:fs/promises'
 import { challengeKinds } from '../../course/challenge/kinds.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { mistakeScript } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
+import { readText } from '../../text/decode.ts'
 import {
   type ChallengeResult,
   type ChallengeRun,
@@ -68,7 +68,7 @@ export const revealMistakes = (
             title: fill(title[locale], values),
             why: fill(why[locale], values).trim()
           })),
-        script: fill(withoutPreamble(await readFile(mistakeScript(lab, name), 'utf8').catch(() => '')), values)
+        script: fill(withoutPreamble(await readText(mistakeScript(lab, name)).catch(() => '')), values)
       }))
   )
 

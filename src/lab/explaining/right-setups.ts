@@ -1,6 +1,6 @@
 // Reads the setups that are known to be right from the recorded proofs of a lab.
 
-import { readdir, readFile } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Release } from '../../common/release.ts'
@@ -19,6 +19,7 @@ import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../co
 import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
+import { readText } from '../../text/decode.ts'
 
 /** The part of a recording that is needed here. */
 const schema = z.object({
@@ -33,7 +34,7 @@ const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-
 const variablesOfSolution = async (lab: CourseLab): Promise<readonly string[]> => {
   const folder = join(lab.folder, 'solution')
   const scripts = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.sh'))
-  return (await Promise.all(scripts.map((name) => readFile(join(folder, name), 'utf8')))).flatMap(findPlaceholders)
+  return (await Promise.all(scripts.map((name) => readText(join(folder, name))))).flatMap(findPlaceholders)
 }
 
 export const readSetups = async (

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -9,6 +8,7 @@ import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
+import { readText } from '../../text/decode.ts'
 import { noteSolution } from '../explaining/shell-record.ts'
 import { withLongerLimits } from '../inspect/slow-machine.ts'
 import { ensureRebuilt } from '../snapshots/rebuild.ts'
@@ -35,7 +35,7 @@ export const runScript = async (
   nodes: readonly NodeName[],
   values: Values,
   signal: AbortSignal
-): Promise<void> => runText(open, basename(file), await readFile(file, 'utf8'), nodes, values, signal)
+): Promise<void> => runText(open, basename(file), await readText(file), nodes, values, signal)
 
 /** The same for a script without a file of its own. */
 export const runText = async (
@@ -82,7 +82,7 @@ export const makeMistakes = async (
   { signal }: Job
 ): Promise<void> => {
   for (const { name, on } of mistakes)
-    await runText(open, lab.id, await readFile(mistakeScript(lab, name), 'utf8'), on, values, signal)
+    await runText(open, lab.id, await readText(mistakeScript(lab, name)), on, values, signal)
 }
 
 /** Makes the drawn defects of a lab, unless these controllers have had them. */

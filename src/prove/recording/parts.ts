@@ -1,6 +1,5 @@
 // The parts of a course that make a recorded state. A recording has a stamp for each.
 
-import { readFile } from 'node:fs/promises'
 import type { Release } from '../../common/release.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
@@ -12,6 +11,7 @@ import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
 import { clientSettings } from '../../drill/run/recorder.ts'
 import { scriptOfStep } from '../../drill/run/steps.ts'
+import { readText } from '../../text/decode.ts'
 import type { Setting } from '../check-state.ts'
 import type { Rehearsal } from '../prove-drills.ts'
 import { mistakeState, mistakesIn, routeIn } from '../states.ts'
@@ -32,7 +32,7 @@ const listSolution = async (lab: CourseLab, route?: string): Promise<readonly st
   (await solutionScripts(lab, route)).map(({ file }) => file)
 
 const readScripts = (files: readonly string[]): Promise<readonly string[]> =>
-  Promise.all(files.map((file) => readFile(file, 'utf8')))
+  Promise.all(files.map((file) => readText(file)))
 
 const solutionOf = (lab: CourseLab, scripts: readonly string[]): Part => {
   const rebuilt = lab.tasks.flatMap(({ id, rebuilds }) => (rebuilds === undefined ? [] : [[id, rebuilds]]))
@@ -94,7 +94,7 @@ export const partsOfState = async (
   const isSolved = route === undefined && !['start', 'start-again', 'lesson'].some((state) => states.includes(state))
   const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
     async ({ name, on }): Promise<Part> => {
-      const script = await readFile(mistakeScript(lab, name), 'utf8')
+      const script = await readText(mistakeScript(lab, name))
       const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
       return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
     }

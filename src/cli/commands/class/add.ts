@@ -17,13 +17,13 @@ import {
 import { callError } from '../../../common/errors.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import { comparable } from '../../../grade/gradebook/names.ts'
-import { type Enrolled, parseRoster } from '../../../grade/gradebook/roster.ts'
+import type { Enrolled } from '../../../grade/gradebook/roster.ts'
 import { studentId } from '../../../grade/submission/submission.ts'
-import { readTables } from '../../../grade/table/table-file.ts'
 import { releaseOfNewLab } from '../../../lab/machines/release.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { courseOfClass, updateCourse } from '../../course/class-course.ts'
+import { loadRoster } from '../../grading/roster-file.ts'
 import { confirm } from '../../output/confirm.ts'
 import { table } from '../../output/table.ts'
 import { conclude, eachLearner, inLockedClass, numberOf, refuseInDesk, shellWord, sitePreparer } from './common.ts'
@@ -47,14 +47,11 @@ const studentsOf = async (
   names: readonly string[],
   options: AddOptions
 ): Promise<readonly Enrolled[]> => {
-  const roster =
-    options.roster === undefined ? undefined : parseRoster(await readTables(options.roster), options.studentColumn)
+  const roster = await loadRoster(context, options)
   if (roster?.repeated !== undefined)
     context.remark(
       stripControl(context.messages.class.repeated({ names: roster.repeated.join(', '), column: roster.column }))
     )
-  if (roster?.leftOut)
-    context.remark(stripControl(context.messages.grade.leftOut({ file: roster.path, lines: roster.leftOut })))
   const typed = names.map((name): Enrolled => ({ student: name.normalize('NFC').trim() }))
   const all = [...typed, ...(roster?.students ?? [])]
   const seen = new Set<string>()

@@ -1,10 +1,10 @@
 // An assistant logs in to the instructor's account with a key that can run only the commands of this file.
 
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { publicKeyIn } from '../../../class/ssh-key.ts'
 import { requireClass } from '../../../class/store.ts'
 import { callError, messageOf } from '../../../common/errors.ts'
+import { readText } from '../../../text/decode.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
 import { shellWord } from './common.ts'
@@ -17,7 +17,7 @@ import { watchAs } from './watch.ts'
 /** `quorate class assistant FILE`: prints the line of `authorized_keys` for an assistant's public key. */
 export const add: CommandHandler<[string]> = async (context, path) => {
   await requireClass(context.home)
-  const content = await readFile(path, 'utf8').catch((error: unknown) => {
+  const content = await readText(path).catch((error: unknown) => {
     throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
   })
   const { home, lab, locale } = context

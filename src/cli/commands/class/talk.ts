@@ -1,6 +1,5 @@
 // The instructor's words to learners, and a look at what they have typed.
 
-import { readFile } from 'node:fs/promises'
 import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { ShellHistory } from '../../../class/seats/history.ts'
@@ -11,6 +10,7 @@ import { callError, environmentError, messageOf } from '../../../common/errors.t
 import { shownDate } from '../../../course/grading/due.ts'
 import { findStudentIn } from '../../../grade/gradebook/roster.ts'
 import { stripControl } from '../../../text/control.ts'
+import { readText } from '../../../text/decode.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
 
@@ -46,7 +46,7 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, before, { t
       !findStudentIn(work.open.record.learners)(afterTo.at(-1) ?? '')
     const [to, words] = isTextLast ? [afterTo.slice(0, -1), afterTo.slice(-1)] : [afterTo, before]
     const read = (path: string): Promise<string> =>
-      readFile(path, 'utf8').catch((error: unknown) => {
+      readText(path).catch((error: unknown) => {
         throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
       })
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()

@@ -1,0 +1,21 @@
+import { parseRoster, type Roster } from '../../grade/gradebook/roster.ts'
+import { readTables } from '../../grade/table/table-file.ts'
+import { stripControl } from '../../text/control.ts'
+import type { CliContext } from '../context.ts'
+import { remarkOnEncodings } from '../output/encoding.ts'
+
+interface RosterOptions {
+  readonly roster?: string
+  readonly studentColumn?: string
+}
+
+/** Reads the class list of `--roster`, if the call has that option. Says which encoding was guessed, and which rows are left out. */
+export const loadRoster = async (context: CliContext, options: RosterOptions): Promise<Roster | undefined> => {
+  if (options.roster === undefined) return undefined
+  const tables = await readTables(options.roster)
+  remarkOnEncodings(context, tables)
+  const roster = parseRoster(tables, options.studentColumn)
+  if (roster.leftOut)
+    context.remark(stripControl(context.messages.grade.leftOut({ file: roster.path, lines: roster.leftOut })))
+  return roster
+}

@@ -1,0 +1,67 @@
+// Turns the bytes of every file that a user brings into text: class lists, courses, lessons and adjustments.
+
+import { readFile } from 'node:fs/promises'
+import iconv from 'iconv-lite'
+import { chardet } from 'jschardet'
+
+/** The encoding of a file that is not Unicode. A guess can be wrong, so the user is shown some words as they were read. */
+export interface GuessedEncoding {
+  readonly encoding: string
+  readonly sample: string
+}
+
+/** A file that has been read as text. */
+export interface ReadFile {
+  readonly path: string
+  readonly guessed?: GuessedEncoding | undefined
+}
+
+export interface DecodedText {
+  /** The text has no byte order mark. */
+  readonly text: string
+  readonly hasBom: boolean
+  readonly guessed?: GuessedEncoding
+}
+
+/** Editors and spreadsheets write these encodings. With fewer candidates, the library is right more often about a short file. */
+const includeEncodings: readonly string[] = [
+  ...['utf-8', 'utf-16', 'utf-16-le', 'utf-16-be'],
+  ...['gb18030', 'big5hkscs', 'cp932', 'cp949'],
+  ...['cp1250', 'cp1251', 'cp1252', 'cp1254', 'mac-roman']
+]
+
+/**
+ * The part of a file that shows its encoding: the first lines with bytes beyond ASCII. Given the whole file, the library takes
+ * Chinese among much English for Western text. UTF-16 has zero bytes, and cannot be cut at each byte of a line end.
+ */
+const evidenceIn = (content: Buffer): Buffer => {
+  if (content.includes(0)) return content
+  const lines = content.toString('latin1').split(/(?=\n)/)
+  return Buffer.from(
+    lines
+      .filter((line) => /[\x80-\xff]/.test(line))
+      .slice(0, 100)
+      .join(''),
+    'latin1'
+  )
+}
+
+/** The first word with each character beyond ASCII, because often only one letter is misread. */
+const sampleOf = (text: string): string => {
+  const words = text.split(/[\0-@[-`{-\x9f]+/)
+  const characters = [...new Set(text.match(/[^\0-\x9f]/gu))].slice(0, 10)
+  const firstWords = characters.map((character) => words.find((word) => word.includes(character))?.slice(0, 20))
+  return [...new Set(firstWords)].join(' ')
+}
+
+export const decodeText = (content: Buffer): DecodedText => {
+  const options = { includeEncodings, maxBytes: content.length + 1, compatNames: false }
+  // The library names no encoding for a file that begins as a picture or a program does, for example with "BM".
+  const encoding = chardet.detect(evidenceIn(content), options).encoding ?? 'utf-8'
+  const marked = iconv.decode(content, encoding, { stripBOM: false })
+  const hasBom = marked.startsWith('\ufeff')
+  const text = hasBom ? marked.slice(1) : marked
+  return { text, hasBom, ...(!encoding.startsWith('utf-') && { guessed: { encoding, sample: sampleOf(text) } }) }
+}
+
+export const readText = async (file: string): Promise<string> => decodeText(await readFile(file)).text
