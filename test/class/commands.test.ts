@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { type ClassRecord, learnersNamed } from '../../src/class/store.ts'
@@ -28,6 +28,12 @@ describe('a wrong call', () => {
     expect([document.error.code, ran.code]).toEqual([code, exitCode])
     expect(existsSync(join(folder, 'class', 'class.json'))).toBe(false)
   })
+})
+
+it('class say never takes a mistyped learner after --to for its text', async () => {
+  const record = readFileSync('test/fixtures/released/class-1/class.json', 'utf8')
+  const { code, document } = await run(['class', 'say', '--to', 'bob', 's9'], { 'class/class.json': record })
+  expect([code, document.error.code]).toEqual([2, 'class-message'])
 })
 
 describe('a roster', () => {

@@ -284,7 +284,7 @@ describe('a learner of a class, with nothing but ssh', () => {
 describe('an instructor', () => {
   it('replies to a raised hand, and gives a new password', async () => {
     await desk('quorate ask why')
-    await instructor.succeed('class', 'say', '--to', 'ada', 'look at $(the log)')
+    await instructor.succeed('class', 'say', 'look at $(the log)', '--to', 'ada')
     expect((await instructor.json('class')).learners[0].hand).toBeUndefined()
     await instructor.succeed('class', 'password', 'ada')
     expect(await desk('true')).toMatchObject({ code: 255 })

@@ -420,7 +420,7 @@ export const classErrors = {
   }),
   'class-message': (p: { most: number }) => ({
     message: `A message has 1 to ${p.most} characters.`,
-    fix: 'Write the text before --to, such as: quorate class say Five minutes left'
+    fix: 'Write the text before --to, because all words after --to are learners: quorate class say Five minutes left --to s1 s2'
   }),
   'class-assist': (_: object) => ({
     message: 'An assistant cannot run this command.',

@@ -378,7 +378,7 @@ export const classErrors = {
   }),
   'class-message': (p) => ({
     message: `消息的长度应为 1 到 ${p.most} 个字符。`,
-    fix: '请把内容写在 --to 之前，例如：quorate class say 还剩五分钟'
+    fix: '请把内容写在 --to 之前，因为 --to 后面的词都是学生：quorate class say 还剩五分钟 --to s1 s2'
   }),
   'class-assist': (_) => ({
     message: '助教不能运行这条命令。',

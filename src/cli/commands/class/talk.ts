@@ -8,7 +8,6 @@ import { type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, messageOf } from '../../../common/errors.ts'
 import { shownDate } from '../../../course/grading/due.ts'
-import { findStudentIn } from '../../../grade/gradebook/roster.ts'
 import { stripControl } from '../../../text/control.ts'
 import { readText } from '../../../text/decode.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -36,15 +35,8 @@ interface SayOptions {
 }
 
 /** `quorate class say TEXT… [--to LEARNER…]`: sends a message to some learners, or to all. */
-export const say: CommandHandler<[string[], SayOptions]> = (context, before, { to: afterTo = [], file }) =>
+export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
   lookingAtClass(context, async (work) => {
-    // `--to` takes all words after it, also the text.
-    const isTextLast =
-      before.length === 0 &&
-      file === undefined &&
-      afterTo.length > 1 &&
-      !findStudentIn(work.open.record.learners)(afterTo.at(-1) ?? '')
-    const [to, words] = isTextLast ? [afterTo.slice(0, -1), afterTo.slice(-1)] : [afterTo, before]
     const read = (path: string): Promise<string> =>
       readText(path).catch((error: unknown) => {
         throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
