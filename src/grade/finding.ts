@@ -26,7 +26,7 @@ export interface Decision {
  */
 export interface EditDecision {
   readonly action: 'keep' | 'regrade' | 'renamed'
-  /** `<lab>.<name>`, or a lab. */
+  /** `<lab>.<name>`, or a lab. An exam is a lab here, and so are the drills of the homework: `drills.<name>`. */
   readonly item: string
   readonly to?: string
   readonly reason: string
@@ -122,6 +122,9 @@ type FindingDetail =
   | { readonly code: 'answer'; readonly question: string }
   | { readonly code: 'experiment'; readonly check: string }
   | { readonly code: 'drill'; readonly drill: string }
+  | { readonly code: 'drill-broken-off'; readonly drill: string; readonly runs: number }
+  /** The learning platform has marked the upload as late. `at` is the time of the hand-in by the learner's clock. */
+  | { readonly code: 'late-upload'; readonly at: string }
   | { readonly code: 'labs-missing'; readonly labs: readonly string[]; readonly isInClass?: true }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
@@ -206,6 +209,7 @@ export const findingRules = {
   version: { weight: 'note', codes: ['other-version', 'earlier-checks', 'updated'] },
   edits: { weight: 'note', codes: ['other-content', 'other-total', 'other-values', 'points-changed'] },
   work: { weight: 'note', codes: ['second-try', 'rebuilt', 'no-evidence', 'exam-remark', 'labs-missing', 'no-result'] },
+  unscored: { weight: 'note', codes: ['drill-broken-off', 'late-upload'] },
   files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
 } as const satisfies Record<string, FindingRule>
 

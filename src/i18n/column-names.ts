@@ -96,3 +96,6 @@ export const studentRoles =
 /** Parts of the statuses of people who do not take the course, or not any more. */
 export const leftStatuses =
   /\bdrop|withdr|wait.?list|cancel|unenrol|not enrol|de-?regist|inactive|suspended|abgemeldet|warteliste|storniert|exmatrik|abandon|désinscri|\bbaja\b|retirad|ritirat|trancad|отчисл|退课|退选|已退|休学|退学|退選/iu
+
+/** Moodle's words after the status of a late upload, as in "Submitted for grading - 2 hours late". */
+export const lateStatuses = / - .*(?:\blate\b|später|zu spät|verspätet|retard|之后|迟)/iu

@@ -4,7 +4,7 @@ import { courseInExam, drillSeed, gradedDrills, isExamDrill, pointsOfDrill } fro
 import type { ScheduledExam } from '../course/schema/course.ts'
 import { causesInEditions } from '../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
-import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import { countedRun, listBrokenOff, listRuns } from '../drill/judge/runs.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { drillInExam } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
@@ -28,11 +28,11 @@ export interface GradedDrill {
   readonly run?: { readonly at: string; readonly isAccepted: boolean; readonly result: DrillResult }
 }
 
-/** The run that counts has no recording, or a recording that was changed. */
-interface DrillFinding {
-  readonly code: 'drill'
-  readonly drill: string
-}
+type DrillFinding =
+  /** The run that counts has no recording, or a recording that was changed. */
+  | { readonly code: 'drill'; readonly drill: string }
+  /** So many runs would have counted, but were broken off. */
+  | { readonly code: 'drill-broken-off'; readonly drill: string; readonly runs: number }
 
 export interface DrillWork {
   readonly course: Course
@@ -40,6 +40,8 @@ export interface DrillWork {
   readonly seed: string
   readonly journal: readonly JournalLine[]
   readonly recordings: readonly DrillRecording[]
+  /** The id under which the learner ran a drill. A cause is drawn by that id, also after the drill has been renamed. */
+  readonly findFormerId?: (drill: string) => string
 }
 
 /** The drills of an exam, as if they were the only ones of the course. Without an exam, those of the homework. */
@@ -48,21 +50,25 @@ export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal
   exam: ScheduledExam | undefined
 ): Work => {
   if (exam === undefined) return work
-  const journal = work.journal.flatMap((line) => {
-    const drill = exam.drills?.find((id) => 'drill' in line && line.drill === drillInExam(exam.id, id))
-    return drill === undefined ? [] : [{ ...line, drill }]
-  })
+  const prefix = drillInExam(exam.id, '')
+  const journal = work.journal.flatMap((line) =>
+    'drill' in line && line.drill.startsWith(prefix) ? [{ ...line, drill: line.drill.slice(prefix.length) }] : []
+  )
   return { ...work, course: courseInExam(work.course, exam), seed: drillSeed(work.seed, exam), journal }
 }
 
-/** The recordings of the runs that count: the evidence of a submission. */
+/** The recordings of the runs that count: the evidence of a submission. A drill that the course lacks may only be renamed. */
 export const countedRecordings = ({
   course,
   journal,
   recordings
 }: Omit<DrillWork, 'drills' | 'seed'>): DrillRecording[] => {
   const runs = listRuns(journal)
-  return gradedDrills(course).flatMap((id) => recordings.filter(({ run }) => run === countedRun(course, runs, id)?.run))
+  const isGone = (id: string): boolean => !course.file.drills?.includes(id)
+  return recordings.filter(
+    ({ run, drill }) =>
+      (gradedDrills(course).includes(drill) || isGone(drill)) && run === countedRun(course, runs, drill)?.run
+  )
 }
 
 /**
@@ -72,23 +78,26 @@ export const countedRecordings = ({
 export const gradeDrills = (
   work: DrillWork
 ): { readonly graded: readonly GradedDrill[]; readonly findings: readonly DrillFinding[] } => {
-  const { course, drills, seed, journal, recordings } = work
+  const { course, drills, seed, journal, recordings, findFormerId } = work
   const runs = listRuns(journal)
   const findings: DrillFinding[] = []
   const graded = gradedDrills(course).map((id): GradedDrill => {
     const open = { id, possible: pointsOfDrill(course) }
     const drill = drills.find((one) => one.id === id)
     const { run, attempt = 0, ended } = countedRun(course, runs, id) ?? {}
+    const brokenOff = listBrokenOff(course, runs, id).length
+    if (brokenOff > 0) findings.push({ code: 'drill-broken-off', drill: id, runs: brokenOff })
     if (drill === undefined || ended === undefined) return open
+    const formerId = findFormerId?.(id) ?? id
     const recording = recordings.find((one) => one.run === run)
     // Up to version 0.8.0, an exam has drawn like homework.
     const cause = [false, isExamDrill(course, id)]
-      .flatMap((isOfExam) => causesInEditions(drill, { seed, attempt, isOfExam }))
+      .flatMap((isOfExam) => causesInEditions({ ...drill, id: formerId }, { seed, attempt, isOfExam }))
       .find((one) => one.id === recording?.cause)
     if (
       recording === undefined ||
       hashRecording(recording) !== ended.digest ||
-      recording.drill !== id ||
+      recording.drill !== formerId ||
       cause === undefined
     ) {
       findings.push({ code: 'drill', drill: id })

@@ -63,6 +63,16 @@ describe('the archive of a platform', () => {
   })
 })
 
+it.each([
+  ['sample_LATE_41_907_s1.quorate', true],
+  ['sample_late_41_907_s1.quorate', true],
+  ['LATE_anon_4b3xZ_907_s1.quorate', true],
+  ['late_41_907_s1.quorate', false],
+  ['sample_41_907_LATE_1_2_s1.quorate', false]
+])('the mark of Canvas for a late upload in %s is %s', (entry, isLate) => {
+  expect(findUpload(`all.zip/${entry}`)?.isLate).toBe(isLate)
+})
+
 describe('the name of a feedback page', () => {
   it.each([
     ['sample_LATE_41_907_s1_2_3.quorate', 'sample_LATE_41_907_feedback'],

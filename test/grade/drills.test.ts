@@ -5,6 +5,7 @@ import { courseInExam, drillSeed, startingLabs } from '../../src/course/grading/
 import { causesInEditions, drawCause, newDraw } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
+import { heaviest, weightOf } from '../../src/grade/finding.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
@@ -57,10 +58,48 @@ describe('a drill in a submission', () => {
   })
 
   it('is scored from its recording, whatever the journal says', async () => {
-    expect(await itemOf(await withDrill())).toMatchObject({
-      findings: [],
-      item: { kind: 'drill', outcome: 'pass', credit: 9.5, possible: 10, drill: { score: 95, lostWrites: 0 } }
+    const { findings, item } = await itemOf(await withDrill())
+    expect(heaviest(findings) ?? 'note').toBe('note')
+    expect(item).toMatchObject({
+      kind: 'drill',
+      outcome: 'pass',
+      credit: 9.5,
+      possible: 10,
+      drill: { score: 95, lostWrites: 0 }
     })
+  })
+
+  it.each([
+    ['the practice run', 'x..', 0],
+    ['the run that counts, twice', '.xx.', 2],
+    ['the run that counts, with no later run', '.x', 1],
+    ['a run after the one that counts', '..x', 0]
+  ])('has a note only if a run that would count is broken off: %s', (_, pattern, runs) => {
+    const events = [...pattern].flatMap((mark, index): JournalEvent[] => [
+      { event: 'drill-begun', drill: drill.id, run: `${index}`, isPractice: false },
+      ...(mark === 'x'
+        ? []
+        : [{ event: 'drill-ended', drill: drill.id, run: `${index}`, score: 0, digest: '' } as const])
+    ])
+    const journal = parseJournal(journalOf(events)).lines
+    const { findings } = gradeDrills({ course, drills, seed: '', journal, recordings: [] })
+    expect(findings.filter(({ code }) => code === 'drill-broken-off')).toEqual(
+      runs === 0 ? [] : [{ code: 'drill-broken-off', drill: drill.id, runs }]
+    )
+  })
+
+  it('is still handed in after the learner has got a course in which it has another id', async () => {
+    const submission = await withDrill()
+    const own = await ownGradingContext()
+    const renamed = { ...own.course, file: { ...own.course.file, drills: ['sql-errors'] } }
+    const { lines: journal } = parseJournal(submission.journal)
+    expect(countedRecordings({ course: renamed, journal, recordings: [recording] })).toEqual([recording])
+    const context = { ...own, course: renamed, drills: [{ ...drill, id: 'sql-errors' }] }
+    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    expect(grade.labs.find(({ id }) => id === 'drills')?.credit).toBe(9.5)
+    expect(findings.filter((finding) => weightOf(finding) !== 'note')).toEqual([
+      { code: 'edited-item', why: 'renamed', item: 'drills.database-errors', to: 'drills.sql-errors' }
+    ])
   })
 
   it.each([
@@ -79,10 +118,9 @@ describe('a drill in a submission', () => {
     const added = Array.from({ length: 200 }, (_, index) => ({ ...drill.causes[0]!, id: `new-${index}`, since: 2 }))
     const grown = { ...drill, causes: [...drill.causes, ...added] }
     expect(drawCause(grown, { seed, attempt, edition: 2 }).id).not.toBe(recording.cause)
-    expect(gradeDrills({ ...work, drills: [grown] })).toEqual({
-      graded: gradeDrills({ ...work, drills: [drill] }).graded,
-      findings: []
-    })
+    const { graded } = gradeDrills({ ...work, drills: [grown] })
+    expect(graded).toEqual(gradeDrills({ ...work, drills: [drill] }).graded)
+    expect(graded.find(({ id }) => id === drill.id)?.run).toBeDefined()
   })
 
   it('earns nothing with another cause than the seed draws', async () => {
@@ -146,6 +184,27 @@ describe('a drill in a scheduled exam', () => {
       possible: 10,
       items: [{ id: 'midterm.database-errors', kind: 'drill' }]
     })
+  })
+
+  it('keeps its points after both the exam and the drill have got other ids', async () => {
+    const submission = await honest('s-1', (bare) => {
+      const created: JournalEvent = { event: 'lab-created', id: bare.lab.id, engine: 'lxd', prefix: bare.lab.prefix }
+      const journal = journalOf([created, begun!, ...run(recording.run), stopped!, ended!])
+      const course = { ...bare.course, digest: '0'.repeat(64) }
+      return { ...bare, course, seed: earlierSeed, labs: ['midterm'], journal, drills: [recording] }
+    })
+    const exams = [{ ...exam, id: 'spring', drills: ['sql-errors'] }]
+    const context = {
+      ...(await ownGradingContext()),
+      course: { ...course, file: { ...course.file, drills: ['sql-errors'], grading: { hintCost: 0, exams } } },
+      drills: [{ ...drill, id: 'sql-errors' }],
+      edits: [
+        { action: 'renamed', item: 'midterm', to: 'spring', reason: '' },
+        { action: 'renamed', item: 'spring.database-errors', to: 'spring.sql-errors', reason: '' }
+      ] as const
+    }
+    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    expect([grade.labs.find(({ id }) => id === 'spring')?.credit, heaviest(findings)]).toEqual([9.5, 'note'])
   })
 
   it('counts with the fault that a learner gets in place of a false alarm', async () => {

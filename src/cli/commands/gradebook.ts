@@ -11,6 +11,7 @@ import {
   fillBrightspace,
   fillCanvas,
   fillMoodleWorksheet,
+  listLateInWorksheet,
   moodleGradebook
 } from '../../grade/platforms/platforms.ts'
 import { classPage } from '../../grade/report/class-page.ts'
@@ -102,6 +103,9 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   }
   const links = feedback && html ? linkFeedback(gradebook.rows, feedback, html) : undefined
   await write(html, () => classPage({ ...about, gradebook, labs, feedback: links }))
+  if (worksheet !== undefined)
+    for (const late of listLateInWorksheet(worksheet))
+      notes.push(messages.grade.lateInWorksheet({ file: worksheet.path, ...late }))
   const filled = fill(gradebook)
   for (const { table: content } of filled) await write(content.path, () => textOfTable(content))
   const moodle = moodleGradebook(

@@ -104,17 +104,25 @@ const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): r
 const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly string[] => {
   const labs = row.grade?.labs.filter(({ id }) => !isSetByHand(row, id)) ?? []
   const help = sumHelp(labs)
-  const fallen = row.findings.flatMap((finding) =>
-    finding.code === 'fell' ? `${finding.lab}: ${messages.grade.class.fell(finding)}` : []
-  )
-  const edited = row.findings.flatMap((finding) =>
-    finding.code === 'points-changed' && finding.before !== finding.now ? messages.grade.edits.mark(finding) : []
-  )
-  const rebuilt = row.findings.flatMap((finding) =>
-    finding.code === 'rebuilt' ? messages.grade.class.rebuilt(finding.labs) : []
-  )
+  const { class: words, edits } = messages.grade
+  const marks = row.findings.flatMap((finding) => {
+    switch (finding.code) {
+      case 'fell':
+        return `${finding.lab}: ${words.fell(finding)}`
+      case 'points-changed':
+        return finding.before === finding.now ? [] : edits.mark(finding)
+      case 'rebuilt':
+        return words.rebuilt(finding.labs)
+      case 'drill-broken-off':
+        return words.brokenOff(finding.drill)
+      case 'late-upload':
+        return words.lateUpload
+      default:
+        return []
+    }
+  })
   return [
-    ...[...fallen, ...edited, ...rebuilt, ...describeDeductions(messages, labs)].map((text) => paint('warning', text)),
+    ...[...new Set(marks), ...describeDeductions(messages, labs)].map((text) => paint('warning', text)),
     ...(help.hints > 0 ? [paint('quiet', messages.homework.shortHelp(help))] : [])
   ]
 }

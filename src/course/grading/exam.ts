@@ -46,7 +46,8 @@ export const courseInExam = (course: Course, exam: ScheduledExam): Course => {
 }
 
 /** In an exam, drills draw their causes independently of the homework. */
-export const drillSeed = (seed: string, exam: ScheduledExam | undefined): string => (exam ? `${seed}:${exam.id}` : seed)
+export const drillSeed = (seed: string, exam: Pick<ScheduledExam, 'id'> | undefined): string =>
+  exam ? `${seed}:${exam.id}` : seed
 
 /** Renames the other checks that the steps or the earlier versions of a check name. */
 const renameInside = (check: CheckDefinition, named: (id: string) => string): CheckDefinition => {

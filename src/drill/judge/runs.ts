@@ -31,7 +31,9 @@ const ownRuns = (runs: readonly Run[], drill: string): readonly Run[] =>
 /** The attempt that the next run with the learner's own seed is. */
 export const nextAttempt = (runs: readonly Run[], drill: string): number => ownRuns(runs, drill).length
 
-const practiceRuns = (course: Pick<Course, 'file'>, drill: string): number => (isExamDrill(course, drill) ? 0 : 1)
+/** An exam has no practice run, also in a drill that has been renamed since. */
+const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
+  isExamDrill({ file }, drill) || (file.grading?.exam !== undefined && !file.drills?.includes(drill)) ? 0 : 1
 
 /** Whether a run brings the one that counts nearer, or is that one. A false alarm would give its points by luck. */
 export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm
@@ -39,6 +41,12 @@ export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !en
 /** The run that counts for the grade: the second full one, in an exam the first. */
 export const countedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
   ownRuns(runs, drill).filter(isFullRun)[practiceRuns(course, drill)]
+
+/** The runs that would have counted for the grade, but have no end. */
+export const listBrokenOff = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): readonly Run[] =>
+  ownRuns(runs, drill).filter(
+    ({ ended }, index, own) => ended === undefined && countsNext(course, own.slice(0, index), drill)
+  )
 
 /** Whether the next full run with the learner's own seed is the one that counts. */
 export const countsNext = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): boolean =>

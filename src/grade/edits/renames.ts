@@ -1,7 +1,11 @@
 // A renamed id would cut an item off from its evidence, its hints and its dates. So a file gets today's ids before it is judged.
 
-import type { CourseLab } from '../../course/course.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
+import type { Drill } from '../../course/drills/drills.ts'
+import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
+import { type Attempt, attemptsOf } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
+import { drillsPart } from '../../score/drills.ts'
 import { nearest } from '../../text/nearest.ts'
 import { type EditDecision, type Finding, labOf } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
@@ -10,9 +14,12 @@ import type { Submission } from '../submission/submission.ts'
 export interface HandedIn {
   readonly submission: Submission
   readonly journal: readonly JournalLine[]
+  /** Those that have been applied to both. */
+  readonly renames?: readonly Rename[] | undefined
 }
 
-type Kind = 'lab' | 'task' | 'check' | 'question'
+/** An exam is a lab here. A drill belongs to its exam, or to the lab `drills`. */
+type Kind = 'lab' | 'task' | 'check' | 'question' | 'drill'
 
 /** The ids are `<lab>` or `<lab>.<name>`. */
 interface Rename {
@@ -28,6 +35,13 @@ const isId = (text: string): boolean => /^[a-z0-9.-]{1,200}$/.test(text)
 
 const unique = (ids: readonly string[]): readonly string[] => [...new Set(ids)]
 
+/** The id that the learner had. Values and causes are drawn by the ids of exams and drills, so these draws need it. */
+export const findFormerId = ({ renames }: HandedIn, kind: Kind, id: string): string =>
+  renames?.find((one) => one.kind === kind && one.to === id)?.from ?? id
+
+/** The journal names a drill of the homework without its lab. */
+const itemOfDrill = (drill: string): string => (drill.includes('.') ? drill : `${drillsPart}.${drill}`)
+
 const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn => {
   if (renames.length === 0) return handedIn
   const { submission, journal } = handedIn
@@ -39,6 +53,11 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     Object.fromEntries(Object.entries(record).map(([key, value]) => [rename(key), value]))
   const withCheck = <T extends { check: string }>(entry: T): T => ({ ...entry, check: itemId('check', entry.check) })
   const renameLine = (line: JournalLine): JournalLine => {
+    if ('exam' in line) return { ...line, exam: labId(line.exam) }
+    if ('drill' in line) {
+      const item = itemId('drill', itemOfDrill(line.drill))
+      return { ...line, drill: labOf(item) === drillsPart ? nameOf(item) : item }
+    }
     if (!('lab' in line)) return line
     const lab = labId(line.lab)
     if ('task' in line) return { ...line, lab, task: name('task', line.lab, line.task) }
@@ -54,6 +73,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     task: item.task && name('task', labOf(item.id), item.task)
   }))
   return {
+    renames: [...(handedIn.renames ?? []), ...renames],
     journal: journal.map(renameLine),
     submission: {
       ...submission,
@@ -75,21 +95,21 @@ interface Ids {
   readonly today: readonly string[]
   /** Whether points depend on what has become of an id. */
   readonly matters: (id: string) => boolean
+  /** The best guess, where more than the ids is known. */
+  readonly likely?: string | undefined
 }
 
 export interface RenameRules {
-  /** The labs that count. */
-  readonly labs: readonly CourseLab[]
-  /** The ids of all labs and exams of the course. */
-  readonly known: readonly string[]
+  readonly course: Course
+  readonly drills: readonly Drill[]
   /** Whether the learner handed in with another version of the course. */
   readonly isEdited: boolean
-  readonly hintCost: number
   readonly decisions: readonly EditDecision[]
 }
 
 const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: RenameRules): readonly Ids[] => {
-  const { isEdited, hintCost } = rules
+  const { isEdited, course } = rules
+  const hintCost = course.file.grading?.hintCost ?? 0
   const ids = (names: readonly string[]) => unique(names).map((name) => `${lab.id}.${name}`)
   const idsOf = (items: readonly { readonly id: string }[]) => ids(items.map(({ id }) => id))
   const lines = journal.filter((line) => 'lab' in line && line.lab === lab.id)
@@ -120,22 +140,69 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
   ]
 }
 
-/** A lab that is gone, beside the labs that have most of its checks and questions. */
-const listLabIds = ({ submission, journal }: HandedIn, { labs, known, isEdited }: RenameRules): readonly Ids[] =>
-  submission.labs
-    .filter((id) => isEdited && !known.includes(id) && !journal.some((line) => 'exam' in line && line.exam === id))
-    .map((id) => {
-      const answered = journal.flatMap((line) => (line.event === 'answered' && line.lab === id ? line.question : []))
-      const checks = Object.keys(submission.claimed.outcomes).filter((check) => labOf(check) === id)
-      const names = unique([...checks.map(nameOf), ...answered])
-      const isSimilar = (lab: CourseLab): boolean =>
-        2 * [...lab.checks, ...lab.quiz].filter((item) => names.includes(item.id)).length > names.length
-      const today = labs.filter((lab) => !submission.labs.includes(lab.id) && isSimilar(lab)).map((lab) => lab.id)
-      return { kind: 'lab', before: [id], today, matters: () => true }
-    })
+/** The labs that have most of the checks and questions of a lab that is gone. */
+const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: Course): readonly string[] => {
+  const answered = journal.flatMap((line) => (line.event === 'answered' && line.lab === id ? line.question : []))
+  const checks = Object.keys(submission.claimed.outcomes).filter((check) => labOf(check) === id)
+  const names = unique([...checks.map(nameOf), ...answered])
+  const isSimilar = (lab: CourseLab): boolean =>
+    2 * [...lab.checks, ...lab.quiz].filter((item) => names.includes(item.id)).length > names.length
+  return gradedLabs(course).flatMap((lab) => (!submission.labs.includes(lab.id) && isSimilar(lab) ? lab.id : []))
+}
+
+/** The exams that the learner has not taken. The one that opened nearest to the start of an attempt comes first. */
+const findUntakenExams = (
+  attempts: ReadonlyMap<string, Attempt>,
+  { begunAt }: Attempt,
+  course: Course
+): readonly string[] => {
+  const distanceOf = (opens: string): number => Math.abs(Date.parse(opens) - Date.parse(begunAt))
+  return examsOf(course)
+    .filter(({ id }) => !attempts.has(id))
+    .toSorted((first, second) => distanceOf(first.opens) - distanceOf(second.opens))
+    .map(({ id }) => id)
+}
+
+/** Each lab or exam that is gone, beside those that it may be now. */
+const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] => {
+  const attempts = attemptsOf(handedIn.journal)
+  const isGone = (id: string): boolean => ![...course.labs, ...examsOf(course)].some((lab) => lab.id === id)
+  return (isEdited ? handedIn.submission.labs.filter(isGone) : []).map((id) => {
+    const attempt = attempts.get(id)
+    const today = attempt ? findUntakenExams(attempts, attempt, course) : findSimilarLabs(handedIn, id, course)
+    return { kind: 'lab', before: [id], today, matters: () => true, likely: attempt && today[0] }
+  })
+}
+
+/** Each drill that is gone although the file has its recording, beside the drills that are new or have the recorded cause. */
+const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: RenameRules): readonly Ids[] => {
+  const recorded = journal.flatMap((line) => {
+    const recording = line.event === 'drill-ended' && submission.drills?.find(({ run }) => run === line.run)
+    return recording ? { item: itemOfDrill(line.drill), cause: recording.cause } : []
+  })
+  const isNew = (item: string): boolean => submission.asked?.items.every(({ id }) => id !== item) === true
+  return recorded.flatMap(({ item, cause }): readonly Ids[] => {
+    const part = labOf(item)
+    const names = part === drillsPart ? gradedDrills(course) : (findExam(course, part)?.drills ?? [])
+    if (names.includes(nameOf(item))) return []
+    const open = names.map((name) => `${part}.${name}`).filter((id) => !recorded.some((other) => other.item === id))
+    const likely = [...open.filter(isNew), ...open].find((id) =>
+      drills.some((drill) => drill.id === nameOf(id) && drill.causes.some((one) => one.id === cause))
+    )
+    return [
+      {
+        kind: 'drill',
+        before: [item],
+        today: open.filter((id) => id === likely || isNew(id)),
+        matters: () => true,
+        likely
+      }
+    ]
+  })
+}
 
 /** Pairs the ids that are gone with the new ones. A pair that the instructor has not confirmed is a guess, and gets a finding. */
-const pairIds = ({ kind, before, today, matters }: Ids, decisions: readonly EditDecision[]) => {
+const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: readonly EditDecision[]) => {
   const allGone = before.filter((id) => isId(id) && !today.includes(id))
   const renames = decisions.flatMap(({ item, to }): readonly Rename[] =>
     to !== undefined && allGone.includes(item) && today.includes(to) ? [{ kind, from: item, to }] : []
@@ -144,6 +211,7 @@ const pairIds = ({ kind, before, today, matters }: Ids, decisions: readonly Edit
   const gone = allGone.filter((id) => !isRemoved(id) && !renames.some(({ from }) => from === id))
   const added = today.filter((id) => !before.includes(id) && !renames.some(({ to }) => to === id))
   const guess = (id: string): string | undefined => {
+    if (likely !== undefined) return likely
     if (gone.length === added.length) return added[gone.indexOf(id)]
     const name = nearest(nameOf(id), added.map(nameOf))
     return added.find((other) => nameOf(other) === name)
@@ -167,8 +235,8 @@ export const withTodaysIds = (original: HandedIn, rules: RenameRules) => {
     )
   }
   const withLabs = rename(original, listLabIds(original, rules))
-  const labs = rules.labs.filter(({ id }) => withLabs.submission.labs.includes(id))
+  const labs = gradedLabs(rules.course).filter(({ id }) => withLabs.submission.labs.includes(id))
   const ofItems = labs.flatMap((lab) => listIds(withLabs, lab, rules))
-  const renamed = rename(withLabs, ofItems)
+  const renamed = rename(withLabs, [...ofItems, ...listDrillIds(withLabs, rules)])
   return { ...renamed, hasRenames: renamed !== original, findings }
 }

@@ -1,5 +1,7 @@
 import type { Finding } from '../finding.ts'
+import { findUpload } from '../platforms/uploads.ts'
 import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
+import { handedInAt } from './counted.ts'
 import type { SubmissionResult } from './intake.ts'
 import { comparable } from './names.ts'
 import { compareOwnFiles } from './own-files.ts'
@@ -30,9 +32,17 @@ export const compare = (all: readonly SubmissionResult[], find?: FindStudent): r
     findings:
       one.kind === 'refused'
         ? [one.finding]
-        : [...one.regraded.findings, ...(shared.get(one.file) ?? []), ...(ofStudent.get(one.file) ?? [])]
+        : [
+            ...one.regraded.findings,
+            ...aboutUpload(one),
+            ...(shared.get(one.file) ?? []),
+            ...(ofStudent.get(one.file) ?? [])
+          ]
   }))
 }
+
+const aboutUpload = (submission: GradedSubmission): readonly Finding[] =>
+  findUpload(submission.file)?.isLate ? [{ code: 'late-upload', at: handedInAt(submission) }] : []
 
 const fingerprintsOf = ({
   key,

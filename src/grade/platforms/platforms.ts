@@ -1,6 +1,7 @@
 import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { gradedLabs } from '../../course/grading/exam.ts'
+import { lateStatuses } from '../../i18n/column-names.ts'
 import { locales } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { challengesPart } from '../../score/grade.ts'
@@ -201,6 +202,8 @@ export const fillCanvas = (
 /** A comment of an earlier run is replaced. One that the instructor has written or added to stays. */
 const ownComment = /^\[Quorate: [^\]]*\]$/
 
+const scoreAsWorksheet = (cells: readonly string[]): number => (findMoodleColumns(cells) === undefined ? 0 : 1)
+
 /**
  * Fills the grades in a grading worksheet of a Moodle assignment. The times of modification stay, because Moodle uses
  * them to protect newer grades.
@@ -212,7 +215,7 @@ export const fillMoodleWorksheet = (
   commentOn?: (row: GradebookRow) => string
 ): Filled => {
   // Excel may have saved it with semicolons, which older versions of Moodle do not read.
-  const table = { ...underHeader(file, (cells) => (findMoodleColumns(cells) === undefined ? 0 : 1)), delimiter: ',' }
+  const table = { ...underHeader(file, scoreAsWorksheet), delimiter: ',' }
   const { path, header } = table
   const columns = findMoodleColumns(header)
   if (columns === undefined) throw callError('moodle-columns', { path })
@@ -231,6 +234,17 @@ export const fillMoodleWorksheet = (
       filled.set(comment, `[Quorate: ${commentOn(row)}]`)
     return { cells: filled, isKept: false }
   })
+}
+
+/** The uploads that a worksheet of Moodle marks as late. Moodle has no such mark in the names of files. */
+export const listLateInWorksheet = (
+  file: TableFile
+): readonly { readonly student: string; readonly status: string }[] => {
+  const { header, rows } = underHeader(file, scoreAsWorksheet)
+  const [[status = -1], [student = 0]] = [findColumns(header, 'status'), findColumns(header, 'fullName', 'email')]
+  return rows
+    .map((cells) => ({ student: cells[student] ?? '', status: cells[status] ?? '' }))
+    .filter((upload) => lateStatuses.test(upload.status))
 }
 
 const brightspaceItem = /^(?<name>.*\S)\s+Points Grade\s*<Numeric\b.*?\bMaxPoints:(?<maximum>[\d.,]+)/

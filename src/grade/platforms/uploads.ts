@@ -12,6 +12,8 @@ export interface Upload {
   readonly name: string
   /** The path that a page for this account needs, without its ending. */
   readonly feedback: string
+  /** Whether the name has the platform's mark for an upload after the deadline. Only Canvas writes one. */
+  readonly isLate: boolean
 }
 
 interface Form {
@@ -37,13 +39,13 @@ const forms: readonly Form[] = [
   {
     // `LATE_anon_ID_ATTACHMENT_FILE`, with anonymous grading.
     platform: 'canvas',
-    pattern: /^(?:LATE_)?anon_(?<account>\d*[A-Za-z][A-Za-z\d]*)_\d+(?=_)/,
+    pattern: /^(?<late>LATE_)?anon_(?<account>\d*[A-Za-z][A-Za-z\d]*)_\d+(?=_)/,
     fitsLevel: (level) => level === 0
   },
   {
     // `name_LATE_USER_ATTACHMENT_FILE`. Canvas takes the first two numbers between underscores.
     platform: 'canvas',
-    pattern: /^(?!\d+_)(?<name>[^_]*)_(?:(?!\d+_)[^_]*_)*(?<account>(?<owner>\d+))_\d+(?=_)/,
+    pattern: /^(?!\d+_)(?<name>[^_]*)_(?<late>(?:LATE|late)_)?(?:(?!\d+_)[^_]*_)*(?<account>(?<owner>\d+))_\d+(?=_)/,
     fitsLevel: (level) => level === 0
   }
 ]
@@ -63,9 +65,17 @@ export const findUpload = (file: string): Upload | undefined => {
     for (const { platform, pattern, fitsLevel } of forms) {
       const found = fitsLevel(level) ? pattern.exec(parts[index] ?? '') : null
       if (found === null || Buffer.byteLength(found[0]) > maxNameBytes) continue
-      const { account = '', owner = '', name = '' } = found.groups ?? {}
+      const { account = '', owner = '', name = '', late } = found.groups ?? {}
       const feedback = `${safe(found[0])}${platform === 'brightspace' && level > 0 ? '/' : '_'}feedback`
-      return { platform, download: parts.slice(0, index).join('/'), account, owner, name, feedback }
+      return {
+        platform,
+        download: parts.slice(0, index).join('/'),
+        account,
+        owner,
+        name,
+        feedback,
+        isLate: late !== undefined
+      }
     }
   }
   return undefined

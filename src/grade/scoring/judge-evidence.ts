@@ -10,10 +10,9 @@ import { drawValues, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
-import type { HandedIn } from '../edits/renames.ts'
+import { findFormerId, type HandedIn } from '../edits/renames.ts'
 import { type EditDecision, type Finding, labOf } from '../finding.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
-import type { Submission } from '../submission/submission.ts'
 import { findNewerChecks } from './versions.ts'
 
 export interface Judging extends Language {
@@ -22,10 +21,11 @@ export interface Judging extends Language {
 }
 
 /** The learner's values. Those in the file are used only where the course may draw others now. */
-const findValues = (submission: Submission, course: Course, isEdited: boolean) => {
-  const { seed, lab, labs, asked } = submission
+const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
+  const { seed, lab, labs, asked } = handedIn.submission
+  const exam = findExam(course, labs[0])
   const draw = (variables: Course['file']['variables']): Values =>
-    drawValues(variables, seed, topologyOf(lab.prefix), findExam(course, labs[0])?.id)
+    drawValues(variables, seed, topologyOf(lab.prefix), exam && findFormerId(handedIn, 'lab', exam.id))
   const today = draw(course.file.variables)
   if (!isEdited) return { values: today, unknown: [], findings: [] }
   const { variables, unknown } = restoreVariables(course.file.variables, asked)
@@ -47,7 +47,7 @@ export const judgeEvidence = async (
   isEdited: boolean
 ) => {
   const { course, messages, locale, edits: decisions = [] } = grading
-  const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn.submission, course, isEdited)
+  const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn, course, isEdited)
   const isOwn = (check: string): boolean => handedIn.submission.labs.includes(labOf(check))
   const newer = findNewerChecks(handedIn.submission, gradedLabs(course)).filter(isOwn)
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))

@@ -8,7 +8,7 @@ import { version } from '../../common/version.ts'
 import { explainerOf } from '../../compare/explainer.ts'
 import { type CourseLab, factsOfCheck, isBehaviour, writtenPointsOf } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
+import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
@@ -22,7 +22,7 @@ import { drillsPart, gradeDrills, ofExam } from '../../score/drills.ts'
 import { addSums, challengesPart, computeGrade, type Grade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
 import { aboutChangedPoints, aboutOpenItems, withoutLeftOut } from '../edits/open-items.ts'
-import { type HandedIn, withTodaysIds } from '../edits/renames.ts'
+import { findFormerId, type HandedIn, withTodaysIds } from '../edits/renames.ts'
 import { type Finding, uncheckedIn } from '../finding.ts'
 import { claimedFacts } from '../hand-in/submit.ts'
 import { withWitnesses } from '../submission/error-output.ts'
@@ -125,16 +125,10 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const isSameCourse = opened.submission.course.digest === grading.digest
   const isEdited = !isSameCourse && opened.submission.course.id === course.file.id
   const original = { submission: opened.submission, journal: withExamsAsLabs(upgradeJournal(chained.lines)) }
-  const renamed = withTodaysIds(original, {
-    labs,
-    known: [...course.labs, ...labs].map(({ id }) => id),
-    isEdited,
-    hintCost: course.file.grading?.hintCost ?? 0,
-    decisions
-  })
+  const renamed = withTodaysIds(original, { course, drills: grading.drills, isEdited, decisions })
   const { submission, journal } = renamed
   const workspaces = await Promise.all(
-    splitByWorkspace(submission).map((own) => judgeWorkspace({ submission: own, journal }, grading, isEdited))
+    splitByWorkspace(submission).map((own) => judgeWorkspace({ ...renamed, submission: own }, grading, isEdited))
   )
   const all = <Key extends 'ids' | 'current' | 'submitted' | 'open' | 'machines' | 'unchecked' | 'doubts' | 'findings'>(
     key: Key
@@ -161,9 +155,12 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const drillsOf = (of: ScheduledExam | undefined) => {
     const isHandedIn = of ? exams.includes(of) : submission.labs.includes(drillsPart)
     const { seed, drills: recordings = [] } = submission
-    return gradeDrills(
-      ofExam({ course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings }, of)
-    )
+    const part = of?.id ?? drillsPart
+    return gradeDrills({
+      ...ofExam({ course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings }, of),
+      seed: drillSeed(seed, of && { id: findFormerId(renamed, 'lab', of.id) }),
+      findFormerId: (drill) => findFormerId(renamed, 'drill', `${part}.${drill}`).slice(part.length + 1)
+    })
   }
   const drills = drillsOf(undefined)
   const examDrills = examsOf(course).map((one) => ({ id: one.id, ...drillsOf(one) }))
@@ -187,7 +184,8 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const repeated = submission.experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
   if (repeated.length > 0) findings.push({ code: 'second-try', checks: repeated })
   for (const { id } of exams)
-    if (hasOtherControllers(chained.lines, id)) findings.push({ code: 'other-controllers', exam: id })
+    if (hasOtherControllers(chained.lines, findFormerId(renamed, 'lab', id)))
+      findings.push({ code: 'other-controllers', exam: id })
   const isAsHandedIn = isSameCourse && !renamed.hasRenames && open.length === 0
   findings.push(
     ...[drills, ...examDrills].flatMap((one) => one.findings),

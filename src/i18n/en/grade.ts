@@ -112,6 +112,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `The evidence of these challenges does not answer all checks of this course: ${p.checks.join(', ')}. They were done with another version of the course, or their evidence is lost. Only what the evidence shows has points.`,
   'no-evidence': (p) =>
     `These challenges were begun before Quorate kept evidence, so their points rest on the learner's own journal: ${p.checks.join(', ')}.`,
+  'drill-broken-off': (p) =>
+    `The drill ${p.drill} was broken off in ${plural(p.runs, 'run', 'runs')} that would have counted. That may be an accident, or a way to drop a bad result. To count less, give a «credit».`,
+  'late-upload': (p) =>
+    `The learning platform marks this upload as late. The grade goes by the times in the file, which was made on ${plainMoment(p.at)} by the learner's clock. To count less, give a «credit».`,
   'second-try': (p) =>
     `These experiments passed only when they were repeated: ${p.checks.join(', ')}. That may be chance, or a mistake that the restore before the repeat has ended.`,
   'other-controllers': (p) =>
@@ -206,6 +210,8 @@ export const grade = {
     `${p.file} holds percent: import it into a new grade item, or into one of 100 points. Moodle would cut other grades off without a word.`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} leaves out names that a spreadsheet would run as a formula: ${p.students.join(', ')}`,
+  lateInWorksheet: (p: { file: string; student: string; status: string }) =>
+    `${p.file} marks the upload of ${p.student} as late: «${p.status}». The grade goes by the times in the submission. To count less, give a «credit».`,
   /** For a file in an encoding that had to be guessed. `sample` has words that show whether the guess is right. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If these words are wrong, save the file again as UTF-8 (in Excel, as «CSV UTF-8»).`,
@@ -254,6 +260,8 @@ export const grade = {
     fell: (p: { newest: number; best: number; counts: string }) =>
       p.counts === 'best' ? `a later result has ${p.newest}` : `fell from ${p.best} to ${p.newest}`,
     rebuilt: (labs: readonly string[]) => `rebuilt: ${labs.join(' ')}`,
+    brokenOff: (drill: string) => `broken off: ${drill}`,
+    lateUpload: 'uploaded late',
     byHand: 'set by hand',
     distribution: 'Distribution',
     share: (p: { from: number; to: number }) => `${p.from} to ${p.to}%`,

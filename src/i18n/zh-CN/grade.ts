@@ -104,6 +104,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'other-checks': (p) =>
     `这些挑战的证据不足以判定本课程的全部检查：${p.checks.join('、')}。它们是用另一个版本的课程完成的，或者证据已丢失。只有证据能证明的部分才得分。`,
   'no-evidence': (p) => `这些挑战开始时 Quorate 还不保存证据，所以分数只依据学生自己的日志：${p.checks.join('、')}。`,
+  'drill-broken-off': (p) =>
+    `故障演习 ${p.drill} 有 ${p.runs} 次本应计分的运行被中止了。可能是意外，也可能是为了丢掉不好的结果。如果要少给分，请使用“credit”。`,
+  'late-upload': (p) =>
+    `学习平台把这次上传标记为迟交。成绩以文件里的时间为准：按学生的时钟，文件生成于 ${plainMoment(p.at)}。如果要少给分，请使用“credit”。`,
   'second-try': (p) =>
     `这些演练在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
@@ -193,6 +197,8 @@ export const grade = {
     `${p.file} 中的成绩是百分比：请导入到新的评分项，或满分为 100 的评分项。满分不同时，Moodle 会截断成绩而不提示。`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} 中略去了会被电子表格当作公式运行的名称：${p.students.join('、')}`,
+  lateInWorksheet: (p: { file: string; student: string; status: string }) =>
+    `${p.file} 把 ${p.student} 的上传标记为迟交：“${p.status}”。成绩以提交文件里的时间为准。如果要少给分，请使用“credit”。`,
   /** For a file in an encoding that had to be guessed. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果这些文字不对，请把文件另存为 UTF-8 编码（在 Excel 中选择“CSV UTF-8”）。`,
@@ -237,6 +243,8 @@ export const grade = {
     fell: (p: { newest: number; best: number; counts: string }) =>
       p.counts === 'best' ? `后来的结果为 ${p.newest} 分` : `从 ${p.best} 分降到 ${p.newest} 分`,
     rebuilt: (labs: readonly string[]) => `已重建：${labs.join('、')}`,
+    brokenOff: (drill: string) => `演习中止：${drill}`,
+    lateUpload: '上传迟交',
     byHand: '手动给分',
     distribution: '成绩分布',
     share: (p: { from: number; to: number }) => `${p.from}% 至 ${p.to}%`,
