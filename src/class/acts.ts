@@ -1,5 +1,6 @@
 // The instructor's actions on the seat of one learner.
 
+import { existsSync } from 'node:fs'
 import { type Course, isOfQuestions, isStandalone } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
@@ -8,13 +9,13 @@ import { writeLearner } from '../lab/store/learner.ts'
 import { readRecord, removeRecord } from '../lab/store/record.ts'
 import { labToResume } from '../lab/study/resume.ts'
 import { isOnlySolved } from '../score/earned.ts'
-import { findUnsaved, waitUntilSaved } from './exam/attempt.ts'
-import { deskHome } from './names.ts'
+import { waitUntilSaved } from './exam/attempt.ts'
+import { deskHome, examService } from './names.ts'
 import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import type { LowLevel } from './servers/restore-trial.ts'
-import { fetchedHome, type Learner } from './store.ts'
+import { fetchedDesk, type Learner } from './store.ts'
 import type { ClassWork } from './work.ts'
 
 /** Seconds for a command that starts controllers, and for one that solves the whole course, on a busy server. */
@@ -34,7 +35,7 @@ export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Prom
 /** Fetches a learner's work. @returns whether there was new work */
 export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<boolean> =>
   withDesk(seat, async () => {
-    const hasGrown = await fetchHome(seat, fetchedHome(open.home, learner))
+    const hasGrown = await fetchHome(seat, fetchedDesk(open.home, learner))
     await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
     return hasGrown
   })
@@ -53,8 +54,7 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Lear
   try {
     if ((await seat.deskState()) !== 'running') return
     // It freezes the controllers first, from which clusters recover best. It fails without a lab, or during a command.
-    const isFrozen = (await findUnsaved(work.open.home, learner))?.stoppedAt !== undefined
-    await seat.run(isFrozen ? 'sync' : 'quorate down || true; sync')
+    await seat.run('quorate down || true; sync')
     await fetchWork(work, seat, learner)
   } finally {
     await seat.stop()
@@ -65,31 +65,42 @@ const buildDesk = async (
   { open }: ClassWork,
   seat: SeatOnSite,
   learner: Learner,
-  { hash, lowLevel, adjustments = [] }: Building
+  { hash, lowLevel, ofExam, adjustments = [] }: Building
 ): Promise<void> => {
-  const { hostKey, hostSecret } = await seat.build(learner, hash, lowLevel)
+  const { hostKey, hostSecret } = await seat.build(learner, hash, lowLevel, learner.seat.exam && ofExam?.volume)
   const known = { version: 1, seed: learner.seed } as const
-  await writeLearner(fetchedHome(open.home, learner), known)
+  await writeLearner(fetchedDesk(open.home, learner), known)
   await putFiles(seat, [[deskHome.learner, Buffer.from(JSON.stringify(known))]])
   await briefDesk(open, seat, learner, adjustments)
   await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey }, hostSecret }))
 }
 
-const markReady = ({ open }: ClassWork, learner: Learner): Promise<void> =>
-  open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: true }, fetchedAt: new Date().toISOString() }))
+const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+  // Only now, because a learner who has logged in earlier would work on a home that is replaced afterwards.
+  if (learner.seat.exam !== undefined) await seat.run(`systemctl enable --quiet --now ${examService}; sync`)
+  await open.changeLearner(learner, (now) => ({
+    seat: { ...now.seat, isReady: true },
+    fetchedAt: new Date().toISOString()
+  }))
+}
 
 export interface Building {
   /** Of the recipe of the template. */
   readonly hash: string
   readonly lowLevel: LowLevel
   readonly course: Course
+  /** Names the volume for the desks of an exam, if they have one of their own. */
+  readonly ofExam?: { readonly volume: string } | undefined
   /** Of this learner. */
   readonly adjustments?: readonly Adjustment[]
   /** Leaves the controllers to the learner, who makes them with the first start. */
   readonly isDeskOnly?: boolean | undefined
 }
 
-/** Builds a seat and leaves it stopped. One that is ready gets back what it has lost, such as the trust of its server. */
+/**
+ * Builds a seat and leaves it stopped, unless it is the seat of an exam. A seat that is ready gets back what it has lost, such as
+ * the trust of its server.
+ */
 export const buildSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
@@ -97,8 +108,10 @@ export const buildSeat = async (
   building: Building
 ): Promise<void> => {
   const state = await seat.deskState()
-  // A seat that had been used: the interrupted part of a recovery, or a desk that is gone.
-  if (learner.fetchedAt !== undefined && (state === 'absent' || !learner.seat.isReady)) {
+  const [copy, isForExam] = [fetchedDesk(work.open.home, learner), learner.seat.exam !== undefined]
+  const wasUsed = isForExam ? existsSync(copy.journal) : learner.fetchedAt !== undefined
+  // The recovery of such a seat was interrupted, or its desk is gone.
+  if (wasUsed && (state === 'absent' || !learner.seat.isReady)) {
     await recoverSeat(work, seat, learner, building)
     return
   }
@@ -107,10 +120,10 @@ export const buildSeat = async (
     if (state !== 'running') await seat.stopDesk()
     return
   }
-  if (!building.isDeskOnly) await seat.run('quorate up; quorate down', { seconds: limits.start })
-  await fetchHome(seat, fetchedHome(work.open.home, learner))
-  await seat.stop()
-  await markReady(work, learner)
+  if (!building.isDeskOnly) await seat.run(`quorate up${isForExam ? '' : '; quorate down'}`, { seconds: limits.start })
+  await fetchHome(seat, copy)
+  if (!isForExam) await seat.stop()
+  await markReady(work, seat, learner)
 }
 
 /**
@@ -146,7 +159,7 @@ export const recoverSeat = async (
   learner: Learner,
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
-  const copy = fetchedHome(work.open.home, learner)
+  const copy = fetchedDesk(work.open.home, learner)
   await waitUntilSaved(work.open.home, learner, work.job.signal)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
@@ -154,7 +167,7 @@ export const recoverSeat = async (
   const record = await readRecord(copy).catch(() => undefined)
   const isKept = (await seat.controllers()).filter(({ lab }) => lab === record?.id).length === 3
   const journal = await readJournal(copy)
-  const lab = isKept ? undefined : labToResume(building.course, journal)
+  const lab = isKept || learner.seat.exam !== undefined ? undefined : labToResume(building.course, journal)
   if (!isKept) {
     await seat.removeControllers()
     // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.
@@ -182,6 +195,6 @@ export const recoverSeat = async (
   await putBack(seat, copy, isKept ? 'with-lab' : 'without-lab')
   if (isKept) await seat.run('quorate up', { seconds: limits.start })
   await fetchHome(seat, copy)
-  await markReady(work, learner)
+  await markReady(work, seat, learner)
   return { isKept, lab }
 }

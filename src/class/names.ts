@@ -48,6 +48,12 @@ export const seatKeys = {
 /** The volume with the program, which all desks and gates of a machine share. */
 export const programVolume = 'program'
 
+/** The same for the desks of an exam whose labs are not taught. No learner has a shell beside this volume. */
+export const examVolume = 'exam-program'
+
+/** The service that keeps the time on the desk of an exam. `session.sh` lets the learner in once the service is enabled. */
+export const examService = 'quorate-exam'
+
 /** Paths in desks and gates. */
 export const inside = {
   programs: '/opt/quorate',

@@ -10,16 +10,17 @@ import { readJournal } from '../lab/store/journal.ts'
 import { drillsPart } from '../score/drills.ts'
 import { challengesPart } from '../score/grade.ts'
 import { type ClassAttempt, changeClassAttempt, listBegunExams, listClassAttempts } from './exam/attempt.ts'
+import { removeExamSeat } from './exam/change-seat.ts'
 import { sittingOf } from './exam/clock.ts'
 import { removeSaved } from './exam/save.ts'
-import { classFilter, classProject, gradingNetworks, measuringPool, programVolume } from './names.ts'
+import { classFilter, classProject, examVolume, gradingNetworks, measuringPool, programVolume } from './names.ts'
 import { rosterOf } from './results.ts'
 import { dropBridges } from './seats/parts.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
 import { maxCopies } from './servers/placement.ts'
 import { onServer } from './servers/reach.ts'
-import { classFile, fetchedHome, type Learner, type OpenClass, type Seat, type Server } from './store.ts'
+import { classFile, fetchedHome, type Learner, listSeats, type OpenClass, type Seat, type Server } from './store.ts'
 import { webFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
@@ -60,7 +61,7 @@ export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): P
 }
 
 const allSeats = ({ record }: OpenClass): readonly Seat[] => [
-  ...record.learners.map(({ seat }) => seat),
+  ...record.learners.flatMap(listSeats),
   ...record.abandoned
 ]
 
@@ -76,7 +77,9 @@ export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: 
   // Those on a machine that the learner has left go with the class.
   await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
-  await open.change(({ learners, left = [] }) => ({
+  await open.change(({ learners, left = [], abandoned }) => ({
+    // `removeAbandoned` takes them, because their machine may not answer.
+    abandoned: [...abandoned, ...(learner.otherSeats ?? [])],
     learners: learners.filter(({ id }) => id !== learner.id),
     left: [...left, ...rosterOf({ learners: [learner] })]
   }))
@@ -93,6 +96,8 @@ export const removeExam = async (
   // First, so that nothing grades a part of it.
   await changeClassAttempt(work.open.home, learner, exam, { isRemoved: true })
   await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSaved(work, site, learner, [exam]))
+  await removeExamSeat(work, learner, exam)
+  // Earlier releases kept the end of each sitting as a snapshot of the learner's own controllers.
   for (let sitting = sittingOf(attempt); sitting > 0; sitting -= 1)
     await seat.removeSnapshots(sittingKey(exam, sitting))
 }
@@ -122,7 +127,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
       const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
         for (const instance of await fetchInstances(own)) await removeInstance(own, instance.name, signal)
-        await drop(own, `${volumesPath}/${programVolume}`, signal)
+        for (const volume of [programVolume, examVolume]) await drop(own, `${volumesPath}/${volume}`, signal)
       }
       if (site !== sites.at(-1)) return
       await drop(shared, `/1.0/projects/${name}`, signal)

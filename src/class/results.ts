@@ -89,7 +89,6 @@ export const remarksOnExam = (
 ): readonly string[] => {
   const unused = findUnusedMinutes(attempt, extraMinutes)
   return [
-    ...(attempt.isPartial ? [words.partial] : []),
     ...(attempt.isThawedEarly ? [words.thawedEarly] : []),
     ...(unused > 0 ? [words.unusedMinutes(unused)] : []),
     ...(attempt.reopenings ?? []).map(words.wasReopened)

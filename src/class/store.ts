@@ -39,7 +39,11 @@ const seatSchema = z.object({
   key: z.string(),
   /** The fingerprint of the desk's ssh key, once it has one. */
   hostKey: z.string().optional(),
-  isReady: z.boolean()
+  isReady: z.boolean(),
+  /** The exam that this seat is made for. A learner's own seat has none. */
+  exam: z.string().optional(),
+  /** Set from the time when the learner leaves this seat until the seat is open again. It has the password of that time. */
+  parked: z.object({ password: z.string() }).optional()
 })
 /** Everything of one learner on one machine: desk, gate, project and bridges. */
 export type Seat = z.infer<typeof seatSchema>
@@ -58,7 +62,10 @@ const learnerSchema = z.object({
   hostSecret: z.string().optional(),
   /** Absent while the first link to the web page is valid. */
   link: linkSchema.optional(),
+  /** The seat at which the learner logs in. */
   seat: seatSchema,
+  /** They are switched off: the seats of ended exams, and during an exam the learner's own seat. */
+  otherSeats: z.array(seatSchema).optional(),
   fetchedAt: z.string().optional(),
   gradedAt: z.string().optional(),
   /** When each lab was graded last. Without it, `gradedAt` is the time of all. */
@@ -78,7 +85,7 @@ const classSchema = z.object({
   firstPort: z.int(),
   /** The folder that its course is copied from, unless that is Quorate's own. */
   course: z.string().optional(),
-  /** The exam that is being held. Desks have the course without its solutions meanwhile. */
+  /** The exam that is being held. */
   exam: z.string().optional(),
   /** The instructor's, with full rights on the servers. */
   certificate: z.string(),
@@ -106,6 +113,20 @@ export const fetchedHome = (home: Home, learner: Pick<Learner, 'id'>): Home => (
   ...homeOf({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
   cache: home.cache
 })
+
+/** The same for the desk at which the learner logs in now. The desk of an exam has a home of its own. */
+export const fetchedDesk = (home: Home, learner: Pick<Learner, 'id' | 'seat'>): Home => {
+  const [own, { exam }] = [fetchedHome(home, learner), learner.seat]
+  return exam === undefined
+    ? own
+    : { ...homeOf({ QUORATE_HOME: join(own.folder, 'exam-desks', exam) }), cache: own.cache }
+}
+
+export const listSeats = ({ seat, otherSeats = [] }: Learner): readonly Seat[] => [seat, ...otherSeats]
+
+/** @param exam undefined for the learner's own seat */
+export const findSeat = (learner: Learner, exam: string | undefined): Seat | undefined =>
+  listSeats(learner).find((seat) => seat.exam === exam)
 
 export const readClass = (home: Home): Promise<ClassRecord | undefined> => readJson(classFile(home), classSchema)
 

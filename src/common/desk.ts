@@ -14,3 +14,6 @@ export const isInDesk = (): boolean => gateSocket() !== undefined
 
 /** The most snapshots that the gate allows for each controller of a seat. */
 export const maxSeatSnapshots = 48
+
+/** Whether this is the desk of an exam, on which a login opens nothing but that exam. */
+export const isInExamDesk = (): boolean => isInDesk() && process.env['QUORATE_EXAM_DESK'] === '1'

@@ -128,6 +128,8 @@ type FindingDetail =
   | { readonly code: 'labs-missing'; readonly labs: readonly string[]; readonly isInClass?: true }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
+  /** In a class: the controllers of an exam ran on after its end, or else its desk did not give all files. */
+  | { readonly code: 'exam-end'; readonly exam: string; readonly lateMinutes?: number }
   /** In a class: why the instructor's machine has no file with this lab. */
   | { readonly code: 'no-result'; readonly student: string; readonly labs: readonly string[]; readonly why: string }
   /** In a class: what has happened to the clock or the saving of an exam. */
@@ -204,6 +206,7 @@ export const findingRules = {
   machines: { ...ofFile, codes: ['machine-name', 'machine-address', 'machines-alike', 'other-controllers'] },
   sender: { ...ofFile, codes: ['shared', 'other-account', 'not-in-roster', 'seed-not-assigned'] },
   course: { ...ofFile, codes: ['other-course', 'too-old'] },
+  examEnd: { ...ofFile, codes: ['exam-end'] },
   history: { ...ofResults, codes: ['new-start', 'histories-differ'] },
   noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item', 'other-checks'] },
   version: { weight: 'note', codes: ['other-version', 'earlier-checks', 'updated'] },

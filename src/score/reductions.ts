@@ -4,7 +4,7 @@ import type { CourseLab } from '../course/course.ts'
 import { dueOf } from '../course/grading/due.ts'
 import { endOfExam } from '../course/grading/exam.ts'
 import type { Grading } from '../course/schema/course.ts'
-import { attemptsOf } from '../lab/store/attempts.ts'
+import { type Attempt, attemptsOf } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
@@ -41,7 +41,18 @@ const dayLength = 86_400_000
 const minuteLength = 60_000
 
 /** How long after the end of an exam its controllers may be saved. A busy server saves many at once. */
-export const savingTime = 2 * minuteLength
+const savingTime = 2 * minuteLength
+
+/** Why the saved state of a class's exam may differ from the learner's work at the end of the time. */
+export const findExamDoubt = ({
+  stoppedAt = '',
+  endsAt = '',
+  isPartial
+}: Pick<Attempt, 'stoppedAt' | 'endsAt' | 'isPartial'>): { readonly lateMinutes?: number } | undefined => {
+  const lateness = Date.parse(stoppedAt) - Date.parse(endsAt)
+  if (lateness > savingTime) return { lateMinutes: Math.ceil(lateness / minuteLength) }
+  return isPartial ? {} : undefined
+}
 
 /** The reductions of reached points. One that takes all points stands alone. */
 export const reductionsOf = (
@@ -55,10 +66,9 @@ export const reductionsOf = (
   const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
   if (scheduled !== undefined) {
     const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
-    const end = Math.max(
-      endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes),
-      endsAt ? Date.parse(endsAt) : 0
-    )
+    // In a class, a late saving is not the learner's doing. `findExamDoubt` holds such a grade back.
+    if (endsAt !== undefined) return []
+    const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
     // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
     const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
     return isInTime

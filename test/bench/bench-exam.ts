@@ -1,10 +1,11 @@
 // Ten learners with controllers, whose time ends in the same second.
 
 import { join } from 'node:path'
-import { readClassAttempt } from '../../src/class/exam/attempt.ts'
+import { keptHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { shellWord } from '../../src/cli/commands/class/common.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
+import { readAllLines } from '../../src/lab/store/journal.ts'
 import { examId, fullPoints, work, writeSmallCourse } from '../class/crash/crash.ts'
 import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'
@@ -13,7 +14,7 @@ import type { BenchRow } from './measure.ts'
 const students = Array.from({ length: 10 }, (_, index) => `s${index + 1}`)
 const exam = examId(1)
 
-/** Holds and grades the exam. @returns the milliseconds from its end until the last learner was frozen, and saved */
+/** Holds and grades the exam. @returns the milliseconds from its end until the last learner was stopped, and saved */
 const holdExam = async () => {
   await allowSeats(students.length + 3)
   const stopListening = await listenOnLoopback()
@@ -27,24 +28,24 @@ const holdExam = async () => {
     tell('beginning the exams')
     const holding = instructor.start('class', 'exam', exam)
     await holding.saw('Learners can begin')
-    for (const student of students) {
-      const desk = await instructor.deskOf(student)
-      const { code, stderr } = await desk(`quorate exam --yes && quorate exec all -- sh -ec ${shellWord(work)}`)
-      if (code !== 0) throw new Error(stderr)
-    }
-    // The exam closes for all at once. Only the instructor's copy of the course decides that.
+    for (const student of students)
+      await instructor.onExamDesk(student, `quorate exam --yes; quorate exec all -- sh -ec ${shellWord(work)}`)
+    // The exam closes for all at once.
     const home = homeOf(instructor.environment)
-    const closes = inMinutes(1)
-    writeSmallCourse(join(home.folder, 'class', 'course'), 1, { opens, closes, minutes: 600 })
+    const closes = inMinutes(4)
+    writeSmallCourse(instructor.course, 1, { opens, closes, minutes: 600 })
+    await instructor.succeed('class', 'add')
     tell('saving')
     const { code, stderr } = await holding.done
     if (code !== 0) throw new Error(stderr)
-    const attempts = await Promise.all(
-      (await requireClass(home)).learners.map((one) => readClassAttempt(home, one, exam))
-    )
-    const last = (key: 'stoppedAt' | 'savedAt'): number =>
-      Math.max(...attempts.map((attempt) => Date.parse(attempt?.[key] ?? ''))) - Date.parse(closes)
-    tell(`frozen after ${last('stoppedAt')} ms, saved after ${last('savedAt')} ms; grading`)
+    const { learners } = await requireClass(home)
+    const attempts = await Promise.all(learners.map((one) => readClassAttempt(home, one, exam)))
+    const last = (times: readonly (string | undefined)[]): number =>
+      Math.max(...times.map((time) => Date.parse(time ?? ''))) - Date.parse(closes)
+    const journals = await Promise.all(learners.map((learner) => readAllLines(keptHome(home, learner, exam))))
+    const stopped = last(journals.map((lines) => lines.find(({ event }) => event === 'exam-stopped')?.at))
+    const saved = last(attempts.map((attempt) => attempt?.savedAt))
+    tell(`stopped after ${stopped} ms, saved after ${saved} ms; grading`)
     const began = performance.now()
     const graded = await instructor.succeed(
       'class',
@@ -58,7 +59,7 @@ const holdExam = async () => {
       (student) => !graded.stderr.includes(`${student}: ${fullPoints} of ${fullPoints} points\n`)
     )
     if (lost.length > 0) throw new Error(`${lost.join(', ')} lost points: ${graded.stderr}`)
-    return { frozen: last('stoppedAt'), saved: last('savedAt'), graded: performance.now() - began }
+    return { stopped, saved, graded: performance.now() - began }
   } finally {
     await instructor.remove()
     await stopListening()
@@ -82,7 +83,7 @@ const row = (what: string, key: keyof Awaited<ReturnType<typeof holdExam>>, budg
 })
 
 export const examRows: readonly BenchRow[] = [
-  row('until the last is frozen', 'frozen', 10_000),
+  row('until the last desk has ended its shells', 'stopped', 10_000),
   row('until the last is saved', 'saved'),
   row('grading them, each with all points', 'graded')
 ]

@@ -1,9 +1,7 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
@@ -93,21 +91,6 @@ describe('an exam with a challenge', () => {
       'exam-no-help',
       'exam-no-help'
     ])
-  })
-
-  it('takes its lesson off the desks, and leaves that of its other lab', async () => {
-    const course = await loadCourse(
-      courseWith(grading.replace('{', '{ challenges: { points: { memcached.repair: 5 } },'), copyFirstLabs)
-    )
-    const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course, 'midterm')
-    const files = [
-      '04-memcached/lesson.en.md',
-      '04-memcached/lesson.zh-CN.md',
-      '04-memcached/sheet.en.md',
-      '03-ntp/lesson.en.md'
-    ]
-    expect(files.map((file) => existsSync(join(folder, file)))).toEqual([false, false, true, true])
-    expect((await loadCourse(folder)).file.grading?.exams).toMatchObject([{ labs: ['ntp', 'memcached'] }])
   })
 })
 

@@ -10,7 +10,7 @@ import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { shellTurn } from '../../src/class/work.ts'
 import { lookingAtClass } from '../../src/cli/commands/class/common.ts'
 import { password } from '../../src/cli/commands/class/day.ts'
-import { switchTo } from '../../src/cli/commands/class/exam-seats.ts'
+import { moveLearners } from '../../src/cli/commands/class/exam-seats.ts'
 import { run as grade } from '../../src/cli/commands/class/grade.ts'
 import { run as link } from '../../src/cli/commands/class/link.ts'
 import { run as recover } from '../../src/cli/commands/class/recover.ts'
@@ -137,7 +137,7 @@ it('a command waits for a seat that is being copied', async () => {
 
 it('an exam waits for a grade, and blocks no command meanwhile', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
-  const switching = lookingAtClass(context, (work) => switchTo(context, work, undefined, []))
+  const switching = lookingAtClass(context, (work) => moveLearners(context, work, 'midterm', async () => new Map()))
   await untilWaiting()
   expect(await link(context, [], { room: true, revoke: true })).toBe(0)
   await finish()

@@ -6,11 +6,14 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'csv-parse/sync'
+import { classProject, examService, seatNames } from '../../src/class/names.ts'
 import { controllersPerSeat } from '../../src/class/servers/kernel.ts'
+import { requireClass } from '../../src/class/store.ts'
 import { rootFolder } from '../../src/common/root.ts'
 import { thisHost } from '../../src/engine/host.ts'
 import { preferredKind } from '../../src/engine/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { begin, type Ran } from '../dev/program.ts'
 
@@ -107,7 +110,17 @@ export const newInstructor = async (name: string, isSmall: boolean | ((folder: s
     }
     return Object.assign(runScript, { logIn })
   }
+
+  /** Runs a script on the desk of a learner's exam with the rights of the instructor, because no login can run scripts there. */
+  const onExamDesk = async (student: string, script: string, engine: NodeJS.ProcessEnv = {}): Promise<string> => {
+    const { id, learners } = await requireClass(homeOf(environment))
+    const seat = learners.find((learner) => learner.student === student)?.seat
+    if (seat?.exam === undefined || seat.parked) throw new Error(`${student} is not at the seat of an exam`)
+    const checked = `systemctl is-enabled --quiet ${examService}; ${script}`
+    return lxc(['exec', '--project', classProject(id), seatNames(seat.id).desk, '--', 'sh', '-ec', checked], engine)
+  }
   return {
+    onExamDesk,
     folder,
     course,
     environment,

@@ -24,7 +24,6 @@ interface Story {
   readonly outages?: readonly Span[]
   /** Calls to the server wait until it is back. Otherwise they fail. */
   readonly hangs?: boolean
-  /** The saving fails after the freezing. */
   readonly brokenSavings?: readonly Span[]
   readonly damagedFile?: readonly Span[]
 }
@@ -48,8 +47,6 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
     /** The extra minutes that a running proctor could read. */
     granted: 0,
     storedGrant: 0,
-    isFrozen: false,
-    told: [] as (readonly [at: number, minutesLeft: number])[],
     savedAt: undefined as number | undefined
   }))
   const seatOf = (learner: Learner) => learner as unknown as (typeof all)[number]
@@ -74,17 +71,12 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
       const { begins } = await reach(learner)
       return { hasAnswered: true, own: now >= begins ? { sitting: 1, sittingBegunAt: dateOf(begins) } : undefined }
     },
-    lookAhead: async () => undefined,
-    tell: async (learner, minutesLeft) => void (await reach(learner)).told.push([now, minutesLeft]),
-    thaw: async (learner) => void Object.assign(await reach(learner), { isFrozen: false }),
     save: async (learner, dueAt) => {
       const seat = await reach(learner)
-      seat.isFrozen = dueAt() !== undefined
-      if (!seat.isFrozen) return
+      if (dueAt() === undefined) return
       if (now < endOf(seat)) cutShort.push(`${seat.id} at ${now} instead of ${endOf(seat)}`)
       if (isIn(seat.brokenSavings, now)) return Promise.reject('lost')
       Object.assign(seat, {
-        isFrozen: false,
         savedAt: now,
         attempt: { ...seat.attempt, stoppedAt: dateOf(now), savedAt: dateOf(now) }
       })
@@ -147,13 +139,13 @@ it.each([
     fc.asyncProperty(room(learners), async (given) => {
       const { endedAt, cutShort, results } = await hold(given)
       expect(cutShort).toEqual([])
-      for (const { id, end, savedAt, isFrozen, outages = [], brokenSavings = [], damagedFile = [] } of results) {
+      for (const { id, end, savedAt, outages = [], brokenSavings = [], damagedFile = [] } of results) {
         assert(endedAt >= end, `the exam ended during the time of ${id}`)
         if (outages.length + brokenSavings.length + damagedFile.length > 0) continue
         const isWatched = !given.interruptions.some(
           ([from, seconds]) => from <= end + 4 * step && from + seconds >= end - step
         )
-        assert(savedAt !== undefined && !isFrozen, `${id} is not saved`)
+        assert(savedAt !== undefined, `${id} is not saved`)
         assert(!isWatched || savedAt <= end + 4 * step, `${id} was saved at ${savedAt} instead of ${end}`)
       }
     }),
@@ -165,19 +157,6 @@ it.each([
     }
   )
 )
-
-it('a learner is warned five minutes and one minute before the end, again after extra time, and told of the end', async () => {
-  const { results } = await hold({ stories: [{ begins: 0 }, { begins: 0, extension: [560, 10] }] })
-  expect(results.map(({ told }) => told.map(([at, left]) => `${left} at ${at}`).join(', '))).toEqual([
-    '5 at 300, 1 at 540, 0 at 600',
-    '5 at 300, 1 at 540, 5 at 900, 1 at 1140, 0 at 1200'
-  ])
-})
-
-it('a warning that an outage has held back comes after it, with the time that is left then', async () => {
-  const { results } = await hold({ stories: [{ begins: 0, outages: [[290, 130]] }] })
-  expect(results[0]?.told[0]).toEqual([420, 3])
-})
 
 it('extra time after an outage at the deadline is given in full', async () => {
   const { results } = await hold({ stories: [{ begins: 0, outages: [[590, 40]], extension: [620, 30] }] })

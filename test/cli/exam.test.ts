@@ -82,14 +82,23 @@ describe('in a desk', () => {
     expect((await run('labs')).stdout).toMatch(/ntp .* due Mar 8, 12:00 UTC.*galera .* due Mar 1, 23:59/s)
   })
 
-  it.each([
-    ['planned', 'still has', ''],
-    ['open', 'has lost', 'withheld: true']
-  ])('an exam that is held is %s where the course %s its solutions', async (state, _, keys) => {
-    const { run, home } = learnerOf(openExam('memcached', keys), inDesk)
+  it('the desk of an exam ends the time by itself, with the extra time that it was told', async () => {
+    const { run, home } = learnerOf(openExam('memcached'), inDesk)
+    await ensureLearner(home)
+    writeFileSync(home.journal, `${JSON.stringify({ at: inMinutes(-61), previous: '', ...begun })}\n`)
+    const stateWith = async (extraMinutes: number) => {
+      writeFileSync(home.briefing, JSON.stringify({ exam: 'midterm', extraMinutes }))
+      return JSON.parse((await run('labs', '--json')).stdout).exams[0].state
+    }
+    expect([await stateWith(10), await stateWith(0)]).toEqual(['running', 'over'])
+  })
+
+  it('the desk of an exam lists no other lab', async () => {
+    const { run, home } = learnerOf(openExam('memcached'), { ...inDesk, QUORATE_EXAM_DESK: '1' })
     await ensureLearner(home)
     writeFileSync(home.briefing, JSON.stringify({ exam: 'midterm' }))
-    expect(JSON.parse((await run('labs', '--json')).stdout).exams).toMatchObject([{ state }])
+    await appendJournal(home, begun)
+    expect(JSON.parse((await run('labs', '--json')).stdout).labs).toMatchObject([{ id: 'memcached' }])
   })
 
   it.each(['labs', 'up', 'check'])('`%s` says whom to ask after the files of Quorate were deleted', async (command) => {

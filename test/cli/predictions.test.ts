@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -61,10 +59,8 @@ describe('a prediction on the command line', () => {
     }
   })
 
-  it('works on a desk during an exam, without a verdict', async () => {
-    const course = await loadCourse(courseWith(openExam('memcached'), copyFirstLabs))
-    const onDesks = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course, 'midterm')
-    const { run, read, home } = learnerOf(onDesks)
+  it('works during an exam, without a verdict', async () => {
+    const { run, read, home } = learnerOf(courseWith(openExam('memcached'), copyFirstLabs))
     await appendJournal(home, { event: 'exam-begun', exam: 'midterm' })
     expect(await read()).not.toContain(outcome)
     const answered = await run('quiz', 'memcached', '--answer', 'predict-order=a')

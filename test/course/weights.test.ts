@@ -29,9 +29,9 @@ describe('a course with its own points', () => {
 
   it('gives the desks of an exam the same points', async () => {
     const home = homeOf({ QUORATE_HOME: folderWith({}) })
-    const exams = 'exams: [{ id: test, labs: [ntp], opens: 2027-01-01, closes: 2027-01-02, minutes: 9 }]'
-    const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exams}`))
-    expect((await loadCourse(await courseForDesks(home, course, 'test'))).labs).toMatchObject([{ points: 19 }])
+    const exam = 'exam: { labs: [ntp], minutes: 9 }'
+    const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exam}`))
+    expect((await loadCourse(await courseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
   })
 
   it('still knows which tasks are done when their checks are dropped', async () => {

@@ -227,38 +227,68 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(await desk('quorate goto first && quorate check first')).toMatchObject({ code: 0 })
   })
 
-  it('takes an exam on that lab without its solution, and is graded as it ran at the end, whatever happens then', async () => {
+  it('takes an exam at a seat that has nothing of the homework, and is graded as it ran at the end, whatever happens then', async () => {
     const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
     appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
     expect((await instructor.succeed('class', 'add')).stdout).not.toContain('class open')
-    // The saving has thirteen calls, and begins with the first change of state in the seat or its gate.
-    const crash = crashAt(draw('class exam', 13), '^PUT /1.0/instances/(gate|q)-.*/state')
+    await desk('echo notes >/root/notes; quorate exec controller1 -- touch /root/notes')
+    const crash = crashAt(draw('class exam', 18), '^PUT /1.0/instances/(gate|desk)-.*/state')
     const holding = instructor.crash(crash, 'class', 'exam', 'midterm').done.then((ran) => {
       expect(crashOf(ran)).toBeDefined()
       return ran.code === 0 ? ran : instructor.run('class', 'exam', 'midterm')
     })
     const until = (isSo: () => Promise<unknown>) => vi.waitFor(isSo, { timeout: 300_000, interval: 2000 })
-    await until(async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running'))
-    expect((await desk('ls -d /opt/quorate/*/labs/*first/solution')).stdout).toBe('')
-    expect(await desk('quorate check first')).toMatchObject({ code: 1 })
-    await desk(`${installMemcached}; quorate exec all -- systemctl disable memcached`)
-    await until(async () =>
-      expect((await instructor.json('class')).learners).toMatchObject([{ exam: { id: 'midterm' } }])
-    )
-    const shell = desk('touch logged-in; until [ -e told ]; do sleep 1; done; rm told', ['-tt'])
-    await until(async () => expect(await desk('rm logged-in')).toMatchObject({ code: 0 }))
-    await desk('quorate exam end --yes; touch told')
-    expect((await shell).stdout).toContain('Your exam has ended')
+    const onExamDesk = (script: string) => instructor.onExamDesk('ada', script)
+    await until(() => onExamDesk('true'))
+    for (const [script, options] of [
+      ['cat /opt/quorate/current/labs/course.yaml', []],
+      ['sftp', ['-s']],
+      ['', ['-W', '127.0.0.1:22']]
+    ] as const)
+      expect(await desk(script, options)).toMatchObject({
+        stdout: '',
+        stderr: expect.stringMatching(/no commands|forwarding/)
+      })
+    await desk.logIn(async ({ type, see }) => {
+      await see('Press Enter to go on in English')
+      type('\r')
+      await see('Begin?')
+      type('y\r')
+      await see('E ends it')
+      await desk.logIn(async (second) => {
+        await second.see('type 1, 2 or 3')
+        second.type('1\r')
+        await second.see('controller1:~#')
+        second.type('ls /root/notes\r')
+        await second.see('No such file')
+      })
+      expect((await instructor.succeed('class', 'watch', 'ada')).stdout).toContain('E ends it')
+      expect(await onExamDesk('test ! -e /root/notes; quorate messages')).toContain('no messages')
+      await until(() => onExamDesk(`${installMemcached}; quorate exec all -- systemctl disable memcached`))
+      await until(async () =>
+        expect((await instructor.json('class')).learners).toMatchObject([{ exam: { id: 'midterm' } }])
+      )
+      type('E')
+      await see('End the exam?')
+      type('y\r')
+      await see('The exam has ended')
+    })
     expect(await holding).toMatchObject({ code: 0 })
-    expect((await desk('quorate snapshot list; quorate exam')).stdout).toMatch(/good.*exam midterm has ended/s)
+    const back = await desk('cat notes; quorate exec controller1 -- ls /root; quorate snapshot list; quorate exam')
+    expect(back.stdout).toMatch(/notes.*notes.*good.*exam midterm has ended/s)
     expect((await instructor.json('class')).learners).toMatchObject([{ handedIn: { exam: 'midterm', state: 'saved' } }])
     expect((await instructor.run('class', 'remove')).stderr).toContain('midterm of ada has no grade yet')
     await instructor.succeed('class', 'reopen', 'midterm', 'ada', '--minutes', '10', '--reason', 'fire alarm')
-    const reopened = instructor.run('class', 'exam', 'midterm')
-    await until(async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running: 10 minutes'))
-    expect((await desk('quorate exec controller1 -- systemctl is-enabled memcached')).stdout).toBe('disabled\n')
-    await desk('quorate exec controller2 -- touch /root/continued; quorate exam end --yes')
-    expect(await reopened).toMatchObject({ code: 0 })
+    const reopened = instructor.start('class', 'exam', 'midterm')
+    await reopened.saw('ready for the exam')
+    expect(await onExamDesk('quorate exam --yes')).toContain('is running: 10 minutes')
+    expect(await onExamDesk('quorate exec controller1 -- systemctl is-enabled memcached || true')).toBe('disabled')
+    // The desk ends the exam by itself while the instructor's machine sleeps.
+    reopened.child.kill('SIGSTOP')
+    await onExamDesk('quorate exec controller2 -- touch /root/continued; quorate exam end --yes || true')
+    await until(async () => expect(await onExamDesk('quorate status || true')).not.toContain('running'))
+    reopened.child.kill('SIGCONT')
+    expect(await reopened.done).toMatchObject({ code: 0 })
     expect(await desk('quorate destroy --yes && quorate up')).toMatchObject({ code: 0 })
     const out = join(instructor.folder, 'submissions')
     await instructor.succeed('class', 'grade', '--lab', 'midterm', 'ada', '--out', out, '--feedback')
@@ -277,7 +307,7 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect(await inventoryOf(instructor)).toEqual(before)
     await instructor.succeed('class', 'remove', '--exam', 'midterm', '--yes')
     const project = classProject((await requireClass(homeOf(instructor.environment))).id)
-    expect(await lxc(['list', '--project', project, '--format=csv', '-cn'])).not.toContain('exam-')
+    expect(await lxc(['list', '--project', project, '--format=csv', '-cn'])).not.toMatch(/exam-|desk-.*desk-/s)
   })
 })
 

@@ -76,16 +76,16 @@ describe('an exam that opens', () => {
 it('an open UI in a desk follows each replacement of the course', async () => {
   vi.stubEnv('QUORATE_GATE', '/none')
   const link = join(folderWith({}), 'labs')
-  const replaceCourse = (keys: string): void => {
-    symlinkSync(courseOf(examOf('quorum', -9, -1).replace('minutes', `${keys} minutes`)), `${link}.new`)
+  const replaceCourse = (closesIn: number): void => {
+    symlinkSync(courseOf(examOf('quorum', -9, closesIn)), `${link}.new`)
     renameSync(`${link}.new`, link)
   }
-  replaceCourse('')
+  replaceCourse(-1)
   const window = await Window.open({ course: relative('test/fixtures/courses', link) })
   await window.shows(/Quorum: who may decide +open/)
-  replaceCourse('withheld: true,')
+  replaceCourse(60)
   await window.shows(/Quorum: who may decide +locked/)
-  replaceCourse('')
+  replaceCourse(-1)
   await window.shows(/Quorum: who may decide +open/)
 })
 

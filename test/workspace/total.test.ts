@@ -130,13 +130,13 @@ describe('a course with labs, a drill, challenges and an exam', () => {
     expect(await onScreens(await homeWithDrill('during'))).toEqual(Array(2).fill({ credit: 128.5, possible: 506 }))
   })
 
-  it.each([
-    ['is held', 'midterm', '[memcached]'],
-    ['has labs that a desk does not get', undefined, '[power], taught: false']
-  ])('has the same maximum on a desk while the exam %s', async (_, held, labs) => {
-    const text = readFileSync(join(courseFolder, 'course.yaml'), 'utf8').replace('labs: [ntp]', `labs: ${labs}`)
+  it('has the same maximum on a desk that does not get the labs of an exam', async () => {
+    const text = readFileSync(join(courseFolder, 'course.yaml'), 'utf8').replace(
+      'labs: [ntp]',
+      'labs: [power], taught: false'
+    )
     const course = await loadCourse(folderWith({ 'course.yaml': text }))
-    const onDesk = await loadCourse(await courseForDesks(homeInTerm('before'), course, held))
+    const onDesk = await loadCourse(await courseForDesks(homeInTerm('before'), course))
     expect(onDesk.folder).not.toBe(course.folder)
     expect(sumTotal(onDesk, () => 0)).toEqual(sumTotal(course, () => 0))
   })

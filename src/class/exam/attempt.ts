@@ -28,14 +28,13 @@ const attemptSchema = z.object({
   reopenings: z.array(reopeningSchema).optional(),
   /** When the time ended, or would have. It is noted with `stoppedAt`. */
   endsAt: z.iso.datetime().optional(),
-  /** Then the controllers were frozen, and the journal was kept. */
+  /** Then the work on the controllers ended. The journal is kept from now on. */
   stoppedAt: z.iso.datetime().optional(),
   /** Where that was. Earlier releases have none: their exams are snapshots of the learner's own controllers. */
   seat: z.object({ id: z.string(), server: z.string(), member: z.string().optional() }).optional(),
   running: machinesSchema.partial().optional(),
-  /** Not even a snapshot could be saved at the end, so the learner could go on until the exam was saved. */
+  /** Only in records of earlier releases: the learner could go on until the exam was saved. */
   isThawedEarly: z.literal(true).optional(),
-  isCopied: z.literal(true).optional(),
   savedAt: z.iso.datetime().optional(),
   /** The learner had no controllers at the end. */
   isLost: z.literal(true).optional(),
@@ -144,7 +143,7 @@ export const findUnsaved = async (home: Home, learner: Learner) =>
   )
 
 /**
- * For work that would thaw the controllers. It waits while `class exam` is saving them.
+ * For work that would start the controllers. It waits while `class exam` is saving them.
  * @throws environment error `class-exam-unsaved` where nothing saves them, or the saving has failed
  */
 export const waitUntilSaved = async (home: Home, learner: Learner, signal: AbortSignal): Promise<void> => {

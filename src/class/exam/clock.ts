@@ -9,8 +9,6 @@ const minute = 60_000
 
 /** A start that is seen after a longer pause than this is dated by the learner's journal. */
 const maxGap = minute
-/** So long before the end, the controllers are asked what runs on them. */
-const lookAheadTime = 30_000
 /** Extra time gets shorter only when the adjustments have said so for this long: an editor may leave them empty for a moment. */
 const shorteningDelay = minute
 const retryPause = 10_000
@@ -27,10 +25,6 @@ export interface ClockState {
   readonly idleAt?: number | undefined
   /** Since when the adjustments give less extra time than was granted. */
   readonly shorterSince?: number | undefined
-  /** The end before which the controllers were last asked what runs. */
-  readonly lookedAheadFor?: number | undefined
-  /** Whether the seat is known not to be frozen. */
-  readonly isThawed?: boolean
   readonly failure?: { readonly since: number; readonly last: number } | undefined
 }
 
@@ -52,13 +46,11 @@ export interface ClockInput extends DeskReport {
   readonly grantedMinutes: number
 }
 
-export type SeatTask = 'look-ahead' | 'save' | 'thaw'
-
 export interface ClockStep {
   readonly state: ClockState
   /** It has to be stored if it is another object than that of the input. */
   readonly attempt: ClassAttempt | undefined
-  readonly task?: SeatTask | undefined
+  readonly mustSave?: boolean
   /** Whether the exam can end as far as this learner is concerned. */
   readonly isOver: boolean
 }
@@ -85,6 +77,39 @@ export const findUnusedMinutes = (attempt: ClassAttempt, extraMinutes = 0): numb
   return stoppedAt && endsAt && stoppedAt >= endsAt && sittingOf(attempt) === 1
     ? Math.max(0, extraMinutes - granted)
     : 0
+}
+
+interface Ending {
+  readonly now: number
+  readonly endsAt: number
+  /** Whether the controllers were switched off when the instructor's machine came to save them. */
+  readonly wasOff: boolean
+  /** The extra time that the desk has given, if the desk has ended the exam because the time was over. */
+  readonly deskMinutes: number | undefined
+}
+
+/** Dates the end of a sitting. Controllers that were off hold no later work, however late the saving comes. */
+export const dateEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, deskMinutes }: Ending): ClassAttempt => {
+  const granted = attempt.extraMinutes ?? 0
+  // Extra time that has not reached the desk is taken back, so that `findUnusedMinutes` names it.
+  const given = sittingOf(attempt) === 1 ? Math.min(granted, deskMinutes ?? granted) : granted
+  const end = deskMinutes === undefined ? endsAt : Math.min(now, endsAt - (granted - given) * minute)
+  const stoppedAt = new Date(wasOff ? Math.min(now, end) : now).toISOString()
+  return { ...attempt, extraMinutes: given, endsAt: new Date(end).toISOString(), stoppedAt }
+}
+
+/** Where a learner belongs while an exam is held. Undefined where the learner stays at the present seat. */
+export const findWantedSeat = (
+  exam: ScheduledExam,
+  attempt: ClassAttempt | undefined,
+  { now, isExcused }: { readonly now: number; readonly isExcused: boolean }
+): 'exam' | 'own' | undefined => {
+  // After the closing time, only the desk can tell whether the learner has begun.
+  if (attempt === undefined) return !isExcused && now < Date.parse(exam.closes) ? 'exam' : undefined
+  if (attempt.stoppedAt === undefined) return 'exam'
+  const offer = findOffer(attempt)
+  if (offer === undefined) return 'own'
+  return now < offerEndsAt(offer) ? 'exam' : undefined
 }
 
 /** For a learner about whom nothing is known: whether any time that the learner may have is over. */
@@ -154,13 +179,10 @@ const stepUnsaved = (state: ClockState, attempt: ClassAttempt, { now, exam, own 
     return {
       state,
       attempt,
-      task: mayTry(state, now) ? 'save' : undefined,
+      mustSave: mayTry(state, now),
       isOver: keepsFailing(state, hasStopped ? 0 : endsAt)
     }
-  if (now >= endsAt - lookAheadTime && state.lookedAheadFor !== endsAt)
-    return { state: { ...state, lookedAheadFor: endsAt }, attempt, task: 'look-ahead', isOver: false }
-  // A saving that was cut off may have frozen the seat before the extra time came.
-  return { state, attempt, task: !state.isThawed && mayTry(state, now) ? 'thaw' : undefined, isOver: false }
+  return { state, attempt, isOver: false }
 }
 
 export const stepClock = (before: ClockState, input: ClockInput): ClockStep => {
@@ -177,13 +199,10 @@ export const stepClock = (before: ClockState, input: ClockInput): ClockStep => {
   const offer = findOffer(attempt)
   const lastStart = offer ? offerEndsAt(offer) + preparationTime : 0
   const mayContinue = offer !== undefined && answeredAt < lastStart && now < lastStart + offer.minutes * minute
-  const task = !state.isThawed && mayTry(state, now) ? 'thaw' : undefined
-  return { state, attempt, task, isOver: !mayContinue && (state.isThawed === true || keepsFailing(state)) }
+  return { state, attempt, isOver: !mayContinue }
 }
 
-/** The state after a `save` or a `thaw`. Both leave the seat thawed if they succeed. */
-export const afterSeatTask = (state: ClockState, hasSucceeded: boolean, now: number): ClockState => ({
+export const afterSaving = (state: ClockState, hasSucceeded: boolean, now: number): ClockState => ({
   ...state,
-  isThawed: hasSucceeded,
   failure: hasSucceeded ? undefined : { since: state.failure?.since ?? now, last: now }
 })

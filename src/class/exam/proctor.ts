@@ -2,11 +2,10 @@
 
 import { Interrupted } from '../../common/errors.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
-import { noticeTimeOf } from '../../lab/study/schedule.ts'
 import type { Learner } from '../store.ts'
-import { type ClassAttempt, isSettled } from './attempt.ts'
+import type { ClassAttempt } from './attempt.ts'
 import {
-  afterSeatTask,
+  afterSaving,
   type ClockState,
   type DeskReport,
   endOfSitting,
@@ -24,12 +23,8 @@ export interface ExamSeats {
   readGrant(learner: Learner): Promise<number>
   writeGrant(learner: Learner, minutes: number): Promise<void>
   ask(learner: Learner): Promise<Pick<DeskReport, 'own'> & { readonly hasAnswered: boolean }>
-  lookAhead(learner: Learner): Promise<void>
-  /** Warns the learner in all terminals. With no minutes left, it says that the exam has ended. */
-  tell(learner: Learner, minutesLeft: number): Promise<void>
-  /** @param dueAt is asked just before the freezing. It gives the end of the time, or undefined where that has been put off */
+  /** @param dueAt is asked just before the power is cut. It gives the end of the time, or undefined where that has been put off */
   save(learner: Learner, dueAt: () => number | undefined): Promise<void>
-  thaw(learner: Learner): Promise<void>
 }
 
 /** The rules as the instructor's files have them now. */
@@ -50,7 +45,7 @@ export type ClockEvent =
 const askPeriod = 3000
 
 /** Work of one kind waits for no work of another: a desk that hangs cannot put off the saving. */
-type WorkKind = 'ask' | 'look-ahead' | 'tell' | 'seat'
+type WorkKind = 'ask' | 'save'
 
 interface LearnerWatch {
   clock: ClockState
@@ -60,8 +55,6 @@ interface LearnerWatch {
   desk: DeskReport
   askedAt: number
   dueAt: number | undefined
-  /** Names the last warning that has reached the desk. */
-  told?: string
   readonly running: Map<WorkKind, Promise<unknown>>
 }
 
@@ -117,9 +110,9 @@ export class Proctor {
     if (grantedMinutes !== watch.writtenMinutes) await this.#writeGrant(learner, watch, grantedMinutes)
     if (now >= watch.askedAt + askPeriod) this.#start(learner, watch, 'ask', () => this.#ask(learner, watch, now))
     // A saving writes the attempt, too.
-    const isSeatBusy = watch.running.has('seat')
+    const isSaving = watch.running.has('save')
     const stored = await seats.readAttempt(learner)
-    const { state, attempt, task, isOver } = stepClock(watch.clock, {
+    const { state, attempt, mustSave, isOver } = stepClock(watch.clock, {
       now,
       exam,
       attempt: stored,
@@ -129,34 +122,16 @@ export class Proctor {
       ...desk
     })
     watch.clock = state
-    watch.dueAt = attempt && task === 'save' ? endOfSitting(exam, attempt) : undefined
-    if (task === 'look-ahead') this.#start(learner, watch, task, () => seats.lookAhead(learner))
-    if (attempt !== undefined && !isSettled(attempt)) {
-      const endsAt = endOfSitting(exam, attempt)
-      const hasEnded = task === 'save' || attempt.stoppedAt !== undefined
-      this.#tell(learner, watch, endsAt, hasEnded ? 0 : Math.max(0, Math.ceil((endsAt - now) / 60_000)))
-    }
-    if (attempt === undefined || isSeatBusy) return isOver
+    watch.dueAt = attempt && mustSave ? endOfSitting(exam, attempt) : undefined
+    if (attempt === undefined || isSaving) return isOver
     if (attempt !== stored) {
       await seats.writeAttempt(learner, attempt)
       this.#report(learner, { kind: 'running', endsAt: endOfSitting(exam, attempt) })
     }
     const minutes = findUnusedMinutes(attempt, extraMinutes)
     if (minutes > 0) this.#report(learner, { kind: 'too-late', minutes })
-    if (task === 'save' || task === 'thaw')
-      this.#start(learner, watch, 'seat', () => this.#workOnSeat(learner, watch, task))
+    if (mustSave) this.#start(learner, watch, 'save', () => this.#save(learner, watch))
     return isOver
-  }
-
-  /** Extra time moves the end, so its warnings come again. */
-  #tell(learner: Learner, watch: LearnerWatch, endsAt: number, minutesLeft: number): void {
-    const time = noticeTimeOf(minutesLeft)
-    const notice = `${endsAt} ${time}`
-    if (time === undefined || notice === watch.told) return
-    this.#start(learner, watch, 'tell', async () => {
-      await this.#seats.tell(learner, minutesLeft)
-      watch.told = notice
-    })
   }
 
   /** After a failure, the clock runs on with the extra time, and the next tick writes it again. */
@@ -175,13 +150,13 @@ export class Proctor {
     watch.desk = { own, answeredAt: hasAnswered ? now : watch.desk.answeredAt }
   }
 
-  async #workOnSeat(learner: Learner, watch: LearnerWatch, task: 'save' | 'thaw'): Promise<void> {
+  async #save(learner: Learner, watch: LearnerWatch): Promise<void> {
     let hasSucceeded = false
     try {
-      await (task === 'save' ? this.#seats.save(learner, () => watch.dueAt) : this.#seats.thaw(learner))
+      await this.#seats.save(learner, () => watch.dueAt)
       hasSucceeded = true
     } finally {
-      watch.clock = afterSeatTask(watch.clock, hasSucceeded, this.#now())
+      watch.clock = afterSaving(watch.clock, hasSucceeded, this.#now())
     }
   }
 

@@ -1,25 +1,26 @@
-// Saves a learner's exam where the learner cannot reach it: the controllers as copies in the project of the class, and the files
-// on the instructor's machine. It needs nothing of the desk, which may be wrecked.
+// Saves a learner's exam: the controllers as copies in the project of the class, and the files on the instructor's machine. It
+// needs nothing of the desk, which may be broken.
 
 import { environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
-import { forEachNode, nodeNames } from '../../common/topology.ts'
+import { nodeNames } from '../../common/topology.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { drillPoint, endSnapshotName, sittingKey } from '../../lab/snapshots/snapshot-names.ts'
+import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { appendJournal } from '../../lab/store/journal.ts'
+import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
 import { readRecord, type SnapshotRecord, writeRecord } from '../../lab/store/record.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { withDesk } from '../acts.ts'
-import { copyController, findLab, type Original, originalOf, type Running, readRunning } from '../copies/controllers.ts'
-import { fetchHostFiles, hasHostFiles, removeHostFiles } from '../copies/host-files.ts'
-import { classProject, savedName } from '../names.ts'
+import { copyController, findLab, type Original, originalOf, readRunning } from '../copies/controllers.ts'
+import { fetchHostFiles, removeHostFiles } from '../copies/host-files.ts'
+import { classProject, deskHome, savedName } from '../names.ts'
 import { copyHome, fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import type { Site } from '../servers/reach.ts'
-import { fetchedHome, type Learner } from '../store.ts'
+import { fetchedDesk, type Learner } from '../store.ts'
 import type { ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, listClassAttempts, writeClassAttempt } from './attempt.ts'
-import { sittingOf } from './clock.ts'
+import { dateEnd, sittingOf } from './clock.ts'
 
 /** One learner's exam, and the seat on which it was taken. */
 export interface Sitting {
@@ -62,38 +63,41 @@ const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean
   }
 }
 
-/** What runs on the controllers. It takes seconds, so it is asked before the end. */
-export const lookAhead = async ({ work: { open }, seat, learner }: Sitting): Promise<Running> => {
-  const fetched = fetchedHome(open.home, learner)
-  const record = await findLab(seat, fetched, open.record.release)
-  return record === undefined ? {} : readRunning(seat, fetched, record)
+/** The desk gets this time to end the exam in good order, in seconds. It is less than the time after which a saving is late. */
+const deskTime = 90
+
+/** Waits until the desk has switched the controllers off. A desk that is broken does not hold up the saving. */
+export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt): Promise<unknown> => {
+  const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${sittingOf(attempt)} ]`
+  return succeeds(() => seat.run(`until ${hasEnded}; do sleep 0.3; done`, { seconds: deskTime }), 1)
 }
 
-/** Dates the end of an exam whose seat has just been frozen, and keeps its journal. */
-export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, running: Running): Promise<ClassAttempt> => {
+/** Cuts the power of controllers that still run, keeps the files of the desk, and dates the end of the exam. */
+export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsAt: number): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
-  const { home } = work.open
-  const kept = keptHome(home, learner, exam)
-  const stoppedAt = new Date().toISOString()
-  const { begunAt, endsAt } = attempt
-  await copyHome(fetchedHome(home, learner), kept)
+  const { home, record: ofClass } = work.open
+  const [fetched, kept] = [fetchedDesk(home, learner), keptHome(home, learner, exam)]
+  const wasOff = !(await seat.controllers()).some(({ isOn }) => isOn)
+  const record = await findLab(seat, fetched, ofClass.release)
+  const ask = () => (record ? readRunning(seat, fetched, record) : Promise.resolve({}))
+  const running = await (wasOff ? withDesk(seat, ask) : ask()).catch(() => ({}))
+  // The desk stops, too, because its program could start a controller again.
+  if (!wasOff) await seat.stop()
+  const now = Date.now()
+  const desk: Pick<SeatOnSite, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
+  await copyHome(fetched, kept)
   // They may be those of an earlier sitting.
   await removeHostFiles(kept)
-  const desk: Pick<SeatOnSite, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
-  // A desk that is stopped was fetched when it was closed.
-  const isWhole = (await seat.deskState()) === 'stopped' || (await succeeds(() => fetchHome(desk, kept)))
-  await appendJournal(
-    kept,
-    { event: 'exam-stopped', exam, begunAt, endsAt, at: stoppedAt },
-    { event: 'exam-ended', exam }
-  )
-  return store(sitting, {
-    ...attempt,
-    stoppedAt,
-    seat: placeOf(learner),
-    running,
-    ...(!isWhole && { isPartial: true })
-  })
+  const fetchFiles = async (): Promise<void> => {
+    await fetchHome(desk, kept)
+    await fetchHostFiles(seat, kept)
+  }
+  const partial = (await succeeds(() => withDesk(seat, fetchFiles))) ? {} : ({ isPartial: true } as const)
+  const deskMinutes = attemptsOf(await readAllLines(kept)).get(exam)?.extraMinutes
+  const dated = dateEnd(attempt, { now, endsAt, wasOff, deskMinutes })
+  const times = { begunAt: dated.begunAt, endsAt: dated.endsAt, stoppedAt: dated.stoppedAt }
+  await appendJournal(kept, { event: 'exam-stopped', exam, ...times, ...partial }, { event: 'exam-ended', exam })
+  return store(sitting, { ...dated, seat: placeOf(learner), running, ...partial })
 }
 
 /** A drill that runs at the end has put its fault into the controllers, so the state from before it is the learner's work. */
@@ -102,27 +106,8 @@ const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SnapshotR
   return said && /^s-[0-9a-f]{10}$/.test(said.key) && (await seat.hasSnapshots(said.key)) ? said : undefined
 }
 
-const atSnapshot = ({ project, nameOf }: Original, snapshot: Pick<SnapshotRecord, 'key'>): Original => ({
-  project,
-  nameOf: (node) => `${nameOf(node)}/${snapshot.key}`
-})
-
-/** A cluster that was frozen needs a moment to form again, so its health is that from before. */
-const merge = (before: Running, after: Running): Promise<Running> =>
-  forEachNode(async (node) => {
-    const now = after[node] ?? before[node]
-    const health = Object.entries({ ...now?.health, ...before[node]?.health })
-    return now && { ...now, health: Object.fromEntries(health.filter(([service]) => now.services.includes(service))) }
-  })
-
-/** Whether the learner's controllers still have the end of this sitting. */
-export const hasEndSnapshots = (
-  { seat, exam }: Pick<Sitting, 'seat' | 'exam'>,
-  attempt: ClassAttempt
-): Promise<boolean> => seat.hasSnapshots(sittingKey(exam, sittingOf(attempt)))
-
 /**
- * Saves an exam that is stopped. Its gate stays frozen.
+ * Copies the controllers of an exam that is stopped.
  * @param inTurn runs the copying when the machine has room for it
  */
 export const saveAttempt = async (
@@ -132,29 +117,16 @@ export const saveAttempt = async (
 ): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
   const kept = keptHome(work.open.home, learner, exam)
-  let attempt: ClassAttempt = { ...stopped, trouble: undefined }
+  const attempt: ClassAttempt = { ...stopped, trouble: undefined }
   const record = await findLab(seat, kept, work.open.record.release)
-  const beforeDrill = record && (await findBeforeDrill(sitting, kept))
-  if (!attempt.isCopied) {
-    if (record === undefined) return store(sitting, { ...attempt, isLost: true })
-    await writeRecord(kept, { ...record, snapshots: beforeDrill ? [beforeDrill] : [] })
-    const hasFiles = hasHostFiles(kept) || (await succeeds(() => withDesk(seat, () => fetchHostFiles(seat, kept))))
-    await inTurn(async () => {
-      const key = sittingKey(exam, sittingOf(attempt))
-      if (!(await seat.hasSnapshots(key))) {
-        // Again, for a controller that was just starting.
-        await seat.freeze()
-        await seat.saveSnapshots(key)
-      }
-      await copyToClass(sitting, atSnapshot(originalOf(seat, record), beforeDrill ?? { key }))
-    })
-    attempt = await store(sitting, { ...attempt, isCopied: true, ...(!hasFiles && { isPartial: true }) })
-  }
-  await seat.thawControllers()
-  // Asked again for the services that the learner has started in the last seconds.
-  const ask = async (): Promise<Running> => (record ? readRunning(seat, kept, record) : {})
-  const after = await ((await seat.deskState()) === 'stopped' ? withDesk(seat, ask) : ask())
-  const running = beforeDrill?.machines ?? (await merge(attempt.running ?? {}, after))
+  if (record === undefined) return store(sitting, { ...attempt, isLost: true })
+  const beforeDrill = await findBeforeDrill(sitting, kept)
+  await writeRecord(kept, { ...record, snapshots: beforeDrill ? [beforeDrill] : [] })
+  // An earlier release may have stopped this exam with a snapshot.
+  const endKey = sittingKey(exam, sittingOf(attempt))
+  const key = beforeDrill?.key ?? ((await seat.hasSnapshots(endKey)) ? endKey : undefined)
+  await inTurn(() => copyToClass(sitting, originalOf(seat, record, key)))
+  const running = beforeDrill?.machines ?? attempt.running
   return store(sitting, { ...attempt, running, savedAt: new Date().toISOString() })
 }
 
@@ -170,8 +142,8 @@ export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Pro
   const present = await findLab(seat, keptHome(work.open.home, learner, exam), work.open.record.release)
   if (snapshot === undefined || present === undefined || present.id !== record?.id)
     throw environmentError('class-exam-lost', { exam })
-  await copyToClass(sitting, atSnapshot(originalOf(seat, present), snapshot))
-  return store(sitting, { ...attempt, seat: placeOf(learner), running: snapshot.machines, isCopied: true })
+  await copyToClass(sitting, originalOf(seat, present, snapshot.key))
+  return store(sitting, { ...attempt, seat: placeOf(learner), running: snapshot.machines })
 }
 
 /** Adopts all exams of a learner that still exist. */

@@ -1,27 +1,20 @@
-// The copy of a course that desks get. Learners are root there, so what they must not read is in none of its files.
+// The copy of a course that learners' own desks get. Learners are root there, so what they must not read is in none of its files.
 
 import { existsSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { callError } from '../../common/errors.ts'
-import { type Course, type CourseLab, writtenPointsOf } from '../../course/course.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
 import { examAsLab, examsOf } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { lessonFile } from '../../course/lesson/lesson.ts'
 import { assembleLab } from '../../course/load/assemble-lab.ts'
 import { copyCourse, rewriteYaml } from '../../course/load/copy.ts'
 import { type LabSource, labParts, readSources, recordingsFolder, scriptsFolder } from '../../course/load/sources.ts'
-import type { Question } from '../../course/schema/question.ts'
 import { locales } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
 
 const nothing = { en: '-', 'zh-CN': '-' }
-
-/** A question needs a correct choice to load. Where all are marked, the marks tell nothing. */
-const withoutAnswer = (question: Question): Question =>
-  question.kind === 'choice'
-    ? { ...question, choices: question.choices.map(({ text }) => ({ text, correct: true, explain: nothing })) }
-    : { ...question, answer: 0, tolerance: 0, explain: nothing, misconceptions: [] }
 
 /** Puts all parts and scripts of a lab into its `lab.yaml`, so that no other file has what is taken out there. */
 const joinFiles = async (source: LabSource): Promise<void> => {
@@ -32,23 +25,16 @@ const joinFiles = async (source: LabSource): Promise<void> => {
     await rm(join(source.folder, name), { recursive: true, force: true })
 }
 
-const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean, isChallenge: boolean): Promise<void> => {
-  const { tasks, quiz, mistakes, defects } = lab
+const removeHelp = async (folder: string, { tasks, mistakes, defects }: CourseLab): Promise<void> => {
   // The desk makes the defects when its learner begins.
   const kept = mistakes.filter(({ name }) => defects?.groups.flat().includes(name))
   const others = mistakes.filter((one) => !kept.includes(one)).map(({ name }) => `mistakes/${name}.sh`)
   for (const name of ['solution', 'routes', ...(kept.length === 0 ? ['mistakes'] : others)])
     await rm(join(folder, name), { recursive: true, force: true })
   for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
-    await (isChallenge ? rm(file) : writeFile(file, hideAnswers(await readFile(file, 'utf8'))))
+    await writeFile(file, hideAnswers(await readFile(file, 'utf8')))
   await rewriteYaml(join(folder, 'lab.yaml'), {
     tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
-    // The desk applies the weights of the course by itself.
-    quiz: quiz.map((question) => ({
-      ...(hasAnswers ? question : withoutAnswer(question)),
-      points: writtenPointsOf(question),
-      writtenPoints: undefined
-    })),
     mistakes: kept.map(({ name, on, fails }) => ({ name, on, fails })),
     repairs: undefined,
     routes: []
@@ -56,18 +42,15 @@ const withhold = async (folder: string, lab: CourseLab, hasAnswers: boolean, isC
 }
 
 /**
- * The labs of the exam that is held lose their solutions, hints, filled gaps and right answers, and challenges their whole lesson. Labs that exist only in another exam are left
- * out with it. A course that is an exam as a whole keeps the right answers, because it tells them after the first try.
+ * Labs that exist only in an exam are left out with that exam. Where the whole course is an exam (`grading.exam`), learners take it
+ * on their own desks, so its labs lose their solutions, hints and filled gaps.
  * @returns the folder of the course for desks
  */
-export const courseForDesks = async (home: Home, course: Course, held: string | undefined): Promise<string> => {
+export const courseForDesks = async (home: Home, course: Course): Promise<string> => {
   const { grading } = course.file
-  const exams = examsOf(course).filter(({ id, taught }) => taught || id === held)
-  const inExam = grading?.exam?.labs ?? exams.find(({ id }) => id === held)?.labs ?? []
-  const { challenges = [] } = exams.find(({ id }) => id === held) ?? {}
-  const absent = examsOf(course)
-    .flatMap((exam) => (exams.includes(exam) ? [] : exam.labs))
-    .filter((id) => !inExam.includes(id))
+  const exams = examsOf(course).filter(({ taught }) => taught)
+  const inExam = grading?.exam?.labs ?? []
+  const absent = examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
   if (inExam.length + absent.length === 0) return course.folder
   const folder = join(home.folder, 'class', 'course-for-desks')
   await copyCourse(course.folder, folder, async (copy) => {
@@ -77,7 +60,7 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
     for (const lab of course.labs) {
       const own = join(copy, basename(lab.folder))
       if (absent.includes(lab.id)) await rm(own, { recursive: true })
-      if (inExam.includes(lab.id)) await withhold(own, lab, grading?.exam !== undefined, challenges.includes(lab.id))
+      if (inExam.includes(lab.id)) await removeHelp(own, lab)
     }
     if (grading?.exams === undefined) return
     const ofPresent = (rules: object = {}): object =>
@@ -95,7 +78,7 @@ export const courseForDesks = async (home: Home, course: Course, held: string | 
           examsOf(course).flatMap((exam) => (exams.includes(exam) ? [] : [[exam.id, examAsLab(course, exam).points]]))
         ),
         challenges: grading.challenges && { ...grading.challenges, points: ofPresent(grading.challenges.points) },
-        exams: exams.map((exam) => (exam.id === held ? { ...exam, withheld: true } : exam))
+        exams
       }
     })
   })

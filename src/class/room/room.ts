@@ -11,7 +11,7 @@ import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
 import { allowanceOf, isExcused } from '../../grade/gradebook/adjustments.ts'
 import { checkedEvent } from '../../lab/checking/results.ts'
-import { runningAttempt } from '../../lab/store/attempts.ts'
+import { listNewExamLines, runningAttempt } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
 import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
@@ -19,7 +19,7 @@ import type { AdjustmentsOf } from '../adjustments.ts'
 import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
 import { endOfSitting } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { fetchedHome, type Learner } from '../store.ts'
+import { fetchedDesk, fetchedHome, type Learner } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { type DeskStatus, emptyStatus, journalBytes, readStatus, statusScript } from './desk-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
@@ -71,8 +71,11 @@ const uncheckedTime = 60_000
 
 export class Room {
   readonly #work: ClassWork
+  /** By the id of the seat, like the statuses. */
   readonly #channels = new Map<string, Channel>()
   readonly #statuses = new Map<string, DeskStatus>()
+  /** The journal of a learner's own desk, by the id of the exam's seat at which the learner is. */
+  readonly #homework = new Map<string, readonly JournalLine[]>()
   /** The checks that the instructor ran last for each learner. They count only in the room. */
   readonly #ownChecks = new Map<string, readonly JournalLine[]>()
   /** Counting points takes long, so it is repeated only for other inputs. */
@@ -106,13 +109,13 @@ export class Room {
       this.#work.serverPool.forget(learner.seat.server)
       return 'unreachable' as const
     })
-    return { ...(this.#statuses.get(learner.id) ?? (await this.#fetched(learner))), desk }
+    return { ...(this.#statuses.get(learner.seat.id) ?? (await this.#fetched(learner))), desk }
   }
 
   async #rowOf(learner: Learner, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
     const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(upgradeJournal(journal))]
-    const standing = this.#standingOf(learner, course, journal, own)
+    const standing = this.#standingOf(learner, course, await this.#withHomework(learner, journal), own)
     const attempts = await listClassAttempts(this.#work.open.home, learner)
     const attempt = attempts.find(({ exam }) => exam === running?.exam)
     const isAwaited =
@@ -142,6 +145,16 @@ export class Room {
       handedIn: this.#handedIn(learner, attempts[0]),
       ungraded
     }
+  }
+
+  /** The desk of an exam knows nothing of the homework, but the room shows the learner's total. */
+  async #withHomework(learner: Learner, journal: readonly JournalLine[]): Promise<readonly JournalLine[]> {
+    const { id, exam } = learner.seat
+    if (exam === undefined) return journal
+    const homework =
+      this.#homework.get(id) ?? (await readAllLines(fetchedHome(this.#work.open.home, learner)).catch(() => []))
+    this.#homework.set(id, homework)
+    return [...homework, ...listNewExamLines(homework, journal)]
   }
 
   #standingOf(learner: Learner, course: Course, journal: readonly JournalLine[], own: readonly Adjustment[]): Standing {
@@ -184,15 +197,16 @@ export class Room {
 
   async #fetched(learner: Learner): Promise<DeskStatus> {
     const status = {
-      journal: await readAllLines(fetchedHome(this.#work.open.home, learner)).catch(() => []),
+      journal: await readAllLines(fetchedDesk(this.#work.open.home, learner)).catch(() => []),
       offset: 0
     }
-    this.#statuses.set(learner.id, status)
+    this.#statuses.set(learner.seat.id, status)
     return status
   }
 
   async #ask(learner: Learner): Promise<DeskState> {
-    const { id, seat } = learner
+    const { seat } = learner
+    const { id } = seat
     const channel =
       this.#channels.get(id) ??
       (await atSeat(this.#work, seat, async (there) => {

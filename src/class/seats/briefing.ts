@@ -7,10 +7,10 @@ import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { stripControl } from '../../text/control.ts'
-import { type ClassAttempt, findUnsaved, isSettled, listDamagedAttempts, readClassAttempt } from '../exam/attempt.ts'
+import { type ClassAttempt, findUnsaved, isSettled, readClassAttempt } from '../exam/attempt.ts'
 import { findOffer, offerEndsAt, sittingOf } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { fetchedHome, type Learner, type OpenClass } from '../store.ts'
+import { fetchedDesk, type Learner, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
 import type { SeatOnSite } from './seat.ts'
 import { sessionScript } from './session-script.ts'
@@ -38,7 +38,7 @@ export const sendMessage = async (
   text: string,
   shown = text
 ): Promise<boolean> => {
-  const copy = fetchedHome(open.home, learner)
+  const copy = fetchedDesk(open.home, learner)
   await writeJson(copy.messages, [...(await readMessages(copy)), { at: new Date().toISOString(), text }])
   if ((await seat.deskState()) !== 'running') return false
   await putMessages(seat, copy)
@@ -51,27 +51,21 @@ const describeReopening = (exam: string, attempt: ClassAttempt): Briefing['reope
   const reopening = offer ?? (isSettled(attempt) ? undefined : attempt.reopenings?.at(-1))
   if (reopening === undefined) return undefined
   const until = new Date(offerEndsAt(reopening)).toISOString()
-  return {
-    exam,
-    sitting: sittingOf(attempt) + (offer ? 1 : 0),
-    minutes: reopening.minutes,
-    until,
-    running: attempt.running
-  }
+  return { exam, sitting: sittingOf(attempt) + (offer ? 1 : 0), minutes: reopening.minutes, until }
 }
 
 export const buildBriefing = async (
-  { home, record: { exam } }: OpenClass,
+  { home }: OpenClass,
   learner: Learner,
   own: readonly Adjustment[]
 ): Promise<Briefing> => {
   const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
+  const { exam } = learner.seat
   const attempt = exam === undefined ? undefined : await readClassAttempt(home, learner, exam)
-  const unsaved = (await findUnsaved(home, learner)) ?? (await listDamagedAttempts(home, learner))[0]
   return {
     student: learner.student,
-    // Also after the others are done: going back to the homework would destroy an exam that is not saved, or may not be.
-    exam: exam !== undefined && attempt === undefined ? exam : unsaved?.exam,
+    // Earlier releases held exams on the learner's own seat. Going back to the homework would destroy an unsaved one.
+    exam: exam ?? (await findUnsaved(home, learner))?.exam,
     reopened: exam !== undefined && attempt !== undefined ? describeReopening(exam, attempt) : undefined,
     extraMinutes: Math.max(extraMinutes, attempt?.extraMinutes ?? 0),
     due: Object.fromEntries(due),
@@ -86,8 +80,8 @@ export const briefDesk = async (
   learner: Learner,
   own: readonly Adjustment[]
 ): Promise<void> => {
-  // The cache may still have the hints and right answers of an exam.
+  // The cache may still have labs or hints that the course of the desks has lost.
   await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
   await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await buildBriefing(open, learner, own)))]])
-  await putMessages(desk, fetchedHome(open.home, learner))
+  await putMessages(desk, fetchedDesk(open.home, learner))
 }

@@ -13,7 +13,7 @@ import { numericAddress, type Site } from '../servers/reach.ts'
 /** All labs of a class have the same addresses: their bridges are connected to nothing else, and the server has no address on them. */
 const topology = topologyOf(deskPrefix)
 
-export const programDevice = volumeDevice(programVolume, inside.programs, 'read')
+export const programDevice = (volume: string = programVolume) => volumeDevice(volume, inside.programs, 'read')
 
 /** @param id names the two bridges */
 export const ensureBridges = async (site: Site, classId: string, id: string): Promise<void> => {

@@ -3,7 +3,7 @@
 // Not through `loadMessages`, which would write commands as they are typed on the instructor's machine.
 import { classes as en } from '../../i18n/en/class.ts'
 import { classes as zhCN } from '../../i18n/zh-CN/class.ts'
-import { deskHome, deskPackages, inside } from '../names.ts'
+import { deskHome, deskPackages, examService, inside } from '../names.ts'
 import { untilBooted } from '../servers/containers.ts'
 
 export const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
@@ -30,19 +30,7 @@ if ! cmp -s ${inside.gateSettings}.new ${inside.gateSettings} || ! systemctl is-
 fi
 rm -f ${inside.gateSettings}.new; sync`
 
-/**
- * Reads three lines: the learner's password, the learner's public key, and the private key that the desk had before. Prints the
- * desk's private key and its fingerprint.
- */
-export const deskScript = `read -r password; echo "root:$password" | chpasswd
-read -r public; read -r secret
-printf '%s\\n' "$public" >/etc/ssh/roster_keys
-cat >${inside.command} <<'COMMAND'
-#!/bin/sh
-QUORATE_GATE=${inside.gateSocket} exec ${quorate} "$@"
-COMMAND
-chmod 755 ${inside.command}
-cat >/etc/profile.d/quorate-desk.sh <<'PROFILE'
+const welcomeOnOwnDesk = `cat >/etc/profile.d/quorate-desk.sh <<'PROFILE'
 export LANG="\${LANG:-C.UTF-8}" PROMPT_COMMAND='history -a' HISTTIMEFORMAT=
 if [ -n "\${SSH_TTY:-}" ] && [ -z "\${TMUX:-}" ] && [ -n "\${PS1:-}" ] && [ ! -e ~/.no-tmux ]; then
   sh ${inside.session} ssh && exit
@@ -56,7 +44,56 @@ TEXT
 cat >/etc/quorate-session-open <<'TEXT'
 ${en.desk.openElsewhere}
 ${zhCN.desk.openElsewhere}
+TEXT`
+
+/** sshd runs its one command for every login: also for file transfers, and for a login from a controller. */
+const lockExamDesk = `cat >/etc/ssh/sshd_config.d/00-exam.conf <<'SETTINGS'
+ForceCommand sh ${inside.session} exam
+DisableForwarding yes
+PermitTunnel no
+PermitUserRC no
+SETTINGS
+cat >/etc/systemd/system/${examService}.service <<'UNIT'
+[Unit]
+Description=Ends the exam of this desk on time
+StartLimitIntervalSec=0
+[Service]
+Environment=HOME=/root
+ExecStart=${inside.command} class keep-time
+Restart=always
+RestartSec=1
+[Install]
+WantedBy=multi-user.target
+UNIT
+: >/etc/motd
+cat >/etc/quorate-exam-only <<'TEXT'
+${en.desk.examOnly}
+${zhCN.desk.examOnly}
 TEXT
+cat >/etc/quorate-exam-language <<'TEXT'
+${en.desk.examLanguage}
+${zhCN.desk.examLanguage}
+TEXT
+cat >/etc/quorate-exam-wait <<'TEXT'
+${en.desk.examWait}
+${zhCN.desk.examWait}
+TEXT
+cat >/etc/quorate-session-open <<'TEXT'
+${en.desk.examElsewhere}
+${zhCN.desk.examElsewhere}
+TEXT`
+
+/**
+ * Reads three lines: the learner's password, the learner's public key, and the private key that the desk had before. Prints the
+ * desk's private key and its fingerprint.
+ */
+export const deskScript = (isForExam: boolean): string => `read -r password; read -r public; read -r secret
+${isForExam ? lockExamDesk : welcomeOnOwnDesk}
+cat >${inside.command} <<'COMMAND'
+#!/bin/sh
+QUORATE_GATE=${inside.gateSocket} ${isForExam ? 'QUORATE_EXAM_DESK=1 PAGER= ' : ''}exec ${quorate} "$@"
+COMMAND
+chmod 755 ${inside.command}
 if ! command -v tmux >/dev/null; then
   packages=$(mktemp -d); tar --extract --file ${inside.program}/${deskPackages} --directory $packages
   dpkg --install $packages/*.deb >&2; rm -r $packages
@@ -77,6 +114,9 @@ mkdir -p /run/sshd
 ${untilBooted}
 # A reload fails where systemd holds the socket. Open sessions outlive a restart.
 systemctl try-restart ssh
+# Last, so that nobody can log in under the settings that sshd had before.
+echo "root:$password" | chpasswd
+printf '%s\\n' "$public" >/etc/ssh/roster_keys
 sync; base64 -w 0 $key; echo; ssh-keygen -l -f $key.pub`
 
 /** Shell text that waits until the gate of a desk listens. */

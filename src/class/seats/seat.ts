@@ -1,3 +1,4 @@
+import * as z from 'zod'
 import { environmentError } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
 import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
@@ -21,17 +22,16 @@ import {
   type RunOptions,
   rootDisk,
   runIn,
-  setFrozen,
   switchTo,
   volumeDevice,
   volumesPath
 } from '../servers/containers.ts'
 import type { Site } from '../servers/reach.ts'
-import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
+import { type LowLevel, lowLevelKey, lowLevelSchema, restrictions } from '../servers/restore-trial.ts'
 import { type ServerPool, targetOf } from '../servers/server-pool.ts'
 import type { ClassRecord, Learner, Seat } from '../store.ts'
 import { historyScript, parseHistory, type ShellHistory } from './history.ts'
-import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice as program, trustGate } from './parts.ts'
+import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice, trustGate } from './parts.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 
 /** A learner's seat on its machine. Each method can be repeated. */
@@ -103,18 +103,20 @@ export class SeatOnSite {
   /**
    * Creates what is missing, and leaves desk and gate running.
    * @param hash of the recipe of the machine's template
+   * @param volume has the program and the course for the desk
    * @returns the fingerprint of the desk's ssh key, and that key
    */
   async build(
     learner: Learner,
     hash: string,
-    lowLevel: LowLevel
+    lowLevel: LowLevel,
+    volume?: string
   ): Promise<{ readonly hostKey: string; readonly hostSecret: string | undefined }> {
     const signal = this.#signal
     const template = await this.#buildProject(learner, hash, lowLevel)
     await this.#trustGate()
     await ensure(this.#class, volumesPath, { name: this.#names.volume }, signal)
-    for (const container of [await this.#gate(), this.#desk]) {
+    for (const container of [await this.#gate(), this.#desk(volume)]) {
       await ensureContainer(this.#class, { site: this.site, hash }, container, signal)
       await switchTo(this.#class, container.name, 'Running')
     }
@@ -123,7 +125,7 @@ export class SeatOnSite {
     const settings: GateSettings = { remote, project: this.#names.project, member, template, networks }
     await runIn(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
     const stdin = `${learner.password}\n${learner.sshKey ?? ''}\n${learner.hostSecret ?? ''}\n`
-    const printed = await this.run(`${deskScript}\n${untilGateListens}`, { stdin })
+    const printed = await this.run(`${deskScript(this.#seat.exam !== undefined)}\n${untilGateListens}`, { stdin })
     return {
       hostKey: /SHA256:[\w+/]{43}/.exec(printed)?.[0] ?? '',
       hostSecret: /^[A-Za-z0-9+/=]{300,2000}$/m.exec(printed)?.[0]
@@ -133,7 +135,7 @@ export class SeatOnSite {
   /** @returns the hash of the project's template. A project keeps the one that it has got first. */
   async #buildProject({ student }: Learner, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
-    const { member, networks } = this.#seat
+    const { member, networks, exam } = this.#seat
     const bridges = Object.values(networkNames({ id: networks }))
     await ensureBridges(this.site, this.#record.id, networks)
     await ensureProject(
@@ -145,8 +147,11 @@ export class SeatOnSite {
         'limits.instances': String(nodeNames.length + 1),
         ...(member !== undefined && { [seatKeys.member]: member }),
         [seatKeys.student]: student,
-        [seatKeys.memory]: String(this.#record.memory),
-        [seatKeys.disk]: String(this.#record.disk)
+        // The seat of an exam runs in place of the learner's own seat, so the server reserves nothing more.
+        ...(exam === undefined && {
+          [seatKeys.memory]: String(this.#record.memory),
+          [seatKeys.disk]: String(this.#record.disk)
+        })
       },
       signal
     )
@@ -154,6 +159,12 @@ export class SeatOnSite {
     if (known !== undefined) return known.name.slice(templateNames('').instance.length)
     await copyTemplate(this.#own, templateProject(member), hash, signal)
     return hash
+  }
+
+  /** The setting that the trial of this server has found necessary for the seat. */
+  async readLowLevel(): Promise<LowLevel> {
+    const schema = z.object({ config: z.object({ [lowLevelKey]: lowLevelSchema }) })
+    return schema.parse(await this.#server.get(`/1.0/projects/${this.#names.project}`)).config[lowLevelKey]
   }
 
   get #certificatePath(): string {
@@ -175,14 +186,14 @@ export class SeatOnSite {
         'limits.cpu.allowance': '50ms/100ms'
       },
       devices: {
-        program,
+        program: programDevice(),
         socket: volumeDevice(this.#names.volume, inside.gateFolder, 'write'),
         engine: await engineDevice(this.site)
       }
     }
   }
 
-  get #desk(): Container {
+  #desk(volume: string | undefined): Container {
     const { host, port, networks } = this.#seat
     // A server that is only reached from itself does not open its desks to others.
     const everywhere = host.includes(':') ? '[::]' : '0.0.0.0'
@@ -196,7 +207,7 @@ export class SeatOnSite {
         ...learnerLimits
       },
       devices: {
-        program,
+        program: programDevice(volume),
         socket: volumeDevice(this.#names.volume, inside.gateFolder, 'read'),
         root: { ...rootDisk, ...diskSpeed },
         eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management, ...cardSpeed },
@@ -212,22 +223,8 @@ export class SeatOnSite {
     await this.run(untilGateListens)
   }
 
-  /** Stops all work on the controllers, and all calls of the desk, without losing their state. */
-  async freeze(): Promise<void> {
-    const controllers = async () =>
-      allOf((await this.controllers()).map(({ name }) => setFrozen(this.#own, name, true)))
-    await allOf([setFrozen(this.#class, this.#names.gate, true), controllers()])
-  }
-
-  async thawControllers(): Promise<void> {
-    await allOf((await this.controllers()).map(({ name }) => setFrozen(this.#own, name, false)))
-  }
-
-  /** Undoes `freeze`. Where the gate is not frozen, frozen controllers are the learner's own doing. */
-  async thaw(): Promise<void> {
-    if ((await fetchStatus(this.#class, this.#names.gate)) !== 'Frozen') return
-    await this.thawControllers()
-    await setFrozen(this.#class, this.#names.gate, false)
+  async setPassword(password: string): Promise<void> {
+    await this.run('chpasswd; sync', { stdin: `root:${password}\n` })
   }
 
   async #snapshotLists(): Promise<readonly string[]> {
@@ -238,14 +235,6 @@ export class SeatOnSite {
   async hasSnapshots(key: string): Promise<boolean> {
     const found = await Promise.all((await this.#snapshotLists()).map((list) => this.#own.find(`${list}/${key}`)))
     return found.length === nodeNames.length && !found.includes(undefined)
-  }
-
-  /** Replaces what a failed try has left, so that all three are of one instant. */
-  async saveSnapshots(key: string): Promise<void> {
-    await this.removeSnapshots(key)
-    await allOf(
-      (await this.#snapshotLists()).map((list) => this.#own.change('POST', list, { name: key, stateful: false }))
-    )
   }
 
   async removeSnapshots(key: string): Promise<void> {

@@ -7,6 +7,9 @@ import { namedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { releases } from '../../common/release.ts'
+import type { Course } from '../../course/course.ts'
+import { loadDrills } from '../../course/drills/read.ts'
+import { courseInExam, findExam, startingLabs } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { gibibyte } from '../../engine/amounts.ts'
 import { thisHost } from '../../engine/host.ts'
@@ -18,9 +21,17 @@ import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
 import { courseForDesks } from '../exam/withheld.ts'
-import { classFilter, classProject, gradingNetworks, seatNames, templateProject } from '../names.ts'
+import {
+  classFilter,
+  classProject,
+  examVolume,
+  gradingNetworks,
+  programVolume,
+  seatNames,
+  templateProject
+} from '../names.ts'
 import { ensureBridges } from '../seats/parts.ts'
-import type { ClassRecord, Learner } from '../store.ts'
+import { type ClassRecord, type Learner, listSeats } from '../store.ts'
 import { shellTurn } from '../work.ts'
 import { ensure, ensureOnAll, ensureProject } from './containers.ts'
 import { ensureMeasuringPool, fetchDisk } from './disk.ts'
@@ -32,20 +43,37 @@ import type { ServerPool } from './server-pool.ts'
 
 const mark = { 'user.quorate': 'true' }
 
+export interface ClassShipment extends Shipment {
+  /** As learners' own desks have it. */
+  readonly course: Course
+  /** For the desks of the exam that is held, if the course of the other desks lacks its labs. */
+  readonly ofExam?: Pick<Shipment, 'volume' | 'labs' | 'courseFolder'> | undefined
+}
+
+const prepareExamShipment = async (course: Course, held: string | undefined): Promise<ClassShipment['ofExam']> => {
+  const exam = findExam(course, held)
+  if (exam === undefined || exam.taught) return undefined
+  const during = courseInExam(course, exam)
+  const labs = [...startingLabs(course, exam, (await loadDrills(during)).all), ...during.labs]
+  return { volume: examVolume, labs, courseFolder: course.folder }
+}
+
 /** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
 export const prepareShipment = async (
   home: Home,
   { release, exam }: ClassRecord,
   source: string
-): Promise<Shipment> => {
+): Promise<ClassShipment> => {
   const architecture = architectureOf(process.arch)
   if (architecture === undefined || process.platform !== 'linux')
     throw environmentError('platform-unsupported', { platform: `${process.platform} ${process.arch}` })
   const target = { architecture, release }
   await mkdir(home.cache, { recursive: true, mode: 0o700 })
-  const courseFolder = await courseForDesks(home, await loadCourse(source), exam)
+  const whole = await loadCourse(source)
+  const courseFolder = await courseForDesks(home, whole)
   const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
-  return { course, courseFolder, target, hash, cache: home.cache }
+  const ofExam = await prepareExamShipment(whole, exam)
+  return { course, volume: programVolume, labs: course.labs, courseFolder, ofExam, target, hash, cache: home.cache }
 }
 
 const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<void> =>
@@ -66,7 +94,13 @@ const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Pr
  */
 const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPrefix}.0.0/16,224.0.0.18/32` }]
 
-type SiteWork<T> = (serverPool: ServerPool, site: Site, record: ClassRecord, shipment: Shipment, job: Job) => Promise<T>
+type SiteWork<T> = (
+  serverPool: ServerPool,
+  site: Site,
+  record: ClassRecord,
+  shipment: ClassShipment,
+  job: Job
+) => Promise<T>
 
 const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { target, hash, cache }, job) => {
   if (site.architecture !== target.architecture.engine)
@@ -110,21 +144,23 @@ const withTemplates = async (
   shipment: Shipment
 ): Promise<Shipment> => {
   const newest = `/1.0/instances/${templateNames(shipment.hash).instance}`
-  for (const { seat } of learnersOn(site, record))
+  for (const seat of learnersOn(site, record).flatMap(listSeats))
     if (seat.isReady && (await serverPool.client(site, seatNames(seat.id).project).find(newest)) === undefined)
       return { ...shipment, hasOlderSeats: true }
   return shipment
 }
 
+const shipVolumes: SiteWork<void> = async (serverPool, site, record, shipment, job) => {
+  const client = serverPool.client(site, classProject(record.id))
+  const forSeats = await withTemplates(serverPool, site, record, shipment)
+  await shipProgram(client, site, forSeats, job)
+  if (shipment.ofExam) await shipProgram(client, site, { ...forSeats, ...shipment.ofExam }, job)
+}
+
 /** Brings the program and the course up to date. Seats that exist need no trials, and an exam must not fail for one. */
 export const updateSite: SiteWork<void> = async (serverPool, site, record, shipment, job) => {
   await ensureSharedParts(serverPool, site, record, shipment, job)
-  await shipProgram(
-    serverPool.client(site, classProject(record.id)),
-    site,
-    await withTemplates(serverPool, site, record, shipment),
-    job
-  )
+  await shipVolumes(serverPool, site, record, shipment, job)
 }
 
 interface PreparedSite {
@@ -140,7 +176,7 @@ export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, reco
   await ensureSharedParts(serverPool, site, record, shipment, job)
   const client = serverPool.client(site, classProject(record.id))
   const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, record).length }, job.signal)
-  await shipProgram(client, site, await withTemplates(serverPool, site, record, shipment), job)
+  await shipVolumes(serverPool, site, record, shipment, job)
   const project = `${classProject(record.id)}-trial`
   const trial = { project, member: site.member, templates: templateProject(site.member), hash }
   return { lowLevel: await findLowLevel(serverPool.client(site, 'default'), trial, job.signal), buffersCommand }

@@ -9,7 +9,7 @@ import { namedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
-import { type Course, packageSetsOf } from '../../course/course.ts'
+import { type CourseLab, packageSetsOf } from '../../course/course.ts'
 import { isOnlyForAuthors, onlyForAuthors } from '../../course/recordings.ts'
 import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -22,12 +22,14 @@ import { fetchedNode, fetchNode, hasFetchedNode } from '../../launch/fetch-node.
 import { messagesFor } from '../../launch/messages.js'
 import { scriptFiles } from '../../probe/shell.ts'
 import { runProgram } from '../../process/run.ts'
-import { deskPackages, inside, programVolume } from '../names.ts'
+import { deskPackages, inside } from '../names.ts'
 import { ensure, ensureContainer, runIn, switchTo, volumeDevice, volumesPath } from './containers.ts'
 import type { Site } from './reach.ts'
 
 export interface Shipment {
-  readonly course: Course
+  readonly volume: string
+  /** The labs whose packages the volume gets. */
+  readonly labs: readonly CourseLab[]
   readonly courseFolder: string
   readonly target: Target
   /** The hash of the controllers' recipe. */
@@ -100,14 +102,14 @@ type Run = (script: string, file?: string) => Promise<string>
 
 /** Copies the program, its Node and the packages of the labs into a folder. */
 const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Job): Promise<void> => {
-  const { course, target, cache } = shipment
+  const { labs, target, cache } = shipment
   await run(`rm -rf ${folder}`)
   await send(run, shipment, [rootFolder, ...listProgramFiles()], folder)
   await run(`cat >${folder}/node; chmod 755 ${folder}/node`, await nodeForDesks(cache))
   // Desks have no network. A new controller has the least installed, so these packages are enough for any other of its template.
   // One of an older template may need a newer version of any dependency, so it gets all of them.
   const installed = await run('cat /var/lib/dpkg/status')
-  const ofLabs = course.labs.flatMap(packageSetsOf).map(({ id, packages }) => ({
+  const ofLabs = labs.flatMap(packageSetsOf).map(({ id, packages }) => ({
     id,
     file: `packages/${id}.tar`,
     packages,
@@ -135,19 +137,19 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
  */
 export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
   const { signal } = job
-  const { course, courseFolder, hash } = shipment
-  const packages = course.labs.flatMap(packageSetsOf).map((set) => [set.id, set.packages])
+  const { courseFolder, hash } = shipment
+  const packages = shipment.labs.flatMap(packageSetsOf).map((set) => [set.id, set.packages])
   const scripts = await Promise.all(
     ['src/probe', 'src/class/seats'].map((folder) => digestOf(join(rootFolder, folder)))
   )
   const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages, scripts])
   const labs = `labs-${await digestOf(courseFolder)}`
-  const volume = `${volumesPath}/${programVolume}`
-  await ensure(client, volumesPath, { name: programVolume }, signal)
+  const volume = `${volumesPath}/${shipment.volume}`
+  await ensure(client, volumesPath, { name: shipment.volume }, signal)
   if (volumeSchema.parse(await client.get(volume)).config[marked] === `${program} ${labs}`) return
   job.report({ step: 'copy-program' })
-  const name = `loader-${site.members.indexOf(site.member ?? '') + 1}`
-  const devices = { program: volumeDevice(programVolume, inside.programs, 'write') }
+  const name = `${shipment.volume}-loader-${site.members.indexOf(site.member ?? '') + 1}`
+  const devices = { program: volumeDevice(shipment.volume, inside.programs, 'write') }
   await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
   await switchTo(client, name, 'Running')
   const run: Run = (script, file) =>

@@ -8,7 +8,9 @@ import { madeBy } from '../../engine/lxd/names.ts'
 import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { drop, ensureProject, rootDisk, setFrozen, switchTo } from './containers.ts'
 
-/** The value of `restricted.containers.lowlevel` for the projects of seats. */
+export const lowLevelKey = 'restricted.containers.lowlevel'
+
+/** The value of that key for the projects of seats. */
 export const lowLevelSchema = z.enum(['block', 'allow'])
 export type LowLevel = z.infer<typeof lowLevelSchema>
 
@@ -16,7 +18,7 @@ export type LowLevel = z.infer<typeof lowLevelSchema>
 export const restrictions = (lowLevel: LowLevel, member: string | undefined): Record<string, string> => ({
   restricted: 'true',
   'restricted.snapshots': 'allow',
-  'restricted.containers.lowlevel': lowLevel,
+  [lowLevelKey]: lowLevel,
   ...(member !== undefined && { 'restricted.cluster.target': 'allow' })
 })
 

@@ -1,5 +1,6 @@
-import { isInDesk } from '../../common/desk.ts'
+import { isInDesk, isInExamDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
+import type { Course } from '../../course/course.ts'
 import { shownDate } from '../../course/grading/due.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
@@ -18,6 +19,16 @@ const prepare = (context: CliContext, exam: ScheduledExam, extraMinutes?: number
   return beginExam(context.lab, exam, context.job, { extraMinutes, onSolve: tellSolving(context) })
 }
 
+/** Says why an exam cannot be begun yet. */
+export const describePlanned = (
+  { messages, locale }: CliContext,
+  course: Course,
+  { id, opens }: ScheduledExam
+): string =>
+  Date.now() >= Date.parse(opens)
+    ? messages.exam.notHeld(id)
+    : messages.exam.planned({ id, opens: shownDate(opens, course.file.grading, locale) })
+
 const show = (context: CliContext, { course, attempts }: Study, state: ExamState | undefined): void => {
   const texts = context.messages.exam
   const taken = [...attempts.keys()].findLast((id) => findExam(course, id))
@@ -28,11 +39,7 @@ const show = (context: CliContext, { course, attempts }: Study, state: ExamState
   } else if (state === undefined) context.print(taken === undefined ? texts.none : texts.taken(taken))
   else if (state.kind === 'running') context.print(texts.running({ ...state.exam, minutesLeft: state.minutesLeft }))
   else if (state.kind === 'done') context.print(isInDesk() ? texts.saved : texts.handIn(state.exam.id))
-  else if (Date.now() >= Date.parse(state.exam.opens)) context.print(texts.notHeld(state.exam.id))
-  else
-    context.print(
-      texts.planned({ id: state.exam.id, opens: shownDate(state.exam.opens, course.file.grading, context.locale) })
-    )
+  else context.print(describePlanned(context, course, state.exam))
 }
 
 /**
@@ -40,7 +47,7 @@ const show = (context: CliContext, { course, attempts }: Study, state: ExamState
  * of the terminal UI, which would not notice that the controllers have other values.
  * @returns false where the learner declines
  */
-const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
+export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
   const texts = context.messages.exam
   const read = async () => {
     const study = await openStudy(context.home, context.courseFolder)
@@ -50,8 +57,10 @@ const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?:
   if (wantsEnd && (state === undefined || study.exam === undefined)) throw callError('exam-none-running', {})
   if (state?.kind === 'over' || (state?.kind === 'running' && wantsEnd)) {
     if (state.kind === 'running' && !(await confirm(context, texts.endQuestion(state.minutesLeft)))) return false
-    await endExam(context.lab, state.exam, context.job, (stage) => context.remark(texts[stage]))
-    show(context, study, { exam: state.exam, kind: 'done' })
+    // On the desk of an exam, the clock notes that the time is over.
+    if (state.kind === 'over' && isInExamDesk()) return true
+    if (await endExam(context.lab, state.exam, context.job, () => context.remark(texts.returning)))
+      show(context, study, { exam: state.exam, kind: 'done' })
     return true
   }
   if (state?.kind === 'open') {

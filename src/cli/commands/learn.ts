@@ -68,7 +68,7 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
   const lock = await acquireUi(context.home.uiLock, context.lab.command)
   try {
     for (let opening = first; ; ) {
-      const end = await showOnce(context, opening)
+      const end = await showUiOnce(context, opening)
       if (typeof end === 'number') return end
       context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
       opening = {
@@ -83,7 +83,8 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
   }
 }
 
-const showOnce = async (
+/** @returns the exit code, or the workspace that the learner wants */
+export const showUiOnce = async (
   context: CliContext,
   { lab: labId, beginsWithSetup, drills, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
 ): Promise<number | SwitchRequest> => {

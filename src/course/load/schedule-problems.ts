@@ -22,10 +22,7 @@ export const scheduleProblems = (
     .map((id) => ({ ...describeUnknown('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
   const offered = labs.flatMap(challengesOf)
   const [names, withSheet] = [offered.map(nameOfChallenge), [...new Set(offered.map(({ lab }) => lab))]]
-  // On a desk, the labs of a held exam have lost their repairs.
-  const isWithheld = (name: string): boolean =>
-    exams.some(({ withheld, labs: own }) => withheld && own.some((lab) => name.startsWith(`${lab}.`)))
-  for (const name of Object.keys(challenges?.points ?? {}).filter((key) => !names.includes(key) && !isWithheld(key))) {
+  for (const name of Object.keys(challenges?.points ?? {}).filter((key) => !names.includes(key))) {
     const place = places.ofKey(['grading', 'challenges', 'points', name])
     problems.push({ ...describeUnknown('challenge', name, names), place })
   }

@@ -50,8 +50,7 @@ const scheduledExam = z
     opens: moment,
     closes: moment,
     minutes: z.int().min(1).describe('The time of each learner from their start, at most until the exam closes'),
-    taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework'),
-    withheld: z.literal(true).optional().describe('Quorate sets this in the copy for desks that has no right answers')
+    taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework')
   })
   // A challenge is a lab of the exam in all other respects.
   .overwrite((exam) => ({ ...exam, labs: [...new Set([...exam.labs, ...(exam.challenges ?? [])])] }))

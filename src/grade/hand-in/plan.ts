@@ -5,7 +5,7 @@ import { callError } from '../../common/errors.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
 import type { LabContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
@@ -65,16 +65,12 @@ export interface GradingPlan {
 /** Whether controllers are needed to grade labs: questions alone need none. */
 export const needsControllers = (labs: readonly CourseLab[]): boolean => labs.some((lab) => !isOfQuestions(lab))
 
-/** @throws call errors where an exam that is named cannot be graded, or a desk lacks the answers of a lab */
+/** @throws call errors where an exam that is named cannot be graded */
 const requireGradable = ({ course, attempts }: Study, ids: readonly string[]): void => {
   for (const exam of ids.filter((id) => findExam(course, id))) {
     if (isInDesk()) throw callError('exam-graded-by-instructor', {})
     if (!attempts.has(exam)) throw callError('exam-not-taken', { exam })
   }
-  // A desk has no right answers of the labs of an exam that is being held.
-  const held = examsOf(course).find(({ withheld }) => withheld)
-  const lab = held?.labs.find((id) => ids.length === 0 || ids.includes(id))
-  if (held && lab) throw callError('lab-in-exam', { lab, exam: held.id, isTaken: attempts.has(held.id) })
 }
 
 /** A passed challenge has its evidence. An unfinished one may hold work that no check has seen, unless a grade has looked since. */

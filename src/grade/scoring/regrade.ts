@@ -12,7 +12,7 @@ import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/e
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { attemptsOf, hasOtherControllers, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
+import { attemptsOf, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
@@ -31,6 +31,7 @@ import type { OpenedSubmission } from '../submission/seal.ts'
 import { type Submission, splitByWorkspace } from '../submission/submission.ts'
 import { aboutChallenges, judgeChallenges, listJudgedResults } from './challenges.ts'
 import { asSubmitted } from './earlier-checks.ts'
+import { aboutExam } from './exams.ts'
 import { packHistory } from './history.ts'
 import { type Judging, judgeEvidence } from './judge-evidence.ts'
 import { aboutRebuilds } from './rebuilt.ts'
@@ -183,9 +184,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
   const repeated = submission.experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
   if (repeated.length > 0) findings.push({ code: 'second-try', checks: repeated })
-  for (const { id } of exams)
-    if (hasOtherControllers(chained.lines, findFormerId(renamed, 'lab', id)))
-      findings.push({ code: 'other-controllers', exam: id })
+  findings.push(...exams.flatMap(({ id }) => aboutExam(chained.lines, id, findFormerId(renamed, 'lab', id))))
   const isAsHandedIn = isSameCourse && !renamed.hasRenames && open.length === 0
   findings.push(
     ...[drills, ...examDrills].flatMap((one) => one.findings),

@@ -96,19 +96,18 @@ export const classes = {
       `Your desk closes in ${minutes} min. Save the files that you are editing; the rest of your work is kept.`
   },
   exam: {
-    withholding: 'Taking the solutions, hints and right answers of the exam off the desks',
+    deskCloses:
+      'An exam begins, so this desk is switched off now. Your work is kept. Log in again in a few minutes, with the same address and password.',
     waitingFor: (command: string) => `Waiting until this command has ended: ${command}`,
     ready: 'ready for the exam',
     notReady: (p: { names: string; exam: string }) =>
-      `These learners cannot begin, because their seats could not be prepared: ${p.names}. Remove the cause that is named above, press Ctrl-C, and run again: quorate class exam ${p.exam}`,
+      `These learners could not be moved to the seat of the exam, or back to their own seat: ${p.names}. Remove the cause that is named above, press Ctrl-C, and run again: quorate class exam ${p.exam}`,
     watching: (p: { opens: string; closes: string }) =>
-      `Learners can begin from ${p.opens} until ${p.closes}. Keep this command running and this machine awake. See the room in another terminal: quorate class`,
+      `Learners can begin from ${p.opens} until ${p.closes}. This command collects the exams, and gives the learners their own desks back. See the room in another terminal: quorate class`,
     closed: (date: string) =>
       `Nobody can begin after ${date}. Exams that have begun, or that you have reopened, still run and are saved.`,
     begun: (end: string) => `has begun, and has until ${end}`,
     saved: 'the controllers are saved',
-    savedLate: (minutes: number) =>
-      `the controllers are saved ${minutes} min late, so only checks count that the journal shows as passed in time`,
     thawedEarly:
       'The controllers could not be saved at the end of the time. The learner could change them until they were saved.',
     unusedMinutes: (minutes: number) =>
@@ -117,25 +116,22 @@ export const classes = {
       `${p.minutes} min of extra time were entered after the end. To give them now, run: quorate class reopen ${p.exam} ${p.learner} --minutes ${Math.ceil(p.minutes)} --reason TEXT`,
     wasReopened: (p: { at: string; minutes: number; reason: string; begunAt?: string | undefined }) =>
       `It was reopened on ${plainMoment(p.at)} for ${p.minutes} min (${p.reason}).${p.begunAt ? '' : ' The learner has not continued it.'}`,
-    partial:
-      'The desk did not give all its files at the end of the exam: the last answers or the backup store may be missing.',
     notHeld: (id: string) => `The exam ${id} is open, but nobody can begin it until you run: quorate class exam ${id}`,
     interrupted: (id: string) =>
-      `The exam goes on, but nobody is saved at the end until you run again: quorate class exam ${id}`,
-    restoring: 'The exam is over. Giving the desks the whole course again',
-    restored: 'has the whole course',
+      `The exam goes on, and each desk ends it on time. Nobody gets extra time or their own desk back until you run again: quorate class exam ${id}`,
+    restored: 'is back at their own desk',
     notTaken: 'did not take the exam',
     next: (id: string) => `Grade it: quorate class grade --lab ${id} --out DIR`
   },
   reopen: {
     fromStart:
-      'The controllers of this learner do not have the end of the exam, so the learner would begin at its starting point. The new end replaces the saved exam: grade that first.',
+      'The seat on which this learner took the exam is gone, so the learner would begin at its starting point. The new end replaces the saved exam: grade that first.',
     question: 'Reopen the exam?',
     told: (p: { exam: string; minutes: number; within: number }) =>
-      `The exam ${p.exam} is opened again for you, for ${p.minutes} min. Continue it within ${p.within} min, with E in the UI or with the command «exam».`,
+      `The exam ${p.exam} is opened again for you, for ${p.minutes} min. When this desk closes, log in again within ${p.within} min.`,
     done: (p: { name: string; minutes: number; within: number }) =>
       `${p.name} can continue within ${p.within} min, and then has ${p.minutes} min. The gradebook will show your reason.`,
-    next: (exam: string) => `The learner needs your clock, so run now: quorate class exam ${exam}`
+    next: (exam: string) => `To move the learner to the seat of the exam, run now: quorate class exam ${exam}`
   },
   restore: {
     snapshots: (student: string) => `The snapshots of ${student}:`,
@@ -253,6 +249,12 @@ export const classes = {
       'This is your desk. Begin with: quorate. Raise your hand with: quorate ask\nYour instructor can read the commands that you type here and on your controllers.\nThe last row tells you when somebody watches this screen.\nIf this desk breaks, ask your instructor for a new one.',
     openElsewhere:
       'Your desk is open in another window. Press Enter to move it here. For a second shell, type s and press Enter.',
+    examOnly:
+      'During an exam, this desk runs no commands and copies no files. Log in with a terminal, and without a command.',
+    examLanguage: 'This is your desk for the exam. Press Enter to go on in English.',
+    examWait: 'Your desk for the exam is being prepared. Please wait.',
+    examElsewhere:
+      'Your exam is open in another window. Press Enter to move it here. For a shell on a controller, type 1, 2 or 3, and press Enter.',
     unread: 'Your instructor has sent you a message. Read it with: quorate messages',
     message: (text: string) => `From your instructor: ${text}`,
     newMessage: 'New message: press m',
@@ -475,7 +477,7 @@ export const classErrors = {
   }),
   'class-exam-unsaved': (p: { exam: string; trouble?: string | undefined }) => ({
     message: `The exam ${p.exam} of this learner is not saved yet.${p.trouble ? ` ${p.trouble}` : ''}`,
-    fix: `The learner stays in it until it is. Run: quorate class exam ${p.exam}`
+    fix: `The controllers of the exam are kept. Run: quorate class exam ${p.exam}`
   }),
   'desk-absent': (_: object) => ({
     message: 'This is not the desk of a class, so no instructor would see your hand.',

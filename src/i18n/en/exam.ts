@@ -8,11 +8,11 @@ export const exam = {
   planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
-    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.`,
+    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your earlier work comes back afterwards. The clock starts when the controllers are ready.`,
   reopened:
-    'Your instructor has opened the exam again for you. You continue where it ended. Your present work is saved and comes back afterwards. The clock starts when the controllers are ready.',
+    'Your instructor has opened the exam again for you. You continue where it ended. The clock starts when you begin.',
   question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,
-  preparing: 'Saving your work, and preparing the controllers for the exam',
+  preparing: 'Preparing the controllers for the exam',
   running: (p: { id: string; labs: readonly string[]; drills?: readonly string[] | undefined; minutesLeft: number }) =>
     `The exam ${p.id} is running: ${minutes(p.minutesLeft)} left.${p.labs.length > 0 ? ` Open it with: quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\nIts drills count with their first run: quorate drill list' : ''}
 When you are done: quorate exam end`,
@@ -23,14 +23,14 @@ When you are done: quorate exam end`,
   clock: (left: number) => `Exam: ${left} min left, E ends it`,
   isOpen: 'An exam is open: press E',
   warning: (left: number) => `Your exam ends in ${minutes(left)}. Save the files that you are editing.`,
-  ended: 'Your exam has ended. Later work does not count. Shells on controllers close soon.',
+  ended:
+    'The exam has ended. This connection closes when your instructor has collected it. Then log in again: your own desk is back as you left it.',
   closedLab: {
     prompt: 'Your work and your shells are kept. Press Enter to see the list of labs.',
     keys: 'Enter list of labs'
   },
   isOver: 'The time of the exam is over. Go back to your earlier work: quorate exam end',
   endQuestion: (left: number) => `You have ${minutes(left)} left, and cannot begin again. End the exam?`,
-  waiting: "Waiting for your instructor's machine to save your controllers",
   returning: 'The exam has ended. Bringing your earlier work back',
   saved: 'Your exam is saved for your instructor, and your earlier work is back.',
   handIn: (id: string) =>

@@ -120,6 +120,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `These experiments passed only when they were repeated: ${p.checks.join(', ')}. That may be chance, or a mistake that the restore before the repeat has ended.`,
   'other-controllers': (p) =>
     `The learner got new controllers during the exam ${p.exam}. These were saved, not those that it was begun on.`,
+  'exam-end': (p) =>
+    p.lateMinutes === undefined
+      ? `The desk did not give all its files at the end of the exam ${p.exam}. The last answers or the backup store may be missing.`
+      : `The controllers of the exam ${p.exam} ran on for ${p.lateMinutes} min after its end, so they may hold later work. No point is deducted.`,
   'exam-remark': (p) => `The exam ${p.exam} of ${p.student}: ${p.remark}`,
   fell: (p) =>
     `The result of ${p.student} in ${p.lab} fell from ${p.best} points (${p.file}) to ${p.newest}. ${p.hasNewKey ? 'The earlier result counts, because the newer file has another key.' : p.counts === 'best' ? 'The best result counts.' : 'The newest result counts.'}`,

@@ -80,39 +80,36 @@ export const classes: Messages['class'] = {
     warning: (minutes) => `你的课桌将在 ${minutes} 分钟后关闭。请保存正在编辑的文件；其余的作业都会保留。`
   },
   exam: {
-    withholding: '正在从课桌上撤下考试的参考解答、提示和正确答案',
+    deskCloses: '考试即将开始，这张课桌现在关闭。你的成果都会保留。请过几分钟用同样的地址和密码重新登录。',
     waitingFor: (command) => `正在等待这条命令结束：${command}`,
     ready: '已可以参加考试',
     notReady: (p) =>
-      `这些学生的座位未能准备好，所以无法开始考试：${p.names}。请排除上面指出的原因，按 Ctrl-C，然后再次运行：quorate class exam ${p.exam}`,
+      `未能把这些学生移到考试座位，或移回自己的座位：${p.names}。请排除上面指出的原因，按 Ctrl-C，然后再次运行：quorate class exam ${p.exam}`,
     watching: (p) =>
-      `学生可以在 ${p.opens} 至 ${p.closes} 之间开始考试。请让这条命令一直运行，不要让本机休眠。在另一个终端查看班级：quorate class`,
+      `学生可以在 ${p.opens} 至 ${p.closes} 之间开始考试。这条命令负责收卷，并把课桌还给学生。在另一个终端查看班级：quorate class`,
     closed: (date) => `${date} 之后不能再开始考试。已经开始的考试仍会保存。`,
     begun: (end) => `已开始，${end} 结束`,
     saved: '控制节点已保存',
-    savedLate: (minutes) => `控制节点晚了 ${minutes} 分钟才保存，因此只有日志里按时通过的检查才计分`,
     thawedEarly: '时间结束时未能保存控制节点，学生在保存之前仍可以修改它们。',
     unusedMinutes: (minutes) => `有 ${minutes} 分钟的加时是在考试结束后才录入的，学生没有得到。`,
     tooLate: (p) =>
       `有 ${p.minutes} 分钟的加时是在考试结束后才录入的。要现在补上，请运行：quorate class reopen ${p.exam} ${p.learner} --minutes ${Math.ceil(p.minutes)} --reason 原因`,
     wasReopened: (p) =>
       `已于 ${plainMoment(p.at)} 重新开放 ${p.minutes} 分钟（${p.reason}）。${p.begunAt ? '' : '学生没有继续作答。'}`,
-    partial: '考试结束时课桌没有交出全部文件：最后的答案或备份存储可能缺失。',
     notHeld: (id) => `考试 ${id} 已经开放，但在你运行以下命令之前，没有人能开始：quorate class exam ${id}`,
-    interrupted: (id) => `考试仍在进行，但到时间后不会保存任何人的控制节点，直到你再次运行：quorate class exam ${id}`,
-    restoring: '考试已结束。正在把完整的课程放回课桌',
-    restored: '已恢复完整的课程',
+    interrupted: (id) =>
+      `考试仍在进行，每张课桌都会按时结束考试。加时和归还课桌要等到你再次运行：quorate class exam ${id}`,
+    restored: '已回到自己的课桌',
     notTaken: '没有参加考试',
     next: (id) => `评分：quorate class grade --lab ${id} --out 目录`
   },
   reopen: {
-    fromStart:
-      '这名学生的控制节点上没有考试结束时的状态，所以只能从考试的起点开始。新的结果会替换已保存的考试，请先给它评分。',
+    fromStart: '这名学生参加考试时的座位已不存在，所以只能从考试的起点开始。新的结果会替换已保存的考试，请先给它评分。',
     question: '重新开放考试吗？',
     told: (p) =>
-      `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。请在 ${p.within} 分钟内继续：在界面中按 E，或使用 exam 命令。`,
+      `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。这张课桌关闭后，请在 ${p.within} 分钟内重新登录。`,
     done: (p) => `${p.name} 可以在 ${p.within} 分钟内继续，之后有 ${p.minutes} 分钟作答。成绩册会显示你写的原因。`,
-    next: (exam) => `考试需要由你的电脑计时，请现在运行：quorate class exam ${exam}`
+    next: (exam) => `要把学生移到考试座位，请现在运行：quorate class exam ${exam}`
   },
   restore: {
     snapshots: (student) => `${student} 的快照：`,
@@ -228,6 +225,11 @@ export const classes: Messages['class'] = {
     welcome:
       '这是你的课桌。开始学习：quorate --lang zh-CN。举手提问：quorate ask\n教师可以查看你在这里和控制节点上输入的命令。\n有人观看这个屏幕时，最后一行会告诉你。\n课桌损坏时，请让教师换一张新的。',
     openElsewhere: '你的课桌已在另一个窗口中打开。按回车把它移到这里；要另开一个 shell，请输入 s 再按回车。',
+    examOnly: '考试期间，这张课桌不运行命令，也不传输文件。请用终端登录，不要附带命令。',
+    examLanguage: '这是你的考试课桌。使用中文：输入 z，再按 Enter。',
+    examWait: '正在准备你的考试课桌，请稍候。',
+    examElsewhere:
+      '你的考试已在另一个窗口中打开。按 Enter 把考试移到这里。要打开控制节点的 shell，请输入 1、2 或 3，再按 Enter。',
     unread: '教师给你发了消息。阅读消息：quorate messages',
     message: (text) => `来自教师：${text}`,
     newMessage: '有新消息：按 m',
@@ -430,7 +432,7 @@ export const classErrors = {
   }),
   'class-exam-unsaved': (p) => ({
     message: `这名学生的考试 ${p.exam} 还没有保存。${p.trouble ?? ''}`,
-    fix: `保存之前，学生会一直留在考试中。请运行：quorate class exam ${p.exam}`
+    fix: `考试用的控制节点仍然保留。请运行：quorate class exam ${p.exam}`
   }),
   'desk-absent': (_) => ({
     message: '这里不是班级的课桌，没有教师会看到你举手。',

@@ -8,11 +8,10 @@ export const exam: Messages['exam'] = {
   planned: (p) => `考试 ${p.id} 将于 ${p.opens} 开放。`,
   notHeld: (id) => `教师还没有开始考试 ${id}。`,
   rules: (labs) =>
-    `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。你现在的作业会先保存起来，考试结束后恢复。控制节点就绪后才开始计时。`,
-  reopened:
-    '教师为你重新开放了这场考试，你将从结束时的状态继续。当前的作业会被保存，考试结束后恢复。控制节点就绪后开始计时。',
+    `考试内容：${labs}。你会得到全新的控制节点和新的参数值，没有提示，也没有参考解答。你之前的作业会在考试结束后恢复。控制节点就绪后才开始计时。`,
+  reopened: '教师为你重新开放了这场考试，你将从结束时的状态继续。你确认后开始计时。',
   question: (left) => `考试时间为从现在起 ${left} 分钟。开始吗？`,
-  preparing: '正在保存你的作业，并为考试准备控制节点',
+  preparing: '正在为考试准备控制节点',
   running: (
     p
   ) => `考试 ${p.id} 正在进行，还剩 ${p.minutesLeft} 分钟。${p.labs.length > 0 ? `打开考试：quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\n考试中的演习以第一次为准：quorate drill list' : ''}
@@ -24,14 +23,13 @@ export const exam: Messages['exam'] = {
   clock: (left) => `考试还剩 ${left} 分钟，按 E 结束`,
   isOpen: '考试已开放：按 E',
   warning: (left) => `你的考试将在 ${left} 分钟后结束。请保存正在编辑的文件。`,
-  ended: '你的考试已经结束。之后的操作不计分。控制节点上的 shell 即将关闭。',
+  ended: '考试已经结束。教师收卷后，这个连接会断开。届时请重新登录，你自己的课桌会保持离开时的样子。',
   closedLab: {
     prompt: '你的成果和 shell 都会保留。按 Enter 查看实验列表。',
     keys: 'Enter 实验列表'
   },
   isOver: '考试时间已到。回到之前的作业：quorate exam end',
   endQuestion: (left) => `你还剩 ${left} 分钟，结束后不能重新开始。结束考试吗？`,
-  waiting: '正在等待教师的机器保存你的控制节点',
   returning: '考试已结束。正在恢复你之前的作业',
   saved: '你的考试结果已为教师保存，之前的作业已恢复。',
   handIn: (id) => `考试结果已保存，之前的作业已恢复。请提交：quorate submit ${id} --student 学号 --out ${id}.quorate`,

@@ -111,6 +111,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'second-try': (p) =>
     `这些演练在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
+  'exam-end': (p) =>
+    p.lateMinutes === undefined
+      ? `考试 ${p.exam} 结束时，课桌没有交出全部文件。最后的答案或备份存储可能缺失。`
+      : `考试 ${p.exam} 结束后，控制节点又运行了 ${p.lateMinutes} 分钟，其中可能有超时完成的内容。没有扣分。`,
   'exam-remark': (p) => `${p.student} 的考试 ${p.exam}：${p.remark}`,
   fell: (p) =>
     `${p.student} 在 ${p.lab} 的成绩从 ${p.best} 分（${p.file}）降到了 ${p.newest} 分。${p.hasNewKey ? '较新的文件使用另一把密钥，所以仍以较早的结果为准。' : p.counts === 'best' ? '以最好的结果为准。' : '以最新的结果为准。'}`,

@@ -1,22 +1,23 @@
-import { isInDesk } from '../../common/desk.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import { runningAttempt } from '../store/attempts.ts'
+import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { readJournal } from '../store/journal.ts'
 import { examNotice, presentExam } from '../study/schedule.ts'
 import { openStudy } from '../study/study.ts'
 
-/** Gives a shell the warnings of a running exam, and its end. In a desk, the instructor's program does that. @throws Interrupted */
+/** Gives a shell the warnings of a running exam, and its end. @throws Interrupted */
 export const followExam = async (
   { home, courseFolder, messages }: { readonly home: Home; readonly courseFolder: string; readonly messages: Messages },
   tell: (text: string) => void,
   signal: AbortSignal
 ): Promise<void> => {
-  if (isInDesk() || runningAttempt(await readJournal(home)) === undefined) return
+  if (runningAttempt(await readJournal(home)) === undefined) return
   const study = await openStudy(home, courseFolder)
   for (let last: string | undefined; study.exam !== undefined; await pause(1000, signal)) {
-    const state = presentExam(study, Date.now())
+    // The instructor may give extra time meanwhile.
+    const state = presentExam({ ...study, briefing: study.briefing && (await readBriefing(home)) }, Date.now())
     const notice = examNotice(state, messages)
     if (notice !== undefined && notice.key !== last) tell(notice.text)
     if (state?.kind !== 'running') return

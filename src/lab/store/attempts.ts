@@ -8,11 +8,13 @@ import { isHomeworkId, parseWorkspaceId } from './workspace-id.ts'
 export interface Attempt {
   readonly exam: string
   readonly begunAt: string
+  /** As the learner has stated it, or as the desk of an exam knew it when the time was over. */
   readonly extraMinutes: number | undefined
   /** When the controllers were saved for the grade. */
   readonly stoppedAt?: string | undefined
   /** In the instructor's copy of a journal: when the time ended, with all that was granted. */
   readonly endsAt?: string | undefined
+  readonly isPartial?: true | undefined
   /** 1, and one more each time that the learner has continued a reopened exam. */
   readonly sitting: number
   readonly sittingBegunAt: string
@@ -38,7 +40,9 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
     const again = line.event === 'exam-begun' &&
       known?.isEnded && { sitting: known.sitting + 1, sittingBegunAt: line.at, stoppedAt: undefined }
     const stop = line.event === 'exam-stopped' && {
-      stoppedAt: line.at,
+      stoppedAt: line.stoppedAt ?? line.at,
+      extraMinutes: line.extraMinutes ?? before.extraMinutes,
+      isPartial: line.isPartial,
       begunAt: line.begunAt ?? before.begunAt,
       endsAt: line.endsAt
     }
@@ -140,6 +144,24 @@ export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly Journ
       ? lines.filter((line) => !isWorkInChallenge(line))
       : asOneLab(exam, lines, linesOfExam(parts, exam))
   )
+
+/**
+ * The lines by which a learner's own journal learns of an exam that was taken on another desk. Sittings that the own journal has
+ * already are left out.
+ */
+export const listNewExamLines = (
+  own: readonly JournalLine[],
+  ofExam: readonly JournalLine[]
+): readonly JournalLine[] => {
+  const starts = ofExam.filter((line) => line.event === 'exam-begun')
+  const first = starts[attemptsOf(own).get(starts[0]?.exam ?? '')?.sitting ?? 0]
+  // The last line of a journal names the open workspace, which the end of the exam must not change.
+  const workspace = own.at(-1)?.workspace
+  return ofExam
+    .slice(first === undefined ? ofExam.length : ofExam.indexOf(first))
+    .filter((line) => 'exam' in line || !concernsHomework(line))
+    .map((line) => (line.event === 'exam-ended' ? { ...line, workspace } : line))
+}
 
 /** During an exam, only its own lines: earlier work does not count. Otherwise the journal for grades. */
 export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {

@@ -6,7 +6,6 @@ import { isInDesk } from '../../common/desk.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
-import { machinesSchema } from './record.ts'
 
 export const maxQuestionLength = 200
 
@@ -59,7 +58,7 @@ export const watchedFor = 15_000
 const briefingSchema = z.object({
   /** The learner's id, for the head of a grade. */
   student: z.string().optional(),
-  /** The exam that the instructor holds, until this learner's controllers are saved. */
+  /** The exam that is taken on this desk. */
   exam: z.string().optional(),
   /** An exam that the instructor has opened again for this learner, who can continue it `until` some time. */
   reopened: z
@@ -67,9 +66,7 @@ const briefingSchema = z.object({
       exam: z.string(),
       sitting: z.int(),
       minutes: z.number(),
-      until: z.iso.datetime(),
-      /** The services that ran at the end of the last sitting. */
-      running: machinesSchema.partial().optional()
+      until: z.iso.datetime()
     })
     .optional(),
   extraMinutes: z.number().default(0),
@@ -78,10 +75,6 @@ const briefingSchema = z.object({
   excused: z.array(z.string()).default([])
 })
 export type Briefing = z.infer<typeof briefingSchema>
-
-/** Whether the instructor keeps the time of a sitting, and has not saved it yet. */
-export const isHeld = ({ exam, reopened }: Briefing, id: string, sitting: number): boolean =>
-  exam === id || (reopened?.exam === id && reopened.sitting === sitting)
 
 /** It only informs: grades go by the instructor's own files. */
 export const readBriefing = async (home: Home): Promise<Briefing> =>

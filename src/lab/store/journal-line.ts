@@ -91,7 +91,13 @@ const eventSchema = z.discriminatedUnion('event', [
     event: z.literal('exam-stopped'),
     exam: z.string(),
     begunAt: z.iso.datetime().optional(),
-    endsAt: z.iso.datetime().optional()
+    endsAt: z.iso.datetime().optional(),
+    /** In the instructor's copy: when the work on the controllers ended, if that was before this line. */
+    stoppedAt: z.iso.datetime().optional(),
+    /** In the instructor's copy: the desk did not give its files at the end. */
+    isPartial: z.literal(true).optional(),
+    /** On the desk of an exam whose time is over: the extra time that the desk knew of. */
+    extraMinutes: z.number().optional()
   }),
   /** The learner is back at the homework. */
   z.object({ event: z.literal('exam-ended'), exam: z.string() }),

@@ -126,7 +126,7 @@ export const buildStudy = ({ course, seed, record, lines, briefing }: StudySourc
   )
   for (const exam of examsOf(course)) {
     const lab = examAsLab(course, exam)
-    const isSecret = exam.withheld || Date.now() < Date.parse(exam.closes) || attempt?.exam === exam.id
+    const isSecret = Date.now() < Date.parse(exam.closes) || attempt?.exam === exam.id
     for (const entry of computeProgress([lab], isSecret ? forGrades : withVerdicts(forGrades, lab, valuesFor(exam.id))))
       whole.progress.set(...entry)
   }

@@ -1,14 +1,16 @@
 // The whole course with its workspaces, as `labs`, `status` and the terminal UI list them.
 
+import { isInExamDesk } from '../../common/desk.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Study } from './build-study.ts'
 import type { Closure } from './schedule.ts'
 import { findLastLab, type Workspace } from './workspace.ts'
 
-/** The whole course. The labs of a running exam stand in it with their points in that exam. */
+/** The whole course. The labs of a running exam stand in it with their points in that exam. The desk of an exam has no homework to list. */
 export const listWholeCourse = (study: Study): Study => {
   const { whole, exam, course, progress } = study
   if (exam === undefined) return { ...study, ...whole }
+  if (isInExamDesk()) return { ...study, workspaces: [study.workspace] }
   const labs = whole.course.labs.map((lab) => course.labs.find(({ id }) => id === lab.id) ?? lab)
   const others = labs.filter((lab) => !course.labs.includes(lab))
   const closed = new Map<string, Closure>(others.map(({ id }) => [id, { why: 'other-exam', exam: exam.id }]))

@@ -5,7 +5,7 @@ import { endOfExam, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Attempt } from '../store/attempts.ts'
-import { type Briefing, isHeld } from '../store/classroom.ts'
+import type { Briefing } from '../store/classroom.ts'
 
 /** Why a lab cannot be worked on as homework now. */
 export type Closure =
@@ -22,7 +22,7 @@ export const closedLabs = (course: Course, now: number): ReadonlyMap<string, Clo
   for (const [lab, until] of Object.entries(course.file.grading?.opens ?? {}))
     if (now < Date.parse(until)) closed.set(lab, { why: 'not-yet', until })
   for (const exam of examsOf(course))
-    if (!exam.taught || exam.withheld || isOpenAt(exam, now))
+    if (!exam.taught || isOpenAt(exam, now))
       for (const lab of exam.labs) closed.set(lab, { why: 'exam', exam: exam.id })
   return closed
 }
@@ -45,25 +45,22 @@ export interface Calendar {
 
 export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
   const attempt = attempts.get(exam.id)
-  const hasClock = briefing === undefined || isHeld(briefing, exam.id, attempt?.sitting ?? 1)
+  const hasClock = briefing === undefined || briefing.exam === exam.id
   const reopened = briefing?.reopened?.exam === exam.id ? briefing.reopened : undefined
   const end =
     attempt && reopened?.sitting === attempt.sitting
       ? Date.parse(attempt.sittingBegunAt) + reopened.minutes * 60_000
       : endOfExam(exam, attempt === undefined ? now : Date.parse(attempt.begunAt), (briefing ?? attempt)?.extraMinutes)
   const minutesLeft = Math.ceil((end - now) / 60_000)
-  // Where the instructor could not prepare the server, its desks still have the solutions.
-  const isPrepared = briefing === undefined || exam.withheld === true || exam.labs.length === 0
   if (attempt?.isEnded)
-    return reopened && reopened.sitting > attempt.sitting && now < Date.parse(reopened.until) && isPrepared
+    return reopened && reopened.sitting > attempt.sitting && now < Date.parse(reopened.until)
       ? { exam, kind: 'open', minutesLeft: Math.ceil(reopened.minutes) }
       : { exam, kind: 'done' }
   if (attempt !== undefined) {
-    // In a class the instructor's clock ends it, which also knows of extra time that this desk has not heard of.
-    const isOver = attempt.stoppedAt !== undefined || !hasClock || (briefing === undefined && minutesLeft <= 0)
+    const isOver = attempt.stoppedAt !== undefined || !hasClock || minutesLeft <= 0
     return isOver ? { exam, kind: 'over' } : { exam, kind: 'running', minutesLeft: Math.max(0, minutesLeft) }
   }
-  if (isOpenAt(exam, now) && hasClock && isPrepared) return { exam, kind: 'open', minutesLeft }
+  if (isOpenAt(exam, now) && hasClock) return { exam, kind: 'open', minutesLeft }
   return { exam, kind: now < Date.parse(exam.closes) ? 'planned' : 'missed' }
 }
 
@@ -81,9 +78,9 @@ export const presentExam = (calendar: Calendar, now: number): ExamState | undefi
 const noticeTimes = [0, 1, 5] as const
 
 /** The last of these times that has been reached. */
-export const noticeTimeOf = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
+const noticeTimeOf = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
 
-/** The present warning of an exam on the learner's own machine, or its end. It is shown once for each key. */
+/** The present warning of an exam, or its end. It is shown once for each key. */
 export const examNotice = (
   state: ExamState | undefined,
   { exam: words }: Messages

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
+import { isInExamDesk } from '../../common/desk.ts'
 import { describeSource } from '../../course/load/origin.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { summarizeWorkspaces } from '../../lab/study/overview.ts'
@@ -102,7 +103,7 @@ export const CourseScreen = ({
     <Frame
       scope="course"
       title={`${file.title[locale]} (${describeSource(study.course.folder, messages)})`}
-      aside={messages.cli.labs.points(total.credit, total.possible)}
+      aside={isInExamDesk() ? '' : messages.cli.labs.points(total.credit, total.possible)}
       notice={said}
       foot={['open', 'move', ...(file.drills?.length ? ['drills' as const] : []), 'language', 'leave']}
     >

@@ -42,8 +42,7 @@ export const useExam = (
   const notice = examNotice(state, messages)
   const lastNotice = useRef<string>(undefined)
   useEffect(() => {
-    // In a desk, the instructor's program tells all terminals.
-    if (notice !== undefined && notice.key !== lastNotice.current && !isInDesk) {
+    if (notice !== undefined && notice.key !== lastNotice.current) {
       if (isHandedOver) stdout.write(`\r\n${notice.text}\r\n`)
       else say(notice.text)
     }

@@ -55,7 +55,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const scrollBy = (by: number): void => change({ type: 'scroll', scroll: Math.max(0, Math.min(scroll + by, limit)) })
   const choices = question?.kind === 'choice' && quiz.given === undefined ? question.choices.length : 0
   const mark = (choice: number): void => {
-    if (choice < choices) change({ type: 'mark', choice, isSingle: isSingleChoice(question, study) })
+    if (choice < choices) change({ type: 'mark', choice, isSingle: isSingleChoice(question) })
   }
   const give = async (): Promise<void> => {
     if (question === undefined || isGiving.current) return

@@ -127,7 +127,7 @@ const remarkRows = (
   page: MarkdownPage
 ): readonly string[] => [
   ...(question.kind === 'choice'
-    ? quiet(messages.tui.quiz[isSingleChoice(question, study) ? 'choose' : 'chooseSeveral'], page)
+    ? quiet(messages.tui.quiz[isSingleChoice(question) ? 'choose' : 'chooseSeveral'], page)
     : []),
   ...quiet(
     study.workspace.rules.hidesVerdicts

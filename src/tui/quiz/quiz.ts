@@ -1,7 +1,6 @@
 import { choiceLetter, questionsOf } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Given } from '../../lab/actions/answers.ts'
-import type { Study } from '../../lab/study/study.ts'
 
 /** The state of a quiz: a series of questions, one at a time. */
 export interface QuizState {
@@ -85,9 +84,9 @@ export const reduceQuiz = (quiz: QuizState, action: QuizAction): QuizState => {
   }
 }
 
-/** Whether a new mark replaces the old one. In an exam, a desk may not know the right choices. */
-export const isSingleChoice = (question: Question | undefined, { exam }: Pick<Study, 'exam'>): boolean =>
-  !exam?.withheld && question?.kind === 'choice' && question.choices.filter(({ correct }) => correct).length === 1
+/** Whether a new mark replaces the old one. */
+export const isSingleChoice = (question: Question | undefined): boolean =>
+  question?.kind === 'choice' && question.choices.filter(({ correct }) => correct).length === 1
 
 /** The present answer in the form of `quorate quiz`, such as `a,c`. */
 export const answerOf = (quiz: QuizState, question: Question): string =>

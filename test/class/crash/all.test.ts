@@ -83,11 +83,11 @@ describe('in a class, the homework and the exam outlive a crash at any call', { 
       return call
     })
     const taking = async (): Promise<void> => {
-      const begun = async () => expect((await desk('quorate exam --yes')).stdout).toContain('is running')
+      const begun = async () => expect(await instructor.onExamDesk('ada', 'quorate exam --yes')).toContain('is running')
       await vi.waitFor(begun, { timeout: 1_800_000, interval: 3000 })
-      await onAll(`test ! -e /root/homework\n${work}`)
-      // It fails where the gate stays frozen for long. The instructor's machine then brings the homework back.
-      await desk('quorate exam end --yes')
+      await instructor.onExamDesk('ada', `quorate exec all -- sh -ec ${shellWord(`test ! -e /root/homework\n${work}`)}`)
+      // The desk may end this program, as it ends all programs of the learner.
+      await instructor.onExamDesk('ada', 'quorate exam end --yes || true')
     }
     const [call] = await Promise.all([holding, taking()])
     return call

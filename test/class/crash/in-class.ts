@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { classProject, idFrom, seatNames } from '../../../src/class/names.ts'
 import { maxCopies } from '../../../src/class/servers/placement.ts'
 import { requireClass } from '../../../src/class/store.ts'
-import { sittingKeyPrefix } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { type Instructor, lxc } from '../instructor.ts'
 
@@ -15,10 +14,11 @@ interface Instance {
   readonly snapshots: readonly { readonly name: string }[] | null
 }
 
-/** Everything of a class that a crash could leave or change, without its saved exams. */
+/** Everything of a class that a crash could leave or change, without its saved exams and their seats. */
 export const inventoryOf = async ({ environment }: Instructor): Promise<readonly string[]> => {
   const home = homeOf(environment)
   const { id, learners } = await requireClass(home)
+  const ofExams = learners.flatMap(({ otherSeats = [] }) => otherSeats)
   const query = async <T>(path: string): Promise<readonly T[]> => JSON.parse(await lxc(['query', path]))
   const projects = [classProject(id), ...learners.map(({ seat }) => seatNames(seat.id).project)]
   const instances = await Promise.all(
@@ -33,14 +33,8 @@ export const inventoryOf = async ({ environment }: Instructor): Promise<readonly
   return [
     ...instances
       .flat()
-      .filter(({ name }) => !name.startsWith('exam-'))
-      .map(({ name, status, snapshots }) =>
-        [
-          name,
-          status,
-          ...(snapshots ?? []).map((one) => one.name).filter((key) => !key.startsWith(sittingKeyPrefix))
-        ].join(' ')
-      ),
+      .filter(({ name }) => !name.startsWith('exam-') && !ofExams.some((seat) => name.endsWith(seat.id)))
+      .map(({ name, status, snapshots }) => [name, status, ...(snapshots ?? []).map((one) => one.name)].join(' ')),
     ...named.flat().flatMap(({ name }) => (ofClass.test(name) ? name : [])),
     ...readdirSync(join(home.folder, 'class'), { recursive: true, encoding: 'utf8' }).filter((path) =>
       /^copies-\w+\/\w+$/.test(path)

@@ -144,6 +144,27 @@ describe('a watched learner', needsLinux('tmux'), () => {
     expect(await watch.read()).toMatchObject({ untrustedText: expect.stringContaining('1040') })
   })
 
+  it.each(['emacs', 'vi'])('ends the typing with Ctrl-G after scrolling back, with the keys of %s', async (keys) => {
+    const { learner, watch, tmux } = await openDesk()
+    tmux('set', '-g', 'mode-keys', keys)
+    const typing = (state: string) =>
+      vi.waitFor(async () => expect(await watch.read()).toMatchObject({ typing: state }), patiently)
+    await watch.read()
+    await watch.askToType()
+    type(learner, ctrlG)
+    await typing('allowed')
+    tmux('copy-mode', '-t', 'desk')
+    type(learner, ctrlG)
+    await typing('off')
+  })
+
+  it('has no key of tmux but Ctrl-G on the desk of an exam', async () => {
+    const ofExam = readFileSync('src/class/seats/session.exam.tmux.conf', 'utf8')
+    const { tmux } = await openDesk((settings) => ofExam.replace(/^source-file.*/m, () => settings))
+    const keys = String(tmux('list-keys').stdout).split('\n')
+    expect(keys.map((line) => line.split(/ +/)[3])).toEqual(['C-g', 'C-g', 'C-g'])
+  })
+
   it('is not shown where the screen has no row for the notice', async () => {
     const { watch, tmux } = await openDesk(() => 'set -g status off')
     expect(await watch.read()).toBe('outdated')

@@ -6,8 +6,7 @@ import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { gradingLock, type LockSeat, refuseWhileGrading, seatLocker } from '../../../class/locks.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { maxCopies } from '../../../class/servers/placement.ts'
-import { prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
-import type { Shipment } from '../../../class/servers/program.ts'
+import { type ClassShipment, prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
 import type { Site } from '../../../class/servers/reach.ts'
 import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
@@ -169,7 +168,7 @@ export const conclude = (context: CliContext, results: readonly Done<string>[], 
 const onceForEachSite = async <T extends object>(
   context: CliContext,
   work: ClassWork,
-  use: (site: Site, shipment: Shipment) => Promise<T>
+  use: (site: Site, shipment: ClassShipment) => Promise<T>
 ): Promise<(seat: SeatOnSite, learner: Learner) => Promise<T & Omit<Building, 'lowLevel'>>> => {
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
   const shipment = await prepareShipment(context.home, work.open.record, withDesksCourse(context).courseFolder)

@@ -38,7 +38,6 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
     return forNamed(context, work, names, async (seat, learner) => {
       await waitUntilSaved(context.home, learner, context.job.signal)
       await adoptAttempts(work, seat, learner)
-      await seat.thaw()
       await openSeat(seat, desksOnly)
       await briefDesk(work.open, seat, learner, adjustmentsOf(learner))
       return context.messages.class.opened
@@ -95,7 +94,7 @@ export const password: CommandHandler<[string[]]> = (context, names) =>
   changingClass(context, (work) =>
     forNamed(context, work, names, async (seat, learner) => {
       const password = newPassword()
-      await withDesk(seat, () => seat.run('chpasswd; sync', { stdin: `root:${password}\n` }))
+      await withDesk(seat, () => seat.setPassword(password))
       await work.open.changeLearner(learner, () => ({ password }))
       return context.messages.class.newPassword(password)
     })

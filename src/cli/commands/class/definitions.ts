@@ -147,6 +147,25 @@ export const classCommand: CommandDefinition = {
       ],
       load: async () => (await import('./remove.ts')).run
     },
+    {
+      syntax: 'sit [node]',
+      help: 'classSit',
+      hidden: true,
+      options: [{ flags: '--screen-reader', help: 'screenReader' }],
+      load: async () => (await import('./exam-desk.ts')).sit
+    },
+    {
+      syntax: 'keep-time',
+      help: 'classKeepTime',
+      hidden: true,
+      load: async () => (await import('./exam-desk.ts')).keepTime
+    },
+    {
+      syntax: 'note-exam',
+      help: 'classNoteExam',
+      hidden: true,
+      load: async () => (await import('./inside.ts')).noteExam
+    },
     { syntax: 'gate', help: 'classGate', hidden: true, load: async () => (await import('./inside.ts')).gate },
     { syntax: 'hold', help: 'classHold', hidden: true, load: async () => (await import('./inside.ts')).hold }
   ]

@@ -7,9 +7,8 @@ import type { Learner } from '../../../class/store.ts'
 import { explained, Interrupted } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { shownDate } from '../../../course/grading/due.ts'
-import { hasOtherControllers } from '../../../lab/store/attempts.ts'
+import { aboutExam } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
-import { savingTime } from '../../../score/reductions.ts'
 import type { CliContext } from '../../context.ts'
 import { errorText, shellWord } from './common.ts'
 
@@ -60,14 +59,12 @@ export class ExamLog {
     const [{ home, messages, paint }, exam] = [this.#context, this.#exam]
     const error = errorOfAttempt(exam, attempt)
     if (error !== undefined) return this.error(learner, error)
-    const isOther = hasOtherControllers(await readJournal(keptHome(home, learner, exam)), exam)
+    const findings = aboutExam(await readJournal(keptHome(home, learner, exam)), exam)
     const remarks = [
-      ...(isOther ? [messages.grade.finding({ code: 'other-controllers', exam })] : []),
+      ...findings.map((finding) => messages.grade.finding(finding)),
       ...remarksOnExam(attempt, 0, messages)
     ]
-    const lateMs = Date.parse(attempt.stoppedAt ?? '') - Date.parse(attempt.endsAt ?? '')
-    const texts = messages.class.exam
-    const saved = lateMs > savingTime ? texts.savedLate(Math.ceil(lateMs / 60_000)) : texts.saved
+    const { saved } = messages.class.exam
     this.#say(learner, remarks.length === 0 ? saved : `${saved}. ${paint('warning', messages.cli.sentences(remarks))}`)
   }
 }

@@ -1,32 +1,29 @@
 import { readClassAdjustments } from '../../../class/adjustments.ts'
 import { largestExam, requireRoomForExam } from '../../../class/disks.ts'
 import { errorOfAttempt, readAttemptOrError } from '../../../class/exam/attempt.ts'
-import { findOffer, offerEndsAt } from '../../../class/exam/clock.ts'
 import { DeskService } from '../../../class/exam/desk-service.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
+import { retryFailed } from '../../../class/exam/retry.ts'
 import { seatsOnServers } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
 import type { Learner } from '../../../class/store.ts'
 import { examLock } from '../../../class/store.ts'
-import type { ClassWork, Done } from '../../../class/work.ts'
-import { callError, explained, QuorateError } from '../../../common/errors.ts'
+import type { Done } from '../../../class/work.ts'
+import { callError, explained } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { allowanceOf, isExcused } from '../../../grade/gradebook/adjustments.ts'
+import { allowanceOf } from '../../../grade/gradebook/adjustments.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, errorText, loadRules, lookingAtClass, numberOf, requireExam } from './common.ts'
 import { ExamLog } from './exam-log.ts'
-import { type ExamWork, failedIn, startAgain, switchTo } from './exam-seats.ts'
+import { type ExamWork, endExam, failedIn, listMoves, type Moves, moveLearners } from './exam-seats.ts'
 
 /** In milliseconds. The adjustments are read for each tick of the clocks, class and course less often. */
 const periods = { tick: 1000, reload: 5000 } as const
-
-/** After the last exam is saved, desks that hang hold up the end only for this time, in milliseconds. */
-const returnLimit = 300_000
 
 /** Counts an exam that is not saved as that learner's failure. */
 const withUnsaved = (context: CliContext, exam: string, results: readonly Done<string>[]) =>
@@ -41,47 +38,51 @@ const withUnsaved = (context: CliContext, exam: string, results: readonly Done<s
     })
   )
 
-/** The learners who can begin the exam, or continue it after `class reopen`. */
-const findStarters = async ({ open }: ClassWork, exam: ScheduledExam): Promise<readonly Learner[]> => {
-  const attempts = await Promise.all(
-    open.record.learners.map((learner) => readAttemptOrError(open.home, learner, exam.id))
-  )
-  return open.record.learners.filter((_, index) => {
-    const attempt = attempts[index]
-    if (attempt instanceof QuorateError) return false
-    const offer = findOffer(attempt)
-    return attempt === undefined
-      ? Date.now() < Date.parse(exam.closes)
-      : offer !== undefined && Date.now() < offerEndsAt(offer)
-  })
-}
-
 const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, first: ScheduledExam): Promise<void> => {
   const { open } = work
   const texts = context.messages.class.exam
   const log = new ExamLog(context, firstCourse, first.id)
-  const [room, desks] = [new Room(work), new DeskService(work, first.id, context.messages.exam.saved, log.error)]
+  const [room, desks] = [new Room(work), new DeskService(work, first.id, log.error)]
   const wordsOf = (error: unknown): string =>
     stripControl(explained(error, context.home.folder).render(context.messages).message)
-  const noticeOf = (left: number): string =>
-    left > 0 ? context.messages.exam.warning(left) : context.messages.exam.ended
-  const seats = seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf, noticeOf })
+  const seats = seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
   const proctor = new Proctor(seats, log.event)
   const over = new AbortController()
-  let [course, loadedAt, isPrepared] = [firstCourse, Date.now(), false]
+  let [course, exam, loadedAt] = [firstCourse, first, Date.now()]
+  /** The moves that have failed. They are repeated beside the others, and at the end of the exam. */
+  const failedMoves = new Map<string, 'exam' | 'own'>()
+  const retries: Promise<unknown>[] = []
 
-  const prepare = async (): Promise<void> => {
-    const isOpen = Date.now() < Date.parse(first.closes)
-    const only = isOpen ? undefined : (await findStarters(work, first)).map(({ id }) => id)
-    const failed = only?.length === 0 ? [] : failedIn(await switchTo(context, work, first.id, only))
-    isPrepared = true
-    const closes = log.date(first.closes)
+  const plan = async (isWanted: (id: string, seat: 'exam' | 'own') => boolean): Promise<Moves> =>
+    new Map([...(await listMoves(work, exam, desks.adjustmentsOf))].filter(([id, seat]) => isWanted(id, seat)))
+  const planNewMoves = (): Promise<Moves> => plan((id, seat) => failedMoves.get(id) !== seat)
+
+  const retry = async (failed: readonly Learner[]): Promise<void> => {
+    const again = async (left: readonly Learner[]): Promise<readonly Learner[]> =>
+      failedIn(await moveLearners(context, work, first.id, () => plan((id) => left.some((one) => one.id === id))))
+    const left = await retryFailed(failed, again, (milliseconds) => pause(milliseconds, over.signal))
+    const names = left.map(({ student }) => student).join(', ')
+    if (left.length > 0) context.remark(context.paint('bad', texts.notReady({ names, exam: first.id })))
+  }
+
+  const move = async (): Promise<void> => {
+    let moves: Moves = new Map()
+    const results = await moveLearners(context, work, first.id, async () => {
+      moves = await planNewMoves()
+      return moves
+    })
+    for (const { id } of failedIn(results)) failedMoves.set(id, moves.get(id) ?? 'exam')
+    retries.push(retry(failedIn(results)).catch((error: unknown) => log.error(undefined, error)))
+  }
+
+  const start = async (): Promise<void> => {
+    await move()
+    const [isOpen, closes] = [Date.now() < Date.parse(first.closes), log.date(first.closes)]
     context.remark(isOpen ? texts.watching({ opens: log.date(first.opens), closes }) : texts.closed(closes))
-    await startAgain(context, work, first.id, failed, over.signal)
   }
 
   const tick = async (): Promise<boolean> => {
-    if (isPrepared && Date.now() > loadedAt + periods.reload) {
+    if (Date.now() > loadedAt + periods.reload) {
       loadedAt = Date.now()
       try {
         await open.reload()
@@ -93,26 +94,32 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     }
     const { adjustmentsOf, problems } = await readClassAdjustments(open, course, context)
     for (const problem of problems) log.error(undefined, problem)
-    desks.adjustmentsOf = isPrepared ? adjustmentsOf : undefined
+    desks.adjustmentsOf = adjustmentsOf
     const extraMinutesOf = (learner: Learner): number => allowanceOf(adjustmentsOf(learner))?.extraMinutes ?? 0
-    const exam = findExam(course, first.id) ?? first
+    exam = findExam(course, first.id) ?? first
     return proctor.tick({ exam, learners: open.record.learners, extraMinutesOf, hasWrongEntries: problems.length > 0 })
   }
 
-  // Beside the clocks: after an interruption, they must not wait for a server that is slow to prepare.
-  const preparing = prepare().catch((error: unknown) => {
-    log.error(undefined, error)
-    isPrepared = true
-  })
+  // The moves run beside the clocks, which must not wait for a server that is slow.
+  let moving: Promise<void> | undefined
+  const beginMoving = (step: () => Promise<void>): void => {
+    moving = step()
+      .catch((error: unknown) => log.error(undefined, error))
+      .then(() => {
+        moving = undefined
+      })
+  }
   try {
-    for (let busyAt = Date.now(); ; await pause(periods.tick, context.job.signal)) {
-      if (!(await tick()) || desks.adjustmentsOf === undefined) busyAt = Date.now() + periods.tick
-      else if (desks.isIdleSince(busyAt) || Date.now() > busyAt + returnLimit) return
+    await tick()
+    beginMoving(start)
+    while (!(await tick()) || moving !== undefined) {
+      if (moving === undefined && (await planNewMoves()).size > 0) beginMoving(move)
+      await pause(periods.tick, context.job.signal)
     }
   } finally {
     if (context.job.signal.aborted) context.remark(texts.interrupted(first.id))
     over.abort()
-    await Promise.all([preparing, proctor.settle()])
+    await Promise.all([moving, ...retries, proctor.settle()])
     await desks.settle()
     room.close()
   }
@@ -132,13 +139,18 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
     const disk = numberOf('--disk', options.disk, Math.min(largestExam, record.disk), 0.1, 1000)
     // The clocks of an exam that has begun go on in any case.
     if (record.exam === undefined) {
-      const starters = (await findStarters(work, exam)).filter((learner) => !isExcused(adjustmentsOf(learner), id))
-      await requireRoomForExam(work, starters, disk)
+      const moves = await listMoves(work, exam, adjustmentsOf)
+      await requireRoomForExam(
+        work,
+        record.learners.filter((learner) => moves.get(learner.id) === 'exam'),
+        disk
+      )
     }
     const lock = await acquire(examLock(context.home), context.lab.command)
     try {
-      await watch(context, { ...work, desksOnly: options.desksOnly }, course, exam)
-      const results = await withUnsaved(context, id, await switchTo(context, work, undefined))
+      const examWork = { ...work, desksOnly: options.desksOnly }
+      await watch(context, examWork, course, exam)
+      const results = await withUnsaved(context, id, await endExam(context, examWork, id))
       const next = context.messages.class.exam.next(id)
       if (results.some((done) => 'error' in done)) context.remark(next)
       return conclude(context, results, next)

@@ -20,9 +20,9 @@ import { describeIncomplete, sealSubmission, sumUpResults } from '../../../grade
 import { type GradingPlan, labsToGrade, needsControllers } from '../../../grade/hand-in/plan.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
 import { aboutChallenges } from '../../../grade/scoring/challenges.ts'
+import { aboutExam } from '../../../grade/scoring/exams.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
 import { filesFor } from '../../../grade/submission/file-for.ts'
-import { hasOtherControllers } from '../../../lab/store/attempts.ts'
 import type { Home } from '../../../lab/store/home.ts'
 import { gradesChallenges } from '../../../score/challenges.ts'
 import { drillsPart } from '../../../score/drills.ts'
@@ -74,11 +74,10 @@ const describeResult = async (
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
   const text = feedbackText(context, document, study)
-  const exam = labs.find(({ id }) => hasOtherControllers(study.journal, id))?.id
   const findings: readonly Finding[] = [
     ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
     ...aboutChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
-    ...(exam === undefined ? [] : [{ code: 'other-controllers', exam } as const])
+    ...labs.flatMap(({ id }) => aboutExam(study.journal, id))
   ]
   const remarks = [
     ...findings.map((finding) => messages.grade.finding(finding)),
@@ -105,7 +104,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const graded = toGrade.map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })
-    // Feedback would tell the right answers, and the controllers of learners are those of the exam.
+    // Feedback would tell the right answers, and the seats with the homework are switched off.
     const { exam: held } = work.open.record
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
     const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
@@ -148,6 +147,8 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
+      // The server of this learner did not answer at the end of an exam, so the controllers at hand are not the homework.
+      if (learner.seat.exam !== undefined) throw callError('exam-other-held', { exam: learner.seat.exam })
       const grade = await (exam && attempt
         ? gradeSavedExam(seat, learner, { exam, attempt }, gradingOf(learner), writeFor(learner))
         : gradeHomework(seat, learner, gradingOf(learner), writeFor(learner)))

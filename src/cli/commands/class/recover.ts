@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, newSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
-import { fetchedHome, type Learner, learnersNamed } from '../../../class/store.ts'
+import { fetchedDesk, type Learner, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -30,7 +30,9 @@ const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> =>
     // A cluster makes no bridges while a member is away. The learner's own exist on all members.
     const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
     await open.change(({ learners, abandoned }) => ({
-      learners: learners.map((learner) => (learner.id === id ? { ...learner, seat } : learner)),
+      learners: learners.map((learner) =>
+        learner.id === id ? { ...learner, seat: { ...seat, exam: old.exam } } : learner
+      ),
       abandoned: [...abandoned, old]
     }))
   }
@@ -59,7 +61,7 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
         : Promise.reject()
       await fetching.catch(() => undefined)
       // An exam fetches all the time, and does not note that in the record of the class.
-      const at = (await stat(fetchedHome(context.home, learner).journal).catch(() => undefined))?.mtime
+      const at = (await stat(fetchedDesk(context.home, learner).journal).catch(() => undefined))?.mtime
       context.remark(texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(at) }))
     }
     if (!(await confirm(context, texts.question))) return 1

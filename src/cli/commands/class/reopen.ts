@@ -1,4 +1,3 @@
-import { openSeat } from '../../../class/acts.ts'
 import {
   changeClassAttempt,
   errorOfAttempt,
@@ -7,10 +6,9 @@ import {
   readClassAttempt
 } from '../../../class/exam/attempt.ts'
 import { minutesToContinue } from '../../../class/exam/clock.ts'
-import { hasEndSnapshots } from '../../../class/exam/save.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
-import { examLock } from '../../../class/store.ts'
+import { examLock, findSeat } from '../../../class/store.ts'
 import { atSeat } from '../../../class/work.ts'
 import { callError } from '../../../common/errors.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
@@ -41,18 +39,17 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
     if (attempt.stoppedAt === undefined) throw callError('class-exam-running', { exam })
     if (!isSettled(attempt)) throw errorOfAttempt(exam, attempt)
     return atSeat(work, learner.seat, async (seat) => {
-      if (!(await hasEndSnapshots({ seat, exam }, attempt))) {
+      if (findSeat(learner, exam)?.id !== (attempt.seat?.id ?? '')) {
         context.remark(context.paint('warning', texts.fromStart))
         if (!(await confirm(context, texts.question))) return 1
       }
-      if ((await seat.deskState()) !== 'running') await openSeat(seat)
       const reopening = {
         at: new Date().toISOString(),
         minutes,
         reason: stripControl(options.reason).replace(/\s+/g, ' ')
       }
-      await changeClassAttempt(home, learner, exam, { reopenings: [...(attempt.reopenings ?? []), reopening] })
       await sendMessage(work.open, seat, learner, texts.told({ exam, minutes, within: minutesToContinue }))
+      await changeClassAttempt(home, learner, exam, { reopenings: [...(attempt.reopenings ?? []), reopening] })
       const isHeld = held === exam && (await findHolder(examLock(home))) !== undefined
       const done = texts.done({ name: learner.student, minutes, within: minutesToContinue })
       if (context.json) context.printJson({ student: learner.student, exam, ...reopening, isHeld })

@@ -1,0 +1,122 @@
+// Moves a learner between the own seat and the seat of an exam. Both have the same port and bridges, so only one of them runs.
+// Each move can be repeated after an interruption.
+
+import { environmentError, QuorateError } from '../../common/errors.ts'
+import { attemptsOf } from '../../lab/store/attempts.ts'
+import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
+import { type Building, buildSeat, closeSeat, fetchWork, openSeat } from '../acts.ts'
+import { newCredentials, newId } from '../enrol.ts'
+import { briefDesk, tellTerminals } from '../seats/briefing.ts'
+import { copyHome } from '../seats/home-copy.ts'
+import type { SeatOnSite } from '../seats/seat.ts'
+import { fetchedDesk, findSeat, type Learner, learnersNamed, listSeats, type Seat } from '../store.ts'
+import { atSeat, type ClassWork } from '../work.ts'
+import { keptHome, readClassAttempt } from './attempt.ts'
+
+/** For steps on a desk that its learner may have wrecked. Such a desk must not keep the learner from the exam. */
+const skipFailure = (error: unknown): void => {
+  if (!(error instanceof QuorateError && ['class-script-failed', 'class-journal-lost'].includes(error.code)))
+    throw error
+}
+
+/** Whether the learner has to be moved. @param exam undefined for the learner's own seat */
+export const isAtOtherSeat = ({ seat }: Learner, exam: string | undefined): boolean =>
+  seat.exam !== exam || seat.parked !== undefined || (exam !== undefined && !seat.isReady)
+
+/** Changes the record only. @returns the learner at the next seat */
+const switchRecord = async ({ open }: ClassWork, learner: Learner, next: Seat): Promise<Learner> => {
+  await open.changeLearner(learner, (now) => {
+    const park = (seat: Seat): Seat => ({ ...seat, parked: seat.parked ?? { password: now.password } })
+    const otherSeats = listSeats(now).flatMap((seat) => (seat.id === next.id ? [] : park(seat)))
+    return { seat: next, otherSeats }
+  })
+  return learnersNamed(open.record, [learner.student])[0] ?? learner
+}
+
+/** Starts a desk that the learner comes back to. */
+const wakeDesk = async (seat: SeatOnSite, learner: Learner): Promise<void> => {
+  await seat.start()
+  const { parked } = learner.seat
+  if (parked !== undefined && parked.password !== learner.password) await seat.setPassword(learner.password)
+}
+
+const noteArrival = ({ open }: ClassWork, learner: Learner): Promise<void> =>
+  open.changeLearner(learner, ({ seat }) => ({ seat: { ...seat, parked: undefined } }))
+
+/**
+ * Switches the learner's own seat off, and opens a seat on which nothing of the learner's has ever run.
+ * @param notice tells the learner why the connection ends
+ */
+export const moveToExamSeat = async (
+  work: ClassWork,
+  before: Learner,
+  exam: string,
+  building: Omit<Building, 'lowLevel'>,
+  notice: string
+): Promise<void> => {
+  const { open } = work
+  const own = findSeat(before, undefined) ?? before.seat
+  if (before.seat.exam !== exam)
+    await atSeat(work, before.seat, async (seat) => {
+      if ((await seat.deskState()) === 'running') await tellTerminals(seat, notice).catch(skipFailure)
+      await closeSeat(work, seat, before).catch(skipFailure)
+    })
+  const known = findSeat(before, exam)
+  const next = known ?? { ...own, id: newId(), ...(await newCredentials()), isReady: false, parked: undefined, exam }
+  // The seat of a reopened exam may have been removed. The new desk then has to know of the earlier sittings.
+  if (known === undefined)
+    await copyHome(keptHome(open.home, before, exam), fetchedDesk(open.home, { ...before, seat: next }))
+  const learner = await switchRecord(work, before, next)
+  await atSeat(work, next, async (seat) => {
+    if (!next.isReady) {
+      const lowLevel = await atSeat(work, own, (ownSeat) => ownSeat.readLowLevel())
+      return buildSeat(work, seat, learner, { ...building, lowLevel })
+    }
+    await wakeDesk(seat, learner)
+    // First, because the desk keeps the controllers of an ended exam switched off.
+    await briefDesk(open, seat, learner, building.adjustments ?? [])
+    await openSeat(seat, building.isDeskOnly)
+  })
+  await noteArrival(work, learner)
+}
+
+/** Removes the seat of an exam that the learner has left. */
+export const removeExamSeat = async (work: ClassWork, learner: Learner, exam: string): Promise<void> => {
+  const left = learner.otherSeats?.find((seat) => seat.exam === exam)
+  if (left === undefined) return
+  await atSeat(work, left, (seat) => seat.remove(left.networks === learner.seat.networks))
+  await work.open.changeLearner(learner, ({ otherSeats }) => ({
+    otherSeats: otherSeats?.filter(({ id }) => id !== left.id)
+  }))
+}
+
+/**
+ * Switches the seat of an exam off, and opens the learner's own seat. The seat of an exam that was taken stays, for `class reopen`.
+ * @throws environment error `class-exam-unsaved` while only the desk of the exam knows its end
+ */
+export const moveToOwnSeat = async (
+  work: ClassWork,
+  before: Learner,
+  held: string,
+  { adjustments = [], isDeskOnly }: Pick<Building, 'adjustments' | 'isDeskOnly'>
+): Promise<void> => {
+  const [{ open }, exam] = [work, before.seat.exam ?? held]
+  const attempt = await readClassAttempt(open.home, before, exam)
+  if (before.seat.exam !== undefined) {
+    const isStopped = attempt?.stoppedAt !== undefined
+    await atSeat(work, before.seat, (seat) => (isStopped ? seat.stop() : closeSeat(work, seat, before)))
+    const hasBegun = attempt !== undefined || attemptsOf(await readAllLines(fetchedDesk(open.home, before))).has(exam)
+    if (hasBegun && !isStopped) throw environmentError('class-exam-unsaved', { ...attempt, exam })
+  }
+  const learner = await switchRecord(work, before, findSeat(before, undefined) ?? before.seat)
+  await atSeat(work, learner.seat, async (seat) => {
+    await wakeDesk(seat, learner)
+    const stdin = await readJournalText(keptHome(open.home, learner, exam))
+    await seat.run('quorate class note-exam', { stdin }).catch(skipFailure)
+    await briefDesk(open, seat, learner, adjustments)
+    await fetchWork(work, seat, learner).catch(skipFailure)
+    await openSeat(seat, isDeskOnly)
+  })
+  if (attempt === undefined) await removeExamSeat(work, learner, exam)
+  await noteArrival(work, learner)
+}

@@ -1,0 +1,90 @@
+// The two programs on the desk of an exam: the only one that a login opens, and the one that ends the exam on time.
+
+import { inside } from '../../../class/names.ts'
+import { isInExamDesk } from '../../../common/desk.ts'
+import { callError, QuorateError } from '../../../common/errors.ts'
+import { loadMessages } from '../../../i18n/locale.ts'
+import { followDeskExam, keepExamTime } from '../../../lab/exam/desk-clock.ts'
+import { isExamOpen } from '../../../lab/exam/exam.ts'
+import { wantedLab } from '../../../lab/host-services/host-services.ts'
+import { acquireUi } from '../../../lab/store/lock.ts'
+import { readRecord } from '../../../lab/store/record.ts'
+import type { ExamState } from '../../../lab/study/schedule.ts'
+import { runProgram } from '../../../process/run.ts'
+import { pause } from '../../../runtime/pause.ts'
+import { wrapText } from '../../../terminal/wrap.ts'
+import type { CliContext, CommandHandler } from '../../context.ts'
+import { askLine, discardTypedKeys } from '../../output/confirm.ts'
+import { describePlanned, stepOfExam } from '../exam.ts'
+import { showUiOnce } from '../learn.ts'
+import { run as openShell } from '../shell.ts'
+import { run as up } from '../up.ts'
+import { errorText } from './common.ts'
+
+const requireExamDesk = (): void => {
+  if (!isInExamDesk()) throw callError('exam-none-running', {})
+}
+
+/** `quorate class keep-time`: the service on the desk of an exam. */
+export const keepTime: CommandHandler<[]> = ({ lab, job }) => {
+  requireExamDesk()
+  return keepExamTime(lab, job, () => runProgram('sh', [inside.session, 'end-exam', String(process.pid)]))
+}
+
+/** Begins or continues the exam, or shows its UI. @returns the context to go on with; undefined where the learner leaves */
+const takeTurn = async (
+  context: CliContext,
+  { exam, kind }: ExamState,
+  screenReader: boolean | undefined
+): Promise<CliContext | undefined> => {
+  const record = await readRecord(context.home)
+  if ((await wantedLab(context.home)) === undefined) await up(context, {})
+  if (kind === 'open' || record === undefined || !isExamOpen(record, exam)) {
+    // Keys from the time of waiting must not answer the question.
+    await discardTypedKeys(context.job.signal)
+    return (await stepOfExam(context, false)) ? context : undefined
+  }
+  const opening = { lab: exam.labs[0], drills: exam.labs.length === 0 ? {} : undefined }
+  const end = await showUiOnce(context, { ...opening, beginsWithSetup: false, screenReader })
+  if (typeof end === 'number') return undefined
+  const next = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
+  // The UI can ask for other workspaces, too. This desk opens none of them.
+  if (end.target === 'exam') await discardTypedKeys(next.job.signal).then(() => stepOfExam(next, true))
+  return next
+}
+
+/** `quorate class sit [NODE]`: leads a learner through the exam. With a controller, it opens a further shell while the exam runs. */
+export const sit: CommandHandler<[string | undefined, { readonly screenReader?: boolean }?]> = async (
+  called,
+  node,
+  { screenReader } = {}
+) => {
+  requireExamDesk()
+  const readExam = followDeskExam(called.lab)
+  if (node !== undefined) {
+    if ((await readExam()).state.kind !== 'running') throw callError('exam-none-running', {})
+    return openShell(called, node)
+  }
+  const lock = await acquireUi(called.home.uiLock, called.lab.command)
+  let shown: string | undefined
+  for (let context: CliContext | undefined = called; context !== undefined; ) {
+    const present: CliContext = context
+    const { state, course } = await readExam()
+    if (state.kind === 'open' || state.kind === 'running') {
+      shown = undefined
+      context = await takeTurn(present, state, screenReader).catch(async (error: unknown) => {
+        if (!(error instanceof QuorateError)) throw error
+        // The end of this program would close the screen before the learner has read the error.
+        await askLine(present, `${errorText(present, error)}\n${present.messages.exam.goOn}`)
+        return present
+      })
+      continue
+    }
+    const text = state.kind === 'planned' ? describePlanned(present, course, state.exam) : present.messages.exam.ended
+    if (text !== shown) present.print(wrapText(text, present.columns).join('\n'))
+    shown = text
+    await pause(1000, present.job.signal)
+  }
+  await lock.release()
+  return 0
+}

@@ -1,0 +1,88 @@
+// The desk of an exam keeps the time by itself, so that the end does not depend on the instructor's machine.
+
+import { callError } from '../../common/errors.ts'
+import type { Job } from '../../common/job.ts'
+import { version } from '../../common/version.ts'
+import type { Course } from '../../course/course.ts'
+import { findExam } from '../../course/grading/exam.ts'
+import { loadCourse } from '../../course/load/loader.ts'
+import { pause } from '../../runtime/pause.ts'
+import { wantedLab } from '../host-services/host-services.ts'
+import { down } from '../machines/down.ts'
+import { type LabContext, withLab } from '../machines/session.ts'
+import { attemptsOf } from '../store/attempts.ts'
+import { readBriefing } from '../store/classroom.ts'
+import { removeFile } from '../store/files.ts'
+import { appendJournal, readAllLines } from '../store/journal.ts'
+import { findHolder } from '../store/lock.ts'
+import { readRecord } from '../store/record.ts'
+import { type ExamState, stateOfExam } from '../study/schedule.ts'
+import { startStoppedControllers } from './exam.ts'
+
+/** In milliseconds. The course changes only where the instructor moves the exam, and takes longer to read. */
+const periods = { tick: 500, course: 10_000 } as const
+
+export interface DeskExam {
+  readonly state: ExamState
+  readonly course: Course
+  readonly extraMinutes: number
+  /** Whether the learner, or the clock, has stopped the exam. */
+  readonly isStopped: boolean
+}
+
+/** @returns a function that reads the present state of the desk's exam */
+export const followDeskExam = ({ home, courseFolder }: LabContext): (() => Promise<DeskExam>) => {
+  let loaded: { readonly course: Course; readonly at: number } | undefined
+  return async () => {
+    if (loaded === undefined || Date.now() > loaded.at + periods.course)
+      loaded = { course: await loadCourse(courseFolder, { folder: home.cache, version }), at: Date.now() }
+    const [{ course }, briefing, attempts] = [loaded, await readBriefing(home), attemptsOf(await readAllLines(home))]
+    const exam = findExam(course, briefing.exam)
+    if (exam === undefined) throw callError('exam-not-in-course', { exam: briefing.exam ?? '' })
+    const state = stateOfExam({ course, attempts, briefing }, exam, Date.now())
+    return {
+      state,
+      course,
+      extraMinutes: briefing.extraMinutes,
+      isStopped: attempts.get(exam.id)?.stoppedAt !== undefined
+    }
+  }
+}
+
+/** Opening the lab undoes a drill or an experiment that was cut off, so that its fault is not graded. */
+const switchOff = async (context: LabContext, job: Job): Promise<void> => {
+  await removeFile(context.home.drill)
+  if ((await readRecord(context.home)) === undefined) return
+  await withLab(context, 'to-switch', job, async (lab) => {
+    // `down` notes the services that run only if all controllers answer.
+    if ((await lab.controllers.inspect()).some(({ state }) => state === 'running'))
+      await startStoppedControllers(lab, job).catch(() => undefined)
+    await down(lab, job)
+  })
+}
+
+/**
+ * Ends the exam when its time is over, or when the learner has stopped it. The controllers are switched off then, so no job on
+ * them can work on. After a failure, the service starts this function again.
+ * @param endPrograms ends the learner's UI and shells
+ */
+export const keepExamTime = async (
+  context: LabContext,
+  job: Job,
+  endPrograms: () => Promise<unknown>
+): Promise<never> => {
+  const { home } = context
+  for (const readExam = followDeskExam(context); ; await pause(periods.tick, job.signal)) {
+    const { state, extraMinutes, isStopped } = await readExam()
+    const exam = state.exam.id
+    if (state.kind === 'over') {
+      if (!isStopped) await appendJournal(home, { event: 'exam-stopped', exam, extraMinutes })
+      await endPrograms()
+      await switchOff(context, job)
+      await appendJournal(home, { event: 'exam-ended', exam })
+    }
+    // The instructor may open the seat again before the exam is saved.
+    if (state.kind === 'done' && (await wantedLab(home)) !== undefined && !(await findHolder(home.lock)))
+      await switchOff(context, job)
+  }
+}
