@@ -148,7 +148,7 @@ export class GradingPlace {
     const card = (name: string, network: string) => ({ type: 'nic', name, network, ...cardSpeed })
     const config = { ...asLabHost('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
     const hostDevices = {
-      program: programDevice,
+      program: programDevice(),
       engine: await engineDevice(this.#site),
       eth0: card('eth0', management)
     }

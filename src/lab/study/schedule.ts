@@ -1,5 +1,6 @@
 // Where a learner stands in the calendar of a course: labs that are closed, and exams.
 
+import { isInExamDesk } from '../../common/desk.ts'
 import type { Course } from '../../course/course.ts'
 import { endOfExam, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
@@ -85,7 +86,7 @@ export const examNotice = (
   state: ExamState | undefined,
   { exam: words }: Messages
 ): { readonly key: string; readonly text: string } | undefined => {
-  if (state?.kind === 'over') return { key: 'over', text: words.isOver }
+  if (state?.kind === 'over') return { key: 'over', text: isInExamDesk() ? words.ended : words.isOver }
   if (state?.kind !== 'running' || noticeTimeOf(state.minutesLeft) === undefined) return undefined
   return { key: String(noticeTimeOf(state.minutesLeft)), text: words.warning(state.minutesLeft) }
 }
