@@ -22,7 +22,7 @@ import type { SeatOnSite } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { countCopies } from './servers/placement.ts'
 import { onServer, type Site } from './servers/reach.ts'
-import { fetchedHome, type Learner, type Seat } from './store.ts'
+import { fetchedDesk, fetchedHome, type Learner, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
 import { holdingLab } from './visit.ts'
 import { type ClassWork, machineOf, shellTurn } from './work.ts'
@@ -86,7 +86,7 @@ export class Grader {
       if ((await seat.deskState()) !== 'running') await place.note(learner.seat.id)
       const copyLab = async (): Promise<Copied> => {
         await fetchWork(work, seat, learner)
-        await copyHome(fetchedHome(work.open.home, learner), place.home)
+        await copyHome(fetchedDesk(work.open.home, learner), place.home)
         const workspace = await choose(place.home)
         const saved = workspace === undefined ? undefined : await findStateToCopy(place.home, workspace)
         // A submission has to name a lab. One with only answers names the seat.

@@ -5,6 +5,7 @@ import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { readAttemptOrError } from '../../../class/exam/attempt.ts'
 import { isAtOtherSeat, moveToExamSeat, moveToOwnSeat } from '../../../class/exam/change-seat.ts'
 import { findWantedSeat } from '../../../class/exam/clock.ts'
+import { retryFailed } from '../../../class/exam/retry.ts'
 import { gradingLock } from '../../../class/locks.ts'
 import { type Learner, withClassLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
@@ -12,15 +13,16 @@ import { QuorateError } from '../../../common/errors.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { isExcused } from '../../../grade/gradebook/adjustments.ts'
 import { acquireWhenFree } from '../../../lab/store/lock.ts'
+import { pause } from '../../../runtime/pause.ts'
 import type { CliContext } from '../../context.ts'
-import { eachLearner, siteUpdater, waitingOf } from './common.ts'
+import { eachLearner, loadRules, siteUpdater, waitingOf } from './common.ts'
 
 export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
 }
 
 /** Where learners have to go, by their ids. */
-export type Moves = ReadonlyMap<string, 'exam' | 'own'>
+type Moves = ReadonlyMap<string, 'exam' | 'own'>
 
 /** The learners who are not at the seat where they belong. */
 export const listMoves = async (
@@ -64,20 +66,27 @@ export const moveLearners = (
     const texts = context.messages.class.exam
     await open.change({ exam })
     await removeLeftCopies(work)
-    const [prepare, moves] = [await siteUpdater(context, work), await plan()]
+    const moves = await plan()
+    const { adjustmentsOf } = await loadRules(context, work)
+    const prepare = [...moves.values()].includes('exam') ? await siteUpdater(context, work) : undefined
     const learners = open.record.learners.filter(({ id }) => moves.has(id))
+    const isDeskOnly = work.desksOnly
     return eachLearner(context, work, learners, async (seat, learner) => {
-      const building = { ...(await prepare(seat, learner)), isDeskOnly: work.desksOnly }
-      const isReturning = moves.get(learner.id) === 'own'
-      await (isReturning
-        ? moveToOwnSeat(work, learner, exam, building)
-        : moveToExamSeat(work, learner, exam, building, texts.deskCloses))
-      return isReturning ? texts.restored : texts.ready
+      if (prepare === undefined || moves.get(learner.id) === 'own') {
+        await moveToOwnSeat(work, learner, exam, { adjustments: adjustmentsOf(learner), isDeskOnly })
+        return texts.restored
+      }
+      await moveToExamSeat(work, learner, exam, { ...(await prepare(seat, learner)), isDeskOnly }, texts.deskCloses)
+      return texts.ready
     })
   })
 
 /** Gives all learners their own seats back, and ends the exam. @returns a result for each learner of the class */
-export const endExam = async (context: CliContext, work: ExamWork, exam: string): Promise<readonly Done<string>[]> => {
+export const bringAllBack = async (
+  context: CliContext,
+  work: ExamWork,
+  exam: string
+): Promise<readonly Done<string>[]> => {
   const { open } = work
   const away = async (): Promise<Moves> =>
     new Map(open.record.learners.flatMap((learner) => (isAtOtherSeat(learner, undefined) ? [[learner.id, 'own']] : [])))
@@ -88,5 +97,82 @@ export const endExam = async (context: CliContext, work: ExamWork, exam: string)
   )
 }
 
-export const failedIn = (results: readonly Done<string>[]): readonly Learner[] =>
-  results.flatMap((done) => ('error' in done ? done.learner : []))
+/** Keeps the learners at the seats where they belong, while the clocks go on. */
+export class SeatMover {
+  readonly #move: (plan: () => Promise<Moves>) => Promise<readonly Done<string>[]>
+  readonly #listMoves: () => Promise<Moves>
+  readonly #onError: (error: unknown) => void
+  readonly #onGivenUp: (learners: readonly Learner[]) => void
+  /** The moves that have failed. They are repeated only a few times, and again at the end of the exam. */
+  readonly #failed = new Map<string, 'exam' | 'own'>()
+  readonly #retries: Promise<unknown>[] = []
+  readonly #over = new AbortController()
+  #running: Promise<void> | undefined
+
+  constructor(
+    context: CliContext,
+    work: ExamWork,
+    exam: string,
+    list: () => Promise<Moves>,
+    onError: (error: unknown) => void
+  ) {
+    this.#move = (plan) => moveLearners(context, work, exam, plan)
+    this.#listMoves = list
+    this.#onError = onError
+    this.#onGivenUp = (learners) => {
+      const names = learners.map(({ student }) => student).join(', ')
+      context.remark(context.paint('bad', context.messages.class.exam.notReady({ names, exam })))
+    }
+  }
+
+  get isBusy(): boolean {
+    return this.#running !== undefined
+  }
+
+  /** Begins the moves that are due, and does not wait for them. @param onDone is called after these moves */
+  begin(onDone: () => void = () => undefined): void {
+    this.#running = this.#moveOnce((id, seat) => this.#failed.get(id) !== seat)
+      .then((failed) => {
+        this.#retries.push(this.#retry(failed).catch(this.#onError))
+        onDone()
+      }, this.#onError)
+      .finally(() => {
+        this.#running = undefined
+      })
+  }
+
+  async beginIfDue(): Promise<void> {
+    if (!this.isBusy && [...(await this.#listMoves())].some(([id, seat]) => this.#failed.get(id) !== seat)) this.begin()
+  }
+
+  /** Waits for the moves that have begun, and repeats no more. */
+  async settle(): Promise<void> {
+    this.#over.abort()
+    await this.#running
+    await Promise.all(this.#retries)
+  }
+
+  /** @returns the learners whose move has failed */
+  async #moveOnce(isChosen: (id: string, seat: 'exam' | 'own') => boolean): Promise<readonly Learner[]> {
+    let moves: Moves = new Map()
+    const results = await this.#move(async () => {
+      moves = new Map([...(await this.#listMoves())].filter(([id, seat]) => isChosen(id, seat)))
+      return moves
+    })
+    const failed = results.flatMap((done) => ('error' in done ? done.learner : []))
+    for (const [id, seat] of moves) {
+      if (failed.some((learner) => learner.id === id)) this.#failed.set(id, seat)
+      else this.#failed.delete(id)
+    }
+    return failed
+  }
+
+  async #retry(failed: readonly Learner[]): Promise<void> {
+    const left = await retryFailed(
+      failed,
+      (learners) => this.#moveOnce((id) => learners.some((learner) => learner.id === id)),
+      (milliseconds) => pause(milliseconds, this.#over.signal)
+    )
+    if (left.length > 0) this.#onGivenUp(left)
+  }
+}

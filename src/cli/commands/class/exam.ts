@@ -3,7 +3,6 @@ import { largestExam, requireRoomForExam } from '../../../class/disks.ts'
 import { errorOfAttempt, readAttemptOrError } from '../../../class/exam/attempt.ts'
 import { DeskService } from '../../../class/exam/desk-service.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
-import { retryFailed } from '../../../class/exam/retry.ts'
 import { seatsOnServers } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
 import type { Learner } from '../../../class/store.ts'
@@ -20,7 +19,7 @@ import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { conclude, errorText, loadRules, lookingAtClass, numberOf, requireExam } from './common.ts'
 import { ExamLog } from './exam-log.ts'
-import { type ExamWork, endExam, failedIn, listMoves, type Moves, moveLearners } from './exam-seats.ts'
+import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.ts'
 
 /** In milliseconds. The adjustments are read for each tick of the clocks, class and course less often. */
 const periods = { tick: 1000, reload: 5000 } as const
@@ -47,36 +46,11 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     stripControl(explained(error, context.home.folder).render(context.messages).message)
   const seats = seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
   const proctor = new Proctor(seats, log.event)
-  const over = new AbortController()
   let [course, exam, loadedAt] = [firstCourse, first, Date.now()]
-  /** The moves that have failed. They are repeated beside the others, and at the end of the exam. */
-  const failedMoves = new Map<string, 'exam' | 'own'>()
-  const retries: Promise<unknown>[] = []
+  const listDueMoves = () => listMoves(work, exam, desks.adjustmentsOf)
+  const mover = new SeatMover(context, work, first.id, listDueMoves, (error) => log.error(undefined, error))
 
-  const plan = async (isWanted: (id: string, seat: 'exam' | 'own') => boolean): Promise<Moves> =>
-    new Map([...(await listMoves(work, exam, desks.adjustmentsOf))].filter(([id, seat]) => isWanted(id, seat)))
-  const planNewMoves = (): Promise<Moves> => plan((id, seat) => failedMoves.get(id) !== seat)
-
-  const retry = async (failed: readonly Learner[]): Promise<void> => {
-    const again = async (left: readonly Learner[]): Promise<readonly Learner[]> =>
-      failedIn(await moveLearners(context, work, first.id, () => plan((id) => left.some((one) => one.id === id))))
-    const left = await retryFailed(failed, again, (milliseconds) => pause(milliseconds, over.signal))
-    const names = left.map(({ student }) => student).join(', ')
-    if (left.length > 0) context.remark(context.paint('bad', texts.notReady({ names, exam: first.id })))
-  }
-
-  const move = async (): Promise<void> => {
-    let moves: Moves = new Map()
-    const results = await moveLearners(context, work, first.id, async () => {
-      moves = await planNewMoves()
-      return moves
-    })
-    for (const { id } of failedIn(results)) failedMoves.set(id, moves.get(id) ?? 'exam')
-    retries.push(retry(failedIn(results)).catch((error: unknown) => log.error(undefined, error)))
-  }
-
-  const start = async (): Promise<void> => {
-    await move()
+  const announce = (): void => {
     const [isOpen, closes] = [Date.now() < Date.parse(first.closes), log.date(first.closes)]
     context.remark(isOpen ? texts.watching({ opens: log.date(first.opens), closes }) : texts.closed(closes))
   }
@@ -100,26 +74,16 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     return proctor.tick({ exam, learners: open.record.learners, extraMinutesOf, hasWrongEntries: problems.length > 0 })
   }
 
-  // The moves run beside the clocks, which must not wait for a server that is slow.
-  let moving: Promise<void> | undefined
-  const beginMoving = (step: () => Promise<void>): void => {
-    moving = step()
-      .catch((error: unknown) => log.error(undefined, error))
-      .then(() => {
-        moving = undefined
-      })
-  }
   try {
     await tick()
-    beginMoving(start)
-    while (!(await tick()) || moving !== undefined) {
-      if (moving === undefined && (await planNewMoves()).size > 0) beginMoving(move)
+    mover.begin(announce)
+    while (!(await tick()) || mover.isBusy) {
+      await mover.beginIfDue()
       await pause(periods.tick, context.job.signal)
     }
   } finally {
     if (context.job.signal.aborted) context.remark(texts.interrupted(first.id))
-    over.abort()
-    await Promise.all([moving, ...retries, proctor.settle()])
+    await Promise.all([mover.settle(), proctor.settle()])
     await desks.settle()
     room.close()
   }
@@ -150,7 +114,7 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
     try {
       const examWork = { ...work, desksOnly: options.desksOnly }
       await watch(context, examWork, course, exam)
-      const results = await withUnsaved(context, id, await endExam(context, examWork, id))
+      const results = await withUnsaved(context, id, await bringAllBack(context, examWork, id))
       const next = context.messages.class.exam.next(id)
       if (results.some((done) => 'error' in done)) context.remark(next)
       return conclude(context, results, next)
