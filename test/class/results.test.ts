@@ -93,7 +93,8 @@ describe("a damaged record of a learner's exam", () => {
     await open.change({ exam: 'exam-2' })
     expect(await listDamagedAttempts(home, learner)).toMatchObject([{ exam: 'exam-1' }])
     expect(await listClassAttempts(home, learner)).toEqual([])
-    expect((await buildBriefing(open, learner, [])).exam).toBe('exam-2')
+    const atExam = { ...learner, seat: { ...learner.seat, exam: 'exam-2' } }
+    expect((await buildBriefing(open, atExam, [])).exam).toBe('exam-2')
   })
 })
 

@@ -10,7 +10,7 @@ const visitFrom = (folder: string) => {
   onTestFinished(() => void vi.useRealTimers())
   const visiting = {
     seat: { run: async () => '' },
-    learner: { id: 'ada' },
+    learner: { id: 'ada', seat: {} },
     context: { home: homeOf({ QUORATE_HOME: folder }) },
     announcement: 'Your instructor is here.'
   }

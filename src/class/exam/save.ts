@@ -67,9 +67,10 @@ const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean
 const deskTime = 90
 
 /** Waits until the desk has switched the controllers off. A desk that is broken does not hold up the saving. */
-export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt): Promise<unknown> => {
+export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: number): Promise<unknown> => {
+  const seconds = Math.max(5, deskTime - Math.max(0, Math.round((Date.now() - endsAt) / 1000)))
   const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${sittingOf(attempt)} ]`
-  return succeeds(() => seat.run(`until ${hasEnded}; do sleep 0.3; done`, { seconds: deskTime }), 1)
+  return succeeds(() => seat.run(`until ${hasEnded}; do sleep 0.3; done`, { seconds }), 1)
 }
 
 /** Cuts the power of controllers that still run, keeps the files of the desk, and dates the end of the exam. */

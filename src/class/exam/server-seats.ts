@@ -44,7 +44,7 @@ export const seatsOnServers = (
     await atSeat(work, learner.seat, async (seat) => {
       const sitting = { work, seat, learner, exam }
       const stop = async (): Promise<ClassAttempt | undefined> => {
-        await waitForDesk(seat, found)
+        await waitForDesk(seat, found, dueAt() ?? 0)
         const endsAt = dueAt()
         return endsAt === undefined ? undefined : stopAttempt(sitting, found, endsAt)
       }
