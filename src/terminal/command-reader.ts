@@ -75,6 +75,8 @@ export class CommandReader {
   #typed: TypedBlock | undefined
   /** The block that has stopped last. The learner may take it from the history, and correct it. */
   #stopped: TypedBlock | undefined
+  /** The blocks that have run, by their lines in the history. The learner may repeat each of them with the arrow keys. */
+  readonly #inHistory = new Map<string, TypedBlock>()
   #running: Running | undefined
 
   constructor(onSeen: (command: SeenCommand) => void) {
@@ -125,7 +127,8 @@ export class CommandReader {
   #begin(hasBegun: boolean): void {
     const text = this.#entered
     const typed = this.#typed ?? (opening.test(text) ? this.#stopped : undefined)
-    const block = typed !== undefined && isSameBlock(text, typed) ? typed : undefined
+    const block = typed !== undefined && isSameBlock(text, typed) ? typed : this.#inHistory.get(text)
+    if (block !== undefined && text !== '') this.#inHistory.set(text, block)
     this.#running = { text, hasBegun, ...(block && { block }) }
     this.#typed = undefined
     if (block !== undefined && hasBegun) this.#onSeen({ text, block })

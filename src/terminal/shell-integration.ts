@@ -18,6 +18,8 @@ const markCommand = 'quorate_mark E "$(HISTTIMEFORMAT= history 1)"'
 export const shellEnvironment = (stopped: string): Readonly<Record<string, string>> => ({
   PROMPT_COMMAND: [
     'quorate_status=$?',
+    // The controllers' `.bashrc` keeps a repeated command out of the history, and the marks take each command from there.
+    'HISTCONTROL= HISTIGNORE=',
     mark,
     // A command with a syntax error never begins.
     markCommand,

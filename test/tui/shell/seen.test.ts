@@ -1,15 +1,24 @@
-import { describe, expect, it, vi } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { recipeFolder } from '../../../src/engine/image/recipe.ts'
 import { CommandReader, type SeenCommand } from '../../../src/terminal/command-reader.ts'
+import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
 import { openLocalShell, shows, textOf, type } from './pty.ts'
 
 const block = { lab: 'ntp', id: 'first' }
 
+/** The start-up file of the controllers decides what bash keeps in its history. */
+const command = ['bash', '--rcfile', join(recipeFolder, 'rootfs/root/.bashrc')] as const
+const environment = { ...shellEnvironment('Stopped at:'), HISTFILE: '/dev/null' }
+
 const atPrompt = async (rows = 24) => {
-  const { shell, seen } = openLocalShell({ size: { columns: 80, rows } })
+  const { shell, seen } = openLocalShell({ size: { columns: 80, rows }, command, environment })
   await vi.waitFor(() => expect(shell.takesLines).toBe(true), { timeout: 10_000 })
   /** All that was seen before one more command, which shows that nothing else is to come. */
   const listSeen = async (): Promise<readonly SeenCommand[]> => {
-    await shows(shell, /(?:^|\n)\$$/)
+    await shows(shell, /:\S+[$#]$/)
     type(shell, ': end\r')
     await vi.waitFor(() => expect(seen.at(-1)?.text).toBe(': end'), { timeout: 10_000 })
     return seen.splice(0).slice(0, -1)
@@ -24,14 +33,38 @@ describe('what is seen of a command in bash', () => {
     type(shell, '\r')
     expect(await listSeen()).toMatchObject([
       { block },
-      { block, failure: { command: 'ls /absent', output: expect.stringContaining('No such file') } }
+      { block, failure: { command: 'ls --color=auto /absent', output: expect.stringContaining('No such file') } }
     ])
     expect(textOf(shell)).not.toContain('633')
+  })
+
+  it('is the success of a failed block that is repeated with Up and Enter', async () => {
+    const { shell, listSeen } = await atPrompt()
+    const folder = mkdtempSync(join(tmpdir(), 'quorate-seen-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const text = `cat ${folder}/ready`
+    shell.typeBlock(text, false, block)
+    type(shell, '\r')
+    await shows(shell, /cat: [\s\S]*[$#]$/)
+    writeFileSync(join(folder, 'ready'), 'it is there\n')
+    type(shell, '\u001b[A\r')
+    await shows(shell, 'it is there')
+    const seen = await listSeen()
+    expect(seen.at(-2)).toMatchObject({ block, failure: { command: text } })
+    expect(seen.at(-1)).toEqual({ text: expect.stringContaining(text), block: expect.objectContaining(block) })
+  })
+
+  it('is also a command that begins with a space', async () => {
+    const { shell, listSeen } = await atPrompt()
+    type(shell, ' ls /absent\r')
+    await shows(shell, 'ls: ')
+    expect(await listSeen()).toMatchObject([{ failure: { command: 'ls /absent' } }])
   })
 
   it('has only the last state of a line of progress, which apt ends with two carriage returns', async () => {
     const { shell, listSeen } = await atPrompt()
     type(shell, "printf '\\rRead 0%%\\r\\rRead 50%%\\r\\rRead done\\r\\nE: no\\n'; false\r")
+    await shows(shell, /^E: no\n/m)
     expect((await listSeen()).at(-1)?.failure?.output.trim()).toBe('Read done\nE: no')
   })
 
@@ -40,7 +73,10 @@ describe('what is seen of a command in bash', () => {
     for (const text of ['ls /absent', `cat >/dev/null <<'END'\n${'word\n'.repeat(9)}END\nls /absent`]) {
       shell.typeBlock(text, false, block)
       type(shell, '\r')
-      expect((await listSeen()).at(-1)).toMatchObject({ block, failure: { command: 'ls /absent' } })
+      expect((await listSeen()).at(-1)).toMatchObject({
+        block,
+        failure: { command: expect.stringMatching(/^ls .*absent$/) }
+      })
     }
   })
 
