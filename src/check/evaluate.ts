@@ -2,7 +2,7 @@ import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import type { Expectation, Matcher } from '../course/schema/matcher.ts'
 import { fillExpectation, type Values } from '../course/variables.ts'
-import type { EvidenceSource, FactValue, UnknownReason } from '../probe/probe.ts'
+import type { EvidenceSource, FactValue, TooLarge, UnknownReason } from '../probe/probe.ts'
 import { describeFact, type FillIn, type NodeFacts, type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
 import { comparisonOf, meets } from './matcher.ts'
 import type { Outcome } from './outcome.ts'
@@ -34,6 +34,7 @@ export type FactState =
   | { readonly kind: 'value'; readonly value: FactValue }
   | { readonly kind: 'absent' }
   | { readonly kind: 'unknown'; readonly reason: UnknownReason }
+  | TooLarge
 
 /** One fact of a check, judged on one controller. */
 export interface FactJudgement {

@@ -38,7 +38,10 @@ export const factFormatter = ({ check }: Messages, locale: Locale, values?: Valu
   }
   const state = (fact: string, seen: FactState): string => {
     if (seen.kind === 'value') return value(fact, seen.value)
-    return seen.kind === 'absent' ? check.absent : check.unknown[seen.reason]
+    if (seen.kind === 'absent') return check.absent
+    return seen.reason === 'too-large'
+      ? check.tooLarge({ file: oneLine(seen.file, maxValueLength), kilobytes: Math.floor(seen.bytes / 1000) })
+      : check.unknown[seen.reason]
   }
   const matcher = (fact: string, wanted: Matcher): string => {
     const words = check.matchers

@@ -4,7 +4,7 @@ import { type Finding, listPresent } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology } from '../common/topology.ts'
 import type { Values } from '../course/variables.ts'
-import type { ConfigurationFile, RawSetup } from '../probe/setup/setup.ts'
+import { type ConfigurationFile, isCutOff, type RawSetup } from '../probe/setup/setup.ts'
 import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
 import { separateAdditions } from './additions.ts'
@@ -18,7 +18,7 @@ import { describeSymptoms, hasCause, isConfirmed, withFacts } from './relevance.
 import { isOfRightController } from './right-controller.ts'
 import { fromRightSetups, type RightSetups } from './right-setups.ts'
 import { findFileProblems, findUnitErrors } from './services.ts'
-import type { Setting } from './settings.ts'
+import { type Setting, scopeOf } from './settings.ts'
 import { subjectOf } from './subject.ts'
 
 /** One controller's setup, in the forms that the finders read. */
@@ -141,13 +141,27 @@ const finders: readonly Finder[] = [
   findLinesInEffect
 ]
 
+/** Nobody knows what the end of a file has that was cut off. So a line is neither missing there, nor found only elsewhere. */
+const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] => {
+  const isCutOn = (node: NodeName): boolean =>
+    setups[node].files.some((file) => isCutOff(file) && scopeOf(file.path) === scopeOf(found.place))
+  if (found.source === 'others' && nodeNames.some((node) => !found.nodes.includes(node) && isCutOn(node))) return []
+  if (!found.nodes.some(isCutOn) || !found.lines.some(({ isMissing }) => isMissing)) return [found]
+  const lines = found.lines.filter(({ isMissing }) => !isMissing)
+  return lines.length === 0 ? [] : [{ ...found, lines, omitted: 0 }]
+}
+
 export const findEvidence = (check: CheckResult, search: Search): readonly Finding[] => {
   const findings = [...(check.findings ?? [])]
   // A submission brings the differences that the learner has seen.
   const given = new Set(findings.map(keyOf))
   for (const find of finders)
     for (const node of new Set([...search.link.nodes, ...nodeNames]))
-      findings.push(...find(node, { ...check, findings }, search).filter((found) => !given.has(keyOf(found))))
+      findings.push(
+        ...find(node, { ...check, findings }, search).flatMap((found) =>
+          given.has(keyOf(found)) ? [] : withoutGuesses(found, search)
+        )
+      )
   return findings.map((found) => {
     const { files, description } = search.setups[found.nodes[0] ?? nodeNames[0]]
     const lines = found.lines.map(locatorFor(found.place, files))

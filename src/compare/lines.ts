@@ -5,7 +5,7 @@ import { unseen, withUnseen as visible } from '../text/unseen.ts'
 /** Comments, and the lines in which Pacemaker's database counts changes and clean-ups. */
 const isComment = (line: string): boolean =>
   /^[ \t]*(?:[#;]|\/\/|<!--|<cib |<nvpair [^>]*"last-lrm-refresh")/.test(line)
-const hasMeaning = (line: string): boolean => !/^[ \t\r]*$/.test(line) && !isComment(line)
+const hasMeaning = (line: string): boolean => !/^(?:[ \t\r]*|\(…\))$/.test(line) && !isComment(line)
 const indentOf = (line: string): number => /^[ \t]*/.exec(line)?.[0].length ?? 0
 
 /** A line of a configuration file, with the section (`[mysqld]`) and the heading (`listen galera:`) that it stands under. */

@@ -13,7 +13,7 @@ export interface Setting extends Line {
   readonly scope: string
 }
 
-const scopeOf = (path: string): string =>
+export const scopeOf = (path: string): string =>
   /^\/etc\/(?!default\/|systemd\/)[^/]+(?=\/)/.exec(path)?.[0] ?? (dirname(path).endsWith('.d') ? dirname(path) : path)
 
 /** On a slow machine, solutions write longer time limits for database clients. */

@@ -33,6 +33,19 @@ export type Facts<T> =
     }
   /** The controller did not answer, or the parser did not understand the answer. Never counts as a pass. */
   | { readonly kind: 'unknown'; readonly reason: UnknownReason }
+  | TooLarge
+
+/** The most bytes of a configuration file that a section reads. */
+export interface FileLimit {
+  readonly file: string
+  readonly bytes: number
+}
+
+/** A file has reached its limit, so its end was not read. */
+export interface TooLarge extends FileLimit {
+  readonly kind: 'unknown'
+  readonly reason: 'too-large'
+}
 
 /** Why facts are unknown. The texts are in the catalogues (`check.unknown`). */
 export const unknownReasons = [
@@ -78,8 +91,10 @@ export interface ProbeSection {
   readonly uses?: keyof typeof sharedCommands
   /** It may wait for the network, so it runs at the same time as other such sections. */
   readonly waits?: true
-  /** A function of `src/secrets`, for output that may have passwords. */
+  /** A function of `src/secrets`, for the format of the output. The default is `maskLogins`. */
   readonly mask?: (output: string) => string
+  /** For a command that cuts a file off. With `head -v`, the limit holds for each file that the output names. */
+  readonly limit?: FileLimit
   /** Shortens the command's output for people. It may only leave text out. */
   readonly excerpt?: (output: string) => string
   /**

@@ -1,6 +1,15 @@
+import { maskLogins } from '../secrets/redact.ts'
 import type { ProbeContext } from './context.ts'
 import { joinOutput, mapSteps, removeMarks, splitOutput, splitSteps } from './output.ts'
-import { type EvidenceSource, notRun, resolveStep, type SectionOutput, timedOut, type UnknownReason } from './probe.ts'
+import {
+  type EvidenceSource,
+  notRun,
+  type ProbeSection,
+  resolveStep,
+  type SectionOutput,
+  timedOut,
+  type UnknownReason
+} from './probe.ts'
 import {
   type NamedSection,
   type NodeFacts,
@@ -46,14 +55,31 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
   )
 }
 
+/** The exit code that `maskOutput` gives to a section whose file was cut off. The output is then the path of that file. */
+const cutOff = 125
+
+const findCutFile = ({ limit }: ProbeSection, { output }: SectionOutput): string | undefined => {
+  if (limit === undefined) return undefined
+  const [unnamed = '', ...named] = (splitSteps(output).command?.output ?? '').split(/(?:^|\n)==> (\/.*) <==\n/)
+  const parts = [limit.file, unnamed, ...named]
+  return parts.find((_, index) => index % 2 === 0 && Buffer.byteLength(parts[index + 1] ?? '') >= limit.bytes)
+}
+
+/** The mask removes comments, so only the output before it shows that a file was cut off. */
+const maskSection = (section: ProbeSection, printed: SectionOutput): SectionOutput => {
+  const cutFile = findCutFile(section, printed)
+  return cutFile === undefined
+    ? { ...printed, output: mapSteps(printed.output, section.mask ?? maskLogins) }
+    : { output: cutFile, exitCode: cutOff }
+}
+
 /** Applies the `mask` of each section to the output of a script. It comes before parsing, recording and submitting. */
 export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string): string => {
   const { sections, exitCode } = splitOutput(output, nonce)
   const masked = sent.flatMap((one) => {
     const name = nameOfSection(one)
     const printed = sections.get(name)
-    const { mask = String } = one.section
-    return printed === undefined ? [] : [[name, { ...printed, output: mapSteps(printed.output, mask) }] as const]
+    return printed === undefined ? [] : [[name, maskSection(one.section, printed)] as const]
   })
   return joinOutput({ sections: new Map(masked), exitCode }, nonce)
 }
@@ -78,6 +104,11 @@ interface SentSection extends NamedSection {
 
 const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   const own = asked.flatMap((one) => (one.printed === undefined ? [] : [{ ...one, printed: one.printed }]))
+  const cut = own.find(({ section, printed }) => section.limit !== undefined && printed.exitCode === cutOff)
+  if (cut?.section.limit !== undefined) {
+    const limit = { ...cut.section.limit, file: cut.printed.output }
+    return { facts: { kind: 'unknown', reason: 'too-large', ...limit }, evidence: {} }
+  }
   const evidence = Object.fromEntries(
     own.flatMap((one) => {
       const found = findEvidence(one, one.printed)

@@ -2,30 +2,20 @@
 // Where any option may be a password, perhaps a misspelt one, only the values of known options stay.
 
 import { hash } from 'node:crypto'
+import { dropComments, maskAnyText, maskLogins } from './redact.ts'
 
 type Mask = (text: string) => string
 
 /** Enough to compare a secret between controllers. */
 const fingerprint = (secret: string, digits: number): string => hash('sha256', `quorate ${secret}`).slice(0, digits)
 
-/** `scheme://user:secret@host,user:secret@host?password=secret`. A password may have a slash or an at sign. */
-const maskUrls: Mask = (text) =>
-  text.replace(/(\/\/|,)([^:,@\n]{0,200}):[^,\n]{0,500}@/g, '$1$2:***@').replace(/(password=)[^&\s]*/g, '$1***')
-
-/** In a log, an address ends at a space. */
-export const maskLog: Mask = (text) => text.replace(/(\/\/[^:/@\s]{0,200}):\S{0,500}@/g, '$1:***@')
-
-/** A file of oslo.config whose invalid lines are shown word for word. An empty secret stays empty. */
-export const maskOsloSecrets: Mask = (text) =>
-  maskUrls(text).replace(
-    /^([ \t]*\w{0,80}(?:password|secret|secret_key)[ \t]*[=:][ \t]*)(?!["']{2}\s*$)\S.*/gm,
-    '$1***'
-  )
-
-const maskOsloValue = (line: string): string =>
-  /[=:]/.test(line)
-    ? line.replace(/(?<=.)[=:].*/, '= ***').replace(/^[=:].*/, '= ***')
-    : line.replace(/(?<=\S)[ \t].*/, ' ***')
+/** A line without a known option. Only its name stays, and that it has a value. */
+const maskOsloValue = (line: string): string => {
+  const { name = '', rest = '' } =
+    /^(?<name>\s*(?:[\w.-]*(?=\s*[=:])|\[.*\]|[a-z_]*\b))(?<rest>.*)/.exec(line)?.groups ?? {}
+  if (/^\s*(?:[=:]\s*(?:""|'')?)?$/.test(rest)) return line
+  return `${name}${/[=:]/.test(rest) ? ' = ' : name.trim() && ' '}***`
+}
 
 /**
  * Files of oslo.config, as `head -v` prints them. Comments become `#`, and every line keeps its number. A URL that continues
@@ -33,35 +23,51 @@ const maskOsloValue = (line: string): string =>
  * @param known a pattern for the names of the options that keep their values
  */
 export const maskOsloFiles = (known: string): Mask => {
-  const isKept = new RegExp(`^(?:==> |\\[|(?:${known})[ \\t]*[=:])`)
+  const isKept = new RegExp(`^(?:==> |\\s*(?:\\[|(?:${known})\\b))`)
   return (text) => {
     const lines: string[] = []
-    let open: number | undefined
+    /** The line whose value may go on, and whether that value is shown. */
+    let open: { readonly at: number; readonly isShown: boolean } | undefined
     for (const line of text.split('\n').map((one) => one.slice(0, 2000).trimEnd())) {
-      const isContinued = open !== undefined && /^[ \t]/.test(line) && !/^\s+\w+\s*=/.test(line)
-      if (!/^[ \t]/.test(line)) open = isKept.test(line) ? lines.length : undefined
-      if (isContinued && open !== undefined && lines[open]?.includes('://')) {
-        lines[open] += line.trimStart()
+      const isComment = /^\s*[#;]/.test(line)
+      if (!/^[ \t]/.test(line))
+        open = line === '' || isComment ? undefined : { at: lines.length, isShown: isKept.test(line) }
+      if (isComment) lines.push(line.replace(/[#;].*/, '#'))
+      else if (open === undefined || !/^[ \t]+(?!\w+\s*=)\S/.test(line))
+        lines.push(isKept.test(line) ? line : maskOsloValue(line))
+      else if (open.isShown && lines[open.at]?.includes('://')) {
+        lines[open.at] += line.trimStart()
         lines.push('#')
-      } else lines.push(isContinued || isKept.test(line) ? line : /^[#;]/.test(line) ? '#' : maskOsloValue(line))
+      } else lines.push(open.isShown ? line : line.replace(/\S.*/, '***'))
     }
     // Without a scheme nothing tells the password from the rest.
-    const maskLogin = (line: string): string =>
-      line.includes('://') ? maskUrls(line) : line.replace(/[=:].*@/, '= ***@')
-    return lines.map((line) => (/^(?:\s|\w*(?:url|connection))/.test(line) ? maskLogin(line) : line)).join('\n')
+    const maskLogin = (line: string): string => (line.includes('://') ? line : line.replace(/[=:].*@/, '= ***@'))
+    return dropComments(maskLogins(lines.map(maskLogin).join('\n')), '(?<=\\s)[#;]')
   }
 }
 
-export const maskHaproxy: Mask = (text) =>
-  text.replace(/^([ \t]*stats[ \t]+auth[ \t]+[^:\s]*:).*/gm, '$1***').replace(/(password[ \t]+).*/g, '$1***')
+/** The error of oslo.config's parser quotes the invalid line. */
+export const maskOsloError: Mask = (text) => text.replace(/(?<=: ['"]).*(?=['"]$)/gm, maskOsloValue)
 
-export const maskCorosync: Mask = (text) => text.replace(/^([ \t]*key:).*/gm, '$1 (not shown)')
+/** A file in which `#` begins a comment anywhere. */
+export const maskSettings: Mask = (text) => dropComments(maskAnyText(text), '#')
+
+/** `cookie` is also a keyword of HAProxy, and its parser needs that line. */
+export const maskHaproxy: Mask = (text) =>
+  dropComments(
+    text.replace(/.+/g, (line) => (/^\s*(?:cookie|server|default-server)\s/.test(line) ? line : maskAnyText(line))),
+    '#'
+  )
+
+export const maskCorosync: Mask = (text) =>
+  dropComments(maskLogins(text).replace(/^([ \t]*key:).*/gm, '$1 (not shown)'))
 
 /** Adds a line with a fingerprint for each password. keepalived uses only the first eight characters of one. */
 export const maskKeepalived: Mask = (text) => {
   const passwords = [...text.matchAll(/^[^#!\n]{0,200}auth_pass[ \t]+"?([^"\s}]{1,8})/gm)].slice(0, 20)
   const added = passwords.map(([, password = '']) => `\nauth ${fingerprint(password, 12)}\n`)
-  return text.replace(/(auth_pass[ \t]+)[^\s}]+/g, '$1***') + added.join('')
+  const masked = text.replace(/(auth_pass[ \t]+)(?:"[^"\n]*"|[^\s}]+)/g, '$1***')
+  return dropComments(maskLogins(masked), '(?<!\\S)[#!]') + added.join('')
 }
 
 /**

@@ -1,112 +1,137 @@
-// Masks the secrets in text of any format that is shown or stored: configuration files, logs and typed commands.
+// Masks the secrets in text of any format that is shown: configuration files, logs and the output of commands.
 
 /** The variables of the course, and the learner's values for them. */
-type Variables = Readonly<Record<string, { readonly kind: string }>>
-type Values = Readonly<Record<string, string | number>>
+export type Variables = Readonly<Record<string, { readonly kind: string }>>
+export type Values = Readonly<Record<string, string | number>>
 
-const redacted = '***'
+export const redacted = '***'
+
+export const listPasswordNames = (variables: Variables, values: Values): readonly string[] =>
+  Object.keys(values).filter((name) => name === 'bmcPassword' || variables[name]?.kind === 'password')
+
+/** The learner's own passwords become the names of their variables, so that an instructor sees that the right one is used. */
+export const nameOwnPasswords = (text: string, variables: Variables, values: Values): string =>
+  listPasswordNames(variables, values).reduce(
+    (left, name) => left.replaceAll(String(values[name]), `{{${name}}}`),
+    text
+  )
+
+/**
+ * Leaves only the mark of each comment, so that all lines keep their numbers.
+ * @param begins a pattern for the mark that begins a comment behind other text
+ */
+export const dropComments = (text: string, begins = '(?<=\\s)#(?!\\{)|;(?<= = .{1,200}\\s;)'): string =>
+  text
+    .replace(/<!--[\s\S]*?(?:-->|$)|(?<!\S)\/\*\s[\s\S]*?(?:\*\/|$)/g, (comment) => comment.replace(/[^\n]+/g, ''))
+    .replace(/^(?!#!\/)([ \t]*(?:#|;|\/\/|%(?=[% ])|!(?= ))).*/gm, '$1')
+    .replace(
+      new RegExp(`"[^"\\n]{0,500}"|(?<!\\w)'[^'\\n]{0,500}'|\\\\.|(${begins}).+`, 'g'),
+      (whole, mark?: string) => (mark === undefined ? whole : `${mark} …`)
+    )
+
+/** The part of a URL behind its scheme. After a user's name it may have spaces and quotes, because a password may have them. */
+const afterScheme = /(?<=:\/\/)(?:[^\s:/@"]{0,80}:(?!\d{1,5}(?:[\s/,"']|$))[^@\n]{0,200}@)?(?:, |[^\s"]){0,2000}/gm
+
+const server = /^ ?(?:controller|localhost|\[|\$|\d+\.\d+\.|[\w.-]+:(?:\d{1,5}(?:[/?')]|\W?$)|\$|\{\{))/
+
+/** A password may have any character. So of each entry in a list of servers, only the user and the server stay. */
+const maskServers = (list: string): string => {
+  const entries = list.split(',')
+  const lastLogin = entries.findLastIndex((entry) => entry.includes('@'))
+  let isInPassword = false
+  return entries
+    .map((entry, index) => {
+      const end = entry.includes('@') ? entry.lastIndexOf('@') : entry.length
+      const start = isInPassword ? 0 : entry.slice(0, end).indexOf(':') + 1
+      const isServer = end === entry.length && (index > Math.max(0, lastLogin) || (!isInPassword && server.test(entry)))
+      if (isServer || (start === 0 && !isInPassword)) return entry
+      isInPassword = end === entry.length
+      return /^(?:\{\{\w+\}\}|)$/.test(entry.slice(start, end))
+        ? entry
+        : `${entry.slice(0, start)}${redacted}${entry.slice(end)}`
+    })
+    .join(',')
+}
+
+/** `scheme://user:secret@host,user:secret@host` */
+export const maskUrls = (text: string): string => text.replace(afterScheme, maskServers)
 
 /** A name with one of these words may be that of a secret. */
-const secretWord = '(?:pass|secret|cookie|token|credential|auth_key|authkey|private)'
+const secretWord =
+  '(?:pas+w|pass|pwd|secret|cookie|token|credential|private|auth_?key|authorization|(?:pw|(?<![a-z])keys?)(?= *=))'
 
 /** A name that is that of a secret whatever its value, unlike Corosync's `token` or `token_cache_time`. */
-const secretName = '(?:pass(?:word|wd|phrase)|secret(?:[_-]?key)?|(?<!by|proxy_)pass|cookie|[_-]token|auth_?key)'
+const secretName =
+  '(?:pas+(?:wo?r?d|phrase)|pwd?|secret(?:[_-]?key)?|(?<!by|proxy_)pass|cookie|[_-]token|auth_?key|authorization)'
 
-const endsInSecretName = new RegExp(`${secretName}["']?[ \\t]*[=:]?[ \\t]*$`, 'i')
-
-/** One word, or a text in quotes. */
-const word = `"[^"\\n]*"|'[^'\\n]*'|[^\\s"']\\S*`
+const endsInSecretName = new RegExp(`${secretName}["']?[ \\t]*[=:]?[ \\t]*["']?$`, 'i')
 
 // Each pattern has two groups: the text before a secret, and the secret.
 
 /** `password = x`, `"password": "x"` */
-const keyed = new RegExp(`^([^=:\\n]{0,80}${secretWord}[\\w.-]*["']?[ \\t]*[=:][ \\t]*)(\\S[^\\n]*)$`, 'gim')
+const keyed = new RegExp(`^([^=:\\n]{0,80}${secretWord}[\\w.-]{0,80}["']?[ \\t]*[=:][ \\t]*)(\\S.*)$`, 'gim')
 
 /** `auth_pass x`, `user admin password x`. `[hash 1a2b]` is how Quorate shows a key. */
-const spaced = new RegExp(`^([^=:\\n]{0,80}?${secretName}[ \\t]+)(?![=:]|\\[hash \\w{4}\\])(${word})`, 'gim')
+const spaced = new RegExp(`^([^=:\\n]{0,80}?${secretName}[ \\t]+)(?![=:]|\\[hash \\w{4}\\])(\\S.*)`, 'gim')
 
 /** `name="password" value="x"`, as in Pacemaker's configuration. */
 const attribute = new RegExp(`(name="[^"\\n]{0,80}${secretWord}[^"\\n]{0,80}"[^>\\n]{0,80}? value=")([^"\\n]*)`, 'gi')
 
-/** `scheme://user:secret@host,user:secret@host` */
-const address = /((?::\/\/|, ?)[^\s:@/,]{1,80}:)([^\s@/]{1,200})(?=@)/g
-
 /** `wsrep_sst_auth = user:secret`, `stats auth user:secret` */
-const login = /((?:sst[_-]|stats[ \t]+)auth[ \t="']{1,20}[^\s:]{1,80}:)([^\s"']+)/gi
+const login = /(auth[ \t="']{1,20}[\w.-]{1,80}:)(?!\/\/)(.*[^\s"'])/gi
 
-/** The places of secrets in a command. A word that only mentions one, as in `grep token FILE`, hides nothing. */
-const inCommands: readonly RegExp[] = [
-  // OS_PASSWORD=x, password=x, --os-password x, "password": "x", X-Auth-Token: x
-  new RegExp(`((?:${secretName}|\\btoken)["']?(?:=|: ?))("[^"]*"|'[^']*'|[^\\s"',}]+)`, 'gi'),
-  new RegExp(`( --[\\w-]{0,40}(?:password|secret|token) )(?!-)(${word})`, 'gi'),
-  new RegExp(`(\\b(?:identified by|password ?\\() ?)(${word})`, 'gi'),
-  new RegExp(`(\\b(?:mariadb|mysql)\\S* (?:[^|;&]{0,200}? )?-p)(${word})`, 'g'),
-  new RegExp(`(\\b(?:pcs host auth|fence_\\w+) (?:[^|;&]{0,200}? )?-p )(${word})`, 'g'),
-  new RegExp(`(\\b(?:add_user|change_password|authenticate_user) \\S{1,80} )(${word})`, 'g'),
-  /(\bcurl (?:[^|;&]{0,200}? )?(?:-\w{0,8}u|--user) ?["']?[^\s:]{1,80}:)([^\s"']+)/g,
-  /(\becho ["']?[^\s:]{1,80}:)([^\s"']{1,200})(?=["']? ?\| ?chpasswd)/g,
-  address,
-  login
-]
+/** `connection = user:secret@host`, where the scheme is missing. */
+const bareLogin = /^([^=\n]{1,80}= *[\w.-]{1,80}:)(?!\/\/)(\S+)(?=@)/gm
 
-/** Whether a value is known to be no secret: the name of a variable, a switch, or a number that is no password. */
-const isHarmless = (before: string, value: string): boolean =>
-  value.includes('{{') ||
-  /^["']?(?:true|false|yes|no|on|off)["',;)]*(?:\s+#.*)?\s*$/i.test(value) ||
-  (/^["']?-?\d+(?:\.\d+)?(?:ms|[smhd])?["',;]*(?:\s+#.*)?\s*$/.test(value) && isSetting(before))
+/** `password=x` anywhere in a line, except behind the name of a file. Quotes stay, so that JSON can still be parsed. */
+const assigned = new RegExp(
+  `(${secretName}(?<!/[\\w.-]{1,40})["']?(?:=|: ?)["']?)((?<=")[^"\\n]+|(?<=')[^'\\n]+|[^\\s"'\\\\{[][^\\s"\\\\]*)`,
+  'gi'
+)
+
+/** A value that goes on in lines with a deeper indent. */
+const continued = new RegExp(`^(([ \\t]*)[\\w.-]{0,80}${secretName}[ \\t]*[=:].*)((?:\\n\\2[ \\t]+\\S.*)+)`, 'gim')
 
 /** Whether the text before a value names a setting such as `token:`, and neither a password nor a login. */
 const isSetting = (before: string): boolean =>
-  /^[^=:/]*[=:][ \t]*$/.test(before) && !/^,|auth/i.test(before) && !endsInSecretName.test(before)
+  /^[^=:/]*[=:][ \t]*$/.test(before) && !/auth/i.test(before) && !endsInSecretName.test(before)
 
-const redactBy =
-  (patterns: readonly RegExp[], isKept: (before: string, value: string) => boolean) =>
-  (text: string, variables: Variables, values: Values): string => {
-    const named = Object.entries(values)
-      .filter(([name]) => name === 'bmcPassword' || variables[name]?.kind === 'password')
-      .reduce((left, [name, value]) => left.replaceAll(String(value), `{{${name}}}`), text)
-    return patterns.reduce(
-      (left, pattern) =>
-        left.replace(pattern, (whole, before: string, value: string) =>
-          isKept(before, value) ? whole : before + redacted
-        ),
-      named
-    )
-  }
+export const systemPath = /\/(?:etc|var|usr|run|root|tmp|opt|srv|home|proc|sys|dev|lib|s?bin)\/[\w./@*+-]*/
 
-/**
- * Removes secrets from a configuration file or a log. The learner's own passwords are replaced by the names of their
- * variables, so that an instructor sees that the right one is used.
- */
-export const redact = redactBy([keyed, spaced, attribute, address, login], isHarmless)
+const harmlessValue = new RegExp(
+  `^["']?(?:true|false|yes|no|on|off|\\{\\{\\w+\\}\\}|${systemPath.source}|)["',;)]*(?:\\s+#.*)?\\s*$`,
+  'i'
+)
 
-/** The same for a typed command. Only the secret itself goes: the rest may be the learner's evidence in a drill. */
-export const redactCommand = redactBy(inCommands, (before, value) => /^"?\$/.test(value) || isHarmless(before, value))
+/** Whether a value is known to be no secret: the name of a variable, a switch, a path, or a number that is no password. */
+const isHarmless = (before: string, value: string): boolean =>
+  harmlessValue.test(value) ||
+  (/^["']?-?\d+(?:\.\d+)?(?:ms|[smhd])?["',;]*(?:\s+#.*)?\s*$/.test(value) && isSetting(before))
 
-const maskPrivateKeys = (text: string): string =>
-  text.replace(/(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END |$)/gs, `$1\n${redacted}\n`)
-
-/** For a file or an output whose format is not known. */
-export const maskAnyText = (text: string): string => redact(maskPrivateKeys(text), {}, {})
-
-/** A command with its output. An error often quotes the arguments, in words that no pattern knows. */
-export const redactRun = (
-  { command, output }: { readonly command: string; readonly output: string },
-  variables: Variables,
-  values: Values
-): { readonly command: string; readonly output: string } => {
-  const joined = command.replace(/[ \t]*\\\n[ \t]*/g, ' ')
-  // Quoted text and further lines may be those of a file.
-  const masked = maskPrivateKeys(redactCommand(joined, variables, values)).replace(
-    /(?<=\n).+|(?<=')[^'\n]+(?=')|(?<=")[^"\n]+(?=")/g,
-    (text) => redact(text, {}, {})
+const maskBy = (patterns: readonly RegExp[], text: string): string =>
+  patterns.reduce(
+    (left, pattern) =>
+      left.replace(pattern, (whole, before: string, value: string) =>
+        isHarmless(before, value) ? whole : before + redacted
+      ),
+    maskUrls(text)
   )
-  const wordsIn = (text: string): readonly string[] => text.match(/[^\s"'=:@,]{3,}/g) ?? []
-  const kept = new Set(wordsIn(masked))
-  const named = maskAnyText(redactCommand(output, variables, values))
-  const secrets = wordsIn(joined).flatMap((word) => (kept.has(word) ? [] : word.replace(/^-p(?=.{3})/, '')))
-  return {
-    command: masked,
-    output: secrets.reduce((left, secret) => left.replaceAll(secret, redacted), named)
-  }
-}
+
+/** For output that a parser reads. It changes only the values that are marked as a password. */
+export const maskLogins = (text: string): string => maskBy([assigned], text)
+
+/** For an output whose format is not known. */
+export const maskAnyText = (text: string): string =>
+  maskBy([keyed, spaced, attribute, login, bareLogin, assigned], text)
+    .replace(continued, (_, first: string, __, rest: string) => first + rest.replace(/\S.*/g, redacted))
+    .replace(
+      /(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?)(?=-----END |$)/gs,
+      (_, first: string, key: string) => first + key.replace(/.+/g, redacted)
+    )
+
+/** For a file whose format is not known. */
+export const maskAnyFile = (text: string): string => dropComments(maskAnyText(text))
+
+/** Removes the secrets and the comments from a configuration file or a log. */
+export const redact = (text: string, variables: Variables, values: Values): string =>
+  maskAnyFile(nameOwnPasswords(text, variables, values))

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { mapNodes, topologyOf } from '../../src/common/topology.ts'
 import { explainerOf } from '../../src/compare/explainer.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
+import { decodeSetup } from '../../src/probe/setup/setup.ts'
+import { maskAnyFile } from '../../src/secrets/redact.ts'
 
 const { labs } = await loadCourse('labs')
 
@@ -17,4 +19,22 @@ it('gives evidence to the experiment of the earliest task, although another one 
     ['delivers', false],
     ['minority-stops', true]
   ])
+})
+
+it('calls no line missing that may stand in the unread end of a long file', () => {
+  const score = { outcome: 'fail', points: 0, possible: 1, durationMs: 1 } as const
+  const { id = '', task = '' } = labs.find((lab) => lab.id === 'memcached')?.checks[0] ?? {}
+  const check = { ...score, id: `memcached.${id}`, task, title: id, failedOn: ['controller1'] } as const
+  const hex = (text: string): string => Buffer.from(text).subarray(0, 32_768).toString('hex')
+  const listMissing = (text: string): readonly string[] => {
+    const raw = mapNodes((node) =>
+      decodeSetup(`file ${hex('/etc/memcached.conf')} 00 ${hex(node === 'controller1' ? text : '-m 64\n')}`)
+    )
+    const explain = explainerOf({ labs, topology: topologyOf('10.77'), values: {}, raw, withoutSecrets: maskAnyFile })
+    const [result] = explain({ ...score, labs: [{ ...score, id: 'memcached', checks: [check] }] }).labs
+    const lines = result?.checks[0]?.findings?.flatMap((found) => found.lines) ?? []
+    return lines.flatMap((line) => (line.isMissing ? line.text : []))
+  }
+  expect(listMissing('# a comment\n')).toEqual(['-m 64'])
+  expect(listMissing(`${'# a comment\n'.repeat(3000)}-m 64\n`)).toEqual([])
 })

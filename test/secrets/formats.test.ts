@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { commandMark } from '../../src/probe/output.ts'
-import { maskOutput } from '../../src/probe/read.ts'
+import { maskOutput, readOutput } from '../../src/probe/read.ts'
 import { listSections, nameOfSection, probeIds } from '../../src/probe/registry.ts'
-import { maskKeepalived, maskOsloFiles, maskOsloSecrets } from '../../src/secrets/formats.ts'
+import { maskKeepalived, maskOsloFiles } from '../../src/secrets/formats.ts'
 import { nonce, topology } from '../probe/recorded.ts'
 
 const script = { sections: listSections(probeIds), context: { node: 'controller1', topology }, nonce } as const
@@ -15,6 +15,18 @@ describe('the output of a controller', { timeout: 30_000 }, () => {
   it.each([
     ['oslo.file', 'memcache_secret_key = s3cret'],
     ['oslo.file', 'transport_url = rabbit://a:s3cret@one,b:s3/cret@two/'],
+    ['oslo.file', 'odd = s3cret'],
+    ['oslo.file', 'password =\n  s3cret'],
+    ['oslo.file', 's3cret'],
+    ['oslo.file', 'enabled = true # s3cret'],
+    ['oslo.reader', "/etc/nova/nova.conf: at line 2, No ':' or '=' found in assignment: 'password s3cret'"],
+    ['memcached.file', '-v # s3cret'],
+    ['memcached.unit', 'Environment=PASSWORD=s3cret'],
+    ['chrony.options', '# s3cret'],
+    ['haproxy.file', '  # s3cret'],
+    ['haproxy.file', '  http-check send hdr Authorization "Basic s3cret"'],
+    ['corosync.file', '# s3cret'],
+    ['keepalived.file', 'state BACKUP ! s3cret'],
     ['keystone.configuration', 'connection = mysql+pymysql://keystone:s3cret@vip/keystone'],
     ['keystone.configuration', 'connection = mysql+pymysql://vip/keystone?password=s3cret'],
     ['keystone.configuration', 'connection = keystone:s3cret@vip'],
@@ -40,6 +52,27 @@ describe('the output of a controller', { timeout: 30_000 }, () => {
     expect(masked).not.toMatch(/s3|cret@/)
   })
 
+  it.each([
+    ['oslo', 'file', '==> /etc/nova/nova.conf <==\n', '/etc/nova/nova.conf', 400_000],
+    [
+      'oslo',
+      'file',
+      '==> /etc/nova/nova.conf <==\n\n==> /etc/nova/nova.conf.d/a.conf <==\n',
+      '/etc/nova/nova.conf.d/a.conf',
+      400_000
+    ],
+    ['memcached', 'file', '', '/etc/memcached.conf', 65_536]
+  ] as const)(
+    'names a file of %s that has reached its limit, although it has only comments',
+    (probe, name, head, file, bytes) => {
+      const own = { ...script, sections: listSections([probe]).filter((section) => section.name === name) }
+      const factsOf = (length: number) =>
+        readOutput(own, maskOutput(own, asReply(`${probe}.${name}`, head + '#'.repeat(length - 1))))[probe]?.facts
+      expect(factsOf(bytes)).toEqual({ kind: 'unknown', reason: 'too-large', file, bytes })
+      expect(factsOf(bytes - 1)).not.toMatchObject({ reason: 'too-large' })
+    }
+  )
+
   it('loses a section that was cut off, which nothing has masked', () => {
     expect(maskOutput(script, `\n${nonce} begin corosync.file\nkey: s3cret`)).toBe('')
   })
@@ -64,7 +97,8 @@ describe('a masked file', () => {
   })
 
   it('of oslo.config still shows that a secret is empty', () => {
-    for (const line of ['memcache_secret_key =', 'memcache_secret_key = ""']) expect(maskOsloSecrets(line)).toBe(line)
+    for (const line of ['memcache_secret_key =', 'memcache_secret_key = ""'])
+      expect(maskOsloFiles('enabled')(line)).toBe(line)
   })
 
   it('of keepalived tells passwords apart by their first eight characters', () => {

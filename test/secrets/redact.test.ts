@@ -1,12 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { redact, redactCommand } from '../../src/secrets/redact.ts'
+import { redact } from '../../src/secrets/redact.ts'
 
 const variables = { dbPassword: { kind: 'password', length: 16 }, vipName: { kind: 'choice', of: ['a', 'b'] } } as const
 const values = { dbPassword: 'kT9xQ2mWvB7cRzPa', bmcPassword: 'bM5bM5bM5bM5bM5b', vipName: 'a' }
 const redacted = (text: string): string => redact(text, { ...variables, vipName: { kind: 'choice' } }, values)
-
-const redactedCommand = (text: string): string => redactCommand(text, { dbPassword: variables.dbPassword }, values)
 
 describe('a configuration file that is handed in', () => {
   it.each([
@@ -29,8 +27,12 @@ describe('a configuration file that is handed in', () => {
     ['token = gAAAAABn', 'token = ***'],
     ['<nvpair name="password" value="1234"/>', '<nvpair name="password" value="***"/>'],
     ['url = rabbit://token:1234@c1/', 'url = rabbit://token:***@c1/'],
-    ['  user admin insecure-password hunter2 groups ops', '  user admin insecure-password *** groups ops'],
-    ['listen = 10.0.0.1:80 # a', 'listen = 10.0.0.1:80 # a'],
+    ['  user admin insecure-password hunter2 groups ops', '  user admin insecure-password ***'],
+    ['listen = 10.0.0.1:80 # a', 'listen = 10.0.0.1:80 # …'],
+    ['#password = hunter2', '#'],
+    ['connection = mysql+pymysql://nova:hunter/2@db/nova', 'connection = mysql+pymysql://nova:***@db/nova'],
+    ['url = rabbit://a:p@ss@c1,controller2:5672,a:b,c@c3/', 'url = rabbit://a:***@c1,controller2:5672,a:***,***@c3/'],
+    ['password: |\n  hunter2', 'password: ***\n  ***'],
     ['wsrep_cluster_size = 3', 'wsrep_cluster_size = 3']
   ])('%s shows as %s', (before, after) => {
     expect(redacted(`[a]\n${before}\n[b]`)).toBe(`[a]\n${after}\n[b]`)
@@ -38,10 +40,13 @@ describe('a configuration file that is handed in', () => {
 
   it.each([
     '\ttoken: 3000',
-    'token: 10000 # slow network',
+    'token: 10000',
     'token_retransmits_before_loss_const: 10',
     'token_cache_time = -1',
     'PrivateTmp=true',
+    'ssl_key = /etc/mysql/server.key',
+    'auth_url = http://api:5000/v3',
+    'no answer of http://controller1:15672/api for rabbit@controller1',
     'service_token_roles_required = True',
     "Access denied for user 'nova'@'controller1' (using password: YES)",
     '[TOTEM ] Token has not been received in 2250 ms'
@@ -63,12 +68,13 @@ describe('a configuration file that is handed in', () => {
       `name="${'pass'.repeat(4000)}`,
       `a://${'x:'.repeat(8000)}`,
       `${'password '.repeat(2000)}`,
-      '='.repeat(16_000)
+      '='.repeat(16_000),
+      '://a:'.repeat(4000),
+      `password =${'\n a'.repeat(8000)}`
     ]
     for (const text of texts) {
       const began = process.cpuUsage()
       redacted(text)
-      redactedCommand(text)
       // Quadratic would be minutes of processor time.
       expect(process.cpuUsage(began).user).toBeLessThan(5_000_000)
     }
@@ -78,36 +84,4 @@ describe('a configuration file that is handed in', () => {
 it('the short hash of a cookie stays, so that two controllers can be compared', () => {
   const line = '/var/lib/rabbitmq/.erlang.cookie [hash a6e5]'
   expect([redacted(line), redacted('cookie [a6e5]')]).toEqual([line, 'cookie ***'])
-})
-
-describe('a command that a learner types during a drill', () => {
-  it.each([
-    'grep -i token /var/log/keystone/keystone.log',
-    'ls -l /etc/keystone/credential-keys /etc/keystone/fernet-keys',
-    'grep password /etc/nova/nova.conf',
-    'md5sum /var/lib/rabbitmq/.erlang.cookie /etc/rabbitmq/rabbitmq.conf',
-    'curl -H "X-Auth-Token: $token" -H "X-Subject-Token: $token" http://10.77.0.10:5000/v3/auth/tokens',
-    'mariadb -u nova -p -e "show status" | grep -p wsrep',
-    'openstack token issue -f value',
-    'corosync-cmapctl runtime.config.totem.token'
-  ])('stays whole as evidence: %s', (command) => {
-    expect(redactedCommand(command)).toBe(command)
-  })
-
-  it.each([
-    ['mariadb -u nova -pkT9xQ2mWvB7cRzPa nova', 'mariadb -u nova -p{{dbPassword}} nova'],
-    ['mariadb -u nova -p1234 -e "show processlist"', 'mariadb -u nova -p*** -e "show processlist"'],
-    ['OS_PASSWORD=hunter2 openstack token issue', 'OS_PASSWORD=*** openstack token issue'],
-    ["openstack --os-password 'two words' token issue", 'openstack --os-password *** token issue'],
-    ['curl -H "X-Subject-Token: gAAAAAB" vip:5000', 'curl -H "X-Subject-Token: ***" vip:5000'],
-    [`curl -d '{"password": "hunter2"}' vip:5000`, `curl -d '{"password": ***}' vip:5000`],
-    ['curl -su admin:hunter2 vip:8404', 'curl -su admin:*** vip:8404'],
-    [`mariadb -e "alter user nova identified by 'x y'"`, 'mariadb -e "alter user nova identified by ***"'],
-    ['rabbitmqctl change_password openstack hunter2', 'rabbitmqctl change_password openstack ***'],
-    ['pcs host auth c1 -u hacluster -p hunter2', 'pcs host auth c1 -u hacluster -p ***'],
-    ['echo hacluster:hunter2 | chpasswd', 'echo hacluster:*** | chpasswd'],
-    ['check rabbit://nova:hunter2@c1/ /var/log/rabbitmq', 'check rabbit://nova:***@c1/ /var/log/rabbitmq']
-  ])('loses only its secret: %s', (before, after) => {
-    expect(redactedCommand(before)).toBe(after)
-  })
 })

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto'
 import { type Remark, remarkKinds } from '../../check/outcome.ts'
 import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import type { ConfigurationFile } from '../../probe/setup/setup.ts'
+import { isCutOff } from '../../probe/setup/setup.ts'
 import { isState } from '../../probe/setup/state.ts'
 import { stripControl } from '../../text/control.ts'
 import { compareWithOthers, withoutSelf } from '../differences.ts'
@@ -116,7 +117,11 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
   const unknown = nodeNames.flatMap((node) => findOwn(node, review, accepted))
   const isExplained = unknown.length === 0 ? undefined : followsFromLesson(review.setup, accepted)
   const own = unknown.filter(({ setting }) => !isExplained?.(entryOf(setting)))
-  const unequal = findUnequal(review.setup)
+  // A line may stand in the part of a file that was not read.
+  const cutFiles = Object.values(review.files).flat().filter(isCutOff)
+  const unequal = findUnequal(review.setup).filter(
+    ({ setting }) => !cutFiles.some(({ path }) => path === setting.place)
+  )
   const meant = new Set(
     unequal.length === 0 ? [] : accepted.setups.flatMap(findUnequal).map(({ setting }) => nameOf(setting))
   )

@@ -3,10 +3,11 @@ import { boundedText, type LogEntry, maxTextLength } from '../../client/measure/
 import type { Log } from '../../client/operation.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
+import { findKnownWords } from '../../course/vocabulary.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
-import { redactCommand } from '../../secrets/redact.ts'
+import { type KnownWords, redactCommand } from '../../secrets/stored.ts'
 import { stripControl } from '../../text/control.ts'
 import { appendLog } from './log-file.ts'
 
@@ -23,7 +24,7 @@ END`
 }
 
 /** The entry for a command of the learner's, without passwords. */
-const commandEntry = ({ course, values }: Study, node: NodeName, typed: string): LogEntry => ({
+const commandEntry = (known: KnownWords, node: NodeName, typed: string): LogEntry => ({
   entry: 'command',
   at: Date.now(),
   node,
@@ -32,8 +33,7 @@ const commandEntry = ({ course, values }: Study, node: NodeName, typed: string):
       stripControl(typed.slice(0, 10 * maxTextLength))
         .replace(/\s+/g, ' ')
         .trim(),
-      course.file.variables,
-      values
+      known
     )
   )
 })
@@ -45,11 +45,11 @@ export const logExec = async (
   nodes: readonly NodeName[],
   command: readonly string[]
 ): Promise<void> => {
-  const study = await openStudy(home, courseFolder)
+  const known = findKnownWords(await openStudy(home, courseFolder))
   const typed = command.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`)).join(' ')
   await appendLog(
     home,
-    nodes.map((node) => commandEntry(study, node, typed))
+    nodes.map((node) => commandEntry(known, node, typed))
   )
 }
 
@@ -66,6 +66,7 @@ export const logCommands = async (
 ): Promise<void> => {
   // After a boot the file is read from its beginning again. The time in each line makes it unique.
   const seen = new Set<string>()
+  const known = findKnownWords(study)
   while (!signal.aborted) {
     let rest = ''
     const decoder = new TextDecoder()
@@ -75,7 +76,7 @@ export const logCommands = async (
       rest = (lines.pop() ?? '').slice(0, 10 * maxTextLength)
       for (const line of lines.filter((one) => !seen.has(one))) {
         seen.add(line)
-        log(commandEntry(study, node, line.slice(line.indexOf(' ') + 1)))
+        log(commandEntry(known, node, line.slice(line.indexOf(' ') + 1)))
       }
     }
     // The controller may be off.

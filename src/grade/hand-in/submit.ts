@@ -5,14 +5,16 @@ import { recordValues } from '../../course/asked-values.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import { courseDigest } from '../../course/load/loader.ts'
+import { findKnownWords } from '../../course/vocabulary.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal, readJournalText } from '../../lab/store/journal.ts'
 import { newRecord, readRecord } from '../../lab/store/record.ts'
 import type { NodeFacts } from '../../probe/registry.ts'
+import { shortenFile } from '../../probe/setup/setup.ts'
 import { countedRecordings, ofExam } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
-import { redact } from '../../secrets/redact.ts'
+import { redactStored } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
@@ -29,15 +31,24 @@ export interface SubmissionParts {
 
 /** What a submission has of one workspace, without its secrets. */
 const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
-  const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
+  const known = findKnownWords({ course, values })
+  const withoutSecrets = (text: string): string => redactStored(text, known)
   const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(prefix))
   return {
     labs: labs.map(({ id }) => id),
     looks: evidence.looks,
-    files: mapNodes((node) => evidence.files[node].map(({ path, text }) => ({ path, text: withoutSecrets(text) }))),
+    files: mapNodes((node) =>
+      evidence.files[node].map(({ path, text }) => ({ path, text: shortenFile(withoutSecrets(text)) }))
+    ),
     facts: mapNodes((node) => claimedFacts(facts[node])),
     asked: recordValues(course.file.variables, values),
-    witnesses: collectErrorEntries(report, withoutSecrets)
+    witnesses: collectErrorEntries(report, withoutSecrets),
+    secondLook: report.labs.flatMap(({ id, remarks = [] }) => {
+      const masked = remarks
+        .slice(0, maxErrorEntries)
+        .map((remark) => ({ ...remark, line: withoutSecrets(remark.line) }))
+      return masked.length === 0 ? [] : [[id, masked] as const]
+    })
   }
 }
 
@@ -78,9 +89,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   const report = joinReports(results)
   const excuses = evidence.flatMap((own) => own.excuses ?? [])
   const witnesses = [first, ...others].flatMap((workspace) => workspace.witnesses).slice(0, maxErrorEntries)
-  const secondLook = report.labs.flatMap(({ id, remarks = [] }) =>
-    remarks.length === 0 ? [] : [[id, remarks.slice(0, maxErrorEntries)] as const]
-  )
+  const secondLook = [first, ...others].flatMap((workspace) => workspace.secondLook)
   const recordings = (await readRecordings(home)).filter(isOfDrill)
   const drills = grade.labs
     .filter(({ items }) => items.some(({ kind }) => kind === 'drill'))
@@ -107,7 +116,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     labs: grade.labs.map(({ id }) => id),
     journal: text,
     looks: first.looks,
-    ...(others.length > 0 && { workspaces: others.map(({ witnesses: _, ...workspace }) => workspace) }),
+    ...(others.length > 0 && { workspaces: others.map(({ witnesses: _, secondLook: __, ...workspace }) => workspace) }),
     experiments: evidence.flatMap(({ experiments }) => experiments),
     ...(excuses.length > 0 && { excuses }),
     ...(drills.length > 0 && { drills }),

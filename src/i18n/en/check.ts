@@ -129,6 +129,8 @@ export const check = {
     'no-answer': 'could not look: no connection to the machine',
     'not-understood': 'could not look: the answer was not understood'
   },
+  tooLarge: (p: { file: string; kilobytes: number }) =>
+    `could not look: ${p.file} is over the limit of ${p.kilobytes} kB; delete its comments`,
   outcomes: { pass: 'passed', fail: 'FAILED', 'not-yet': 'not yet', blocked: 'waiting', error: 'ERROR' },
   shell: {
     /** Without a page, it was typed by hand. */

@@ -110,6 +110,8 @@ export const check = {
     'no-answer': '无法查看：连接不上这台机器',
     'not-understood': '无法查看：看不懂返回的内容'
   },
+  tooLarge: (p: { file: string; kilobytes: number }) =>
+    `无法查看：${p.file} 超过了 ${p.kilobytes} kB 的上限，请删去其中的注释`,
   outcomes: { pass: '通过', fail: '未通过', 'not-yet': '未完成', blocked: '等待', error: '出错' },
   taskStates: {
     'not-begun': '未开始',

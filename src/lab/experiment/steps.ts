@@ -14,6 +14,7 @@ import type { Try } from '../../check/plan/verdict.ts'
 import { isNodeName, type NodeName } from '../../common/topology.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 import { fill, fillText, type Values } from '../../course/variables.ts'
+import { maskLogins } from '../../secrets/redact.ts'
 import { isBusyHost } from './budget.ts'
 import { ClientSwitch } from './client-switch.ts'
 import type { FailedStarts } from './failed-starts.ts'
@@ -120,7 +121,14 @@ export class StepRunner {
     })
     this.#addDuration(step.name ?? String(index + 1), began)
     const results = this.#clock.stamp(step, this.#kept, seen)
-    this.#steps.push(results.map(({ node, exitCode, printed }) => ({ node, exitCode: exitCode ?? null, printed })))
+    // An error may quote the login that has failed.
+    this.#steps.push(
+      results.map(({ node, exitCode, printed }) => ({
+        node,
+        exitCode: exitCode ?? null,
+        printed: exitCode === 0 ? printed : maskLogins(printed)
+      }))
+    )
     const verdict = judgeStepResults(results)
     if (verdict === 'passed') {
       this.#kept = { ...keep(this.#kept, step, results), ...this.#clock.note(step) }

@@ -16,10 +16,12 @@ import { isReplicated, listSettings } from '../../compare/settings.ts'
 import { comparedProbes } from '../../compare/subject.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
+import { findKnownWords } from '../../course/vocabulary.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
 import { buildCommandsScript, commandsOf } from '../../probe/setup/state.ts'
 import { remember } from '../../runtime/remember.ts'
-import { redact, redactCommand } from '../../secrets/redact.ts'
+import { redact } from '../../secrets/redact.ts'
+import { redactStored } from '../../secrets/stored.ts'
 import { writeJson } from '../store/files.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { markDismissed, readDismissed, readRemarks } from '../store/remarks.ts'
@@ -47,9 +49,9 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
   const own = units.filter(
     (unit) => belongsTo(unit, comparedProbes(lab), lesson) && !all.some((text) => text.includes(unit.path))
   )
-  const { variables } = course.file
-  // A unit has both settings and commands, which hold passwords in different ways.
-  return remarkOnUnits(own, (text) => redact(redactCommand(text, variables, values), variables, values))
+  const known = findKnownWords({ course, values })
+  // A unit has commands, and `redact` does not know the places of passwords in commands.
+  return remarkOnUnits(own, (text) => redactStored(text, known))
 }
 
 /** What the services of the needed labs store, and the lab's checks do not read. It may still add accounts there. */

@@ -5,7 +5,8 @@ import * as z from 'zod'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { changesSomething, endsWithChange } from '../../course/lesson/changes.ts'
 import { digestWords, type ShellRecord, type ShellRun } from '../../course/lesson/shell-runs.ts'
-import { redactRun } from '../../secrets/redact.ts'
+import { findKnownWords } from '../../course/vocabulary.ts'
+import { type KnownWords, redactRun } from '../../secrets/stored.ts'
 import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Checker } from '../checking/checker.ts'
@@ -63,13 +64,13 @@ export const parseRuns = (text: string): readonly ShellRun[] => {
 export const runOf = (
   { text, block, failure }: SeenCommand,
   inHand: InHand | undefined,
-  { course, values }: Pick<Study, 'course' | 'values'>,
+  known: KnownWords,
   at: number
 ): ShellRun | undefined => {
   const place = block === undefined ? changesSomething(text) && inHand : { lab: block.lab, block: block.id }
   if (!place) return undefined
   if (block !== undefined && failure === undefined) return { at, ...place }
-  const { command, output } = redactRun(failure ?? { command: text, output: '' }, course.file.variables, values)
+  const { command, output } = redactRun(failure ?? { command: text, output: '' }, known)
   const run = { at, ...place, words: digestWords(command).slice(0, limits.words) }
   if (failure === undefined || (block === undefined && !endsWithChange(text))) return run
   const lines = output.split('\n').filter((printed) => printed.trim() !== '')
@@ -127,6 +128,7 @@ export interface ShellRecorder {
 export const openShellRecorder = (lab: OpenLab, study: Pick<Study, 'course' | 'values'>): ShellRecorder => {
   const listeners = new Set<() => void>()
   const writing = new Map<NodeName, Promise<void>>()
+  const known = findKnownWords(study)
   let record: ShellRecord = {}
   let noted = 0
   const written = (): Promise<unknown> => Promise.all(writing.values())
@@ -137,7 +139,7 @@ export const openShellRecorder = (lab: OpenLab, study: Pick<Study, 'course' | 'v
   }
   return {
     note: (node, command, inHand) => {
-      const run = runOf(command, inHand, study, Date.now())
+      const run = runOf(command, inHand, known, Date.now())
       if (run === undefined) return
       noted += 1
       writing.set(

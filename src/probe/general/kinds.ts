@@ -1,7 +1,7 @@
 // Facts about things that the author of a lab names, such as `file(/etc/nginx/nginx.conf).mode`.
 
 import * as z from 'zod'
-import { maskAnyText } from '../../secrets/redact.ts'
+import { maskAnyFile, maskAnyText } from '../../secrets/redact.ts'
 import { packageSection, readPackage } from '../debian/packages.ts'
 import { boundWords, classifyBinding, readSockets } from '../debian/sockets.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../debian/systemd.ts'
@@ -32,7 +32,11 @@ const file = defineKind({
 })
 
 const content = defineKind({
-  section: (path) => ({ command: limited(`cat -- ${quote(path)}`), mask: maskAnyText }),
+  section: (path) => ({
+    command: limited(`cat -- ${quote(path)}`),
+    limit: { file: path, bytes: 64_000 },
+    mask: maskAnyFile
+  }),
   facts: { text, lines: texts },
   read: (section) => {
     if (hasTimedOut(section)) return undefined

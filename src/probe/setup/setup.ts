@@ -27,8 +27,25 @@ export type RawSetup = readonly (readonly string[])[]
 
 const decode = (digits: string): string => Buffer.from(digits, 'hex').toString('utf8')
 
+/** The most bytes of a file that `read-setup.pl` prints. */
+const maxReadBytes = 32_768
+
+/** The last line of a file whose end is not known. Masks leave this line as it is. */
+const cutMark = '\n(…)'
+
+export const isCutOff = ({ text }: ConfigurationFile): boolean => text.endsWith(cutMark)
+
+/** Half a line would look like a wrong setting. */
+const cutAt = (text: string, length: number): string =>
+  text.slice(0, Math.max(0, text.lastIndexOf('\n', length))) + cutMark
+
 export const decodeSetup = (output: string): RawSetup =>
-  output.split('\n').map((line) => line.split(' ').map((word, index) => (index === 0 ? word : decode(word))))
+  output.split('\n').map((line) => {
+    const [word = '', ...texts] = line.split(' ')
+    const read = (digits: string): string =>
+      word === 'file' && digits.length >= 2 * maxReadBytes ? cutAt(decode(digits), maxReadBytes) : decode(digits)
+    return [word, ...texts.map(read)]
+  })
 
 /** A configuration file of a controller. Only the beginning of a long one is kept. */
 export interface ConfigurationFile {
@@ -42,7 +59,7 @@ const maxLength = 16_384
 
 export const pickFiles = (setup: RawSetup): readonly ConfigurationFile[] =>
   setup
-    .flatMap(([word, path, , text]) =>
-      word === 'file' && path && text !== undefined ? [{ path, text: text.slice(0, maxLength) }] : []
-    )
+    .flatMap(([word, path, , text]) => (word === 'file' && path && text !== undefined ? [{ path, text }] : []))
     .slice(0, maxFiles)
+
+export const shortenFile = (text: string): string => (text.length > maxLength ? cutAt(text, maxLength) : text)

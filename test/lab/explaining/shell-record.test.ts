@@ -1,19 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { drawValues } from '../../../src/course/variables.ts'
+import { findKnownWords } from '../../../src/course/vocabulary.ts'
 import { parseRuns, runOf } from '../../../src/lab/explaining/shell-record.ts'
 import { original } from '../../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
 
+const known = findKnownWords({ course: original, values })
+
 const inHand = { lab: 'galera', task: 'form' }
 const typed = (text: string, output?: string) =>
-  runOf(
-    { text, ...(output !== undefined && { failure: { command: text, output } }) },
-    inHand,
-    { course: original, values },
-    1
-  )
+  runOf({ text, ...(output !== undefined && { failure: { command: text, output } }) }, inHand, known, 1)
 
 describe('the record of the shells', () => {
   it.each([

@@ -1,6 +1,7 @@
 // The commands that show the state of chrony.
 
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
+import { maskSettings } from '../../../secrets/formats.ts'
 import { packageSection } from '../../debian/packages.ts'
 import { processesSection } from '../../debian/processes.ts'
 import { printNow, unitSection } from '../../debian/systemd.ts'
@@ -48,12 +49,15 @@ export const chronySections = {
     // systemd writes this file only inside a container.
     before: 'read -r container 2>/dev/null </run/systemd/container; echo "container $container"',
     command: 'head -c 8192 /etc/default/chrony',
+    limit: { file: '/etc/default/chrony', bytes: 8192 },
+    mask: maskSettings,
     excerpt: withoutComments
   },
   configuration: {
     find: `chronyd -p 2>/dev/null | awk '$1 == "sourcedir" { printf "%s/*.sources ", $2 } END { print "/dev/null" }'`,
     command: `chronyd -p; echo "exit $?"; grep -ahs -D skip '' $found`,
     after: 'true',
+    mask: maskSettings,
     excerpt: linesLike(/^(?!exit \d)\s*[^#\s]/)
   },
   changes: {
@@ -72,5 +76,10 @@ export const chronySections = {
   },
   answers: timeSection(timeServers),
   journal: { explains: true, command: 'journalctl -u chrony -n 40 -o cat --no-pager | head -c 16384' },
-  fragments: { explains: true, command: script('systems/chrony/ignored-files.sh'), excerpt: withoutComments }
+  fragments: {
+    explains: true,
+    command: script('systems/chrony/ignored-files.sh'),
+    mask: maskSettings,
+    excerpt: withoutComments
+  }
 } satisfies Record<string, ProbeSection>

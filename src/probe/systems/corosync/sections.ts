@@ -29,6 +29,7 @@ export const corosyncSections = {
   file: {
     before: `[ -f ${configurationFile} ]`,
     command: `head -c 65536 ${configurationFile}`,
+    limit: { file: configurationFile, bytes: 65_536 },
     mask: maskCorosync,
     excerpt: linesLike(/^\s*[^#\s]/)
   },

@@ -41,6 +41,7 @@ export const haproxySections = {
     before: `[ -e ${file} ] || exit 1; [ -f ${file} ] || exit 2; stat -L -c 'changed %Y' ${file}`,
     find: script('systems/haproxy/find-files.sh'),
     command: `head -q -c ${maxFileBytes + 1} $found 2>/dev/null`,
+    limit: { file, bytes: maxFileBytes + 1 },
     after: 'true',
     mask: maskHaproxy,
     excerpt: linesLike(/^\s*[^#\s]/)

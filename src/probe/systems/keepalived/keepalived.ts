@@ -25,6 +25,7 @@ const maxFileBytes = 100_000
 export const keepalivedFileSection: ProbeSection = {
   before: `[ -f ${file} ]`,
   command: `head -c ${maxFileBytes + 1} ${file}`,
+  limit: { file, bytes: maxFileBytes + 1 },
   mask: maskKeepalived,
   excerpt: linesLike(/^(?!auth [0-9a-f]{12}$)\s*[^#!\s]/)
 }

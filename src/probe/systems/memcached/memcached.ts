@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
+import { maskSettings } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
@@ -57,6 +58,8 @@ export const memcached = defineProbe({
     file: {
       before: '[ -f /etc/memcached.conf ]',
       command: 'head -c 65536 /etc/memcached.conf',
+      limit: { file: '/etc/memcached.conf', bytes: 65_536 },
+      mask: maskSettings,
       excerpt: linesLike(/^\s*[^#\s]/)
     },
     journal: journalSection('memcached'),

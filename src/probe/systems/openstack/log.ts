@@ -1,14 +1,12 @@
 // The errors that an OpenStack service has logged.
 
 import * as z from 'zod'
-import { maskLog } from '../../../secrets/formats.ts'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import type { Service } from './names.ts'
 
 const summarize = (command: string): ProbeSection => ({
-  command: words(command, '|', script('systems/openstack/errors.sh')),
-  mask: maskLog
+  command: words(command, '|', script('systems/openstack/errors.sh'))
 })
 
 export const logSections = ({ project, unit }: Service) =>

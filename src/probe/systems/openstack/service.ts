@@ -22,6 +22,7 @@ const maskFiles = maskOsloFiles(shownOptions)
 
 const configurationSection = (service: Service): ProbeSection => ({
   command: `head -v -c 300000 ${listFiles(service)} 2>/dev/null`,
+  limit: { file: listFiles(service), bytes: 300_000 },
   after: 'true',
   // Nearly all lines of the package's file are comments.
   mask: (output) => maskFiles(output).replace(/^(?:#?\n)+/gm, '\n'),

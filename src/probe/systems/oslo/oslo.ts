@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
-import { maskOsloSecrets } from '../../../secrets/formats.ts'
+import { maskOsloError, maskOsloFiles } from '../../../secrets/formats.ts'
 import { nearest } from '../../../text/nearest.ts'
 import { withUnseen } from '../../../text/unseen.ts'
 import { defineProbe, linesLike, notUnderstood, splitLines } from '../../probe.ts'
@@ -115,8 +115,9 @@ export const oslo = defineProbe({
       before: `set -- ${furtherFiles}; [ -e ${serviceConfiguration} ] || [ -e "$1" ] || exit 1
 [ ! -e ${serviceConfiguration} ] || [ -f ${serviceConfiguration} ] || exit 2`,
       command: `head -v -c ${maxFileBytes} ${serviceConfiguration} ${furtherFiles} 2>/dev/null`,
+      limit: { file: serviceConfiguration, bytes: maxFileBytes },
       after: 'true',
-      mask: maskOsloSecrets,
+      mask: maskOsloFiles('memcached?_(?!secret|pass)\\w*|enabled|backend|socket_timeout'),
       excerpt: linesLike(/^==> |^\[|memcache|enabled|backend/)
     },
     reader: {
@@ -127,7 +128,7 @@ export const oslo = defineProbe({
         '2>/dev/null'
       ),
       after: 'true',
-      mask: maskOsloSecrets
+      mask: maskOsloError
     }
   },
   facts: {

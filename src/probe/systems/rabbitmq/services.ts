@@ -8,6 +8,7 @@ import { readTransport, type ServiceFile, serviceFiles, type Transport } from '.
 /** Prints whole files, so that the parser finds the lines that the services refuse. */
 export const serviceSection: ProbeSection = {
   command: `head -v -c 400000 ${serviceFiles.join(' ')} 2>/dev/null`,
+  limit: { file: serviceFiles[0], bytes: 400_000 },
   after: 'true',
   mask: maskOsloFiles('transport_url|rabbit_(?!pass)\\w*|amqp_\\w*'),
   excerpt: linesLike(/^(?:==> |\[|transport_url|rabbit_|amqp_)/)

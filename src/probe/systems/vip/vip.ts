@@ -53,6 +53,7 @@ export const vip = defineProbe({
       before: `read -r up _ </proc/uptime; echo "up $up"; date '+now %s'
 [ -f ${configuration} ] || exit 0; stat -c 'changed %Y' ${configuration}`,
       command: `head -c ${maxConfigurationBytes} ${configuration}`,
+      limit: { file: configuration, bytes: maxConfigurationBytes },
       mask: maskCib(harmlessNames),
       excerpt: (output) => shownResource(output)
     },
