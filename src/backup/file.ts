@@ -7,7 +7,7 @@ import * as z from 'zod'
 import { callError, messageOf } from '../common/errors.ts'
 import { isWithinBounds } from '../grade/submission/bounded-json.ts'
 import { keySchema } from '../grade/submission/key.ts'
-import { unseal } from '../grade/submission/seal.ts'
+import { maxBytes, maxInflatedBytes, unseal } from '../grade/submission/seal.ts'
 import { parseJournal } from '../lab/store/journal.ts'
 import { learnerSchema } from '../lab/store/learner.ts'
 import { evidenceName, isProgressName, nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
@@ -26,10 +26,6 @@ const backupSchema = z.object({
   )
 })
 export type Backup = z.infer<typeof backupSchema>
-
-/** The largest file, compressed and not. */
-const maxBytes = 8 * 1024 ** 2
-const maxInflatedBytes = 64 * 1024 ** 2
 
 const bounds = { depth: 4, values: 5000 }
 

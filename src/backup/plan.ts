@@ -71,9 +71,11 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const kept: Record<string, string> = isSame ? { ...before } : {}
   if (!hasKey(kept)) delete kept[nameOf('key')]
   if (seedIn(kept) !== seedIn(file)) delete kept[nameOf('learner')]
+  // A home that has lost its journal gets the history of its own controllers back.
+  const isOwnPast = all.length === 0 && linesOf(there).some((line) => line.event === 'lab-created' && line.id === lab)
   const imported = new Set([
-    ...(parseFile(kept[nameOf('imported')], importedSchema) ?? []),
-    ...subtract(there, here).map(({ line }) => line.at)
+    ...(parseFile((isOwnPast ? file : kept)[nameOf('imported')], importedSchema) ?? []),
+    ...(isOwnPast ? [] : subtract(there, here).map(({ line }) => line.at))
   ])
   // A learner who has not worked here since the export goes on at the page that was open over there.
   if (isChanging && subtract(here, there).length === 0 && nameOf('places') in file) delete kept[nameOf('places')]

@@ -48,8 +48,8 @@ describe('the file of an import', () => {
     ['the record of a lab', 'damaged', () => packBackup({ ...files, 'lab.json': '{}' })],
     ['an edited submission', 'damaged', () => edit(submission, '"student":"', '"student":"x')],
     ['a later version', 'newer', () => edit(packed, '"version":1', '"version":2')],
-    ['9 MB', 'too-large', () => Buffer.alloc(9e6)],
-    ['70 MB inside', 'too-large', () => Buffer.concat(Array(70).fill(gzipSync(Buffer.alloc(1e6))))]
+    ['13 MB', 'too-large', () => Buffer.alloc(13e6)],
+    ['80 MB inside', 'too-large', () => Buffer.concat(Array(80).fill(gzipSync(Buffer.alloc(1e6))))]
   ])('with %s is refused as %s', (_, why, make) => {
     expect(unpackBackup(make())).toBe(why)
   })

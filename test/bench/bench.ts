@@ -7,6 +7,7 @@ import { classRows, endClass } from './bench-class.ts'
 import { commandRows, endLab, makeLab, openSolved, solvedCourseRows, startEngine } from './bench-commands.ts'
 import { examRows } from './bench-exam.ts'
 import { handInRows } from './bench-hand-in.ts'
+import { journalRows } from './bench-journal.ts'
 import { liveRows } from './bench-live.ts'
 import { allChecksRows, galeraCheckRows } from './bench-passed-checks.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
@@ -24,6 +25,7 @@ const rows = [
   ...startRows,
   ...uiRows,
   ...commandRows,
+  ...journalRows,
   ...galeraCheckRows,
   ...solvedCourseRows,
   ...probeRunRows(openSolved),

@@ -6,6 +6,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
+import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { findNextLab } from '../../src/lab/study/next-lab.ts'
 import { labToResume } from '../../src/lab/study/resume.ts'
@@ -18,6 +19,7 @@ const openNewStudy = async () => {
   const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
+  await ensureLearner(home)
   await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: [untouched] })
   await appendJournal(home, { event: 'snapshot-saved', name: 'untouched' })
   return openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')

@@ -64,7 +64,7 @@ describe('a file that is handed in', () => {
     ['a bomb', () => gzipSync(Buffer.alloc(200 * 1024 ** 2, ' ')), 'inflates-too-much'],
     [
       'a bomb in many members',
-      () => Buffer.concat(Array.from({ length: 40 }, () => gzipSync(Buffer.alloc(1024 ** 2, ' ')))),
+      () => Buffer.concat(Array.from({ length: 80 }, () => gzipSync(Buffer.alloc(1024 ** 2, ' ')))),
       'inflates-too-much'
     ],
     ['without a first line', () => gzipSync('x'.repeat(5000)), 'not-submission'],

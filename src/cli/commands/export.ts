@@ -7,6 +7,7 @@ import { writeOut } from '../../common/out-file.ts'
 import { ownFolderOf } from '../../course/load/origin.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
+import { progressLost } from '../../lab/store/learner.ts'
 import { nameOf, readProgressFiles } from '../../lab/store/progress-files.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
@@ -45,6 +46,6 @@ export const run: CommandHandler<[string?]> = async (context, file) => {
   // A backup that cannot be imported would only be noticed when it is too late.
   const refusal = unpackBackup(content)
   if (refusal === 'too-large') throw environmentError('export-too-large', { folder: home.recordings })
-  if (typeof refusal === 'string') throw environmentError('file-damaged', { path: home.journal })
+  if (typeof refusal === 'string') throw await progressLost(home, home.journal)
   return saveExport(context, content, file)
 }

@@ -1,5 +1,6 @@
 import { callError, QuorateError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
+import { keepStartBeforeShell } from '../../lab/checking/lab-start.ts'
 import { withLab } from '../../lab/machines/session.ts'
 import { openLearnerShell, startController } from '../../lab/machines/shell.ts'
 import { noteActivity } from '../../lab/store/activity.ts'
@@ -26,13 +27,18 @@ export const run: CommandHandler<[string]> = async (context, name) => {
 
 const enter = (context: CliContext, node: NodeName): Promise<number> =>
   withLab(context.lab, 'to-enter', context.job, async (lab) => {
+    // A line of progress would be drawn into the shell.
+    await keepStartBeforeShell(lab, context.courseFolder, context.lab.command, {
+      ...context.job,
+      report: () => undefined
+    })
     let noting: NodeJS.Timeout | undefined
     const note = (): void => {
       noting = undefined
       void noteActivity(context.home)
     }
     const over = new AbortController()
-    // Loaded beside the shell, which must not wait for the course. A course that cannot be read only costs the warnings.
+    // A course that cannot be read only costs the warnings.
     void import('../../lab/exam/exam-notices.ts')
       .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
       .catch(() => undefined)

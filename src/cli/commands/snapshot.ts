@@ -3,7 +3,7 @@ import { snapshotSummaries } from '../../lab/machines/status.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
 import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
-import { isOfHomework } from '../../lab/snapshots/timeline.ts'
+import { findShownContents, isOfHomework } from '../../lab/snapshots/timeline.ts'
 import { isHomeworkId } from '../../lab/store/workspace-id.ts'
 import { describeWorkspaces } from '../../lab/study/overview.ts'
 import { openStudy } from '../../lab/study/study.ts'
@@ -24,8 +24,9 @@ export const list: CommandHandler<[]> = async (context) => {
   const { course, timeline } = study
   if (context.json) {
     const withContents = <T extends { readonly name: string }>(summary: T) => {
-      const holds = timeline.milestones.find(({ name }) => name === summary.name)?.holds
-      return { ...summary, from: holds?.from, holds: holds && listWork(course, holds) }
+      const milestone = timeline.milestones.find(({ name }) => name === summary.name)
+      const holds = findShownContents(milestone)
+      return { ...summary, from: milestone?.holds?.from, holds: holds && listWork(course, holds) }
     }
     const undo = record.snapshots
       .filter(isUndoPoint)
@@ -34,10 +35,11 @@ export const list: CommandHandler<[]> = async (context) => {
     return 0
   }
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
-  const rows = timeline.milestones.map(({ name, createdAt, holds, before }) => [
-    name,
-    time.format(new Date(createdAt)),
-    describeContents(course, holds, messages) + (before ? paint('quiet', ` · ${messages.rollback.before(before)}`) : '')
+  const rows = timeline.milestones.map((milestone) => [
+    milestone.name,
+    time.format(new Date(milestone.createdAt)),
+    describeContents(course, findShownContents(milestone), messages) +
+      (milestone.before ? paint('quiet', ` · ${messages.rollback.before(milestone.before)}`) : '')
   ])
   context.print(rows.length === 0 ? messages.cli.snapshot.none : table(rows).join('\n'))
   for (const line of describeWorkspaces(study, messages)) context.remark(line)
@@ -89,7 +91,7 @@ export const remove: CommandHandler<[string, { readonly workspace?: boolean }?]>
   if (options?.workspace) return removeWorkspace(context, name)
   checkAct(await requireRecord(context.lab), { kind: 'delete', name })
   const { course, timeline } = await openStudy(context.home, context.courseFolder)
-  const holds = timeline.milestones.find((milestone) => milestone.name === name)?.holds
+  const holds = findShownContents(timeline.milestones.find((milestone) => milestone.name === name))
   if (!context.yes)
     context.remark(context.messages.rollback.contents(describeContents(course, holds, context.messages)))
   if (!(await confirm(context, context.messages.cli.snapshot.deleteQuestion(name)))) return 1

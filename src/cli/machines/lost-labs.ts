@@ -1,33 +1,49 @@
 // Adopts a lab whose home is gone, or offers to.
 
 import { performImport, previewImport } from '../../backup/import.ts'
-import { callError } from '../../common/errors.ts'
-import { type LostLab, recoverRecord, requireLostLab } from '../../lab/machines/lost.ts'
+import { callError, environmentError } from '../../common/errors.ts'
+import { findNote, type LostLab, recoverRecord, requireLostLab } from '../../lab/machines/lost.ts'
 import { describeLostLab } from '../../lab/machines/lost-text.ts'
-import { referenceTo } from '../../lab/store/journal.ts'
-import { nameOf } from '../../lab/store/progress-files.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readAllLines, referenceTo } from '../../lab/store/journal.ts'
+import { ensureLearner, writeLearner } from '../../lab/store/learner.ts'
+import { nameOf, type ProgressFiles } from '../../lab/store/progress-files.ts'
+import { type LabRecord, readRecord } from '../../lab/store/record.ts'
 import { stripControl } from '../../text/control.ts'
 import { run as destroy } from '../commands/destroy.ts'
 import type { CliContext } from '../context.ts'
 import { askLine, confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 
+/** The progress that is known of controllers without their home. */
+const progressOf = ({ id, createdAt: at, engine, prefix }: LabRecord, seed: string): ProgressFiles => ({
+  [nameOf('learner')]: JSON.stringify({ version: 1, seed }),
+  [nameOf('journal')]:
+    `${JSON.stringify({ at, previous: referenceTo(undefined), event: 'lab-created', id, engine, prefix })}\n`
+})
+
+/** Gives a home the seed of its own controllers again, and a journal without damaged lines. */
+const mendProgress = async ({ home, lab }: CliContext, record: LabRecord): Promise<void> => {
+  const [learner, lines] = await Promise.allSettled([ensureLearner(home), readAllLines(home)])
+  if (learner.status === 'fulfilled' && lines.status === 'fulfilled') return
+  const seed = learner.status === 'fulfilled' ? learner.value.seed : (await findNote(lab, record))?.seed
+  if (seed === undefined) throw environmentError('progress-lost', { path: home.learner, lab: undefined })
+  await writeLearner(home, { version: 1, seed })
+  if (lines.status === 'rejected') await performImport(home, await previewImport(home, progressOf(record, seed)))
+}
+
 /** Imports the values of a lost lab together with its record. @returns false where the learner declines */
 export const adoptLab = async (context: CliContext, id: string): Promise<boolean> => {
   const { home } = context
   const words = context.messages.backup
   const own = await readRecord(home)
-  if (own?.id === id) return true
+  if (own?.id === id) {
+    await mendProgress(context, own)
+    return true
+  }
   const lost = await requireLostLab(context.lab, id)
   if (own !== undefined) throw callError('adopt-has-lab', { id })
   const record = await recoverRecord(context.lab, lost)
-  const { createdAt: at, engine, prefix } = record
-  const created = { at, previous: referenceTo(undefined), event: 'lab-created', id, engine, prefix }
-  const plan = await previewImport(home, {
-    [nameOf('learner')]: JSON.stringify({ version: 1, seed: lost.seed }),
-    [nameOf('journal')]: `${JSON.stringify(created)}\n`
-  })
+  const plan = await previewImport(home, progressOf(record, lost.seed))
   if (plan.kind === 'replaces' && !(await confirm(context, words.lost.replaces))) return false
   const kept = await performImport(home, plan, { [nameOf('record')]: JSON.stringify(record) })
   sayWrapped(context, words.lost.adopted(id), ...(plan.kind === 'joins' ? [] : [words.lost.withoutProgress]))

@@ -7,7 +7,7 @@ import { isOfPlatform } from '../platforms/uploads.ts'
 import { maxBytes } from '../submission/seal.ts'
 import type { FileContent } from './intake.ts'
 
-/** 2,000 submissions of the largest size stay below both limits, also with a folder for each. */
+/** 2,000 submissions of 4 MiB stay below both limits, also with a folder for each. */
 const limits = { entries: 10_000, gibibytes: 8 }
 
 const maxNameLength = 1000

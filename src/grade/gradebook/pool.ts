@@ -35,8 +35,8 @@ const maxFilesAtFullSpeed = 300
 /** Time limit for one file, and for the start of a thread, ms. An ordinary file takes a thousandth of it. */
 const limit = 60_000
 
-/** Memory limit of a thread. One that exceeds it is ended, and its file is refused. */
-const memory = { maxOldGenerationSizeMb: 96, maxYoungGenerationSizeMb: 16 }
+/** Memory limit of a thread, with room for the longest journal. A thread that exceeds it is ended, and its file is refused. */
+const memory = { maxOldGenerationSizeMb: 384, maxYoungGenerationSizeMb: 16 }
 
 /**
  * Grades files in a few threads. They save time, and a file that was made to hang or to exhaust the memory ends only

@@ -1,7 +1,7 @@
 // Grades and hands in a learner's work. `submit`, `grade` and the terminal UI all call this, and only show what it tells them.
 
 import type { CheckReport } from '../../check/outcome.ts'
-import { callError } from '../../common/errors.ts'
+import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { requireWritable } from '../../common/out-file.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
@@ -9,6 +9,7 @@ import { scanWork } from '../../lab/checking/scan.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import { type LabContext, withLab } from '../../lab/machines/session.ts'
 import type { Home } from '../../lab/store/home.ts'
+import { readJournalText } from '../../lab/store/journal.ts'
 import type { OpenLab } from '../../lab/store/open-lab.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { openStudy } from '../../lab/study/study.ts'
@@ -17,7 +18,7 @@ import type { Total } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
 import { labOf, uncheckedIn } from '../finding.ts'
 import { loadSigningKey } from '../submission/key.ts'
-import { seal } from '../submission/seal.ts'
+import { seal, unseal } from '../submission/seal.ts'
 import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
 import { type Examined, type ExaminedStop, gradeExamined, joinReports, sumGrade, unexamined } from './examine.ts'
@@ -120,16 +121,19 @@ export const sealSubmission = async (
   return { grade, submission, sealed: seal(submission, await loadSigningKey(home)) }
 }
 
-/** Warns while there is still time to hand in, and says so where the file will be refused. */
-export const journalWarning = (journal: string, { grade: { submit: texts } }: Messages): string | undefined => {
-  const used = journal.length / maxJournalLength
-  if (used > 1) return texts.journalTooLong
-  return used > 0.7 ? texts.journal({ percent: Math.floor(used * 100) }) : undefined
+/** A hand-in adds lines of its own. */
+const journalReserve = 100_000
+
+/** @throws environment error `journal-too-long`, so that no hand-in runs whose file would be refused */
+export const requireRoomForJournal = async (home: Home): Promise<void> => {
+  if ((await readJournalText(home)).length + journalReserve > maxJournalLength)
+    throw environmentError('journal-too-long', { path: home.journal, megabytes: maxJournalLength / 1e6 })
 }
 
 /** Checks the open workspace once, and says what a hand-in would get. */
 export const previewHandIn = async ({ lab: context, messages, job }: GradeContext, ids: readonly string[]) => {
   const { home, courseFolder } = context
+  await requireRoomForJournal(home)
   let plan = await planGrading(context, ids)
   const inspect = async (open: OpenLab) => {
     const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.record.workspace && !study.challenge)
@@ -207,6 +211,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
     messages
   } = context
   const { student, calledAt = new Date().toISOString() } = order
+  await requireRoomForJournal(home)
   const resumed = order.resume ? await requireResumable(context, order.labs) : undefined
   const { labs, startedAt } = resumed ?? { labs: order.labs, startedAt: calledAt }
   const plan = await planGrading(context.lab, labs, Date.parse(startedAt))
@@ -217,15 +222,16 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
   await requireWritable(file)
   await writeStudent(home, student)
   const write = async (results: readonly ExaminedStop[]): Promise<void> => {
-    const { grade, submission, sealed } = await sealSubmission(home, plan, results, student)
+    const { grade, sealed } = await sealSubmission(home, plan, results, student)
+    const opened = unseal(sealed)
+    if (typeof opened === 'string') throw environmentError('submission-refused', { why: opened })
     const notes = await writeSubmissionFile(file, sealed, messages, grading?.counts)
     const report = joinReports(results)
     order.onWritten({ file, grade, total: sumGrade(plan, grade), report })
     // Where a verdict is missing, an earlier state would do no better.
     const judged = plan.labs.filter((lab) => !uncheckedIn(report).some((check) => labOf(check) === lab.id))
     const better = describeBetterStates(await openStudy(home, courseFolder, courseWorkspace), judged, messages)
-    for (const text of [...notes, ...better, journalWarning(submission.journal, messages)])
-      if (text) listener.warn(text)
+    for (const text of [...notes, ...better]) listener.warn(text)
   }
   await gradePlan(context, plan, listener, write, { labs, startedAt, resumed })
 }

@@ -1,8 +1,9 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import * as z from 'zod'
 import { defect, environmentError } from '../../common/errors.ts'
-import { createJson, readJson } from '../../lab/store/files.ts'
+import { createJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
+import { readWithSpare } from '../../lab/store/spare.ts'
 
 export const keySchema = z.object({
   version: z.literal(1),
@@ -12,13 +13,13 @@ export const keySchema = z.object({
 
 /** The learner's signing key. The first call creates it, readable only for the learner. */
 export const loadSigningKey = async (home: Home): Promise<KeyObject> => {
-  const known = await readJson(home.key, keySchema)
+  const known = await readWithSpare(home.key, keySchema, 'mend')
   if (known !== undefined) return keyIn(home, known)
   const { privateKey } = generateKeyPairSync('ed25519')
   const made = { version: 1, ed25519: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString() }
-  if (await createJson(home.key, made)) return privateKey
-  // Another process created one at the same moment, which is used.
-  const first = await readJson(home.key, keySchema)
+  await createJson(home.key, made)
+  // Another process may have created a key at the same moment. That key is used then.
+  const first = await readWithSpare(home.key, keySchema, 'mend')
   if (first === undefined) throw defect('a file that was just there is not')
   return keyIn(home, first)
 }

@@ -23,9 +23,9 @@ const sealSchema = z.strictObject({
   signature: z.base64().max(200)
 })
 
-/** Largest file, compressed and not. An ordinary one has a tenth of it. */
-export const maxBytes = 4 * 1024 ** 2
-const maxInflatedBytes = 12 * 1024 ** 2
+/** Largest file, compressed and not. Both have room for the longest journal, whose quotes are escaped. */
+export const maxBytes = 12 * 1024 ** 2
+export const maxInflatedBytes = 72 * 1024 ** 2
 
 const sealLength = 1000
 const bounds = { depth: 12, values: 200_000 }

@@ -74,8 +74,8 @@ const asked = askedValuesSchema.extend({
     .max(2000)
 })
 
-/** Characters. An ordinary journal has a hundredth of it, but one that grew for thousands of checks may reach it. */
-export const maxJournalLength = 4_000_000
+/** In characters. A heavy term with 8,300 results has 4,200,000 of them. */
+export const maxJournalLength = 50_000_000
 
 /** Configuration files without secrets, for instructors to read. */
 const files = perNode(z.array(z.strictObject({ path: z.string().max(4096), text: z.string().max(20_000) })).max(60))

@@ -56,7 +56,7 @@ const refusals = {
   foreign: 'is neither a backup nor a submission of Quorate',
   page: 'is a web page, probably your feedback: rename it to feedback.html to read it. Your submission is the file that you uploaded yourself',
   damaged: 'is damaged: it is incomplete, or was changed after Quorate wrote it',
-  'too-large': 'is larger than a backup can be (8 MB, and 64 MB unpacked)',
+  'too-large': 'is larger than a backup can be (12 MiB, and 72 MiB unpacked)',
   newer: 'was written by a newer version of Quorate'
 } as const
 

@@ -225,10 +225,6 @@ export const grade = {
   noneInRoster: (p: { file: string; column: string }) =>
     `No submission is of a student in ${p.file}. Its column «${p.column}» was taken for their ids; --student-column names another one.`,
   submit: {
-    journal: (p: { percent: number }) =>
-      `Your journal fills ${p.percent}% of the size that a submission may have, mostly with results of checks. Hand in soon, and end quorate check --watch when you do not need it.`,
-    journalTooLong:
-      'Your journal is longer than a submission may have, so this file will be refused. Tell your instructor, who can grade your controllers directly: quorate grade',
     written: (p: { file: string; student: string }) => `Written for ${p.student}: ${p.file}`,
     content:
       'It holds your journal, what the probes printed on the three controllers, your configuration files without their secrets, the recordings of your drills with the commands in them, and your seed, from which the passwords of the lab can be worked out. Hand it to nobody but your instructor.'

@@ -1,3 +1,4 @@
+import { classifyStateFile } from '../state-files.ts'
 import { check } from './check.ts'
 import { otherWays } from './downloads.ts'
 
@@ -65,7 +66,34 @@ export const labErrors = {
   }),
   'file-damaged': (p: { path: string }) => ({
     message: `${p.path} is not what Quorate wrote: it was edited or damaged.`,
-    fix: 'Restore an intact copy of the file. Without one, move it away and start again with: quorate up'
+    fix: {
+      record:
+        'Move the file away, and run: quorate up. It finds your controllers, and offers to adopt them. Your points and answers stay.',
+      key: 'Take the key from a backup: quorate import FILE. Without a backup, delete the file, and tell your instructor that your submissions have a new key. Your points stay.',
+      choice: 'Delete the file, and choose your course or mirror again. Your work stays.',
+      note: 'Delete the file, and repeat the command. It holds none of your work.',
+      other: 'Do not delete the file. Correct it, or put back a copy from a backup of this machine.'
+    }[classifyStateFile(p.path)]
+  }),
+  'progress-lost': (p: { path: string; lab: string | undefined }) => ({
+    message: `${p.path} is empty, damaged or missing, and so is its spare copy. Your points depend on this file.`,
+    fix: `Get it back from your newest backup or submission: quorate import FILE. ${
+      p.lab === undefined
+        ? 'Without such a file, correct the damaged line, or delete that line.'
+        : `Without such a file, keep your controllers and all that can still be read: quorate up --adopt ${p.lab}, then quorate check --all`
+    }`
+  }),
+  'home-copied': (p: { folder: string; original: string; record: string }) => ({
+    message: `${p.folder} is a copy of ${p.original}, and the controllers belong to that original.`,
+    fix: `Work in the original. To use only this copy, move the original away. To give this copy new controllers, delete ${p.record} and run: quorate up`
+  }),
+  'journal-too-long': (p: { path: string; megabytes: number }) => ({
+    message: `Nothing was handed in: ${p.path} is over the limit of ${p.megabytes} MB, so your instructor could not open the submission.`,
+    fix: 'Do not shorten the file. Ask your instructor to grade your work on this machine: quorate grade'
+  }),
+  'submission-refused': (p: { why: string }) => ({
+    message: `Nothing was handed in, because your instructor could not open this submission (${p.why}).`,
+    fix: 'Hand in fewer labs at a time: quorate submit LAB. If that fails, too, ask your instructor to grade your work on this machine: quorate grade'
   }),
   'lab-busy': (p: { pid: number; command: string; since: string; holder?: 'grade' | 'ui' | 'this-process' }) =>
     ({

@@ -50,7 +50,7 @@ const refusals = {
   foreign: '既不是 Quorate 的备份，也不是提交文件',
   page: '是一个网页，很可能是你的反馈：把它改名为 feedback.html 就能阅读。提交文件是你自己上传的那一个',
   damaged: '已损坏：它不完整，或在 Quorate 写入之后被改动过',
-  'too-large': '超过了备份的大小上限（8 MB，解压后 64 MB）',
+  'too-large': '超过了备份的大小上限（12 MiB，解压后 72 MiB）',
   newer: '是由更新版本的 Quorate 写入的'
 } as const
 

@@ -212,10 +212,6 @@ export const grade = {
   noneInRoster: (p: { file: string; column: string }) =>
     `没有一份提交属于 ${p.file} 中的学生。学号取自“${p.column}”列；可以用 --student-column 指定别的列。`,
   submit: {
-    journal: (p: { percent: number }) =>
-      `你的日志已达到提交文件允许大小的 ${p.percent}%，其中大多是检查结果。请尽快提交，不需要时请停止 quorate check --watch。`,
-    journalTooLong:
-      '你的日志超过了提交文件允许的大小，这份文件会被拒绝。请告诉教师，教师可以直接给你的实验环境评分：quorate grade',
     written: (p: { file: string; student: string }) => `${p.student} 的提交文件已写入：${p.file}`,
     content:
       '文件中有你的日志、探针在三个控制节点上的输出、去掉密码的配置文件、故障演习的记录（含其间输入的命令），以及你这份实验的种子；由种子可以推算出实验中的密码。请只交给你的教师。'

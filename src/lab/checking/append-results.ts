@@ -17,6 +17,7 @@ export const withSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal
 
 /** Journals results about the present state of the controllers. */
 export const appendResults = async (home: Home, ...events: readonly JournalEvent[]): Promise<void> => {
+  if (events.length === 0) return
   const { lines: journal, timeline } = await readOpenTimeline(home)
   await appendJournal(home, ...events.map((event) => withSolvedTasks(event, { journal, timeline })))
 }

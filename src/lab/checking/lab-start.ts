@@ -1,13 +1,15 @@
 // The start of a lab is the state just before the work on it. Until that work begins, it follows the work on other labs.
 
+import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { type CourseLab, isStandalone } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { holdsAllOf } from '../../score/work.ts'
 import { findSnapshot, freshName, startSnapshotName } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import type { OpenLab } from '../store/open-lab.ts'
-import type { Study } from '../study/study.ts'
+import { findNextLab } from '../study/next-lab.ts'
+import { openStudy, type Study } from '../study/study.ts'
 import { type Scan, scanWork } from './scan.ts'
 import { trySaving } from './try-saving.ts'
 
@@ -55,3 +57,26 @@ export const keepStart = (open: OpenLab, study: Study, lab: CourseLab, command: 
     if (scan.holds && isBeforeWork(scan.study, lab) && lacksStart(scan.study, lab))
       await saveStart(locked, scan, lab, job)
   })
+
+/** The lab that a learner without the UI is about to begin: the current lab, or after a finished lab the next one. */
+const findLabToBegin = (study: Study): CourseLab | undefined => {
+  const { course, progress, current, workspace } = study
+  const isFinished = isOfQuestions(current) || progress.get(current.id)?.state === 'passed'
+  const lab = isFinished ? findNextLab(course, progress, current)?.lab : current
+  return lab && !isOfQuestions(lab) && workspace.labs.includes(lab.id) && isBeforeWork(study, lab) ? lab : undefined
+}
+
+/** Saves the start of that lab, before a shell outside the UI can change the controllers. */
+export const keepStartBeforeShell = async (
+  open: OpenLab,
+  courseFolder: string,
+  command: string,
+  job: Job
+): Promise<void> => {
+  const study = await openStudy(open.home, courseFolder).catch((error: unknown) => {
+    // A learner needs the shell also while the course cannot be read.
+    if (!(error instanceof QuorateError)) throw error
+  })
+  const lab = study && findLabToBegin(study)
+  if (study && lab && lacksStart(study, lab)) await keepStart(open, study, lab, command, job)
+}

@@ -12,6 +12,7 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { readRecord } from '../store/record.ts'
 import { requireCourseLab, type Study } from '../study/study.ts'
 import { appendResults } from './append-results.ts'
+import { isRepeat } from './repeats.ts'
 import { scanWork } from './scan.ts'
 import { trySaving } from './try-saving.ts'
 
@@ -58,7 +59,7 @@ export const noteResults = async (
     .filter((result) => !owesExperiments(study, result))
   await appendResults(
     home,
-    ...report.labs.map(checkedEvent),
+    ...report.labs.map(checkedEvent).filter((event) => !isRepeat(study, event)),
     ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id }))
   )
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))

@@ -19,6 +19,7 @@ import { lackingPackages, providePackages } from '../solving/packages.ts'
 import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
+import { InputGate } from './input-gate.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
 export interface LabConnection {
@@ -96,6 +97,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     return work
   }
 
+  const keys = new InputGate()
   const closing = new AbortController()
   const live = new LiveCluster({
     controllers,
@@ -110,17 +112,23 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   return {
     live,
     shellRecord,
-    begin: async (lab, onSaving, report = silent.report) => {
-      const current = await openStudy(home, courseFolder)
-      requireLabAtHand(current, lab.id)
-      await noteOpened(home, current, lab)
-      if ((await lackingPackages(controllers, lab)).length > 0) {
-        const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
-        await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
-      }
-      if (!isBeforeWork(current, lab)) return
-      await maySave(keepStart(open, current, lab, context.command, { ...job, report: () => onSaving(true) }))
-      onSaving(false)
+    begin: (lab, onSaving, report = silent.report) => {
+      const reading = openStudy(home, courseFolder)
+      const beginning = reading.then(async (current) => {
+        requireLabAtHand(current, lab.id)
+        await noteOpened(home, current, lab)
+        if ((await lackingPackages(controllers, lab)).length > 0) {
+          const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
+          await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
+        }
+        if (!isBeforeWork(current, lab)) return
+        await keepStart(open, current, lab, context.command, { ...job, report: () => onSaving(true) })
+        onSaving(false)
+      })
+      // The shells wait from this moment on, so that the start of the lab cannot hold work on the lab.
+      const savingStart = reading.then((current) => (isBeforeWork(current, lab) ? beginning : undefined))
+      keys.holdUntil(maySave(savingStart))
+      return beginning
     },
     check: async (lab, locale, signal) => {
       const run = await inTurn(async () => {
@@ -147,7 +155,8 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       await saving
       if (switchesOn)
         await startController(context, node, { ...silent, signal: AbortSignal.any([job.signal, closing.signal]) })
-      return openLearnerShell(open, node, size, environment)
+      const shell = await openLearnerShell(open, node, size, environment)
+      return { ...shell, write: (data) => keys.pass(() => shell.write(data)) }
     },
     close: async () => {
       closing.abort()

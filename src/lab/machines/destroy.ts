@@ -6,11 +6,13 @@ import { appendJournal } from '../store/journal.ts'
 import { acquire } from '../store/lock.ts'
 import { clearPending, writePending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord, removeRecord } from '../store/record.ts'
+import { requireOwnLab } from './ownership.ts'
 import { type LabContext, requireRecord } from './session.ts'
 
 /** The machines and networks that `destroy` would remove. */
 export const fetchBelongings = async (context: LabContext, of?: LabRecord): Promise<readonly Belonging[]> => {
   const record = of ?? (await requireRecord(context))
+  if (of === undefined) await requireOwnLab(context, record)
   const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
   try {
     return await controllers.belongings()
@@ -23,6 +25,7 @@ export const fetchBelongings = async (context: LabContext, of?: LabRecord): Prom
 export const finishDestroy = async (context: LabContext, job: Job): Promise<void> => {
   const { home } = context
   const record = await readRecord(home)
+  if (record !== undefined) await requireOwnLab(context, record)
   await removeHostServices(home)
   if (record !== undefined) {
     const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
@@ -42,7 +45,7 @@ export const finishDestroy = async (context: LabContext, job: Job): Promise<void
 export const destroy = async (context: LabContext, job: Job): Promise<void> => {
   const lock = await acquire(context.home.lock, context.command)
   try {
-    await requireRecord(context)
+    await requireOwnLab(context, await requireRecord(context))
     await writePending(context.home, { action: 'destroy' })
     await finishDestroy(context, job)
   } finally {

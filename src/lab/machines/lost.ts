@@ -21,7 +21,7 @@ import {
 } from '../store/record.ts'
 
 /** The part of `LabContext` that finds the engine. */
-interface EngineAccess {
+export interface EngineAccess {
   readonly home: Home
   readonly connect: (kind: EngineKind) => Promise<Engine>
   readonly engine: EngineKind | undefined
@@ -62,6 +62,16 @@ export const noteOwner = async ({ home, connect }: EngineAccess): Promise<void> 
   await (await connect(record.engine)).notes?.write(record.id, JSON.stringify(note)).catch(ignoreTrouble)
 }
 
+/** The note about the controllers of this home, if their engine keeps notes. */
+export const findNote = async ({ connect }: EngineAccess, { engine, id }: LabRecord): Promise<LostLab | undefined> => {
+  const notes = await (await connect(engine)).notes?.list().catch(ignoreTrouble)
+  try {
+    return noteSchema.parse(JSON.parse(notes?.get(id) ?? ''))
+  } catch {
+    return undefined
+  }
+}
+
 const asLostLab = async (id: string, text: string): Promise<readonly LostLab[]> => {
   try {
     const note = noteSchema.parse(JSON.parse(text))
@@ -77,7 +87,7 @@ export const findLostLabs = async ({ home, connect, engine }: EngineAccess): Pro
   if (isInDesk()) return []
   const own = await readRecord(home).catch(ignoreTrouble)
   const { notes } = await connect(own?.engine ?? (await chooseEngine(engine)))
-  // The note of a home that was moved has its old path until the next `up`.
+  // The note of a home that was moved has its old path until the next command that uses the controllers.
   const others = [...((await notes?.list().catch(ignoreTrouble)) ?? [])].filter(([id]) => id !== own?.id)
   return (await Promise.all(others.map(([id, text]) => asLostLab(id, text)))).flat()
 }

@@ -18,6 +18,7 @@ import type { OpenLab } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import { noteOwner } from './lost.ts'
+import { requireOwnLab } from './ownership.ts'
 
 export type Connect = (kind: EngineKind) => Promise<Engine>
 
@@ -93,6 +94,7 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
     const mustRollBack = async (): Promise<boolean> =>
       isRollbackDue(record) && (await readLiveDrill(home)) === undefined
     const engine = await connect(record.engine)
+    await requireOwnLab(context, record)
     let controllers = await engine.controllers(identityOf(record))
     const unmeasured = (): OpenLab => ({
       home,

@@ -11,6 +11,7 @@ import type { Home } from '../store/home.ts'
 import type { Pending } from '../store/pending.ts'
 import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import { readUnfinished } from '../store/unfinished.ts'
+import { requireOwnLab } from './ownership.ts'
 import { releaseOfLab } from './release.ts'
 import { type LabContext, requireRecord } from './session.ts'
 
@@ -76,6 +77,7 @@ export const readLabStatus = async (context: LabContext): Promise<LabStatus> => 
     return { document, pending: undefined }
   }
   const record = await requireRecord(context)
+  await requireOwnLab(context, record)
   const engine = await context.connect(record.engine)
   const controllers = await engine.controllers(identityOf(record))
   try {

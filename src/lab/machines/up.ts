@@ -25,6 +25,7 @@ import { finishDestroy } from './destroy.ts'
 import { prepareEmulated } from './emulated.ts'
 import { noteOwner } from './lost.ts'
 import { afterDown, afterRestart, firewallNotices, type LabNotice, portNotices } from './notices.ts'
+import { requireOwnLab } from './ownership.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
 import { boxesOfCourse, releaseOfNewLab } from './release.ts'
 import { type LabContext, requireRecord } from './session.ts'
@@ -193,7 +194,7 @@ export const up = async (
     if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)
     const known = await readRecord(home)
     if (known !== undefined) {
-      await requireRecord(context)
+      await requireOwnLab(context, await requireRecord(context))
       await checkOptions(context, known, options)
     }
     const kind = known?.engine ?? (await choose())
@@ -223,6 +224,7 @@ export const up = async (
       }
       const machines = await controllers.inspect()
       await createMissing(engine, lab, machines, job)
+      await requireOwnLab(context, lab.record)
       await noteOwner(context)
       return await startLab(context, await beforeMeasuring(lab), machines, job)
     } finally {

@@ -168,6 +168,10 @@ const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
  */
 export const isOfHomework = ({ role, name }: Milestone): boolean => role !== 'learner' || !name.includes('/')
 
+/** The journal may have missed work, so only checks can tell that a snapshot holds none. */
+export const findShownContents = (milestone: Milestone | undefined): Contents | undefined =>
+  milestone?.isChecked || Object.keys(milestone?.holds?.labs ?? {}).length > 0 ? milestone?.holds : undefined
+
 /** Works out what each snapshot holds, and what the controllers hold now. */
 export const buildTimeline = (
   record: Pick<LabRecord, 'snapshots'> & { readonly id?: string },

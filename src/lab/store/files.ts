@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { link, readFile, rm } from 'node:fs/promises'
+import { link, readFile, rm, stat } from 'node:fs/promises'
 import type * as z from 'zod'
 import { environmentError, isSystemError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
@@ -60,5 +60,19 @@ export const createJson = async (path: string, value: unknown): Promise<boolean>
   }
 }
 
-/** Removes a file. It need not exist. */
-export const removeFile = (path: string): Promise<void> => writingState(path, () => rm(path, { force: true }))
+export const spareOf = (path: string): string => `${path}.spare`
+
+/** Removes a file with its spare copy. Neither has to exist. */
+export const removeFile = (path: string): Promise<void> =>
+  writingState(path, async () => {
+    await rm(spareOf(path), { force: true })
+    await rm(path, { force: true })
+  })
+
+/** Whether two paths lead to one file or folder, for example through a link. */
+export const isSameFile = async (first: string, second: string): Promise<boolean> => {
+  const [one, other] = await Promise.all(
+    [first, second].map((path) => stat(path, { bigint: true }).catch(() => undefined))
+  )
+  return one !== undefined && one.dev === other?.dev && one.ino === other.ino
+}

@@ -10,6 +10,8 @@ export interface Home {
   readonly key: string
   /** Identity and snapshots of the lab. */
   readonly record: string
+  /** Names the folder in which the controllers were used last. A copy of the home has the name of the original. */
+  readonly owner: string
   /** The learner's progress, one event a line. */
   readonly journal: string
   /** Names the lines of the journal that an import has brought. */
@@ -97,6 +99,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     learner: file('learner.json'),
     key: file('signing-key.json'),
     record: file('lab.json'),
+    owner: file('owner.json'),
     journal: file('journal.jsonl'),
     imported: file('imported.json'),
     importing: file('importing.json'),

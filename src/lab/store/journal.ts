@@ -1,13 +1,16 @@
 import { createHash } from 'node:crypto'
-import { open, readFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { appendFile, open, readFile, stat } from 'node:fs/promises'
 import { environmentError } from '../../common/errors.ts'
+import { privateFileMode, writePrivateFile } from '../../common/private-file.ts'
 import { currentView } from './attempts.ts'
-import { isMissing, writingState } from './files.ts'
+import { isMissing, spareOf, writingState } from './files.ts'
 import type { Home } from './home.ts'
 import { markImported } from './imported.ts'
 import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
+import { progressLost } from './learner.ts'
 import { waitForLock } from './lock.ts'
-import { readOpenWorkspace } from './record.ts'
+import { findSetUpLab, readOpenWorkspace } from './record.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
@@ -21,17 +24,34 @@ export interface SubmittedJournal {
 /** The longest accepted line, in characters. The longest that Quorate writes has the outcomes of all checks of a lab. */
 const maxLineLength = 16_384
 
+/** Quorate begins each line with these two keys. */
+const head = /^\{"at":"([\w:.-]+)","previous":"([0-9a-f]{64})",/
+
+/** Most lines of a long journal differ only in their heads, so each event is parsed once. @throws where a line is not valid */
+const parseLines = (written: readonly string[]): JournalLine[] => {
+  const known = new Map<string, JournalLine>()
+  return written.map((text) => {
+    const [start = '', at, previous] = head.exec(text) ?? []
+    const event = text.slice(start.length)
+    const same = known.get(event)
+    if (same !== undefined && at !== undefined && previous !== undefined) return { ...same, at, previous }
+    const line = lineSchema.parse(JSON.parse(text))
+    if (line.at === at && line.previous === previous) known.set(event, line)
+    return line
+  })
+}
+
+const splitLines = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '')
+
 /**
  * Reads a submitted journal and verifies its hashes.
  * @throws where a line is not valid
  */
 export const parseJournal = (text: string): SubmittedJournal => {
-  const written = text.split('\n').filter((line) => line !== '')
-  const lines = written.map((line) => {
-    const read = lineSchema.parse(line.length > maxLineLength ? undefined : JSON.parse(line))
-    if (Number.isNaN(Date.parse(read.at))) throw new RangeError('a line without a time')
-    return read
-  })
+  const written = splitLines(text)
+  if (written.some((line) => line.length > maxLineLength)) throw new RangeError('a line that is too long')
+  const lines = parseLines(written)
+  if (lines.some(({ at }) => Number.isNaN(Date.parse(at)))) throw new RangeError('a line without a time')
   const broken = lines.findIndex(({ previous }, index) => previous !== referenceTo(written[index - 1]))
   return { lines, ...(broken < 0 ? {} : { brokenAt: broken + 1 }) }
 }
@@ -45,33 +65,77 @@ const hashOf = (line: string): string => createHash('sha256').update(line).diges
 export const referenceTo = (before: string | undefined): string => (before === undefined ? beginning : hashOf(before))
 
 /** The text without an incomplete last line, which a power failure can leave. */
-const wholeLines = (text: string): string => text.slice(0, text.lastIndexOf('\n') + 1)
+const wholeLines = (bytes: Buffer): Buffer => bytes.subarray(0, bytes.lastIndexOf('\n') + 1)
 
-/** The text of the journal, for a submission. */
-export const readJournalText = async (home: Home): Promise<string> => wholeLines(await readText(home))
-
-const readText = async (home: Home): Promise<string> => {
+const readBytes = async (path: string): Promise<Buffer> => {
   try {
-    return await readFile(home.journal, 'utf8')
+    return await readFile(path)
   } catch (error) {
-    if (isMissing(error)) return ''
-    throw environmentError('file-unreadable', { path: home.journal, detail: String(error) }, error)
+    if (isMissing(error)) return Buffer.alloc(0)
+    throw environmentError('file-unreadable', { path, detail: String(error) }, error)
   }
 }
 
-/** The events of all workspaces, oldest first. */
-export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
-  const lines = wholeLines(await readText(home))
-    .split('\n')
-    .filter((line) => line !== '')
-  const parse = (line: string): JournalLine => {
-    try {
-      return lineSchema.parse(JSON.parse(line))
-    } catch (error) {
-      throw environmentError('file-damaged', { path: home.journal }, error)
-    }
+/** The text of the journal as it is, for a submission. */
+export const readJournalText = async (home: Home): Promise<string> =>
+  wholeLines(await readBytes(home.journal)).toString()
+
+interface StoredJournal {
+  readonly bytes: Buffer
+  readonly lines: readonly JournalLine[]
+}
+
+const noJournal: StoredJournal = { bytes: Buffer.alloc(0), lines: [] }
+
+/** One command reads the journal many times, and the journal only grows. */
+let lastRead = noJournal
+
+/** @returns undefined for a file with a damaged line */
+const readStored = async (path: string): Promise<StoredJournal | undefined> => {
+  const bytes = wholeLines(await readBytes(path))
+  const known = lastRead.bytes.equals(bytes.subarray(0, lastRead.bytes.length)) ? lastRead : noJournal
+  try {
+    const added = parseLines(splitLines(bytes.toString('utf8', known.bytes.length)))
+    lastRead = { bytes, lines: known.lines.concat(added) }
+    return lastRead
+  } catch {
+    return undefined
   }
-  return markImported(home, upgradeJournal(lines.map(parse)))
+}
+
+/**
+ * Mends a damaged or emptied journal from its spare copy. The caller holds the lock of the journal.
+ * @throws the errors of `progressLost`
+ */
+const readOrMend = async (home: Home): Promise<StoredJournal> => {
+  const stored = await readStored(home.journal)
+  if (stored?.lines.length) return stored
+  const spare = await readStored(spareOf(home.journal))
+  if (spare?.lines.length) {
+    await writingState(home.journal, () => writePrivateFile(home.journal, spare.bytes))
+    return spare
+  }
+  const isEmptied = existsSync(home.journal) && (await findSetUpLab(home)) !== undefined
+  if (stored === undefined || isEmptied) throw await progressLost(home, home.journal)
+  return stored
+}
+
+const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T> => {
+  const lock = await waitForLock(home.journalLock, 'journal')
+  try {
+    return await work()
+  } finally {
+    await lock.release()
+  }
+}
+
+/** The events of all workspaces, oldest first. @throws the errors of `progressLost` */
+export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
+  const stored = await readStored(home.journal)
+  const isWhole =
+    stored !== undefined && (stored.lines.length > 0 || ![home.journal, spareOf(home.journal)].some(existsSync))
+  const { lines } = isWhole ? stored : await withJournalLock(home, () => readOrMend(home))
+  return markImported(home, upgradeJournal(lines))
 }
 
 /** The events that count now: see `currentView`. */
@@ -81,36 +145,40 @@ export const readJournal = async (home: Home): Promise<readonly JournalLine[]> =
  * Appends events and syncs them to disk. Each line has the hash of the one before, which reveals lines that were edited or
  * removed. An event without a time is dated now, and an event without a workspace belongs to the open one.
  */
-export const appendJournal = async (
-  home: Home,
-  ...events: readonly (JournalEvent & { at?: string })[]
-): Promise<void> => {
-  const lock = await waitForLock(home.journalLock, 'journal')
-  try {
-    const workspace = await readOpenWorkspace(home)
-    const placed = events.map((event) => ({ ...event, workspace: event.workspace ?? workspace }))
-    await writingState(home.journal, () => append(home, placed))
-  } finally {
-    await lock.release()
-  }
-}
+export const appendJournal = (home: Home, ...events: readonly (JournalEvent & { at?: string })[]): Promise<void> =>
+  withJournalLock(home, async () => {
+    const [{ bytes }, workspace] = await Promise.all([readOrMend(home), readOpenWorkspace(home)])
+    const lastLine = bytes.toString('utf8', bytes.lastIndexOf('\n', -2) + 1).slice(0, -1)
+    let previous = referenceTo(bytes.length === 0 ? undefined : lastLine)
+    let added = ''
+    for (const event of events) {
+      const line = JSON.stringify({
+        at: new Date().toISOString(),
+        previous,
+        ...event,
+        workspace: event.workspace ?? workspace
+      })
+      added += `${line}\n`
+      previous = hashOf(line)
+    }
+    await writingState(home.journal, () => extend(home.journal, bytes.length, added))
+    // The event is safe by now, so a full disk must not fail the command.
+    await updateSpare(spareOf(home.journal), bytes, added).catch(() => undefined)
+  })
 
-const append = async (home: Home, events: readonly JournalEvent[]): Promise<void> => {
-  const text = await readText(home)
-  const whole = wholeLines(text)
-  let previous = whole === '' ? beginning : hashOf(whole.slice(whole.lastIndexOf('\n', whole.length - 2) + 1, -1))
-  let added = ''
-  for (const event of events) {
-    const line = JSON.stringify({ at: new Date().toISOString(), previous, ...event })
-    added += `${line}\n`
-    previous = hashOf(line)
-  }
-  const file = await open(home.journal, 'a', 0o600)
+/** Writes text behind the first bytes of a file, and syncs the file to disk. */
+const extend = async (path: string, keptBytes: number, text: string): Promise<void> => {
+  const file = await open(path, 'a', privateFileMode)
   try {
-    if (whole.length !== text.length) await file.truncate(Buffer.byteLength(whole))
-    await file.appendFile(added)
+    if ((await file.stat()).size > keptBytes) await file.truncate(keptBytes)
+    await file.appendFile(text)
     await file.sync()
   } finally {
     await file.close()
   }
+}
+
+const updateSpare = async (spare: string, before: Buffer, added: string): Promise<void> => {
+  if ((await stat(spare).catch(() => undefined))?.size === before.length) await appendFile(spare, added)
+  else await writePrivateFile(spare, Buffer.concat([before, Buffer.from(added)]), { fsync: false })
 }

@@ -2,8 +2,10 @@ import { createHash, randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
 import { defect, environmentError, QuorateError } from '../../common/errors.ts'
-import { createJson, readJson, writeJson } from './files.ts'
+import { createJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
+import { findSetUpLab } from './record.ts'
+import { isDamaged, keepSpare, readWithSpare } from './spare.ts'
 
 export const learnerSchema = z.object({
   version: z.literal(1),
@@ -12,21 +14,32 @@ export const learnerSchema = z.object({
 })
 export type Learner = z.infer<typeof learnerSchema>
 
-export const writeLearner = (home: Home, learner: Learner): Promise<void> => writeJson(home.learner, learner)
+export const writeLearner = async (home: Home, learner: Learner): Promise<void> => {
+  await writeJson(home.learner, learner)
+  await keepSpare(home.learner, learner)
+}
+
+/** The error for a seed or a journal that no spare copy can mend. */
+export const progressLost = async (home: Home, path: string): Promise<QuorateError> =>
+  isInDesk()
+    ? environmentError('desk-damaged', {})
+    : environmentError('progress-lost', { path, lab: await findSetUpLab(home) })
 
 /**
  * The learner of this home. The first call creates the seed. The process of a new lab's services may call this at the same time
  * as the program: both get the same seed, or the password in the lesson would not be that of the virtual BMC.
- * @throws environment error `state-unwritable`, or `desk-damaged`
+ * @throws environment error `state-unwritable`, `progress-lost` or `desk-damaged`
  */
 export const ensureLearner = async (home: Home): Promise<Learner> => {
-  const known = await readJson(home.learner, learnerSchema)
+  const known = await readWithSpare(home.learner, learnerSchema, 'mend').catch(async (error: unknown) => {
+    throw isDamaged(error) ? await progressLost(home, home.learner) : error
+  })
   if (known !== undefined) return known
-  // The instructor has written it, and another seed would give other values.
-  if (isInDesk()) throw environmentError('desk-damaged', {})
+  // Another seed would give other values than those on the controllers, and in a class than those of the instructor.
+  if (isInDesk() || (await findSetUpLab(home)) !== undefined) throw await progressLost(home, home.learner)
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
-  if (await createJson(home.learner, drawn)) return drawn
-  const first = await readJson(home.learner, learnerSchema)
+  await createJson(home.learner, drawn)
+  const first = await readWithSpare(home.learner, learnerSchema, 'mend')
   if (first === undefined) throw defect('a file that was just there is not')
   return first
 }

@@ -8,7 +8,7 @@ import { setTimeout } from 'node:timers/promises'
 import * as z from 'zod'
 import { environmentError, isSystemError, type QuorateError } from '../../common/errors.ts'
 import { pause } from '../../runtime/pause.ts'
-import { isMissing, writingState } from './files.ts'
+import { isMissing, isSameFile, writingState } from './files.ts'
 import { isAlive, ownMark } from './liveness.ts'
 
 const holderSchema = z.object({
@@ -17,6 +17,8 @@ const holderSchema = z.object({
   born: z.string(),
   command: z.string().max(200),
   since: z.string(),
+  /** Where the process has taken the lock. A copy of a home has the file, too, and must not end that process. */
+  path: z.string().optional(),
   /** The user did not start it, so other commands wait for it and are not refused. */
   isAutomatic: z.literal(true).optional()
 })
@@ -38,7 +40,12 @@ const read = async (path: string): Promise<{ text: string; holder: Holder | unde
     throw environmentError('file-unreadable', { path, detail: String(error) }, error)
   }
   try {
-    return { text, holder: holderSchema.parse(JSON.parse(text)) }
+    const { path: takenAt = path, ...holder } = holderSchema.parse(JSON.parse(text))
+    const isCopy =
+      takenAt !== path &&
+      (await readFile(takenAt, 'utf8').catch(() => undefined)) === text &&
+      !(await isSameFile(dirname(takenAt), dirname(path)))
+    return { text, holder: isCopy ? undefined : holder }
   } catch {
     return { text, holder: undefined }
   }
@@ -59,6 +66,7 @@ const takeLock = async (path: string, command: string, isAutomatic?: true): Prom
     born: await ownMark(),
     command,
     since: new Date().toISOString(),
+    path,
     isAutomatic
   }
   const text = JSON.stringify(holder)

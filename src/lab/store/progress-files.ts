@@ -4,7 +4,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
-import { isMissing, writingState } from './files.ts'
+import { isMissing, removeFile, spareOf, writingState } from './files.ts'
 import { type Home, homeOf } from './home.ts'
 
 /** The texts of files, by their names in the home. */
@@ -54,6 +54,8 @@ export const writeProgressFiles = async (
 ): Promise<void> => {
   for (const [name, content] of Object.entries(files)) {
     const path = join(home.folder, name)
+    // The spare copy has the content from before.
+    await removeFile(spareOf(path))
     await writingState(path, () => writePrivateFile(path, content))
   }
 }

@@ -7,6 +7,7 @@ import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { contentsSchema } from './contents.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
+import { keepSpare, readWithSpare } from './spare.ts'
 import { courseWorkspace, workspaceIdPattern } from './workspace-id.ts'
 
 const perNode = <T extends z.ZodType>(value: T) =>
@@ -79,14 +80,25 @@ export const recordSchema = z.object({
 /** The lab of this home: `lab.json`. */
 export type LabRecord = z.infer<typeof recordSchema>
 
-export const readRecord = (home: Home): Promise<LabRecord | undefined> => readJson(home.record, recordSchema)
+export const readRecord = (home: Home): Promise<LabRecord | undefined> =>
+  readWithSpare(home.record, recordSchema, 'accept')
 
 /** A damaged record must not keep an answer out of the journal, so this reads only one key. */
 export const readOpenWorkspace = async (home: Home): Promise<string> =>
   (await readJson(home.record, z.object({ workspace: workspaceId })).catch(() => undefined))?.workspace ??
   courseWorkspace
 
-export const writeRecord = (home: Home, record: LabRecord): Promise<void> => writeJson(home.record, record)
+export const writeRecord = async (home: Home, record: LabRecord): Promise<void> => {
+  await writeJson(home.record, record)
+  await keepSpare(home.record, recordSchema.safeParse(record, { jitless: true }).data ?? record)
+}
+
+/** The id of the controllers, if they have been set up. Such a home has had a seed and a journal. */
+export const findSetUpLab = async (home: Home): Promise<string | undefined> => {
+  const record = await readRecord(home).catch(() => undefined)
+  return record && listAllSnapshots(record).length > 0 ? record.id : undefined
+}
+
 export const removeRecord = (home: Home): Promise<void> => removeFile(home.record)
 
 export const newRecord = (

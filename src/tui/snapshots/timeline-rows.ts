@@ -3,6 +3,7 @@ import { fill as fillIn, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'
+import { findShownContents } from '../../lab/snapshots/timeline.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -106,10 +107,10 @@ export const timelineRows = (timeline: Timeline, chosen: number, setting: Timeli
 export const milestoneRows = (milestone: Milestone, setting: TimelineSetting): readonly string[] => {
   const { columns, language, paint } = setting
   const words = language.messages.tui.snapshots
-  const { name, createdAt, isPassed, holds } = milestone
+  const { name, createdAt, isPassed } = milestone
   const { cli, rollback } = language.messages
   const contents = [
-    rollback.contents(describeContents(setting.course, holds, language.messages)),
+    rollback.contents(describeContents(setting.course, findShownContents(milestone), language.messages)),
     ...(milestone.origin ? [rollback.origin(milestone.origin)] : [])
   ]
   const about = [

@@ -1,12 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
-import { noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
+import { isRepeat } from '../../../src/lab/checking/repeats.ts'
+import { checkedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { identityOf, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
-import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
+import { openStudy, requireCourseLab, type Study } from '../../../src/lab/study/study.ts'
 import { Machines } from '../refusing.ts'
 
 const course = 'test/fixtures/courses/small'
@@ -42,6 +44,39 @@ const note = async (outcomes: Readonly<Record<string, Outcome>>): Promise<readon
 }
 
 const kept = async (): Promise<readonly string[]> => (await readRecord(home))?.snapshots.map(({ name }) => name) ?? []
+
+const listRecorded = async (): Promise<readonly string[]> =>
+  (await readJournal(home)).flatMap((line) => (line.event === 'checked' ? line.outcome : []))
+
+describe('a result that repeats the last one', () => {
+  it('is not recorded', async () => {
+    for (const first of ['not-yet', 'not-yet', 'fail', 'fail', 'not-yet'] as const) await note({ first })
+    expect(await listRecorded()).toEqual(['not-yet', 'fail', 'not-yet'])
+  })
+
+  it('is recorded after a rollback, because it is about other controllers then', async () => {
+    await note({ first: 'fail' })
+    await appendJournal(home, { event: 'snapshot-restored', name: 'untouched' })
+    await note({ first: 'fail' })
+    expect(await listRecorded()).toEqual(['fail', 'fail'])
+  })
+
+  it('is recorded on a desk after ten minutes, and as soon as a deadline has passed', async () => {
+    await note({ first: 'fail' })
+    const study = await openStudy(home, course)
+    const [result] = reportOf({ first: 'fail' }).labs
+    const inMinutes = (minutes: number): string => new Date(Date.now() + minutes * 60_000).toISOString()
+    const grading = { late: { due: inMinutes(2), perDay: 10, most: 50, labs: {} } }
+    const withDeadline = { ...study, course: { ...study.course, file: { ...study.course.file, grading } } } as Study
+    const isLeftOut = (of: Study, minutes: number): boolean =>
+      result !== undefined && isRepeat(of, checkedEvent(result), inMinutes(minutes))
+    expect(isLeftOut(withDeadline, 11)).toBe(true)
+    vi.stubEnv('QUORATE_GATE', '/run/gate')
+    onTestFinished(() => void vi.unstubAllEnvs())
+    expect([isLeftOut(study, 3), isLeftOut(study, 11)]).toEqual([true, false])
+    expect([isLeftOut(withDeadline, 1), isLeftOut(withDeadline, 3)]).toEqual([true, false])
+  })
+})
 
 describe('results', () => {
   it('keep the state of the controllers the first time that a lab is passed', async () => {

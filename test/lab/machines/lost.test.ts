@@ -1,8 +1,11 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { destroy } from '../../../src/lab/machines/destroy.ts'
 import { findLostLabs, noteOwner, removeLostLab } from '../../../src/lab/machines/lost.ts'
-import type { LabContext } from '../../../src/lab/machines/session.ts'
+import { requireOwnLab } from '../../../src/lab/machines/ownership.ts'
+import { type LabContext, openLab, requireRecord } from '../../../src/lab/machines/session.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
+import { acquire, findHolder } from '../../../src/lab/store/lock.ts'
 import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -56,5 +59,48 @@ describe.skipIf(process.platform === 'win32')('a lab', () => {
   it('of a class gets no note', async () => {
     vi.stubEnv('QUORATE_GATE', '/dev/null/gate')
     expect((await twoHomes()).notes.size).toBe(0)
+  })
+})
+
+describe.skipIf(process.platform === 'win32')('a copy of a home', () => {
+  const copied = async (isFromEarlierVersion: boolean) => {
+    const { owner, empty, lose } = await twoHomes()
+    const record = await requireRecord(owner)
+    if (!isFromEarlierVersion) await requireOwnLab(owner, record)
+    cpSync(owner.home.folder, empty.home.folder, { recursive: true })
+    return { original: owner, copy: empty, record, lose }
+  }
+
+  it.each([false, true])('cannot use or destroy the controllers (from an earlier version: %s)', async (isEarlier) => {
+    const { original, copy, record } = await copied(isEarlier)
+    const job = { report: () => undefined, signal: new AbortController().signal }
+    await expect(openLab(copy, 'to-read', job)).rejects.toThrow('home-copied')
+    await expect(destroy({ ...copy, command: 'destroy' }, job)).rejects.toThrow('home-copied')
+    await requireOwnLab(original, record)
+  })
+
+  it('gets the controllers when the original is gone, and a second copy does not', async () => {
+    const { copy, record, lose } = await copied(false)
+    const second = { ...copy, home: homeOf({ QUORATE_HOME: folderWith({}) }) }
+    cpSync(copy.home.folder, second.home.folder, { recursive: true })
+    lose()
+    await requireOwnLab(copy, record)
+    await expect(requireOwnLab(second, record)).rejects.toThrow('home-copied')
+  })
+
+  it('may use the controllers on a desk of a class', async () => {
+    const { copy, record } = await copied(false)
+    vi.stubEnv('QUORATE_GATE', '/run/gate')
+    onTestFinished(() => void vi.unstubAllEnvs())
+    await requireOwnLab(copy, record)
+  })
+
+  it('does not know the processes of the original, so it cannot end them', async () => {
+    const { owner, empty } = await twoHomes()
+    const lock = await acquire(owner.home.lock, 'serve')
+    onTestFinished(() => lock.release())
+    cpSync(owner.home.folder, empty.home.folder, { recursive: true })
+    expect(await findHolder(empty.home.lock)).toBeUndefined()
+    expect(await findHolder(owner.home.lock)).toMatchObject({ pid: process.pid })
   })
 })

@@ -7,6 +7,7 @@ import type { StartKind } from '../../../src/lab/rollback/way-to-start.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import type { JournalEvent } from '../../../src/lab/store/journal-line.ts'
+import { ensureLearner } from '../../../src/lab/store/learner.ts'
 import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../../src/lab/store/workspace-id.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
@@ -54,6 +55,7 @@ const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEv
         lab: /^(.*)\/(?:start|done)/.exec(name)?.[1]
       }))
   const parked = workspace === courseWorkspace ? [] : [{ id: workspace, snapshots: snapshotsOf(workspace) }]
+  await ensureLearner(home)
   await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: snapshotsOf(courseWorkspace), parked })
   await appendJournal(home, ...events)
   const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')

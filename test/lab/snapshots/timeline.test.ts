@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { freshName } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { buildTimeline, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
+import { buildTimeline, findShownContents, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
 import { type LabRecord, newRecord, type SnapshotRecord } from '../../../src/lab/store/record.ts'
 
@@ -37,6 +37,13 @@ const checked = (lab: string, ...passing: string[]): JournalEvent => ({
 const of = ({ milestones }: Timeline, name: string) => milestones.find((milestone) => milestone.name === name)
 
 describe('the timeline of snapshots', () => {
+  it('shows a snapshot as empty only if checks have examined it', () => {
+    const record = recordWith(snapshot('adopted-1'), { ...snapshot('examined'), holds: { labs: {} } })
+    const timeline = buildTimeline(record, journalOf(saved('mine'), saved('examined')))
+    expect(of(timeline, 'adopted-1')?.holds).toEqual({ labs: {} })
+    expect(timeline.milestones.map(findShownContents)).toEqual([undefined, { labs: {} }])
+  })
+
   it("distinguishes Quorate's own snapshots from the learner's, which belong to the open lab", () => {
     const record = recordWith(
       snapshot('untouched'),

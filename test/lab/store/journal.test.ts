@@ -1,10 +1,20 @@
 import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { QuorateError } from '../../../src/common/errors.ts'
+import { mapNodes } from '../../../src/common/topology.ts'
+import { loadCourse } from '../../../src/course/load/loader.ts'
+import { requireRoomForJournal } from '../../../src/grade/hand-in/hand-in.ts'
+import { maxBytes, maxInflatedBytes } from '../../../src/grade/submission/seal.ts'
+import { maxJournalLength } from '../../../src/grade/submission/submission.ts'
+import { en } from '../../../src/i18n/en/index.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
+import { appendJournal, parseJournal, readJournal } from '../../../src/lab/store/journal.ts'
+import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { listHeavyTerms } from '../../bench/heavy-term.ts'
 
 let home: Home
 beforeEach(async () => {
@@ -51,9 +61,43 @@ describe('the journal', () => {
     expect(new Set(lines.map(({ previous }) => previous)).size).toBe(12)
   })
 
-  it('names its file if a line in the middle is damaged', async () => {
+  it.each([
+    ['was emptied', (path: string) => writeFile(path, '')],
+    ['was deleted', (path: string) => rm(path)],
+    ['has a damaged line', (path: string) => appendFile(path, 'rubbish\n')]
+  ])('keeps all lines after its file %s', async (_, damage) => {
     await appendJournal(home, { event: 'opened', lab: 'ntp' })
-    await appendFile(home.journal, 'rubbish\n')
-    await expect(readJournal(home)).rejects.toMatchObject({ code: 'file-damaged' })
+    await damage(home.journal)
+    await appendJournal(home, { event: 'passed', lab: 'ntp' })
+    await damage(home.journal)
+    expect((await readJournal(home)).map(({ event }) => event)).toEqual(['opened', 'passed'])
+    expect(parseJournal(await readFile(home.journal, 'utf8')).brokenAt).toBeUndefined()
+  })
+
+  it.each(['', 'rubbish\n'])('names the ways back if it holds %j, and has no spare copy', async (text) => {
+    const machine = { machineId: '', hostName: '', services: [], health: {} }
+    const snapshots = [{ name: 'untouched', key: 's', createdAt: '', machines: mapNodes(() => machine) }]
+    const record = { ...newRecord('lxd', '10.77'), snapshots }
+    await writeRecord(home, record)
+    await writeFile(home.journal, text)
+    for (const use of [() => readJournal(home), () => appendJournal(home, { event: 'opened', lab: 'ntp' })]) {
+      const error = await use().catch((thrown: QuorateError) => thrown.render(en))
+      expect(error).toMatchObject({ fix: expect.stringMatching(`import FILE.*up --adopt ${record.id}`) })
+    }
+  })
+
+  it('of ten heavy terms fits into a submission', async () => {
+    const events = listHeavyTerms(await loadCourse('labs'), 1)
+    await appendJournal(home, ...events)
+    const text = await readFile(home.journal, 'utf8')
+    expect(parseJournal(text).lines).toMatchObject(events)
+    expect(10 * text.length).toBeLessThan(0.9 * maxJournalLength)
+    expect(10 * JSON.stringify(text).length).toBeLessThan(0.9 * maxInflatedBytes)
+    expect(10 * gzipSync(text).length).toBeLessThan(0.5 * maxBytes)
+  })
+
+  it('refuses a hand-in before the work if no submission has room for it', async () => {
+    await writeFile(home.journal, `${'x'.repeat(maxJournalLength)}\n`)
+    await expect(requireRoomForJournal(home)).rejects.toMatchObject({ code: 'journal-too-long' })
   })
 })

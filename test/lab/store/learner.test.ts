@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -19,10 +19,20 @@ describe('the seed of a learner', () => {
     expect((await readLearner(home)).seed).toBe(seeds[0])
   })
 
-  it('leaves no other files', async () => {
+  it('leaves no other file than its spare copy', async () => {
     const home = await newHome()
     await Promise.all([readLearner(home), readLearner(home)])
-    expect(await readdir(dirname(home.learner))).toEqual(['learner.json'])
+    expect(await readdir(dirname(home.learner))).toEqual(['learner.json', 'learner.json.spare'])
+  })
+
+  it.each([
+    ['emptied', (path: string) => writeFile(path, '')],
+    ['deleted', (path: string) => rm(path)]
+  ])('stays the same after its file was %s', async (_, damage) => {
+    const home = await newHome()
+    const before = await readLearner(home)
+    await damage(home.learner)
+    expect(await readLearner(home)).toEqual(before)
   })
 
   it('differs from home to home', async () => {

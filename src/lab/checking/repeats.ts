@@ -1,0 +1,49 @@
+// The journal records changes. A result that only repeats the last one is left out, unless a grade can depend on its time.
+
+import { isDeepStrictEqual } from 'node:util'
+import { isInDesk } from '../../common/desk.ts'
+import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { allowanceIn, reductionsOf } from '../../score/reductions.ts'
+import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
+import type { Study } from '../study/build-study.ts'
+
+/** After each other event, the same result may be about another state of the controllers. */
+const neutralEvents: readonly JournalLine['event'][] = [
+  'opened',
+  'hint',
+  'answered',
+  'passed',
+  'snapshot-saved',
+  'snapshot-deleted'
+]
+
+/** How often a desk records the same result at most, in milliseconds. */
+const deskInterval = 10 * 60_000
+
+/** The grade of a class dates some work by the last time at which the learner saw its check fail. */
+const isLaterTimeNeeded = (
+  { course, journal, briefing }: Study,
+  lab: CourseLab,
+  before: string,
+  now: string
+): boolean => {
+  const rules = { grading: course.file.grading, allowance: allowanceIn(briefing), journal }
+  const reductionsAt = (at: string): unknown => reductionsOf(rules, lab, { at, hints: 0, isSolved: false })
+  return (
+    Date.parse(now) - Date.parse(before) > deskInterval || !isDeepStrictEqual(reductionsAt(before), reductionsAt(now))
+  )
+}
+
+export const isRepeat = (study: Study, event: JournalEvent, now: string = new Date().toISOString()): boolean => {
+  if (event.event !== 'checked') return false
+  const lab = study.course.labs.find(({ id }) => id === event.lab)
+  // The screens show when an experiment has passed last.
+  if (lab === undefined || lab.checks.some((check) => isBehaviour(check) && check.id in event.checks)) return false
+  const last = study.workspace.lines.findLast((line) =>
+    line.event === 'checked' ? line.lab === lab.id : !neutralEvents.includes(line.event)
+  )
+  if (last?.event !== 'checked') return false
+  // An imported line and a line of a grade have further keys, so they differ.
+  const { at, previous: _, workspace: __, solved: ___, ...recorded } = last
+  return isDeepStrictEqual(recorded, event) && !(isInDesk() && isLaterTimeNeeded(study, lab, at, now))
+}

@@ -1,0 +1,48 @@
+// How much a long journal slows commands down. Each value compares two calls that follow each other.
+
+import { cp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { builtInFolder } from '../../src/course/load/built-in.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { runProgram } from '../../src/dev/program.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { appendJournal } from '../../src/lab/store/journal.ts'
+import { labEnvironment } from './bench-commands.ts'
+import { listHeavyTerms } from './heavy-term.ts'
+import { type BenchRow, timed } from './measure.ts'
+
+const home = homeOf(labEnvironment)
+const journals = { short: join(home.folder, 'short.jsonl'), long: join(home.folder, 'long.jsonl') }
+
+const makeJournals = async (): Promise<void> => {
+  await runProgram(labEnvironment, 'solve', 'memcached')
+  await cp(home.journal, journals.short)
+  await appendJournal(home, ...listHeavyTerms(await loadCourse(builtInFolder), 1))
+  // This records the present results, so that no measured call has news.
+  await runProgram(labEnvironment, 'check', 'memcached')
+  await cp(home.journal, journals.long)
+}
+
+const removeJournals = async (): Promise<void> => {
+  await cp(journals.short, home.journal)
+  for (const path of Object.values(journals)) await rm(path)
+}
+
+const ratioRow = (...argv: readonly string[]): BenchRow => {
+  const timeWith = async (journal: string): Promise<number> => {
+    await cp(journal, home.journal)
+    return timed(() => runProgram(labEnvironment, ...argv))()
+  }
+  return {
+    what: `${argv.join(' ')} after a heavy term, against a short journal`,
+    unit: '%',
+    budget: 150,
+    runs: 11,
+    needsLab: true,
+    before: makeJournals,
+    run: async () => (100 * (await timeWith(journals.long))) / (await timeWith(journals.short)),
+    after: removeJournals
+  }
+}
+
+export const journalRows: readonly BenchRow[] = [ratioRow('labs'), ratioRow('check', 'memcached')]
