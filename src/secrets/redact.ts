@@ -94,7 +94,7 @@ const continued = new RegExp(`^(([ \\t]*)[\\w.-]{0,80}${secretName}[ \\t]*[=:].*
 
 /** Whether the text before a value names a setting such as `token:`, and neither a password nor a login. */
 const isSetting = (before: string): boolean =>
-  /^[^=:/]*[=:][ \t]*$/.test(before) && !/auth/i.test(before) && !endsInSecretName.test(before)
+  /^[^=:/]*[=:][ \t]*$/.test(before) && !/auth|\bkey\b/i.test(before) && !endsInSecretName.test(before)
 
 export const systemPath = /\/(?:etc|var|usr|run|root|tmp|opt|srv|home|proc|sys|dev|lib|s?bin)\/[\w./@*+-]*/
 

@@ -35,6 +35,9 @@ const announcesPassword = /pas+w|pass(?![a-z])|pwd?\b|secret|identified|_user\b|
 /** A word of this form is a program if it begins a command, and an option or a path follows. */
 const programName = /^[a-z][a-z0-9-]*[a-z]$/
 
+/** Only a variable or a keyword in capitals may follow this text. */
+const beforePassword = /(?<![_a-z])passw(?:or)?d[ =:"']+$/i
+
 /** How many arguments after such a word may be the password, as in `add_user NAME PASSWORD`. */
 const guardedArguments = 3
 
@@ -61,6 +64,7 @@ const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) 
       if (before.endsWith('{{')) return vocabulary.has(word)
       // Some programs have long options with one dash.
       if (/^-\w$/.test(before) && vocabulary.has(before.slice(1) + word)) return true
+      if (/^[a-z]/.test(word) && beforePassword.test(line.slice(Math.max(0, at - 40), at) + before)) return false
       const isAssigned = /[=:]/.test(before) && announcesPassword.test(before)
       const isInLogin = /^-[pP]$/.test(before) || (/\D/.test(word) && /\w[:%!@#$&]+$/.test(before))
       if (isGuarded || isAssigned || isInLogin) return vocabulary.hasPair(last, word) && vocabulary.has(word)

@@ -90,6 +90,10 @@ describe('a password', () => {
     expect(stored.filter((text) => text.includes(password))).toEqual([])
   })
 
+  it('is masked directly behind its option, even if it is the name of a user of the course', () => {
+    expect(redactCommand('keystone-manage bootstrap --bootstrap-password openstack', known)).toMatch(/ \*{3}$/)
+  })
+
   it('of the course becomes the name of its variable', () => {
     expect(redactCommand(`mariadb -u nova -p${values['dbPassword']} nova`, known)).toBe(
       'mariadb -u nova -p{{dbPassword}} nova'
