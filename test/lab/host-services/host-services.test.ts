@@ -18,6 +18,7 @@ import {
   stopHostServices
 } from '../../../src/lab/host-services/host-services.ts'
 import { servicePaths } from '../../../src/lab/host-services/paths.ts'
+import { spareOf } from '../../../src/lab/store/files.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { findHolder } from '../../../src/lab/store/lock.ts'
 import { newRecord, removeRecord, writeRecord } from '../../../src/lab/store/record.ts'
@@ -192,7 +193,10 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
   it.each([
     ['is removed', () => removeRecord(home)],
     ['is another', () => writeRecord(home, newRecord('lxd', prefix))],
-    ['cannot be read any more', () => writeFile(home.record, '{')],
+    [
+      'cannot be read any more',
+      () => Promise.all([spareOf(home.record), home.record].map((path) => writeFile(path, '{')))
+    ],
     ['has gone with its whole home', () => rm(home.folder, { recursive: true, maxRetries: 5 })]
   ])('end by themselves when the lab %s', async (_, remove) => {
     await begin()
