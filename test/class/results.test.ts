@@ -16,6 +16,8 @@ import { ungradedExams } from '../../src/class/remove.ts'
 import { rosterOf, withOwnFiles, withReasons } from '../../src/class/results.ts'
 import { buildBriefing } from '../../src/class/seats/briefing.ts'
 import { examLock, fetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
+import type { CliContext } from '../../src/cli/context.ts'
+import { updateCourse } from '../../src/cli/course/class-course.ts'
 import { Interrupted } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { ComparedSubmission } from '../../src/grade/gradebook/compare.ts'
@@ -77,6 +79,15 @@ describe('an exam that is frozen and not saved', () => {
     expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
     await waitUntilSaved(home, learner, signal)
   })
+})
+
+it('a class takes no course that has lost an exam without a grade', async () => {
+  const { home, open, take } = await releasedClass()
+  await take({ savedAt: inMinutes(0) })
+  const courseFolder = folderWith({})
+  writeSmallCourse(courseFolder, 1)
+  const context = { home, messages: en, courseFolder, isCourseNamed: true } as CliContext
+  await expect(updateCourse(context, open)).rejects.toThrow('class-exam-dropped')
 })
 
 describe("a damaged record of a learner's exam", () => {

@@ -1,4 +1,5 @@
 import { compareCourses, keepCourse, keptCourse } from '../../class/course.ts'
+import { ungradedExams } from '../../class/remove.ts'
 import { seatMemoryFor } from '../../class/seats/memory.ts'
 import type { ClassRecord, OpenClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
@@ -45,6 +46,11 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
   const { exam } = open.record
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
+  // A saved exam is found by its id, so a course that renames or drops the exam could not grade it.
+  for (const learner of open.record.learners) {
+    const lost = (await ungradedExams(open, learner)).find((id) => findExam(course, id) === undefined)
+    if (lost !== undefined) throw callError('class-exam-dropped', { exam: lost, name: learner.student })
+  }
   // A mistake in the drills of an exam must show now, not when learners begin it.
   if (examsOf(course).some(({ drills }) => drills?.length)) await loadDrills(course)
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))

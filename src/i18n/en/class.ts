@@ -455,6 +455,10 @@ export const classErrors = {
     message: `The exam ${p.exam} of this learner has no grade yet, so it is kept.`,
     fix: `Grade it first: quorate class grade --lab ${p.exam} --out DIR`
   }),
+  'class-exam-dropped': (p: { exam: string; name: string }) => ({
+    message: `This course lacks the exam ${p.exam}, which ${p.name} has taken, and which has no grade yet.`,
+    fix: `Keep the exam in course.yaml under this id until you have run: quorate class grade --lab ${p.exam} --out DIR`
+  }),
   'class-exam-not-begun': (p: { exam: string; known: string }) => ({
     message: `No exam ${p.exam} was begun by the learners of this command.`,
     fix: p.known ? `Name one of: ${p.known}` : 'They have begun no exam at all. Check their names: quorate class list'

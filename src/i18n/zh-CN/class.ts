@@ -410,6 +410,10 @@ export const classErrors = {
     message: `这名学生的考试 ${p.exam} 还没有评分，所以予以保留。`,
     fix: `请先评分：quorate class grade --lab ${p.exam} --out 目录`
   }),
+  'class-exam-dropped': (p) => ({
+    message: `这门课程里没有考试 ${p.exam}，但 ${p.name} 参加过这场考试，而且还没有评分。`,
+    fix: `请先在 course.yaml 里保留这场考试及其 id，并运行：quorate class grade --lab ${p.exam} --out 目录`
+  }),
   'class-exam-not-begun': (p) => ({
     message: `这条命令涉及的学生没有开始过考试 ${p.exam}。`,
     fix: p.known ? `请指定其中之一：${p.known}` : '他们没有开始过任何考试。请核对名单：quorate class list'

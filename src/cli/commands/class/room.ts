@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { toJson } from '../../../check/json.ts'
 import type { CheckReport } from '../../../check/outcome.ts'
+import { newBackup } from '../../../class/room/backup.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
 import { byUrgency, examLine, roomLines } from '../../../class/room/rows.ts'
 import type { Learner } from '../../../class/store.ts'
@@ -131,7 +132,17 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
           visits.push(watching)
           return watching
         }
-        await openRoom({ access: { look, lowerHand, check, watch, say }, messages, paint }, job.signal)
+        const over = new AbortController()
+        const backUp = newBackup({ ...work, job: { ...job, signal: AbortSignal.any([job.signal, over.signal]) } })
+        const lookAndBackUp = async (): Promise<RoomView> => {
+          const view = await look()
+          void backUp(view.learners)
+          return view
+        }
+        await openRoom(
+          { access: { look: lookAndBackUp, lowerHand, check, watch, say }, messages, paint },
+          job.signal
+        ).finally(() => over.abort())
       } else if (context.json) context.printJson(await look())
       else {
         const columns = context.interactive ? context.columns : 200

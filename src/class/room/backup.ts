@@ -1,0 +1,26 @@
+// Fetches the learners' progress while the room is open, so that a server which dies takes little of it along.
+
+import { fetchHome } from '../seats/home-copy.ts'
+import { fetchedDesk } from '../store.ts'
+import { type ClassWork, forLearners } from '../work.ts'
+import type { RoomRow } from './room.ts'
+
+/** In milliseconds. */
+const period = 5 * 60_000
+
+/**
+ * @returns a function for each new view of the room. It never fails, because the room shows a desk that does not answer, and
+ * `class fetch` says why.
+ */
+export const newBackup = (work: ClassWork): ((rows: readonly RoomRow[]) => Promise<unknown>) => {
+  let beganAt = Number.NEGATIVE_INFINITY
+  return async (rows) => {
+    if (Date.now() < beganAt + period) return
+    beganAt = Date.now()
+    const running = new Set(rows.flatMap(({ student, desk }) => (desk === 'running' ? student : [])))
+    const learners = work.open.record.learners.filter(({ student, seat }) => seat.isReady && running.has(student))
+    await forLearners(work, learners, (seat, learner) => fetchHome(seat, fetchedDesk(work.open.home, learner))).catch(
+      () => undefined
+    )
+  }
+}
