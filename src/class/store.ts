@@ -163,8 +163,13 @@ export class OpenClass {
   }
 
   /** For a command that runs for hours without the lock, while others change the class. */
-  async reload(): Promise<void> {
-    this.#record = await requireClass(this.home)
+  reload(): Promise<void> {
+    // In turn with the changes, because an older record must not replace a change that is just being written.
+    const reading = this.#written.then(async () => {
+      this.#record = await requireClass(this.home)
+    })
+    this.#written = reading.catch(() => undefined)
+    return reading
   }
 
   /** Applies changes to the record as it is on disk, because a grade writes to it beside other commands. */

@@ -35,7 +35,7 @@ const creditCounter = (
       countPoints(rules, lab, {
         passes: () => true,
         solved,
-        // During an exam, a desk has no right answers to judge by.
+        // During an exam, the journal has no verdicts.
         isRight: ({ id }) => answers[id] === true,
         at: new Date().toISOString()
       }).items,

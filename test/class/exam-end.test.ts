@@ -50,7 +50,7 @@ const reopened = { ...stopped, reopenings: [{ at: dateAt(200), minutes: 10, reas
 
 it.each([
   ['who has not begun', 'exam', undefined, -15, false],
-  ['who is excused', undefined, undefined, 10, true],
+  ['who is excused', 'own', undefined, 10, true],
   ['who may have begun unseen before the closing time', undefined, undefined, 130, false],
   ['who works', 'exam', begun, 130, false],
   ['whose exam is stopped', 'own', stopped, 61, false],
@@ -83,6 +83,12 @@ describe("the journal of a learner's own desk", () => {
     expect(attemptsOf(merged).get('midterm')).toMatchObject({ isEnded: true })
     expect(merged.filter(({ event }) => event === 'lab-created')).toHaveLength(1)
     expect(merged.at(-1)?.workspace).toBe('lab/power')
+  })
+
+  it('gets nothing again from a journal that an earlier release has kept with other exams', () => {
+    const other = sitting(-50).map((line) => ('exam' in line ? { ...line, exam: 'quiz' } : line))
+    const whole = [...own, ...other, ...sitting(0)]
+    expect(listNewExamLines(whole, [...whole, ...sitting(200)])).toHaveLength(4)
   })
 
   it('gets each sitting once', () => {

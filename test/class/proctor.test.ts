@@ -183,3 +183,8 @@ it('an exam does not end during extra time that cannot be written', async () => 
   const rules = { exam, learners: [{ id: 'ada' } as Learner], extraMinutesOf: () => 60, hasWrongEntries: false }
   expect(await proctor.tick(rules)).toBe(false)
 })
+
+it("an exam is saved although the instructor's machine has slept from before its start until after its end", async () => {
+  const { results } = await hold({ stories: [{ begins: 100 }], interruptions: [[50, 2000]] })
+  expect(results).toMatchObject([{ attempt: { begunAt: dateOf(100) }, savedAt: expect.any(Number) }])
+})

@@ -54,7 +54,7 @@ describe('an exam that an earlier release has saved', () => {
   })
 })
 
-describe('an exam that is frozen and not saved', () => {
+describe('an exam that is stopped and not saved', () => {
   it('keeps its learner in it after the others are done, and its seat from being opened', async () => {
     const { home, open, learner, take } = await releasedClass()
     await take({ stoppedAt: inMinutes(-1), seat: learner.seat })

@@ -245,10 +245,7 @@ describe('a learner of a class, with nothing but ssh', () => {
       ['sftp', ['-s']],
       ['', ['-W', '127.0.0.1:22']]
     ] as const)
-      expect(await desk(script, options)).toMatchObject({
-        stdout: '',
-        stderr: expect.stringMatching(/no commands|forwarding/)
-      })
+      expect(await desk(script, options)).toMatchObject({ stdout: '', code: expect.toBeOneOf([1, 255]) })
     await desk.logIn(async ({ type, see }) => {
       await see('Press Enter to go on in English')
       type('\r')

@@ -11,7 +11,8 @@ import { copyHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import { fetchedDesk, findSeat, type Learner, learnersNamed, listSeats, type Seat } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
-import { keptHome, readClassAttempt } from './attempt.ts'
+import { type ClassAttempt, keptHome, readClassAttempt } from './attempt.ts'
+import { findOffer, sittingOf } from './clock.ts'
 
 /** For steps on a desk that its learner may have wrecked. Such a desk must not keep the learner from the exam. */
 const skipFailure = (error: unknown): void => {
@@ -90,9 +91,31 @@ export const removeExamSeat = async (work: ClassWork, learner: Learner, exam: st
   }))
 }
 
+/** The instructor's machine may have slept through a whole sitting, so the desk is asked whether the learner has begun one. */
+const closeExamSeat = async (
+  work: ClassWork,
+  seat: SeatOnSite,
+  learner: Learner,
+  exam: string,
+  attempt: ClassAttempt | undefined
+): Promise<void> => {
+  const requireNoOpenSitting = async (): Promise<void> => {
+    const begun = attemptsOf(await readAllLines(fetchedDesk(work.open.home, learner))).get(exam)?.sitting ?? 0
+    if (attempt === undefined ? begun > 0 : attempt.stoppedAt === undefined || begun > sittingOf(attempt))
+      throw environmentError('class-exam-unsaved', { ...attempt, exam })
+  }
+  const isFinal = attempt?.stoppedAt !== undefined && findOffer(attempt) === undefined
+  if (isFinal || !learner.seat.isReady) return requireNoOpenSitting().then(() => seat.stop())
+  await fetchWork(work, seat, learner)
+  await requireNoOpenSitting()
+  await closeSeat(work, seat, learner)
+  // The learner may have begun in the last second.
+  await requireNoOpenSitting()
+}
+
 /**
  * Switches the seat of an exam off, and opens the learner's own seat. The seat of an exam that was taken stays, for `class reopen`.
- * @throws environment error `class-exam-unsaved` while only the desk of the exam knows its end
+ * @throws environment error `class-exam-unsaved` for a sitting that the instructor's machine has not stopped yet
  */
 export const moveToOwnSeat = async (
   work: ClassWork,
@@ -102,12 +125,8 @@ export const moveToOwnSeat = async (
 ): Promise<void> => {
   const [{ open }, exam] = [work, before.seat.exam ?? held]
   const attempt = await readClassAttempt(open.home, before, exam)
-  if (before.seat.exam !== undefined) {
-    const isStopped = attempt?.stoppedAt !== undefined
-    await atSeat(work, before.seat, (seat) => (isStopped ? seat.stop() : closeSeat(work, seat, before)))
-    const hasBegun = attempt !== undefined || attemptsOf(await readAllLines(fetchedDesk(open.home, before))).has(exam)
-    if (hasBegun && !isStopped) throw environmentError('class-exam-unsaved', { ...attempt, exam })
-  }
+  if (before.seat.exam !== undefined)
+    await atSeat(work, before.seat, (seat) => closeExamSeat(work, seat, before, exam, attempt))
   const learner = await switchRecord(work, before, findSeat(before, undefined) ?? before.seat)
   await atSeat(work, learner.seat, async (seat) => {
     await wakeDesk(seat, learner)

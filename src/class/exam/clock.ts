@@ -31,7 +31,9 @@ export interface ClockState {
 export interface DeskReport {
   /** When the last question began that the desk, or its server, has answered. */
   readonly answeredAt?: number | undefined
-  /** The exam in the learner's own journal. */
+  /** When the last question began that has ended, with or without an answer. */
+  readonly triedAt?: number | undefined
+  /** The exam in the journal of its desk. */
   readonly own?: Pick<Attempt, 'sitting' | 'sittingBegunAt' | 'stoppedAt'> | undefined
 }
 
@@ -104,8 +106,9 @@ export const findWantedSeat = (
   attempt: ClassAttempt | undefined,
   { now, isExcused }: { readonly now: number; readonly isExcused: boolean }
 ): 'exam' | 'own' | undefined => {
+  if (attempt === undefined && isExcused) return 'own'
   // After the closing time, only the desk can tell whether the learner has begun.
-  if (attempt === undefined) return !isExcused && now < Date.parse(exam.closes) ? 'exam' : undefined
+  if (attempt === undefined) return now < Date.parse(exam.closes) ? 'exam' : undefined
   if (attempt.stoppedAt === undefined) return 'exam'
   const offer = findOffer(attempt)
   if (offer === undefined) return 'own'
@@ -186,19 +189,24 @@ const stepUnsaved = (state: ClockState, attempt: ClassAttempt, { now, exam, own 
 }
 
 export const stepClock = (before: ClockState, input: ClockInput): ClockStep => {
-  const { now, exam, answeredAt = 0 } = input
+  const { exam, answeredAt = 0, triedAt = 0 } = input
   const attempt = noteStart(before, input) ?? input.attempt
   if (attempt !== undefined && !isSettled(attempt))
     return stepUnsaved(
       ...(attempt.stoppedAt === undefined ? grantExtraTime(before, attempt, input) : ([before, attempt] as const)),
       input
     )
+  // The limits below go by the times of questions, because the instructor's machine may just have woken up.
   const state = { ...before, idleAt: answeredAt }
   if (attempt === undefined)
-    return { state, attempt, isOver: answeredAt >= Date.parse(exam.closes) || isPastLatestEnd(input) }
+    return {
+      state,
+      attempt,
+      isOver: answeredAt >= Date.parse(exam.closes) || isPastLatestEnd({ ...input, now: triedAt })
+    }
   const offer = findOffer(attempt)
   const lastStart = offer ? offerEndsAt(offer) + preparationTime : 0
-  const mayContinue = offer !== undefined && answeredAt < lastStart && now < lastStart + offer.minutes * minute
+  const mayContinue = offer !== undefined && answeredAt < lastStart && triedAt < lastStart + offer.minutes * minute
   return { state, attempt, isOver: !mayContinue }
 }
 

@@ -146,8 +146,12 @@ export class Proctor {
 
   async #ask(learner: Learner, watch: LearnerWatch, now: number): Promise<void> {
     watch.askedAt = now
-    const { own, hasAnswered } = await this.#seats.ask(learner)
-    watch.desk = { own, answeredAt: hasAnswered ? now : watch.desk.answeredAt }
+    try {
+      const { own, hasAnswered } = await this.#seats.ask(learner)
+      watch.desk = { own, answeredAt: hasAnswered ? now : watch.desk.answeredAt }
+    } finally {
+      watch.desk = { ...watch.desk, triedAt: now }
+    }
   }
 
   async #save(learner: Learner, watch: LearnerWatch): Promise<void> {

@@ -133,7 +133,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
 
 /**
  * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
- * is removed. There is only one course, so that none of them keeps the solutions of an exam.
+ * is removed. There is only one course, so that none of them keeps a lab that has become part of an exam.
  */
 export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
   const { signal } = job

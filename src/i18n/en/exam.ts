@@ -8,7 +8,7 @@ export const exam = {
   planned: (p: { id: string; opens: string }) => `The exam ${p.id} opens on ${p.opens}.`,
   notHeld: (id: string) => `Your instructor has not started the exam ${id} yet.`,
   rules: (labs: string) =>
-    `The exam is on: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your earlier work comes back afterwards. The clock starts when the controllers are ready.`,
+    `The exam covers: ${labs}. You get fresh controllers and new values, and no hints or solutions. Your earlier work comes back afterwards. The clock starts when the controllers are ready.`,
   reopened:
     'Your instructor has opened the exam again for you. You continue where it ended. The clock starts when you begin.',
   question: (left: number) => `Exam, ${minutes(left)} from now. Begin?`,

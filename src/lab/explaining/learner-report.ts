@@ -20,7 +20,7 @@ type AddWork = (report: CheckReport, record: ShellRecord, began?: number) => Pro
 
 /** @returns a function that reads each lesson only once */
 export const learnerReporterOf = (home: Home, study: Study): AddWork => {
-  // The course of an exam may have no lessons.
+  // A lesson that cannot be read must not hide the results of the checks.
   const lessonOf = remember(
     async (lab: CourseLab) => ({
       blocks: await readBlocks(lab, study).catch(() => []),

@@ -75,11 +75,8 @@ export const readSetups = async (
   return Promise.all(setups)
 }
 
-export const readWholeLesson = async (lab: CourseLab): Promise<string> => {
-  const reading = readLesson(lab, 'en')
-  // In the exam of a class, a desk has no lesson of a challenge.
-  return (await (lab.challenge ? reading.catch(() => []) : reading)).map(({ markdown }) => markdown).join('\n')
-}
+export const readWholeLesson = async (lab: CourseLab): Promise<string> =>
+  (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
 
 /** Not in an exam, or where the learner has to find defects. A standalone lab leaves the design open, unless it names `files`. */
 export const isCompared = (course: Course, lab: CourseLab): boolean =>

@@ -154,7 +154,8 @@ export const listNewExamLines = (
   ofExam: readonly JournalLine[]
 ): readonly JournalLine[] => {
   const starts = ofExam.filter((line) => line.event === 'exam-begun')
-  const first = starts[attemptsOf(own).get(starts[0]?.exam ?? '')?.sitting ?? 0]
+  const { exam = '' } = starts.at(-1) ?? {}
+  const first = starts.filter((line) => line.exam === exam)[attemptsOf(own).get(exam)?.sitting ?? 0]
   // The last line of a journal names the open workspace, which the end of the exam must not change.
   const workspace = own.at(-1)?.workspace
   return ofExam

@@ -3,7 +3,7 @@ import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, newSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { fetchedDesk, type Learner, learnersNamed } from '../../../class/store.ts'
-import { atSeat, type ClassWork } from '../../../class/work.ts'
+import { atSeat, type ClassWork, machineOf } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -24,16 +24,17 @@ const isLost = (work: ClassWork, { seat }: Learner): Promise<boolean> =>
 const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> => {
   const { open } = work
   const sites = await chooseSites(work, lost.length)
-  for (const [index, { id, seat: old }] of lost.entries()) {
+  for (const [index, { id, seat: old, otherSeats = [] }] of lost.entries()) {
     const site = sites[index]
     if (site === undefined) continue
     // A cluster makes no bridges while a member is away. The learner's own exist on all members.
     const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
+    // The seats of ended exams are lost with their machine. The learner's own seat stays, for a recovery after the exam.
+    const gone = otherSeats.filter((other) => other.exam !== undefined && machineOf(other) === machineOf(old))
+    const moved = { seat: { ...seat, exam: old.exam }, otherSeats: otherSeats.filter((other) => !gone.includes(other)) }
     await open.change(({ learners, abandoned }) => ({
-      learners: learners.map((learner) =>
-        learner.id === id ? { ...learner, seat: { ...seat, exam: old.exam } } : learner
-      ),
-      abandoned: [...abandoned, old]
+      learners: learners.map((learner) => (learner.id === id ? { ...learner, ...moved } : learner)),
+      abandoned: [...abandoned, old, ...gone]
     }))
   }
 }
