@@ -3,6 +3,7 @@
 import type { CourseLab } from '../course/course.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Question } from '../course/schema/question.ts'
+import { listLinesOfLab } from './lines-of-lab.ts'
 import type { RecordedAnswer } from './recorded-answer.ts'
 import { type CreditRules, creditOf, type Reduction, reductionsOf } from './reductions.ts'
 import { type CheckRun, listOwnRuns } from './solved.ts'
@@ -77,7 +78,7 @@ export const countPoints = (
   lab: CourseLab,
   { passes, solved, isRight, at }: Verdicts
 ): LabPoints => {
-  const own = rules.journal.filter((line) => 'lab' in line && line.lab === lab.id)
+  const own = listLinesOfLab(rules.journal, lab.id)
   const hints = new Map<string, number>()
   for (const line of own)
     if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))

@@ -9,6 +9,7 @@ import {
 } from '../course/course.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
+import { listLinesOfLab } from './lines-of-lab.ts'
 import { listForfeitedTasks } from './solved.ts'
 
 /** A snapshot in which a lab has more points than on the controllers now. */
@@ -60,6 +61,14 @@ const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boole
 export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
   lab.needsExperiments ? lab.checks.filter(isBehaviour).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
+/** Equal results of a stored journal share one object. The progress needs only the last of them, and a long journal has many. */
+const withoutEarlierRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+  const keyOf = (line: JournalLine): object => (line.event === 'checked' && !line.solved ? line.checks : line)
+  const last = new Map<object, JournalLine>()
+  for (const line of lines) last.set(keyOf(line), line)
+  return lines.filter((line) => last.get(keyOf(line)) === line)
+}
+
 /** The progress in each lab of a course, from the journal. It knows no rollbacks: `findPresentProgress` adds those. */
 export const computeProgress = (
   labs: readonly CourseLab[],
@@ -67,7 +76,7 @@ export const computeProgress = (
 ): ReadonlyMap<string, LabProgress> => {
   const progress = new Map<string, LabProgress>()
   for (const lab of labs) {
-    const events = journal.filter((line) => 'lab' in line && line.lab === lab.id)
+    const events = withoutEarlierRepeats(listLinesOfLab(journal, lab.id))
     const hints: Record<string, number> = {}
     const answers: Record<string, boolean> = {}
     const understood = new Set<string>()

@@ -4,13 +4,14 @@ import type { CourseLab } from '../course/course.ts'
 import type { Timeline } from '../lab/snapshots/timeline.ts'
 import type { Contents } from '../lab/store/contents.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
+import { listLinesOfLab } from './lines-of-lab.ts'
 
 type Journal = readonly JournalLine[]
 
 const listSolved = (journal: Journal, lab: string, controllers: string | undefined): readonly string[] =>
-  journal.flatMap((line) =>
-    line.event === 'solved' && line.lab === lab && line.controllers === controllers ? line.task : []
-  )
+  listLinesOfLab(journal, lab)
+    .filter((line) => line.event === 'solved')
+    .flatMap((line) => (line.controllers === controllers ? line.task : []))
 
 /** The tasks that `solve` did. They earn nothing in any state. */
 export const listForfeitedTasks = (journal: Journal, lab: string): readonly string[] =>

@@ -76,7 +76,9 @@ const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLin
   if (work === undefined && passed.length === 0) return contents
   const { reached, passing, solved } = work ?? noWork
   return withWork(contents, lab, {
-    reached: { ...Object.fromEntries(passed.map((id) => [id, at])), ...reached },
+    reached: passed.every((id) => Object.hasOwn(reached, id))
+      ? reached
+      : { ...Object.fromEntries(passed.map((id) => [id, at])), ...reached },
     passing: [...passing.filter((id) => checks[id] === undefined), ...passed],
     solved
   })

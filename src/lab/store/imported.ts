@@ -13,6 +13,7 @@ export const withImportMarks = (
   lines: readonly JournalLine[],
   imported: readonly string[] = []
 ): readonly JournalLine[] => {
+  if (imported.length === 0) return lines
   const times = new Set(imported)
   return lines.map((line) => (times.has(line.at) ? { ...line, isImported: true } : line))
 }

@@ -11,6 +11,7 @@ import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.
 import { progressLost } from './learner.ts'
 import { waitForLock } from './lock.ts'
 import { findSetUpLab, readOpenWorkspace } from './record.ts'
+import { withoutInnerRepeats } from './thin-journal.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
@@ -129,13 +130,13 @@ const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T
   }
 }
 
-/** The events of all workspaces, oldest first. @throws the errors of `progressLost` */
+/** The events of all workspaces, oldest first, without most repeated results. @throws the errors of `progressLost` */
 export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
   const stored = await readStored(home.journal)
   const isWhole =
     stored !== undefined && (stored.lines.length > 0 || ![home.journal, spareOf(home.journal)].some(existsSync))
   const { lines } = isWhole ? stored : await withJournalLock(home, () => readOrMend(home))
-  return markImported(home, upgradeJournal(lines))
+  return upgradeJournal(withoutInnerRepeats(await markImported(home, lines)))
 }
 
 /** The events that count now: see `currentView`. */

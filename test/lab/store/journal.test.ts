@@ -86,6 +86,21 @@ describe('the journal', () => {
     }
   })
 
+  it('is read with only the first and the last of equal results in a row', async () => {
+    const result = (outcome: 'pass' | 'fail', minute: number) =>
+      ({
+        at: `2027-01-01T10:0${minute}:00.000Z`,
+        event: 'checked',
+        lab: 'ntp',
+        outcome,
+        points: 0,
+        possible: 1,
+        checks: { one: outcome }
+      }) as const
+    await appendJournal(home, ...(['fail', 'fail', 'fail', 'fail', 'pass', 'fail'] as const).map(result))
+    expect((await readJournal(home)).map(({ at }) => at.slice(15, 16))).toEqual(['0', '3', '4', '5'])
+  })
+
   it('of ten heavy terms fits into a submission', async () => {
     const events = listHeavyTerms(await loadCourse('labs'), 1)
     await appendJournal(home, ...events)
