@@ -200,7 +200,10 @@ export const layers: Readonly<Record<string, Layer>> = {
       'process'
     ]
   },
-  'lab/exam': { job: 'begins and ends an exam', imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/solving'] },
+  'lab/exam': {
+    job: 'begins and ends an exam',
+    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/solving', 'lab/host-services']
+  },
   'lab/challenge': {
     job: 'begins a challenge, and says its result',
     imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/checking', 'lab/solving']

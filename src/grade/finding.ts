@@ -203,7 +203,10 @@ export const findingRules = {
   altered: { ...ofFile, codes: ['signature', 'journal', 'journal-unreadable', 'drill'] },
   contradicted: { ...ofFile, codes: ['facts', 'outcome', 'points', 'answer', 'experiment'] },
   times: { ...ofFile, codes: ['time-future', 'time-order', 'lab-not-created'] },
-  machines: { ...ofFile, codes: ['machine-name', 'machine-address', 'machines-alike', 'other-controllers', 'exam-end'] },
+  machines: {
+    ...ofFile,
+    codes: ['machine-name', 'machine-address', 'machines-alike', 'other-controllers', 'exam-end']
+  },
   sender: { ...ofFile, codes: ['shared', 'other-account', 'not-in-roster', 'seed-not-assigned'] },
   course: { ...ofFile, codes: ['other-course', 'too-old'] },
   history: { ...ofResults, codes: ['new-start', 'histories-differ'] },

@@ -13,7 +13,7 @@ import type { SeatOnSite } from '../seats/seat.ts'
 /** A learner has made this archive, so the instructor's machine only stores it. */
 const archiveIn = (home: Home): string => join(home.folder, 'lab-host.tar')
 
-export const hasHostFiles = (home: Home): boolean => existsSync(archiveIn(home))
+const hasHostFiles = (home: Home): boolean => existsSync(archiveIn(home))
 
 export const removeHostFiles = (home: Home): Promise<void> => removeFile(archiveIn(home))
 
