@@ -90,6 +90,16 @@ it('a class takes no course that has lost an exam without a grade', async () => 
   await expect(updateCourse(context, open)).rejects.toThrow('class-exam-dropped')
 })
 
+it('a class takes a new course although its present course has a time zone that is refused today', async () => {
+  const { home, open } = await releasedClass()
+  const [kept, courseFolder] = [join(home.folder, 'class', 'course'), folderWith({})]
+  writeSmallCourse(courseFolder, 1)
+  cpSync(folderWith({ 'course.yaml': 'extends: built-in\ngrading: { timeZone: CET }\n' }), kept, { recursive: true })
+  const context = { home, messages: en, courseFolder, isCourseNamed: true, remark: () => undefined }
+  expect(await updateCourse(context as unknown as CliContext, open)).toBe(true)
+  expect((await loadCourse(kept)).labs).toMatchObject([{ id: 'small' }])
+})
+
 describe("a damaged record of a learner's exam", () => {
   it('is read from its second copy', async () => {
     const { home, learner, take } = await releasedClass()

@@ -191,7 +191,7 @@ vi.mock('../../src/lab/inspect/speed.ts', () => ({
   measureSpeed() {}
 }))
 vi.mock('../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, isHostOverloaded: () => false }))
-vi.mock('../../src/cli/machines/interruptions.ts', () => ({ remarkOnInterruption() {} }))
+vi.mock('../../src/cli/machines/interruptions.ts', () => ({ remarkOnInterruption() {}, remarkOnHandIn() {} }))
 vi.mock('../../src/lab/live/live.ts', () => ({
   LiveCluster: class {
     damage = { request() {} }
@@ -203,9 +203,10 @@ vi.mock('../../src/lab/explaining/differences.ts', () => ({
   openDifferenceFinder: () => ({ explain: async (report: unknown) => report })
 }))
 vi.mock('../../src/grade/hand-in/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
-vi.mock('../../src/grade/submission/seal.ts', () => ({
+vi.mock('../../src/grade/submission/seal.ts', async (original) => ({
+  ...(await original<object>()),
   seal: () => Buffer.from('sealed'),
-  unseal: () => 'not-a-submission'
+  unseal: (file: Buffer) => (String(file) === 'sealed' ? { submission: { labs: [], claimed: {} } } : 'not-a-submission')
 }))
 
 vi.stubGlobal(

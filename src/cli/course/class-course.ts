@@ -54,7 +54,9 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   // A mistake in the drills of an exam must show now, not when learners begin it.
   if (examsOf(course).some(({ drills }) => drills?.length)) await loadDrills(course)
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
-  const change = kept !== undefined && open.record.learners.length > 0 && compareCourses(await loadCourse(kept), course)
+  // A newer Quorate may refuse the class's copy, and this command is the way to replace that copy.
+  const before = kept === undefined ? undefined : await loadCourse(kept).catch(() => undefined)
+  const change = before !== undefined && open.record.learners.length > 0 && compareCourses(before, course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
     const memory = { needed: seatMemoryFor(course), reserved: open.record.memory }

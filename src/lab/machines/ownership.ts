@@ -28,7 +28,7 @@ export const requireOwnLab = async (context: EngineAccess, record: LabRecord): P
   if (known?.folder === home.folder && known.lab === record.id) return
   // The engine's note also knows the home of an earlier version, and another copy that has become the owner.
   for (const folder of [(await findNote(context, record))?.home, known?.folder]) {
-    if (folder === undefined || (await isSameFile(folder, home.folder))) continue
+    if (folder === undefined || folder === home.folder || (await isSameFile(folder, home.folder))) continue
     if (await namesLab(folder, record.id))
       throw environmentError('home-copied', { folder: home.folder, original: folder, record: home.record })
   }

@@ -33,6 +33,7 @@ vi.mock('../../../src/lab/store/journal.ts', () => {
   return {
     readAllLines: async () => lines(),
     readJournal: async () => lines(),
+    readJournalText: async () => '',
     appendJournal: async (_home: unknown, ...events: object[]) =>
       world.files.set('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
   }
@@ -117,7 +118,7 @@ vi.mock('../../../src/lab/store/activity.ts', () => ({ noteActivity() {} }))
 vi.mock('../../../src/common/out-file.ts', () => ({ requireWritable() {} }))
 vi.mock('../../../src/grade/hand-in/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
 vi.mock('../../../src/grade/submission/key.ts', () => ({ loadSigningKey() {} }))
-vi.mock('../../../src/grade/submission/seal.ts', () => ({ seal() {} }))
+vi.mock('../../../src/grade/submission/seal.ts', () => ({ seal() {}, unseal: () => ({}) }))
 
 export const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
 
