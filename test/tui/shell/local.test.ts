@@ -65,7 +65,9 @@ describe('a shell in a pane', () => {
   it('interrupts a program with Ctrl-C', async () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
-    type(shell, 'sleep 1000\r')
+    // A Ctrl-C that comes before the program has started is lost.
+    type(shell, "sh -c 'echo begun$((6 * 7)); exec sleep 1000'\r")
+    await shows(shell, 'begun42')
     await vi.waitFor(() => expect(shell.isRunning).toBe(true), timeout)
     type(shell, '\u0003')
     await vi.waitFor(() => expect(shell.isRunning).toBe(false), timeout)
