@@ -29,6 +29,7 @@ describe('the package', () => {
       'LICENSE',
       'src/class/seats/session.sh',
       'src/class/seats/session.tmux.conf',
+      'src/class/seats/session.exam.tmux.conf',
       'src/class/seats/session.tell.sh',
       'src/class/seats/session.watch.sh',
       'README.md',
