@@ -6,7 +6,7 @@ import writeFileAtomic from 'write-file-atomic'
 import { callError, messageOf } from './errors.ts'
 import { makePrivateFolder, privateFileMode, writePrivateFile } from './private-file.ts'
 
-/** Who may read an output. For `everybody`, the user's umask decides, so that a web server can read a published page. */
+/** The readers of an output file. A file for `everybody` gets its mode from the user's umask, so that a web server can read the file. */
 export type Readers = 'owner' | 'everybody'
 
 /** Whether a path is a device, a pipe, a link or the like, which can be written to but not replaced. */

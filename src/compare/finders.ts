@@ -141,7 +141,7 @@ const finders: readonly Finder[] = [
   findLinesInEffect
 ]
 
-/** Nobody knows what the end of a file has that was cut off. So a line is neither missing there, nor found only elsewhere. */
+/** The unread end of a long file may have any line. So this function drops each finding that says that such a file lacks a line. */
 const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] => {
   const isCutOn = (node: NodeName): boolean =>
     setups[node].files.some((file) => isCutOff(file) && scopeOf(file.path) === scopeOf(found.place))

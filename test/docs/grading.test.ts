@@ -12,7 +12,7 @@ const english = {
   comma: ', ',
   scopes: { file: 'file', results: 'results', verdicts: 'verdicts' },
   lifts: { accept: 'accept', credit: 'credit', 'other-result': 'other result', 'no-gain': 'no gain' },
-  changes: { same: 'the same', changed: 'changed', unblocked: 'no longer blocked', added: 'added', removed: 'removed' },
+  changes: { same: 'the same', changed: 'changed', unblocked: 'unblocked', added: 'added', removed: 'removed' },
   results: { judged: 'judged', kept: 'as handed in', 'left-out': 'left out' }
 }
 
