@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import { rootFolder } from '../../src/common/root.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
+import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { bundle } from '../../src/launch/bundle.js'
@@ -19,6 +20,7 @@ const prepareHome = async (folder: string): Promise<void> => {
   const home = homeOf({ QUORATE_HOME: folder })
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
+  await ensureLearner(home)
   await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: [untouched] })
   const { course } = await openStudy(home, join(rootFolder, 'labs'))
   await appendJournal(home, ...course.labs.map(({ id }) => ({ event: 'passed', lab: id }) as const))
