@@ -12,6 +12,9 @@ export default defineConfig({
     testTimeout: limit,
     hookTimeout: limit,
     fileParallelism: false,
-    maxWorkers: 1
+    maxWorkers: 1,
+    // Each step of a learner's way needs the steps before it.
+    bail: 1,
+    reporters: ['verbose']
   }
 })

@@ -55,6 +55,7 @@ export const progressSteps = [
   'wait-for-checks',
   'make-mistakes',
   'delete-snapshot',
+  'drop-memory',
   'rebuild',
   'wait-for-fencing',
   'list-packages',

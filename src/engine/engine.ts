@@ -93,6 +93,8 @@ export interface Controllers {
 
   /** Creates the missing networks and controllers; new controllers are stopped. Can be repeated. */
   create(job: Job): Promise<void>
+  /** Whether `create` has yet to complete a controller that exists. A container is complete as soon as it exists. */
+  hasUnfinished?(): Promise<boolean>
   /** Whether the processors of created controllers are emulated. */
   isEmulated?(): Promise<boolean>
   start(nodes: readonly NodeName[]): Promise<void>
@@ -131,6 +133,11 @@ export interface Controllers {
     restore(node: NodeName, key: string): Promise<void>
     /** The snapshot need not exist. */
     delete(node: NodeName, key: string): Promise<void>
+    /**
+     * Frees the space of the memory in a snapshot of a virtual machine, which then boots from the snapshot's disk. The present
+     * state of the machine may be lost, so the caller restores a snapshot next.
+     */
+    dropMemory?(node: NodeName, key: string): Promise<void>
   }
 
   /** Disk space for machines and snapshots, in bytes. */

@@ -1,102 +1,92 @@
-// Our calls against the VBoxManage of Debian unstable. Without its kernel driver no machine starts, so those that need a running
-// one are only shown to be understood.
+// The faults that only VirtualBox has, on the real program. `QUORATE_TEST_RECORD=1` renews the answers that `npm test` replays.
 
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { execa } from 'execa'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { aptSettings } from '../../src/engine/image/mirror.ts'
-import { boxFolder } from '../../src/engine/vagrant/box.ts'
-import { virtualboxMachines } from '../../src/engine/vagrant/virtualbox.ts'
-import { type RunProgram, runProgram } from '../../src/process/run.ts'
-import { debianCache, need, runScript, sourcesOf } from '../dev/debian.ts'
-import { identity } from '../engine/vagrant/identity.ts'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { afterEach, expect, it } from 'vitest'
+import type { RunProgram } from '../../src/process/run.ts'
+import { fileOfScene, scenes } from '../engine/vagrant/virtualbox-scenes.ts'
+import { machineName, startVirtualBox, type TinyLab } from './providers/tiny-labs.ts'
 
-const root = join(debianCache, 'virtualbox')
-const name = `q-${identity.id}-controller1`
+const node = 'controller1'
 
-/** Holds the namespaces, in which the daemon of VirtualBox lives from one call to the next. */
-let holder: ChildProcess
+let lab: TinyLab
+afterEach(() => lab?.sandbox.stop())
 
-const inRoot: RunProgram = (program, args, options) => {
-  const namespaces = [`--mount=/proc/${holder.pid}/ns/mnt`, `--pid=/proc/${holder.pid}/ns/pid_for_children`]
-  return runProgram('nsenter', [...namespaces, 'chroot', root, `/usr/lib/virtualbox/${program}`, ...args], options)
+/** Plays a scene until VirtualBox has failed in the way that the scene is about. @param prepare is called before each try */
+const play = async (name: keyof typeof scenes, prepare = async (): Promise<unknown> => undefined): Promise<void> => {
+  const scene = scenes[name]
+  const calls: { args: readonly string[]; stderr?: string }[] = []
+  const recording: RunProgram = async (file, args, options) => {
+    const call = { args }
+    calls.push(call)
+    return Object.assign(call, await lab.sandbox.runProgram(file, args, options))
+  }
+  const hasFailed = (): boolean => !('failure' in scene) || calls.some(({ stderr = '' }) => scene.failure.test(stderr))
+  for (let tries = 1; tries === 1 || !hasFailed(); tries += 1) {
+    expect(tries, 'tries in which VirtualBox has not failed').toBeLessThan(60)
+    calls.length = 0
+    await prepare()
+    await scene.play(lab.connect(recording))
+  }
+  if (!process.env['QUORATE_TEST_RECORD']) return
+  mkdirSync(dirname(fileOfScene(name)), { recursive: true })
+  writeFileSync(fileOfScene(name), `${JSON.stringify(calls, undefined, 2)}\n`)
 }
 
-const manage = async (...args: readonly string[]): Promise<void> =>
-  expect(await inRoot('VBoxManage', args)).toMatchObject({ exitCode: 0 })
+const listSnapshots = (): Promise<string> =>
+  lab.sandbox.run(`VBoxManage showvminfo ${machineName(node)} --machinereadable | sed -n 's/^SnapshotName.*=//p'`)
 
-const machines = virtualboxMachines(identity, { platform: 'linux', environment: {}, runProgram: inRoot }, root)
+it(scenes['beside-another-call'].statement, async () => {
+  lab = await startVirtualBox('own')
+  for (const _ of [1, 2])
+    await lab.sandbox.run(`while :; do VBoxManage showvminfo ${machineName(node)} || :; done >/dev/null 2>&1 &`)
+  await play('beside-another-call')
+})
 
-beforeAll(async () => {
-  await need({ 'qemu-img': 'qemu-utils' })
-  if (!existsSync(root)) {
-    const source = (await sourcesOf(13))
-      .find((one) => one.endsWith(' trixie main'))
-      ?.replace(/trixie main$/, 'sid main contrib')
-    const settings = `--aptopt=${await aptSettings(runProgram)}`
-    await runScript(
-      'engines/daemon-root.sh',
-      root,
-      'sid',
-      'virtualbox virtualbox-source',
-      'sid',
-      settings,
-      source ?? ''
-    )
-  }
-  const mounts =
-    'cd "$1"; mount -t proc proc proc; mount --rbind /dev dev; mount -t tmpfs none root; echo; exec sleep inf'
-  const child = spawn('unshare', ['--mount', '--pid', '--kill-child', 'sh', '-ec', mounts, 'sh', root])
-  holder = child
-  await once(child.stdout, 'data')
-  copyFileSync(join(boxFolder, 'box.ovf'), join(root, 'srv', 'box.ovf'))
-  writeFileSync(join(root, 'srv', 'disk'), 'data'.repeat(2 ** 18))
-  await execa('qemu-img', ['convert', '-O', 'vmdk', '-o', 'subformat=streamOptimized', 'disk', 'box.vmdk'], {
-    cwd: join(root, 'srv')
+it(scenes['after-power-off'].statement, async () => {
+  lab = await startVirtualBox('own')
+  await play('after-power-off', async () => {
+    await lab.connect().start(node)
+    await lab.sandbox.run(`VBoxManage controlvm ${machineName(node)} poweroff >/dev/null 2>&1 &`)
   })
 })
-afterAll(() => void holder?.kill('SIGKILL'))
 
-describe('VirtualBox', () => {
-  it('imports the machine of our box, and takes the settings of the Vagrantfile', async () => {
-    expect(await machines.state('controller1')).toBe('absent')
-    await manage('import', '/srv/box.ovf', '--vsys', '0', '--vmname', name)
-    await manage('modifyvm', name, '--macaddress2', '020a1b2c3d01')
-    expect(await machines.state('controller1')).toBe('stopped')
-    expect(await machines.belongings()).toEqual([{ kind: 'controller', name }])
-  })
+it.each(['exported', 'own'] as const)(
+  'a machine of an %s box starts after a deletion and a restart of the service',
+  async (box) => {
+    lab = await startVirtualBox(box)
+    const { start, state, snapshots } = lab.connect()
+    await start(node)
+    await play('delete-while-running')
+    await lab.restartService()
+    await start(node)
+    await snapshots.restore(node, 's-1')
+    expect(await state(node)).toBe('frozen')
+  }
+)
 
-  it('saves, lists, restores and deletes snapshots, also where they branch', async () => {
-    const { save, restore, keys } = machines.snapshots
-    expect(await keys('controller1')).toEqual([])
-    await save('controller1', 's-1')
-    await save('controller1', 's-2')
-    await restore('controller1', 's-1')
-    await save('controller1', 's-3')
-    await machines.snapshots.delete('controller1', 's-1')
-    await machines.snapshots.delete('controller1', 's-2')
-    expect(await keys('controller1')).toEqual(['s-1', 's-3'])
-  })
+it(scenes['refused-deletion'].statement, async () => {
+  lab = await startVirtualBox('own')
+  await lab.connect().start(node)
+  await play('refused-deletion')
+  expect(await listSnapshots()).toBe('')
+})
 
-  it('cuts the power of a machine that is off without complaint', async () => {
-    await expect(machines.powerOff('controller1')).resolves.toBeUndefined()
-  })
-
-  it('understands the calls for a running machine', async () => {
-    const failure = (call: Promise<void> | undefined) => call?.catch((error) => error.cause.message)
-    expect(await failure(machines.start('controller1'))).toContain('terminated unexpectedly during startup')
-    for (const call of [machines.pause, machines.pressPower, machines.links?.cut])
-      expect(await failure(call?.('controller1'))).toContain('is not currently running')
-    const help = await inRoot('VBoxManage', ['controlvm'])
-    for (const word of ['pause', 'resume', 'poweroff', 'acpipowerbutton', 'setlinkstate'])
-      expect(JSON.stringify(help)).toContain(word)
-  })
-
-  it('removes a machine with its snapshots', async () => {
-    await machines.sweep()
-    expect(await machines.belongings()).toEqual([])
-  })
+it('a removed lab leaves no machine, no master and no host-only card, but a master that has a clone stays', async () => {
+  lab = await startVirtualBox('own')
+  const { folder, run } = lab.sandbox
+  const box = join(folder, 'boxes', 'quorate-VAGRANTSLASH-given-13', '0', 'virtualbox')
+  await run(`mkdir -p ${box}; VBoxManage showvminfo master --machinereadable | sed -n 's/^UUID="\\(.*\\)"/\\1/p' >${box}/master_id
+    echo '"labHost": "10.95.0.1"' >${folder}/Vagrantfile
+    VBoxManage hostonlyif create; VBoxManage hostonlyif ipconfig vboxnet0 --ip 10.95.0.1 --netmask 255.255.255.0
+    VBoxManage clonevm master --snapshot base --options link --register --name other`)
+  const { start, sweep } = lab.connect()
+  const listNames = (): Promise<string> => run(`VBoxManage list vms | cut -d'"' -f2; VBoxManage list hostonlyifs`)
+  await start(node)
+  await sweep()
+  expect(await listNames()).toBe('master\nother')
+  await run('VBoxManage unregistervm other --delete')
+  await sweep()
+  expect(await listNames()).toBe('')
+  expect(await run(`find ${folder}/machines -name '*.vmdk'`)).toBe('')
 })

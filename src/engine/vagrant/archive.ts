@@ -6,6 +6,10 @@ import { environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { SshConnections } from './ssh.ts'
 
+/** A box from `quorate box build` has this file, and brings the archive to each of its machines. */
+const script = `if [ -e /etc/systemd/network/05-vagrant.network ]; then echo needless; exit; fi
+echo ready; exec tar --create --directory /srv/packages .`
+
 /**
  * Copies the package archive that a machine has downloaded into a tar file on this host. Machines that are created later,
  * also those of other labs, get it from there and need no network.
@@ -16,21 +20,24 @@ export const keepArchive = async (
   file: string
 ): Promise<void> => {
   const unfinished = `${file}.${process.pid}`
+  const program = await connections.run(node, script)
+  program.end()
+  if (program.greeting === 'needless') return
   await mkdir(dirname(file), { recursive: true })
-  const program = await connections.run(node, 'echo ready; exec tar --create --directory /srv/packages .')
   const stream = createWriteStream(unfinished)
   stream.on('drain', program.resume)
   program.onData((from, chunk) => {
     if (from === 'stdout' && !stream.write(chunk)) program.pause()
   })
-  program.end()
-  const exitCode = await program.ended
-  stream.end()
   try {
-    await finished(stream)
+    const [exitCode] = await Promise.all([program.ended.finally(() => stream.end()), finished(stream)])
     if (exitCode !== 0) throw environmentError('engine-refused', { detail: `${node}: tar: ${exitCode}` })
     await rename(unfinished, file)
   } catch (error) {
+    // The program cannot end while its output is held back.
+    program.onData(() => undefined)
+    program.resume()
+    program.close()
     await rm(unfinished, { force: true })
     throw error
   }

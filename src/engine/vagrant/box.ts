@@ -33,6 +33,9 @@ const scripts = {
   disk: join(boxFolder, 'disk.sh')
 } as const
 
+/** The files that go into a box as they are. */
+const plainFiles = { libvirt: [], virtualbox: ['box.ovf', 'Vagrantfile'] } as const
+
 /** The kernel for clouds is a third of the size, but has no drivers for the disk and the NICs of VirtualBox. */
 const kernels = { libvirt: 'linux-image-cloud-amd64', virtualbox: 'linux-image-amd64' } as const
 
@@ -75,6 +78,7 @@ export const boxHash = async (
     .update(await recipeHash(recipeFolder, target))
     .update(JSON.stringify(bootstrapArguments(placeholders, target.release, [], additionsFor(provider))))
   for (const script of Object.values(scripts)) hash.update(await readFile(script))
+  for (const name of plainFiles[provider]) hash.update(await readFile(join(boxFolder, name)))
   return hash.digest('hex').slice(0, 12)
 }
 
@@ -95,8 +99,8 @@ const filesFor = async (
   const convert: CommandLine = ['qemu-img', 'convert', '-O', 'vmdk', '-o', 'subformat=streamOptimized', from, to]
   await runOrExplain(context, convert, { signal }, 'qemu-img')
   await rm(from)
-  await copyFile(join(boxFolder, 'box.ovf'), join(work, 'box.ovf'))
-  return ['box.ovf', 'box.vmdk']
+  for (const name of plainFiles[provider]) await copyFile(join(boxFolder, name), join(work, name))
+  return [...plainFiles[provider], 'box.vmdk']
 }
 
 const make = async (context: BuildContext, provider: BoxProvider, work: string, job: Job): Promise<void> => {

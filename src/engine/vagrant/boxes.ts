@@ -16,6 +16,8 @@ import { type Box, boxesIn, selectValues } from './machine-readable.ts'
 import { fetchedPart } from './progress.ts'
 import { type BoxProvider, boxProviders, providers } from './providers.ts'
 import { Vagrant } from './vagrant.ts'
+import { VBoxManage } from './vboxmanage.ts'
+import { removeUnusedMasters } from './virtualbox-shared.ts'
 
 /** The provider and the box for the machines of a lab. */
 export interface BoxChoice {
@@ -268,6 +270,7 @@ export class Boxes {
   /** Removes everything that `belongings` lists. A box from a catalogue stays, because other projects may use it. */
   async remove(): Promise<void> {
     const vagrant = await this.#vagrant()
+    await removeUnusedMasters(new VBoxManage(this.#host))
     for (const name of await this.#own()) {
       await vagrant.call(['box', 'remove', '--all', '--force', name])
       await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))

@@ -133,6 +133,10 @@ export class VagrantControllers implements Controllers {
     return join(this.#tools.folder, `made-${node}`)
   }
 
+  async hasUnfinished(): Promise<boolean> {
+    return (await Promise.all(nodeNames.map((node) => isThere(this.#finished(node))))).includes(false)
+  }
+
   async isEmulated(): Promise<boolean> {
     return hasEmulatedMachines(await readFile(join(this.#tools.folder, 'Vagrantfile'), 'utf8').catch(() => ''))
   }
@@ -154,10 +158,10 @@ export class VagrantControllers implements Controllers {
     const finished = this.#finished(node)
     const isAbsent = (await hypervisor.state(node)) === 'absent'
     if (!isAbsent && (await isThere(finished))) return
-    if (isAbsent) await hypervisor.clear(node)
+    // Vagrant continues with the machine of an interrupted command. But it waits for the boot only of a machine that it starts.
+    await (isAbsent ? hypervisor.clear(node) : this.stop([node], 'gracefully'))
     await rm(finished, { force: true })
     let progress = bootProgress()
-    // An interrupted command may have left a machine: Vagrant continues with it.
     await vagrant.call(['up', node, '--provision'], {
       signal,
       onMessage: (message) => {
@@ -216,8 +220,8 @@ export class VagrantControllers implements Controllers {
 
   async freeze(nodes: readonly NodeName[]): Promise<void> {
     const running = await this.#inState(nodes, 'running')
-    if (this.#tools.hypervisor.mayLoseMemory)
-      await Promise.all(running.map((node) => this.#runBriefly(node, 'echo ready; sync')))
+    // A snapshot may be restored without its memory, so the disk has to be complete.
+    await Promise.all(running.map((node) => this.#runBriefly(node, 'echo ready; sync')))
     await Promise.all(running.map((node) => this.#tools.hypervisor.pause(node)))
   }
 
@@ -328,8 +332,11 @@ export class VagrantControllers implements Controllers {
     },
 
     delete: async (node: NodeName, key: string): Promise<void> => {
-      if ((await this.snapshots.keys(node)).includes(key)) await this.#tools.hypervisor.snapshots.delete(node, key)
-    }
+      if ((await this.stateOf(node)) !== 'absent') await this.#tools.hypervisor.snapshots.delete(node, key)
+    },
+
+    dropMemory: async (node: NodeName, key: string): Promise<void> =>
+      this.#tools.hypervisor.snapshots.dropMemory?.(node, key)
   }
 
   async space(): Promise<DiskSpace> {

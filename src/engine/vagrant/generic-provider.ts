@@ -52,8 +52,8 @@ export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hyperv
     (await vagrant.call(['snapshot', 'list', node])).flatMap(({ type, data: [kind, text = ''] }) =>
       type === 'ui' && kind === 'detail' && isSnapshot.test(text) ? [text] : []
     )
-  const pathOf = async (node: NodeName, key: string): Promise<string> =>
-    (await paths(node)).find((path) => keyOf(path) === key) ?? key
+  const pathOf = async (node: NodeName, key: string): Promise<string | undefined> =>
+    (await paths(node)).find((path) => keyOf(path) === key)
   return {
     state,
     start: (node) => act('up', node, '--no-provision'),
@@ -66,8 +66,11 @@ export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hyperv
       // Without the machine's name, some versions take the snapshot's name for it.
       save: (node, key) => act('snapshot', 'save', node, key),
       restore: async (node, key) =>
-        act('snapshot', 'restore', node, await pathOf(node, key), '--no-provision', '--no-start'),
-      delete: async (node, key) => act('snapshot', 'delete', node, await pathOf(node, key))
+        act('snapshot', 'restore', node, (await pathOf(node, key)) ?? key, '--no-provision', '--no-start'),
+      delete: async (node, key) => {
+        const path = await pathOf(node, key)
+        if (path !== undefined) await act('snapshot', 'delete', node, path)
+      }
     },
     belongings: async () => {
       const found = await Promise.all(nodeNames.map(async (node) => ({ node, state: await state(node) })))

@@ -25,8 +25,10 @@ export interface Hypervisor {
     save(node: NodeName, key: string): Promise<void>
     /** The machine is then paused if the snapshot includes its memory, else off. */
     restore(node: NodeName, key: string): Promise<void>
-    /** The snapshot has to exist. */
+    /** The snapshot need not exist. */
     delete(node: NodeName, key: string): Promise<void>
+    /** Frees the space of the memory in a snapshot, which keeps its disk. The present state of the machine may be lost. */
+    dropMemory?(node: NodeName, key: string): Promise<void>
   }
   belongings(): Promise<readonly Belonging[]>
   /** Removes the disk that a killed `up` left without its machine, and with which the next `up` would fail. */
@@ -35,6 +37,4 @@ export interface Hypervisor {
   sweep(): Promise<void>
   /** The folder of the machines' disks. */
   diskFolder(): Promise<string>
-  /** A snapshot may have to be restored without its memory, so the disk has to be complete. */
-  readonly mayLoseMemory?: true
 }

@@ -35,6 +35,13 @@ const lines = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '')
 
+/** The names of the snapshots of one key. Only `memory` is known to have a flushed disk, which can do without that memory. */
+const snapshotNames = (key: string): Readonly<Record<'plain' | 'memory' | 'scratch', string>> => ({
+  plain: key,
+  memory: `${key}.memory`,
+  scratch: `${key}.scratch`
+})
+
 /** virsh has no exit codes for things that do not exist, or are in the wanted state already. */
 const isAbsence =
   /domain not found|failed to get domain|no domain snapshot with matching name|network not found|storage (?:pool|volume) not found|failed to get vol/i
@@ -75,6 +82,35 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
   const setLinks = async (node: NodeName, state: 'down' | 'up'): Promise<void> => {
     for (const nic of nics) await act('domif-setlink', nameOf(node), macOf(identity, node, nic), state)
   }
+  const state = async (node: NodeName): Promise<MachineState> => {
+    const word = await ask('domstate', nameOf(node))
+    return word === undefined ? 'absent' : parseDomainState(word)
+  }
+  const listSnapshots = async (node: NodeName): Promise<readonly string[]> =>
+    lines((await ask('snapshot-list', '--name', nameOf(node))) ?? '')
+  const deleteSnapshots = async (node: NodeName, names: readonly string[]): Promise<void> => {
+    for (const name of await listSnapshots(node))
+      if (names.includes(name)) await act('snapshot-delete', nameOf(node), name)
+  }
+  /** Paused, so that all three can be resumed together. Forced, because a machine that was created again has another id. */
+  const restore = async (node: NodeName, key: string): Promise<void> => {
+    const { plain, memory } = snapshotNames(key)
+    const source = (await listSnapshots(node)).includes(memory) ? [memory, '--paused'] : [plain]
+    await act('snapshot-revert', nameOf(node), ...source, '--force')
+  }
+  /** libvirt cannot change a snapshot. So a second snapshot of the same disk, of the machine without power, replaces the first. */
+  const dropMemory = async (node: NodeName, key: string): Promise<void> => {
+    const { plain, memory, scratch } = snapshotNames(key)
+    if (!(await listSnapshots(node)).includes(memory)) return
+    await deleteSnapshots(node, [plain, scratch])
+    await restore(node, key)
+    // QEMU keeps a restored memory in the disk, where the new snapshot would hold it, until it has saved another memory.
+    await act('snapshot-create-as', nameOf(node), scratch)
+    await act('destroy', nameOf(node))
+    await deleteSnapshots(node, [scratch])
+    await act('snapshot-create-as', nameOf(node), plain)
+    await deleteSnapshots(node, [memory])
+  }
   const domains = async (): Promise<readonly string[]> => {
     const all = lines((await ask('list', '--all', '--name')) ?? '')
     return nodeNames.map(nameOf).filter((name) => all.includes(name))
@@ -85,10 +121,7 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
   }
 
   return {
-    state: async (node) => {
-      const word = await ask('domstate', nameOf(node))
-      return word === undefined ? 'absent' : parseDomainState(word)
-    },
+    state,
     start: async (node) => {
       await startNetworks()
       await act('start', nameOf(node))
@@ -102,11 +135,16 @@ export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, u
       heal: (node) => setLinks(node, 'up')
     },
     snapshots: {
-      keys: async (node) => lines((await ask('snapshot-list', '--name', nameOf(node))) ?? ''),
-      save: (node, key) => act('snapshot-create-as', nameOf(node), key),
-      // Paused, so that all three can be resumed together. Forced, because a machine that was created again has another id.
-      restore: (node, key) => act('snapshot-revert', nameOf(node), key, '--paused', '--force'),
-      delete: (node, key) => act('snapshot-delete', nameOf(node), key)
+      keys: async (node) => [...new Set((await listSnapshots(node)).map((name) => name.replace(/\..*/, '')))],
+      save: async (node, key) =>
+        act(
+          'snapshot-create-as',
+          nameOf(node),
+          snapshotNames(key)[(await state(node)) === 'stopped' ? 'plain' : 'memory']
+        ),
+      restore,
+      delete: (node, key) => deleteSnapshots(node, Object.values(snapshotNames(key))),
+      dropMemory
     },
     belongings: async () => [
       ...(await domains()).map((name): Belonging => ({ kind: 'controller', name })),

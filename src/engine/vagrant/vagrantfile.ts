@@ -66,6 +66,8 @@ const labDocument = (identity: LabIdentity, { box, archive, hardware, publicKey 
 
 export const hasEmulatedMachines = (vagrantfile: string): boolean => vagrantfile.includes('"hardware": false')
 
+export const findLabHost = (vagrantfile: string): string | undefined => /"labHost": "([\d.]+)"/.exec(vagrantfile)?.[1]
+
 /** The `Vagrantfile` of a lab. @param template the text of `Vagrantfile.tpl` */
 export const renderVagrantfile = (template: string, identity: LabIdentity, settings: MachineSettings): string =>
   // As a function: in a string, `replace` would interpret `$` patterns.

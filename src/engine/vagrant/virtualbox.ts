@@ -1,15 +1,16 @@
+import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
-import { environmentError, messageOf, QuorateError } from '../../common/errors.ts'
+import { messageOf, QuorateError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
 import type { Host } from '../host.ts'
-import { hostSlowness } from '../host-slowness.ts'
-import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { machinePrefix } from './vagrantfile.ts'
+import { findLabHost, machinePrefix } from './vagrantfile.ts'
+import { inEnglish, programOf, VBoxManage, type VirtualBoxHost } from './vboxmanage.ts'
+import { findHostNetworks, removeUnusedMasters } from './virtualbox-shared.ts'
+import { deleteSnapshot, dropMemory, finishDeletions, listKeys } from './virtualbox-snapshots.ts'
 
-/** The values of `VMState`. A machine whose memory is in a file counts as frozen: it goes on where it was. */
+/** VirtualBox's states, without their spaces. A machine whose memory is in a file counts as frozen: it goes on where it was. */
 const states: Readonly<Record<string, MachineState>> = {
   running: 'running',
   starting: 'running',
@@ -24,35 +25,15 @@ const states: Readonly<Record<string, MachineState>> = {
   deletingsnapshotlivepaused: 'frozen',
   saved: 'frozen',
   'aborted-saved': 'frozen',
-  poweroff: 'stopped',
+  poweredoff: 'stopped',
   aborted: 'stopped'
 }
 
 const isSaved = (word: string | undefined): boolean => word === 'saved' || word === 'aborted-saved'
 
-/** VBoxManage has no exit codes for these. */
-const isAbsence = /Could not find a registered machine/
-const isLocked = /is already locked|is being locked or unlocked|while it is locked/
-
-/** VirtualBox cannot delete a snapshot from which several others go on. Quorate no longer lists it, and it goes with the lab. */
-const isFork =
-  /cannot be deleted, because it (?:has \d+ child snapshots|is the current snapshot and has)|has more than one child/
-
-/** Milliseconds for the process of a machine to let go of it, after its power was cut. */
-const lockLimit = 20_000
-
-/** Since version 7, VBoxManage translates its messages. */
-const environment = { LC_ALL: 'C', LANG: 'C' }
-
-/** The installer for Windows does not put it on the search path. */
-const programOf = ({ platform, environment }: Pick<Host, 'platform' | 'environment'>): string => {
-  const folder = environment['VBOX_MSI_INSTALL_PATH'] || environment['VBOX_INSTALL_PATH']
-  return platform === 'win32' && folder ? join(folder, 'VBoxManage.exe') : 'VBoxManage'
-}
-
 /** The folder for new machines, or the one above it before the first machine is made. */
 export const findMachineFolder = async (host: Host): Promise<string | undefined> => {
-  const result = await host.runProgram(programOf(host), ['list', 'systemproperties'], { environment })
+  const result = await host.runProgram(programOf(host), ['list', 'systemproperties'], inEnglish)
   const folder = result.kind === 'ended' ? /^Default machine folder:\s*(.+)/m.exec(result.stdout)?.[1] : undefined
   for (const path of folder === undefined ? [] : [folder, dirname(folder)]) if (await host.exists(path)) return path
   return undefined
@@ -63,37 +44,20 @@ const isMemoryUnreadable = (error: unknown): boolean =>
   error instanceof QuorateError && /Failed to load unit|VERR_SSM_/.test(messageOf(error.cause))
 
 /**
- * Controls the machines of a lab with `VBoxManage`, which answers in a tenth of a second. Vagrant would take longer for a
- * fencing than Pacemaker waits, and would suspend the machines to disk one after the other.
+ * Controls the machines of a lab with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits, and would
+ * suspend the machines to disk one after the other.
  */
-export const virtualboxMachines = (
-  identity: LabIdentity,
-  host: Pick<Host, 'platform' | 'environment' | 'runProgram'>,
-  labFolder: string
-): Hypervisor => {
+export const virtualboxMachines = (identity: LabIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
+  const manage = new VBoxManage(host)
   const nameOf = (node: NodeName): string => `${machinePrefix(identity)}${node}`
-
-  /** @returns its output, or undefined where the machine does not exist */
-  const ask = async (command: string, node: NodeName, ...args: readonly string[]): Promise<string | undefined> => {
-    const until = Date.now() + lockLimit * hostSlowness()
-    for (;;) {
-      const result = await host.runProgram(programOf(host), [command, nameOf(node), ...args], { environment })
-      if (result.kind !== 'ended')
-        throw environmentError('vagrant-no-provider', { detail: `VBoxManage: ${result.kind}` })
-      if (result.exitCode === 0 || isFork.test(result.stderr)) return result.stdout
-      if (isAbsence.test(result.stderr)) return undefined
-      if (!isLocked.test(result.stderr) || Date.now() > until) throw explainFailure({ type: '', text: result.stderr })
-      await pause(200)
-    }
-  }
-  const act = async (command: string, node: NodeName, ...args: readonly string[]): Promise<void> => {
-    if ((await ask(command, node, ...args)) === undefined)
-      throw environmentError('vagrant-failed', { detail: `VBoxManage ${command} ${nameOf(node)}` })
-  }
-  const describe = (node: NodeName): Promise<string | undefined> => ask('showvminfo', node, '--machinereadable')
+  const act = (command: string, node: NodeName, ...args: readonly string[]): Promise<void> =>
+    manage.act(command, nameOf(node), ...args)
+  const settingOf = async (node: NodeName, name: string): Promise<string | undefined> =>
+    (await manage.describe(nameOf(node)))?.get(name)
+  /** Many callers poll the state. With `showvminfo`, they would disturb each other and each change of the machine. */
   const wordOf = async (node: NodeName): Promise<string | undefined> => {
-    const described = await describe(node)
-    return described === undefined ? undefined : (/^VMState="(.*)"/m.exec(described)?.[1] ?? '')
+    const machine = (await manage.list('vms')).find((entry) => entry.get('Name') === nameOf(node))
+    return machine && (machine.get('State') ?? '').replace(/ |\(.*/g, '')
   }
   const state = async (node: NodeName): Promise<MachineState> => {
     const word = await wordOf(node)
@@ -118,6 +82,16 @@ export const virtualboxMachines = (
       async () => ((await wordOf(node)) === 'paused' ? undefined : act('controlvm', node, 'pause')),
       (error: unknown) => (isMemoryUnreadable(error) ? powerOff(node) : Promise.reject(error))
     )
+  /** Loads the memory of a restored snapshot. An empty file holds none. */
+  const loadMemory = async (node: NodeName): Promise<void> => {
+    const file = await settingOf(node, 'VMStateFile')
+    if (file === undefined) return
+    const isEmpty = (await stat(file).catch(() => undefined))?.size === 0
+    await (isEmpty ? powerOff(node) : loadPaused(node))
+  }
+  /** `destroy --all` knows only the id of a lab, so the address comes from the lab's folder. */
+  const findNetworks = async (): ReturnType<typeof findHostNetworks> =>
+    findHostNetworks(manage, findLabHost((await host.readText(join(labFolder, 'Vagrantfile'))) ?? ''))
   /** Card 1 is Vagrant's own. */
   const setLinks = async (node: NodeName, link: 'on' | 'off'): Promise<void> => {
     for (const nic of [2, 3]) await act('controlvm', node, `setlinkstate${nic}`, link)
@@ -143,29 +117,35 @@ export const virtualboxMachines = (
     },
     links: { cut: (node) => setLinks(node, 'off'), heal: (node) => setLinks(node, 'on') },
     snapshots: {
-      keys: async (node) =>
-        [...((await describe(node)) ?? '').matchAll(/^SnapshotName[-\d]*="([a-z0-9-]+)"/gm)].map(([, key = '']) => key),
+      keys: (node) => listKeys(manage, nameOf(node)),
       save: (node, key) => act('snapshot', node, 'take', key),
       restore: async (node, key) => {
         await powerOff(node)
         await act('snapshot', node, 'restore', key)
-        if (isSaved(await wordOf(node))) await loadPaused(node)
+        // The state that was replaced may have held up a deletion.
+        await finishDeletions(manage, nameOf(node))
+        await loadMemory(node)
       },
-      delete: (node, key) => act('snapshot', node, 'delete', key)
+      delete: (node, key) => deleteSnapshot(manage, nameOf(node), key),
+      dropMemory: (node, key) => dropMemory(manage, nameOf(node), key)
     },
-    belongings: async () => (await present()).map((node): Belonging => ({ kind: 'controller', name: nameOf(node) })),
+    belongings: async () => [
+      ...(await present()).map((node): Belonging => ({ kind: 'controller', name: nameOf(node) })),
+      ...(await findNetworks()).map(({ name }): Belonging => ({ kind: 'network', name }))
+    ],
     clear: async () => undefined,
     sweep: async () => {
       for (const node of await present()) {
         await powerOff(node)
         await act('unregistervm', node, '--delete')
       }
+      await removeUnusedMasters(manage)
+      for (const { removal } of await findNetworks()) await manage.act(...removal)
     },
-    mayLoseMemory: true,
     diskFolder: async () => {
-      // The folder of the snapshots is made with the first one. A backslash is written twice.
-      const snapshots = /^SnapFldr="(.+)"/m.exec((await describe(nodeNames[0])) ?? '')?.[1]
-      return snapshots === undefined ? labFolder : dirname(snapshots.replaceAll('\\\\', '\\'))
+      // The folder of the snapshots is made with the first one.
+      const snapshots = await settingOf(nodeNames[0], 'SnapFldr')
+      return snapshots === undefined ? labFolder : dirname(snapshots)
     }
   }
 }

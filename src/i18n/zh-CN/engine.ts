@@ -30,6 +30,7 @@ export const engine = {
     rebuild: '正在重建控制节点',
     'wait-for-fencing': '正在等待 Pacemaker 隔离旧的控制节点',
     'delete-snapshot': '正在删除快照',
+    'drop-memory': '正在缩小未打开的工作区的快照',
     'list-packages': '正在下载本实验所需的软件包列表',
     'fetch-packages': '正在下载本实验的软件包，只需一次',
     'copy-packages': '正在把软件包复制到控制节点',

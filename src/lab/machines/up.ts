@@ -115,7 +115,7 @@ const checkOptions = async ({ home }: LabContext, record: LabRecord, options: Up
   }
 }
 
-/** Creates the controllers that do not exist. */
+/** Creates the controllers that do not exist, and completes those that an interrupted command has left. */
 const createMissing = async (
   engine: Engine,
   { record, controllers }: OpenLab,
@@ -123,9 +123,10 @@ const createMissing = async (
   job: Job
 ): Promise<void> => {
   const absent = machines.filter(({ state }) => state === 'absent').map(({ name }) => name)
-  if (absent.length === 0) return
+  const isNew = listAllSnapshots(record).length === 0
+  if (absent.length === 0 && !(isNew && (await controllers.hasUnfinished?.()))) return
   // A new machine would lack the lab's snapshots.
-  if (listAllSnapshots(record).length > 0) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
+  if (!isNew) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
   await prepareInTurn(engine, record.release, job)
   await controllers.create(job)
 }
@@ -154,7 +155,7 @@ const startLab = async (
   // Controllers ask for the time when they boot, and again only after a minute: the time source has to run before. New
   // controllers do not ask yet, and need not wait for it.
   if (!isNew) await ensureHostServices(home, record.id, program)
-  const isStarting = machines.some(({ state }) => state !== 'running')
+  const isStarting = isNew || machines.some(({ state }) => state !== 'running')
   if (isStarting) await startControllers(lab, nodeNames, job)
   await waitUntilUp(lab, job).catch((error: unknown) => {
     // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.

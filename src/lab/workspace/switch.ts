@@ -4,6 +4,7 @@ import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { noteOwner } from '../machines/lost.ts'
 import { type LabContext, requireRecord, withLab } from '../machines/session.ts'
+import { dropParkedMemory } from '../snapshots/parked-memory.ts'
 import { findLastHomework, withoutWorkspace } from '../snapshots/parking.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
 import { nameWorkspace } from '../snapshots/room.ts'
@@ -28,9 +29,15 @@ const leave = async (open: OpenLab, how: Leaving, job: Job): Promise<OpenLab> =>
   return how === 'give-up' || isFinished ? open : saveLeftPoint(open, job)
 }
 
+const moveFrom = async (left: OpenLab, id: string, job: Job, returnTo?: string): Promise<OpenLab> => {
+  const moved = await moveToWorkspace(left, id, returnTo)
+  await dropParkedMemory(moved, left.record.workspace, job)
+  return moved
+}
+
 /** Restores a parked workspace in the state in which the learner has left it. */
 export const resumeWorkspace = async (open: OpenLab, id: string, job: Job, how: Leaving = 'save'): Promise<void> =>
-  rollBack(await moveToWorkspace(await leave(open, how, job), id), 'keep', job)
+  rollBack(await moveFrom(await leave(open, how, job), id, job), 'keep', job)
 
 interface NewWorkspace {
   readonly id: string
@@ -55,7 +62,7 @@ export const createWorkspace = async (
   // A reopened exam is built anew.
   const cleared = { ...left, record: withoutWorkspace(left.record, id) }
   await forgetEarlier(before.home, id)
-  const prepared = await deleteDropped(await prepare(await moveToWorkspace(cleared, id, returnTo)))
+  const prepared = await deleteDropped(await prepare(await moveFrom(cleared, id, job, returnTo)))
   const { name, lab } = start
   await enter({ ...prepared, record: await saveSnapshot(prepared, name, job, { lab }) })
   const entered = await reread(prepared)

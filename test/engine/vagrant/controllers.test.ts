@@ -222,6 +222,16 @@ describe('create', () => {
     ])
   })
 
+  it('counts a machine as unfinished until it is set up, and boots it anew for that', async () => {
+    await expect(controllers(['controller3']).create(job)).rejects.toMatchObject({ code: 'vagrant-failed' })
+    states.controller3 = 'running'
+    expect(await controllers().hasUnfinished()).toBe(true)
+    acts = []
+    await controllers().create(job)
+    expect(done()).toEqual(['press power controller3', 'up controller3 --provision'])
+    expect(await controllers().hasUnfinished()).toBe(false)
+  })
+
   it('removes the rest of a killed call only if there is no machine', async () => {
     states.controller2 = 'stopped'
     await controllers().create(job)
