@@ -11,6 +11,8 @@ import type { BuildContext } from '../image/build.ts'
 import { architectureOf, recipeFolder, recipeHash } from '../image/recipe.ts'
 import { installPackages } from '../install.ts'
 import { boxHash, boxName, builtBox, courseBoxName, givenBoxName, isBoxName, missingBoxPackages } from './box.ts'
+import { isForOtherProcessor } from './box-metadata.ts'
+import { obstacleIn } from './failure.ts'
 import { libvirtUri, removeBoxCopies } from './libvirt.ts'
 import { type Box, boxesIn, selectValues } from './machine-readable.ts'
 import { fetchedPart } from './progress.ts'
@@ -31,6 +33,8 @@ export interface BoxChoice {
    * machine downloads.
    */
   readonly archive?: string
+  /** Only where there is no box: the name of the box that was given, and that is for another processor. */
+  readonly foreignBox?: string
 }
 
 /** Whether this machine can build a box. mmdebstrap needs apt, and the boot loader exists only for Intel and AMD. */
@@ -49,6 +53,15 @@ export const findCourseBox = (boxes: readonly CourseBox[], host: Host, provider?
     (box) =>
       box.architecture === architectureOf(host.architecture)?.debian && (provider ?? box.provider) === box.provider
   )
+
+/** For a machine without a box: whether its processor is the reason. @param choice undefined before Vagrant is installed */
+export const isProcessorTheReason = (boxes: readonly CourseBox[], choice?: BoxChoice): boolean =>
+  choice?.foreignBox !== undefined || boxes.some(({ provider }) => provider === (choice?.provider ?? provider))
+
+const missingBoxError = (release: Release, boxes: readonly CourseBox[], choice?: BoxChoice): QuorateError =>
+  isProcessorTheReason(boxes, choice)
+    ? environmentError('box-processor', {})
+    : environmentError('box-needed', { provider: choice?.provider ?? 'Vagrant', release })
 
 /** The boxes in this user's Vagrant from which controllers are created, and their package archives. */
 export class Boxes {
@@ -106,25 +119,39 @@ export class Boxes {
       throw environmentError('vagrant-provider', { provider, known: providers.join(', ') })
     const names = (await this.#known()).filter((one) => one.provider === provider).map(({ name }) => name)
     const given = await readFile(this.#choiceFile(release), 'utf8').catch(() => givenBoxName(release))
-    if (names.includes(given)) {
+    const isForeign = names.includes(given) && (await isForOtherProcessor(this.#host, given, provider))
+    if (names.includes(given) && !isForeign) {
       const hash = await recipeHash(recipeFolder, { architecture, release })
       return { provider, box: given, isThere: true, archive: join(this.#archives, `given-${release}-${hash}.tar`) }
     }
     const buildable = boxProviders.find((one) => one === provider)
-    if (buildable === undefined || !(await canBuildBox(this.#host))) return { provider, box: undefined, isThere: false }
+    if (buildable === undefined || !(await canBuildBox(this.#host)))
+      return { provider, box: undefined, isThere: false, ...(isForeign && { foreignBox: given }) }
     const box = boxName(await boxHash(await this.#buildContext(release), buildable))
     return { provider, box, isThere: names.includes(box) }
   }
 
-  /** As `choose`. @throws environment error `box-needed` where there is no box to choose */
-  async require(release: Release, asked?: string): Promise<BoxChoice & { readonly box: string }> {
-    const { box, ...choice } = await this.choose(release, asked)
-    if (box === undefined) throw environmentError('box-needed', { provider: choice.provider, release })
-    return { ...choice, box }
+  /** As `choose`. @throws environment error `box-needed` or `box-processor` where there is no box to choose */
+  async require(
+    release: Release,
+    asked?: string,
+    ofCourse: readonly CourseBox[] = []
+  ): Promise<BoxChoice & { readonly box: string }> {
+    const choice = await this.choose(release, asked)
+    if (choice.box === undefined) throw missingBoxError(release, ofCourse, choice)
+    return { ...choice, box: choice.box }
   }
 
   async #defaultProvider(): Promise<string> {
-    const [provider] = selectValues(await (await this.#vagrant()).call(['status']), 'provider-name').values()
+    const vagrant = await this.#vagrant()
+    const status = await vagrant.call(['status']).catch(async (error: unknown) => {
+      const hasFoundNone = error instanceof QuorateError && error.code === 'vagrant-no-provider'
+      if (!hasFoundNone || this.#host.environment['VAGRANT_DEFAULT_PROVIDER']) throw error
+      // Vagrant says why it cannot use VirtualBox only when it has to use VirtualBox.
+      const reason = await vagrant.call(['status'], { provider: 'virtualbox' }).catch((second: unknown) => second)
+      throw obstacleIn(reason) === undefined ? error : reason
+    })
+    const [provider] = selectValues(status, 'provider-name').values()
     if (provider === undefined) throw environmentError('vagrant-no-provider', { detail: '' })
     return provider
   }
@@ -178,7 +205,7 @@ export class Boxes {
     if (findCourseBox(boxes, host) === undefined) {
       // Nobody should install Vagrant only to learn that there is no box for it.
       if (!(await canBuildBox(host)) && (await host.findProgram('vagrant')) === undefined)
-        throw environmentError('box-needed', { provider: 'Vagrant', release })
+        throw missingBoxError(release, boxes)
       return
     }
     const provider = await this.#defaultProvider()
@@ -209,6 +236,7 @@ export class Boxes {
   /** The archive of an earlier box may not fit the packages of this one. */
   async #remember(name: string, release: Release, provider: string): Promise<void> {
     await writeFileAtomic(this.#choiceFile(release), name)
+    if (await isForOtherProcessor(this.#host, name, provider)) throw environmentError('box-processor', {})
     const { archive } = await this.choose(release, provider)
     if (archive !== undefined) await rm(archive, { force: true })
   }

@@ -8,9 +8,9 @@ import type { Host } from '../host.ts'
 import { installPackages, missingPackages } from '../install.ts'
 import { hasOldKeyring } from '../lxd/requirements.ts'
 import { markNeedsRoot } from '../user-rights.ts'
-import { missingBoxPackages } from './box.ts'
-import { type BoxChoice, canBuildBox, findCourseBox } from './boxes.ts'
-import { isEncodingFailure, shownDetail } from './failure.ts'
+import { courseBoxName, missingBoxPackages } from './box.ts'
+import { type BoxChoice, canBuildBox, findCourseBox, isProcessorTheReason } from './boxes.ts'
+import { isEncodingFailure, obstacleIn, shownDetail } from './failure.ts'
 import { kvmWorks } from './hardware.ts'
 import { libvirtUri } from './libvirt.ts'
 import { findMachineFolder } from './virtualbox.ts'
@@ -103,10 +103,13 @@ const examineBox = async (
 ): Promise<readonly DoctorFinding[]> => {
   if (choice?.isThere) return [finding('vagrant.box', 'ok', choice.box)]
   const ofCourse = findCourseBox(boxes, host, choice?.provider)
-  if (ofCourse !== undefined) return [finding('vagrant.box', 'ok', withoutLogins(ofCourse.url))]
+  if (ofCourse !== undefined && courseBoxName(ofCourse.sha256) !== choice?.foreignBox)
+    return [finding('vagrant.box', 'ok', withoutLogins(ofCourse.url))]
   const level = hasLab ? 'warn' : 'error'
-  if (choice !== undefined && choice.box === undefined) return [finding('vagrant.box-source', level, choice.provider)]
-  if (!(await canBuildBox(host))) return [finding('vagrant.box-source', level, 'Vagrant')]
+  if ((choice !== undefined && choice.box === undefined) || !(await canBuildBox(host)))
+    return isProcessorTheReason(boxes, choice)
+      ? [finding('vagrant.box-processor', level)]
+      : [finding('vagrant.box-source', level, choice?.provider ?? 'Vagrant')]
   const missing = await missingBoxPackages(host)
   return [
     ...((await hasOldKeyring(host, release)) ? [finding('lxd.keyring', level, String(release))] : []),
@@ -123,8 +126,11 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
     return [finding('vagrant.encoding', 'error', vagrant.text)]
   const version = await host.runProgram('vagrant', ['--version'], { limit: 60_000 })
   // It fails where Vagrant has no suitable provider.
-  const choice = vagrant.works ? await situation.choose().catch(() => undefined) : undefined
-  const onLibvirt = choice === undefined ? wantsLibvirt(host) : choice.provider === 'libvirt'
+  const choosing = vagrant.works ? situation.choose() : undefined
+  const choice = await choosing?.catch(() => undefined)
+  const obstacle = await choosing?.then(() => undefined, obstacleIn)
+  const onVirtualBox = obstacle !== undefined || choice?.provider === 'virtualbox'
+  const onLibvirt = choice === undefined ? !onVirtualBox && wantsLibvirt(host) : choice.provider === 'libvirt'
   const lacksPlugin = onLibvirt && vagrant.works && !vagrant.text.includes('vagrant-libvirt')
   const installsPlugin = lacksPlugin && (await isFromHashiCorp(host))
   const findings = [
@@ -139,7 +145,14 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
     ...(installsPlugin ? [finding('vagrant.plugin', 'error')] : []),
     // A missing plug-in explains a missing provider: one finding is enough.
     ...(vagrant.works && !installsPlugin
-      ? [finding('vagrant.provider', choice === undefined ? 'error' : 'ok', choice?.provider, onLibvirt && hasApt)]
+      ? [
+          finding(
+            obstacle ?? 'vagrant.provider',
+            choice === undefined ? 'error' : 'ok',
+            choice?.provider,
+            onLibvirt && hasApt
+          )
+        ]
       : []),
     ssh === undefined ? finding('vagrant.ssh', 'error') : finding('vagrant.ssh', 'ok')
   ]
@@ -159,7 +172,6 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
     )
   }
   findings.push(...(await examineBox(host, choice, situation)))
-  const onVirtualBox = choice?.provider === 'virtualbox'
   if (onVirtualBox && !(await allowsLabNetworks(host))) findings.push(finding('vagrant.range', 'error'))
   const folder = onVirtualBox ? await findMachineFolder(host) : undefined
   const disk = await host.freeDiskBytes(folder ?? (onLibvirt ? '/var/lib' : '.'))

@@ -158,7 +158,7 @@ export class VagrantEngine implements Engine {
 
   async requireBox(release: Release, boxes: readonly CourseBox[], job: Job): Promise<void> {
     await this.#boxes.takeFromCourse(boxes, release, job)
-    await this.#boxes.require(release)
+    await this.#boxes.require(release, undefined, boxes)
   }
 
   async #boxSituation(release: Release): Promise<BoxSituation> {

@@ -1,5 +1,5 @@
 import { withoutLogins } from '../../common/downloads.ts'
-import { environmentError, type QuorateError } from '../../common/errors.ts'
+import { environmentError, QuorateError } from '../../common/errors.ts'
 import { stripControl } from '../../text/control.ts'
 import { errorIn, type VagrantError, type VagrantMessage } from './machine-readable.ts'
 
@@ -17,6 +17,9 @@ type FailureCode =
   | 'vagrant-disk-full'
   | 'vagrant-libvirt-down'
   | 'vagrant-plugin'
+  | 'vagrant-too-old'
+  | 'vagrant-module'
+  | 'box-processor'
 
 /** Ruby's errors for a path with letters that the code page of Windows writes in another way. */
 export const isEncodingFailure = /Encoding::\w+Error|incompatible character encodings/
@@ -27,6 +30,10 @@ const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
   ['vagrant-encoding', 'text', isEncodingFailure],
   ['vagrant-encoding', 'type', isEncodingFailure],
   ['vagrant-kvm-loaded', 'text', /VERR_VMX_IN_VMX_ROOT_MODE|VERR_SVM_IN_USE/],
+  // Vagrant gives all of a provider's reasons one class. It takes Debian's warning about the module for an incomplete installation.
+  ['vagrant-module', 'text', /VirtualBox is complaining that the (?:kernel module|installation is incomplete)/],
+  ['vagrant-too-old', 'text', /version of VirtualBox installed\s+that is not supported/],
+  ['box-processor', 'text', /VBOX_E_PLATFORM_ARCH_NOT_SUPPORTED/],
   ['vagrant-range', 'text', /not within the\s+allowed ranges|networks\.conf/i],
   [
     'vagrant-virtualisation',
@@ -59,6 +66,12 @@ export const explainFailure = (error: VagrantError): QuorateError => {
   const ownName = error.type.endsWith('::BoxAddNameMismatch') ? /Actual name: \S+/.exec(error.text)?.[0] : undefined
   const detail = shownDetail(ownName ?? (error.text || error.type))
   return environmentError(sign?.[0] ?? 'vagrant-failed', { detail }, new Error(detail))
+}
+
+/** The doctor's finding for an error that says why Vagrant cannot use an installed VirtualBox. */
+export const obstacleIn = (error: unknown): 'vagrant.module' | 'vagrant.too-old' | undefined => {
+  const code = error instanceof QuorateError ? error.code : undefined
+  return code === 'vagrant-module' ? 'vagrant.module' : code === 'vagrant-too-old' ? 'vagrant.too-old' : undefined
 }
 
 /** Vagrant reports only that a script in a machine has failed. The reason is in the script's output. */

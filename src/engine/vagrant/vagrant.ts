@@ -7,6 +7,8 @@ import { parseMessage, parseMessages, type VagrantMessage } from './machine-read
 
 export interface CallOptions {
   readonly signal?: AbortSignal
+  /** Vagrant has to use this provider, and does not choose. */
+  readonly provider?: string
   /** Gets the messages as they come. */
   readonly onMessage?: (message: VagrantMessage) => void
 }
@@ -54,9 +56,13 @@ export class Vagrant {
     }
   }
 
-  async #callOnce(args: readonly string[], { signal, onMessage }: CallOptions): Promise<readonly VagrantMessage[]> {
+  async #callOnce(
+    args: readonly string[],
+    { signal, provider, onMessage }: CallOptions
+  ): Promise<readonly VagrantMessage[]> {
     const result = await this.#run(['--machine-readable', ...args], {
       ...(signal === undefined ? {} : { signal }),
+      ...(provider === undefined ? {} : { environment: { VAGRANT_DEFAULT_PROVIDER: provider } }),
       ...(onMessage === undefined
         ? {}
         : {
@@ -83,6 +89,7 @@ export class Vagrant {
     return this.#runProgram('vagrant', args, {
       ...options,
       environment: {
+        ...options?.environment,
         // These override variables that the user has set for other projects.
         VAGRANT_CWD: this.folder,
         VAGRANT_VAGRANTFILE: 'Vagrantfile',

@@ -87,9 +87,9 @@ describe('the box of a course', () => {
     )
   })
 
-  it('is missed before Vagrant is installed, if it is for another processor', async () => {
+  it('is refused before Vagrant is installed, if it is for another processor', async () => {
     await expect(onMac().takeFromCourse([{ ...box, architecture: 'arm64' }], 13, silentJob)).rejects.toThrow(
-      'box-needed'
+      'box-processor'
     )
   })
 })

@@ -11,6 +11,23 @@ const encoding = (p: { detail: string }): { message: string; fix: string } => ({
   fix: 'Run: setx VAGRANT_HOME C:\\vagrant-home, and: setx QUORATE_HOME C:\\quorate. To keep your progress, move the files of %LOCALAPPDATA%\\quorate\\Data there. Also give VirtualBox such a folder for its machines, in its preferences. Then open a new terminal, and repeat the command.'
 })
 
+const tooOld = (_: object): { message: string; fix: string } => ({
+  message: 'VirtualBox is installed, but this Vagrant is too old for that version of VirtualBox.',
+  fix: "Install the newest Vagrant from HashiCorp (https://www.vagrantup.com). VirtualBox 7.2 needs Vagrant 2.4.9 or later; Debian's Vagrant knows VirtualBox only up to 7.0. Or leave out --engine: containers need no Vagrant."
+})
+
+const noModule = (_: object): { message: string; fix: string } => ({
+  message:
+    'VirtualBox is installed, but its kernel module vboxdrv is not loaded, so VirtualBox cannot start a machine.',
+  fix: "Run: sudo modprobe vboxdrv. If the module is missing, install the headers of your kernel, and then the package virtualbox-dkms; with Oracle's package, run sudo /sbin/vboxconfig instead. With Secure Boot, the module has to be signed. Or leave out --engine: containers need no VirtualBox."
+})
+
+const otherProcessor = (_: object): { message: string; fix: string } => ({
+  message:
+    'The box for the controllers is made for another processor. Intel and AMD processors need a box for amd64; Apple silicon and other ARM processors need a box for arm64.',
+  fix: 'If quorate up has begun to create controllers, run quorate destroy first. Then run quorate up without --engine and --box: Quorate uses containers, which need no box. Or ask your instructor for a box for your processor.'
+})
+
 export const vagrant = {
   setup: {
     machines: 'virtual machines',
@@ -41,6 +58,8 @@ export const vagrant = {
         fix: 'Install libvirt (quorate doctor --engine vagrant --fix) or VirtualBox. If you have set VAGRANT_DEFAULT_PROVIDER, check its value.'
       })
     ),
+    'vagrant.too-old': finding(() => ({ message: 'Vagrant knows this version of VirtualBox.' }), tooOld),
+    'vagrant.module': finding(() => ({ message: 'The kernel module of VirtualBox is loaded.' }), noModule),
     'vagrant.plugin': finding(
       () => ({ message: 'Vagrant has its plug-in for libvirt.' }),
       () => ({
@@ -92,6 +111,7 @@ export const vagrant = {
         fix: boxWays
       })
     ),
+    'vagrant.box-processor': finding(() => ({ message: 'The box is made for this processor.' }), otherProcessor),
     'vagrant.range': finding(
       () => ({ message: 'VirtualBox allows the addresses of the controllers.' }),
       () => ({ message: 'VirtualBox does not allow the addresses of the controllers.', fix: allowRange })
@@ -127,6 +147,9 @@ export const vagrant = {
       fix: 'Stop other virtual machines, and run: sudo modprobe -r kvm_intel kvm_amd. That lasts until the next boot; a newer VirtualBox does not need it. Or use libvirt, or leave out --engine.'
     }),
     'vagrant-encoding': encoding,
+    'vagrant-too-old': tooOld,
+    'vagrant-module': noModule,
+    'box-processor': otherProcessor,
     'vagrant-range': (p: { detail: string }) => ({
       message: `VirtualBox does not allow the addresses of the controllers: ${p.detail}`,
       fix: allowRange

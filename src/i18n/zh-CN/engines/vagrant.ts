@@ -11,6 +11,22 @@ const encoding = (p: { detail: string }): { message: string; fix: string } => ({
   fix: '请运行 setx VAGRANT_HOME C:\\vagrant-home 和 setx QUORATE_HOME C:\\quorate。要保留进度，请把 %LOCALAPPDATA%\\quorate\\Data 中的文件移到那里。再在 VirtualBox 的全局设定中，把虚拟机的默认位置也改成这样的目录。然后打开新的终端，再运行一次。'
 })
 
+const tooOld = (_: object): { message: string; fix: string } => ({
+  message: '本机已安装 VirtualBox，但 Vagrant 太旧，不支持这个版本的 VirtualBox。',
+  fix: '请安装 HashiCorp 提供的最新版 Vagrant（https://www.vagrantup.com）。VirtualBox 7.2 需要 Vagrant 2.4.9 或以上；Debian 自带的 Vagrant 最高只支持 VirtualBox 7.0。也可以去掉 --engine：容器不需要 Vagrant。'
+})
+
+const noModule = (_: object): { message: string; fix: string } => ({
+  message: '本机已安装 VirtualBox，但它的内核模块 vboxdrv 没有加载，因此无法启动虚拟机。',
+  fix: '请运行：sudo modprobe vboxdrv。如果没有这个模块，请先安装当前内核的头文件，再安装软件包 virtualbox-dkms；使用 Oracle 的安装包时，改为运行 sudo /sbin/vboxconfig。开启了安全启动（Secure Boot）时，模块必须经过签名。也可以去掉 --engine：容器不需要 VirtualBox。'
+})
+
+const otherProcessor = (_: object): { message: string; fix: string } => ({
+  message:
+    '控制节点的 box 是为另一种处理器制作的。Intel 和 AMD 处理器需要 amd64 的 box；Apple 芯片和其他 ARM 处理器需要 arm64 的 box。',
+  fix: '如果 quorate up 已经开始创建控制节点，请先运行 quorate destroy。然后运行不带 --engine 和 --box 的 quorate up：Quorate 会使用容器，容器不需要 box。也可以向教师索取适用于你的处理器的 box。'
+})
+
 export const vagrant = {
   setup: {
     machines: '虚拟机',
@@ -41,6 +57,8 @@ export const vagrant = {
         fix: '请安装 libvirt（运行：quorate doctor --engine vagrant --fix）或 VirtualBox。如果设置过 VAGRANT_DEFAULT_PROVIDER，请检查它的值。'
       })
     ),
+    'vagrant.too-old': finding(() => ({ message: 'Vagrant 支持这个版本的 VirtualBox。' }), tooOld),
+    'vagrant.module': finding(() => ({ message: 'VirtualBox 的内核模块已加载。' }), noModule),
     'vagrant.plugin': finding(
       () => ({ message: 'Vagrant 已装有 libvirt 插件。' }),
       () => ({
@@ -90,6 +108,7 @@ export const vagrant = {
         fix: boxWays
       })
     ),
+    'vagrant.box-processor': finding(() => ({ message: '这个 box 适用于本机的处理器。' }), otherProcessor),
     'vagrant.range': finding(
       () => ({ message: 'VirtualBox 允许使用实验环境的地址。' }),
       () => ({ message: 'VirtualBox 不允许使用实验环境的地址。', fix: allowRange })
@@ -125,6 +144,9 @@ export const vagrant = {
       fix: '请停止其他虚拟机，然后运行：sudo modprobe -r kvm_intel kvm_amd。这在下次开机之前有效；较新的 VirtualBox 不需要这一步。也可以改用 libvirt，或去掉 --engine。'
     }),
     'vagrant-encoding': encoding,
+    'vagrant-too-old': tooOld,
+    'vagrant-module': noModule,
+    'box-processor': otherProcessor,
     'vagrant-range': (p: { detail: string }) => ({
       message: `VirtualBox 不允许使用实验环境的地址：${p.detail}`,
       fix: allowRange
