@@ -192,7 +192,12 @@ const contextFor = (surroundings: Surroundings): CliContext => {
       background: backgroundFrom(env['COLORFGBG'])
     }),
     ...windowSizeOf(stdout),
-    job: { report: progress.report, signal, onStartedAgain: (one) => output.remark(messages.grade.startedAgain(one)) },
+    job: {
+      report: progress.report,
+      signal,
+      onStartedAgain: (one) => output.remark(messages.grade.startedAgain(one)),
+      onAdministratorPrompt: (change) => output.remark(messages.engine.administratorPrompt[change])
+    },
     lab: {
       ...caller,
       home,

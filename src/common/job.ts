@@ -89,9 +89,14 @@ export interface StartedAgain {
   readonly why: 'not-enabled' | 'stopped'
 }
 
+/** What happens to the network card through which this machine reaches the controllers. */
+export type CardChange = 'add' | 'remove'
+
 /** Progress and interruption of a long operation: it reports its steps, and stops when the signal aborts. */
 export interface Job {
   readonly report: Report
   readonly signal: AbortSignal
   readonly onStartedAgain?: ((started: StartedAgain) => void) | undefined
+  /** Called before Windows asks for an administrator. */
+  readonly onAdministratorPrompt?: ((change: CardChange) => void) | undefined
 }

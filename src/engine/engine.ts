@@ -1,4 +1,4 @@
-import type { Job } from '../common/job.ts'
+import type { CardChange, Job } from '../common/job.ts'
 import type { Release } from '../common/release.ts'
 import type { MachineSize, NodeName, Topology } from '../common/topology.ts'
 import type { Messages } from '../i18n/messages.ts'
@@ -201,6 +201,8 @@ export interface Engine {
    */
   requireBox?(release: Release, boxes: readonly CourseBox[], job: Job): Promise<void>
   controllers(identity: LabIdentity): Promise<Controllers>
+  /** Tells the job if this change of a lab's network card will make the system ask for an administrator. */
+  announcePrompt?(identity: LabIdentity, change: CardChange, job: Job): Promise<void>
   /** An engine whose machines depend on files in the home has none. */
   readonly notes?: LabNotes
   /** Everything of Quorate's on this engine, of all labs, that `removeAll` would remove. */

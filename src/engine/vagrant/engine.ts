@@ -3,7 +3,7 @@ import { copyFile, mkdir, readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { environmentError } from '../../common/errors.ts'
-import type { Job } from '../../common/job.ts'
+import type { CardChange, Job } from '../../common/job.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import { machineSizes, nodeNames, topologyOf } from '../../common/topology.ts'
@@ -129,9 +129,15 @@ export class VagrantEngine implements Engine {
       writeLabFolder: async (job) => {
         this.#checkMemory(identity)
         await this.#furnish(identity, folder, provider, job)
+        await this.announcePrompt(identity, 'add', job)
       },
       onCreated: (node) => this.#keepArchive(identity, provider, connections, node)
     })
+  }
+
+  async announcePrompt({ id, release }: LabIdentity, change: CardChange, job: Job): Promise<void> {
+    if (this.#host.platform === 'win32' && (await this.#provider(release, join(this.#machines, id))) === 'virtualbox')
+      job.onAdministratorPrompt?.(change)
   }
 
   async isPrepared(release: Release): Promise<boolean> {
@@ -201,7 +207,10 @@ export class VagrantEngine implements Engine {
   }
 
   async removeAll(job: Job): Promise<void> {
-    for (const lab of await this.#labs()) await lab.remove(job)
+    for (const lab of await this.#labs()) {
+      await this.announcePrompt(lab.identity, 'remove', job)
+      await lab.remove(job)
+    }
     await this.#boxes.remove()
   }
 }

@@ -45,6 +45,11 @@ export const engine = {
   states: { running: 'running', stopped: 'stopped', frozen: 'frozen', absent: 'absent', unknown: 'state unknown' },
   /** By the names that `--engine` has for them. */
   setup: { lxd: lxd.setup, incus: lxd.setup, vagrant: vagrant.setup },
+  administratorPrompt: {
+    add: 'Windows may now ask for an administrator: VirtualBox adds a network card, through which this computer reaches the controllers. Answer Yes. If nothing happens, look for the prompt in the taskbar.',
+    remove:
+      'Windows may now ask for an administrator: VirtualBox removes the network card of the controllers. Answer Yes. If nothing happens, look for the prompt in the taskbar.'
+  },
   belongings: {
     controller: 'controller',
     network: 'network',

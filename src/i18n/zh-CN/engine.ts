@@ -44,6 +44,11 @@ export const engine = {
   },
   states: { running: '运行中', stopped: '已停止', frozen: '已冻结', absent: '不存在', unknown: '状态未知' },
   setup: { lxd: lxd.setup, incus: lxd.setup, vagrant: vagrant.setup },
+  administratorPrompt: {
+    add: 'Windows 可能马上会请求管理员权限：VirtualBox 要添加一块网卡，本机通过它访问控制节点。请选择“是”。如果一直没有动静，请在任务栏里找这个提示。',
+    remove:
+      'Windows 可能马上会请求管理员权限：VirtualBox 要删除控制节点所用的网卡。请选择“是”。如果一直没有动静，请在任务栏里找这个提示。'
+  },
   belongings: {
     controller: '控制节点',
     network: '网络',

@@ -28,8 +28,10 @@ export const finishDestroy = async (context: LabContext, job: Job): Promise<void
   if (record !== undefined) await requireOwnLab(context, record)
   await removeHostServices(home)
   if (record !== undefined) {
-    const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
+    const engine = await context.connect(record.engine)
+    const controllers = await engine.controllers(identityOf(record))
     try {
+      await engine.announcePrompt?.(controllers.identity, 'remove', job)
       await controllers.remove(job)
     } finally {
       controllers.close()

@@ -13,6 +13,7 @@ import { readHostServices } from '../host-services/host-services.ts'
 import { findTakenPorts } from '../host-services/taken-ports.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { identityOf, readRecord } from '../store/record.ts'
+import { canConnect } from './can-connect.ts'
 import type { LabContext } from './session.ts'
 
 const trialFile = join(rootFolder, 'src', 'lab', 'machines', 'network-trial.pl')
@@ -41,7 +42,7 @@ const hostTrial = `nc -z -w "$1" "$2" ${hostPorts.bmc} && ping -c 1 -w "$1" "$2"
   exit !defined $socket->recv(my $answer, 48)' "$2"`
 
 /** No findings unless all controllers run. */
-export const tryNetwork = async (lab: OpenLab): Promise<readonly DoctorFinding[]> => {
+export const tryNetwork = async (lab: OpenLab, platform = process.platform): Promise<readonly DoctorFinding[]> => {
   const { controllers, record, home } = lab
   const states = await Promise.all(nodeNames.map((node) => controllers.stateOf(node)))
   if (isInDesk() || states.some((state) => state !== 'running')) return []
@@ -49,7 +50,11 @@ export const tryNetwork = async (lab: OpenLab): Promise<readonly DoctorFinding[]
   const toHost = ['sh', '-c', hostTrial, 'sh', seconds, controllers.identity.topology.labHost]
   const { bmc, time } = await readHostServices(home)
   const isListening = bmc === 'running' && time === 'running'
-  const [blocked, host] = await Promise.all([
+  const { management } = controllers.identity.topology.nodes.controller1
+  // macOS can deny a program the local network. Vagrant's ssh does not show that, because it connects to a port of this machine.
+  const needsPermission = platform === 'darwin' && record.engine === 'vagrant'
+  const [isPermitted, blocked, host] = await Promise.all([
+    !needsPermission || canConnect(management, 22, AbortSignal.timeout(Number(seconds) * 1000)),
     findBlocked(lab, seconds),
     isListening ? controllers.exec('controller1', toHost) : undefined
   ])
@@ -61,7 +66,9 @@ export const tryNetwork = async (lab: OpenLab): Promise<readonly DoctorFinding[]
   })
   return [
     finding('lab.peers', blocked.length === 0, blocked.join(', ')),
-    ...(host ? [finding('lab.host', host.exitCode === 0, `${record.prefix}.0.0/24`)] : [])
+    ...(needsPermission ? [finding('lab.local-network', isPermitted, management)] : []),
+    // Without the permission, the services of the lab host may not answer either, and a firewall would get the blame.
+    ...(host && isPermitted ? [finding('lab.host', host.exitCode === 0, `${record.prefix}.0.0/24`)] : [])
   ]
 }
 

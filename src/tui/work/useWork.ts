@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { Interrupted } from '../../common/errors.ts'
-import type { Job } from '../../common/job.ts'
+import type { CardChange, Job } from '../../common/job.ts'
 import { useUi } from '../frame/ui.ts'
 import { afterEnd, afterReport, type SeenStep } from './steps.ts'
 
@@ -12,6 +12,8 @@ export type StartedWork =
       readonly began: number
       /** The person has asked to stop it. */
       readonly isStopping: boolean
+      /** Windows may ask for an administrator because of this change. */
+      readonly cardChange?: CardChange
     }
   | { readonly kind: 'failed'; readonly steps: readonly SeenStep[]; readonly error: unknown }
 
@@ -43,6 +45,8 @@ export const useWork = (): WorkControl => {
           setWork((before) =>
             before?.kind === 'running' ? { ...before, steps: afterReport(before.steps, event, Date.now()) } : before
           ),
+        onAdministratorPrompt: (cardChange) =>
+          setWork((before) => (before?.kind === 'running' ? { ...before, cardChange } : before)),
         signal: AbortSignal.any([signal, own.signal])
       }
       task(job).then(

@@ -25,6 +25,12 @@ const remarkRows = (
   }
   const last = work.steps.at(-1)
   if (work.isStopping) return ['', ...quietly(words.stopping)]
+  // The prompt can come only in these steps, and later steps have remarks of their own.
+  if (work.cardChange !== undefined && (last?.step === 'create-controllers' || last?.step === 'remove'))
+    return [
+      '',
+      ...wrapText(messages.engine.administratorPrompt[work.cardChange], columns).map((row) => paint('warning', row))
+    ]
   if (last === undefined) return quietly(words.beginning(Math.floor(Math.max(0, now - work.began) / 1000)))
   const remarks: Readonly<Partial<Record<typeof last.step, string>>> = words.doing
   const text = last.waits ? messages.accidents.waiting(last.waits) : remarks[last.step]

@@ -83,6 +83,16 @@ describe('work', () => {
   const steps = seenAfter(...progressSteps.map((step, index) => [index * 1000, { step }] as const))
   const running = { kind: 'running', steps, began: 0, isStopping: false } as const
 
+  it("announces Windows' prompt for an administrator for as long as the controllers are created", () => {
+    const textAt = (event: ProgressEvent): string => {
+      const work = { ...running, steps: seenAfter([0, event]), cardChange: 'add' } as const
+      return workRows(work, 'Setup', 60_000, { columns: 60, rows: 13 }, en, paint).join(' ')
+    }
+    for (const done of [0, 0.9])
+      expect(textAt({ step: 'create-controllers', done })).toContain(en.engine.administratorPrompt.add)
+    expect(textAt({ step: 'wait-for-controllers' })).not.toContain('administrator')
+  })
+
   it.each([en, zhCN])('shows the present step, what it is about, and why it failed, at every size', (messages) => {
     const failed = {
       kind: 'failed',

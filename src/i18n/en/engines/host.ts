@@ -58,6 +58,13 @@ export const hostFindings = {
       fix: `Move the API, and tell its clients the new port: ${detail} config set core.https_address=:8444`
     })
   ),
+  'lab.local-network': finding(
+    () => ({ message: 'This Mac reaches the controllers.' }),
+    ({ detail }) => ({
+      message: `This Mac does not reach controller1 at ${detail}. Drills and experiments need that connection.`,
+      fix: 'If you did not cause that in a lab, your terminal probably lacks the permission "Local Network" of macOS. Open System Settings, Privacy & Security, Local Network, and switch on the program in which you run Quorate, such as iTerm or Visual Studio Code. Then restart that program, and run: quorate doctor'
+    })
+  ),
   'lab.host': finding(
     () => ({ message: 'The controllers reach the services of the lab host.' }),
     ({ detail }) => ({

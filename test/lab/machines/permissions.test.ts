@@ -1,0 +1,106 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { describe, expect, it, vi } from 'vitest'
+import type { Controllers } from '../../../src/engine/engine.ts'
+import type { EngineKind } from '../../../src/engine/engines.ts'
+import { thisHost } from '../../../src/engine/host.ts'
+import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
+import { en } from '../../../src/i18n/en/index.ts'
+import { canConnect } from '../../../src/lab/machines/can-connect.ts'
+import { destroy } from '../../../src/lab/machines/destroy.ts'
+import { tryNetwork } from '../../../src/lab/machines/network.ts'
+import { noticeText } from '../../../src/lab/machines/notice-text.ts'
+import { firewallNotices } from '../../../src/lab/machines/notices.ts'
+import { homeOf } from '../../../src/lab/store/home.ts'
+import { identityOf, newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import type { RunProgram } from '../../../src/process/run.ts'
+import { silentJob } from '../../dev/debian.ts'
+import { folderWith } from '../../dev/folder.ts'
+
+vi.mock('../../../src/lab/machines/can-connect.ts', () => ({ canConnect: vi.fn() }))
+
+describe("Windows' prompt for an administrator", () => {
+  /** A lab without machines. `events` has the announcements, and the calls that can make Windows ask. */
+  const labOn = async (platform: NodeJS.Platform, provider: string) => {
+    const events: string[] = []
+    const runProgram: RunProgram = async (program, [, command = '']) => {
+      if (program !== 'vagrant')
+        return { kind: 'ended', exitCode: 1, stdout: '', stderr: 'Could not find a registered machine' }
+      if (command === 'up' || command === 'destroy') events.push(`vagrant ${command}`)
+      if (command === 'up' || command === 'destroy') throw new Error('stopped')
+      const stdout = `1,,box-name,quorate/given-13\n1,,box-provider,${provider}`
+      return { kind: 'ended', exitCode: 0, stdout, stderr: '' }
+    }
+    const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('vagrant', '10.95')]
+    await writeRecord(home, record)
+    const files = { provider, Vagrantfile: '"quorate/given-13"', id_ed25519: '', 'id_ed25519.pub': '' }
+    const machines = folderWith(
+      Object.fromEntries(Object.entries(files).map(([name, text]) => [`${record.id}/${name}`, text]))
+    )
+    const host = { ...thisHost(runProgram), platform, environment: {}, memoryBytes: () => 16 * 1024 ** 3 }
+    const engine = new VagrantEngine(host, { cache: home.cache, machines })
+    const job = { ...silentJob, onAdministratorPrompt: (change: string) => void events.push(change) }
+    const context = { home, connect: async () => engine, program: '', courseFolder: '', command: '', engine: undefined }
+    await (await engine.controllers(identityOf(record))).create(job).catch(() => undefined)
+    await destroy(context, job).catch(() => undefined)
+    await engine.removeAll(job).catch(() => undefined)
+    return events
+  }
+
+  it('is announced before VirtualBox creates or removes the controllers', async () => {
+    expect(await labOn('win32', 'virtualbox')).toEqual([
+      'add',
+      'vagrant up',
+      'remove',
+      'vagrant destroy',
+      'remove',
+      'vagrant destroy'
+    ])
+  })
+
+  it('is not announced on a Mac', async () => {
+    expect(await labOn('darwin', 'virtualbox')).toEqual(['vagrant up', 'vagrant destroy', 'vagrant destroy'])
+  })
+})
+
+describe('the permission "Local Network" of macOS', () => {
+  const runningLab = (engine: EngineKind) => {
+    const record = newRecord(engine, '10.95')
+    const controllers: Partial<Controllers> = {
+      identity: identityOf(record),
+      stateOf: async () => 'running',
+      exec: async () => ({ exitCode: 0, stdout: '', stderr: '' })
+    }
+    return { home: homeOf({ QUORATE_HOME: folderWith({}) }), record, controllers: controllers as Controllers }
+  }
+
+  it('is named by up when the Mac does not reach the management address of a virtual machine', async () => {
+    vi.mocked(canConnect).mockResolvedValue(false)
+    const lab = runningLab('vagrant')
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
+    const notices = await firewallNotices(lab).finally(() => platform.mockRestore())
+    expect(notices.map((notice) => noticeText(notice, en))).toEqual([expect.stringContaining('"Local Network"')])
+    expect(canConnect).toHaveBeenLastCalledWith('10.95.0.11', 22, expect.any(AbortSignal))
+  })
+
+  it.each([
+    ['darwin', 'vagrant', true],
+    ['linux', 'vagrant', false],
+    ['win32', 'vagrant', false],
+    ['darwin', 'incus', false]
+  ] as const)('is not blamed on %s with %s (the controller is reached: %s)', async (platform, engine, isReached) => {
+    vi.mocked(canConnect).mockResolvedValue(isReached)
+    expect((await tryNetwork(runningLab(engine), platform)).filter(({ level }) => level !== 'ok')).toEqual([])
+  })
+
+  it('is tried with a connection, for which a refusal counts as an answer and the end of the time does not', async () => {
+    const real = await vi.importActual<{ canConnect: typeof canConnect }>('../../../src/lab/machines/can-connect.ts')
+    const server = createServer().listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const { port } = server.address() as AddressInfo
+    expect(await real.canConnect('127.0.0.1', port, silentJob.signal)).toBe(true)
+    expect(await real.canConnect('127.0.0.1', port, AbortSignal.abort())).toBe(false)
+    await once(server.close(), 'close')
+    expect(await real.canConnect('127.0.0.1', port, silentJob.signal)).toBe(true)
+  })
+})
