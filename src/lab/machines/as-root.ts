@@ -33,8 +33,11 @@ export const keepingProxy = (option: '--preserve-env' | '--whitelist-environment
  */
 export const fixAsRoot = async (request: RootRequest, show: (call: string) => void): Promise<void> => {
   const { program, engine, findings, locale, canAsk } = request
+  // Root has to install the programs of the same provider.
+  const { VAGRANT_DEFAULT_PROVIDER: provider } = process.env
+  const ofVagrant = provider ? [`VAGRANT_DEFAULT_PROVIDER=${provider}`] : []
   // Root would leave files in the clone that the user cannot remove.
-  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...mirrorAssignment(process.env), process.execPath]
+  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...mirrorAssignment(process.env), ...ofVagrant, process.execPath]
   const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
   const mayNotBuild = findings.some(({ id }) => id === 'lxd.builder')
   const image = mayNotBuild ? ['--image', String(await releaseOfLab(request))] : []
