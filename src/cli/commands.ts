@@ -352,6 +352,15 @@ export const commands: readonly CommandDefinition[] = [
           { flags: '--out <file>', help: 'out' }
         ],
         load: async () => (await import('./commands/box.ts')).build
+      },
+      {
+        syntax: 'add <file>',
+        help: 'boxAdd',
+        options: [
+          { flags: '--url <url>', help: 'boxUrl', required: true },
+          { flags: '--architecture <architecture>', help: 'boxArchitecture', choices: ['amd64', 'arm64'] }
+        ],
+        load: async () => (await import('./commands/box.ts')).add
       }
     ]
   },

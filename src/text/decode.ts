@@ -64,4 +64,8 @@ export const decodeText = (content: Buffer): DecodedText => {
   return { text, hasBom, ...(!encoding.startsWith('utf-') && { guessed: { encoding, sample: sampleOf(text) } }) }
 }
 
+/** The bytes of an edited text, in the encoding that its file had. UTF-16 becomes UTF-8, which keeps every character. */
+export const encodeLike = ({ hasBom, guessed }: DecodedText, text: string): Buffer =>
+  iconv.encode(text, guessed?.encoding ?? 'utf-8', { addBOM: hasBom })
+
 export const readText = async (file: string): Promise<string> => decodeText(await readFile(file)).text

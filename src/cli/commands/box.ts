@@ -1,17 +1,32 @@
 import { createHash } from 'node:crypto'
-import { createReadStream } from 'node:fs'
+import { createReadStream, existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
+import { callError } from '../../common/errors.ts'
 import { type Release, releaseOf } from '../../common/release.ts'
+import { ownFolderOf } from '../../course/load/origin.ts'
+import { withBox } from '../../course/new/add-box.ts'
+import { boxSchema } from '../../course/schema/course.ts'
 import { thisHost } from '../../engine/host.ts'
+import { readBoxMetadata } from '../../engine/vagrant/box-metadata.ts'
 import { VagrantEngine } from '../../engine/vagrant/engine.ts'
 import type { BoxProvider } from '../../engine/vagrant/providers.ts'
 import { releaseOfLab } from '../../lab/machines/release.ts'
 import { runProgram } from '../../process/run.ts'
+import { decodeText, encodeLike } from '../../text/decode.ts'
 import type { CommandHandler } from '../context.ts'
 
 interface BuildOptions {
   readonly release?: `${Release}`
   readonly provider?: BoxProvider
   readonly out?: string
+}
+
+const checksumOf = async (file: string): Promise<string> => {
+  const hash = createHash('sha256')
+  for await (const chunk of createReadStream(file)) hash.update(chunk)
+  return hash.digest('hex')
 }
 
 /** `quorate box build`: makes a box from the distribution's packages, for libvirt on this machine or as a file for others. */
@@ -27,11 +42,34 @@ export const build: CommandHandler<[BuildOptions]> = async (context, { provider 
   }
   const file = options.out ?? `quorate-debian-${release}-${provider}.box`
   await engine.exportBox(release, provider, file, context.job)
-  const hash = createHash('sha256')
-  for await (const chunk of createReadStream(file)) hash.update(chunk)
-  const sha256 = hash.digest('hex')
-  const entry = `boxes:\n  - provider: ${provider}\n    url: URL\n    sha256: ${sha256}`
-  if (context.json) context.printJson({ box: file, sha256 })
-  else context.print([texts.written({ file, release }), texts.inCourse, entry].join('\n'))
+  if (context.json) context.printJson({ box: file, sha256: await checksumOf(file) })
+  else context.print([texts.written({ file, release }), texts.inCourse(file)].join('\n'))
+  return 0
+}
+
+interface AddOptions {
+  readonly url: string
+  readonly architecture?: 'amd64' | 'arm64'
+}
+
+/** `quorate box add FILE --url URL`: names a box in the course, so that the `up` of each learner downloads the box. */
+export const add: CommandHandler<[string, AddOptions]> = async (context, file, { url, architecture }) => {
+  const folder = context.courseFolder
+  if (ownFolderOf(folder) === undefined) throw callError('box-of-built-in', {})
+  if (!boxSchema.shape.url.safeParse(url).success || !URL.canParse(url)) throw callError('box-url', { url })
+  const course = join(folder, 'course.yaml')
+  if (!existsSync(course)) throw callError('course-absent', { folder })
+  const metadata = await readBoxMetadata(file, runProgram)
+  const entry = boxSchema.safeParse({
+    ...metadata,
+    ...(architecture && { architecture }),
+    url,
+    sha256: await checksumOf(file)
+  })
+  if (!entry.success) throw callError('box-file', { file, detail: `metadata.json: provider ${metadata.provider}` })
+  const before = decodeText(await readFile(course))
+  await writeFileAtomic(course, encodeLike(before, withBox({ file: course, text: before.text }, entry.data)))
+  if (context.json) context.printJson({ course, ...entry.data })
+  else context.print(context.messages.cli.box.added({ course, ...entry.data }))
   return 0
 }

@@ -124,7 +124,7 @@ const grading = z
   })
   .refine(({ exam, exams }) => exam === undefined || exams === undefined, form('one-kind-of-exam'))
 
-const box = z.strictObject({
+export const boxSchema = z.strictObject({
   provider: z.enum(['virtualbox', 'libvirt', 'vmware_desktop', 'parallels']),
   architecture: z.enum(['amd64', 'arm64']).default('amd64'),
   url: z
@@ -134,7 +134,7 @@ const box = z.strictObject({
   sha256: z
     .string()
     .regex(/^[0-9a-fA-F]{64}$/, form('checksum'))
-    .describe('The checksum of that file, as `quorate box build` prints it')
+    .describe('The checksum of that file, which `quorate box add` computes')
 })
 
 /** `labs/course.yaml` */
@@ -161,7 +161,7 @@ export const courseSchema = z.strictObject({
     .optional()
     .describe('The release of Debian that the controllers of new labs run: 12 or 13 (default)'),
   boxes: z
-    .array(box)
+    .array(boxSchema)
     .optional()
     .describe('The boxes that `quorate up --engine vagrant` downloads, one for each provider and processor'),
   grading: grading.optional().describe('How points become a grade. Without it, every point counts in full'),

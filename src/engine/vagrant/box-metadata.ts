@@ -2,10 +2,13 @@
 
 import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import * as z from 'zod'
+import { callError } from '../../common/errors.ts'
+import type { RunProgram } from '../../process/run.ts'
 import type { Host } from '../host.ts'
 import { architectureOf } from '../image/recipe.ts'
+import { shownDetail } from './failure.ts'
 
 const metadataSchema = z.object({
   provider: z.string(),
@@ -13,12 +16,28 @@ const metadataSchema = z.object({
   architecture: z.enum(['amd64', 'arm64']).optional().catch(undefined)
 })
 
-const parseMetadata = (text = ''): z.infer<typeof metadataSchema> | undefined => {
+type BoxMetadata = z.infer<typeof metadataSchema>
+
+const parseMetadata = (text = ''): BoxMetadata | undefined => {
   try {
     return metadataSchema.parse(JSON.parse(text))
   } catch {
     return undefined
   }
+}
+
+/** Reads the whole archive, so that a file which was cut off is refused, too. @throws call error `box-file` */
+export const readBoxMetadata = async (file: string, runProgram: RunProgram): Promise<BoxMetadata> => {
+  let detail = ''
+  // GNU tar takes these for different names. It would also take a relative path with a colon for a file on another host.
+  for (const name of ['metadata.json', './metadata.json']) {
+    const result = await runProgram('tar', ['-xOf', resolve(file), name])
+    const metadata = result.kind === 'ended' && result.exitCode === 0 ? parseMetadata(result.stdout) : undefined
+    if (metadata !== undefined) return metadata
+    detail ||=
+      result.kind === 'ended' ? result.stderr.split('\n')[0] || `${name}: ${result.stdout}` : `tar: ${result.kind}`
+  }
+  throw callError('box-file', { file, detail: shownDetail(detail) })
 }
 
 /** Whether a box in Vagrant says that it is for another processor. No command of Vagrant prints a box's metadata.json. */

@@ -46,6 +46,7 @@ export const cli = {
     vmShell: 'open a shell in it',
     vmStop: 'stop the controllers and the machine; the next command starts the machine again',
     vmRemove: 'remove it with its controllers; your progress is kept',
+    boxAdd: 'name a box in your course, so that quorate up downloads the box for each learner',
     boxBuild: 'make a box for libvirt or VirtualBox from the packages of the distribution, without downloading one',
     snapshotSave: 'save all three controllers at one instant',
     snapshotList: 'list the snapshots',
@@ -142,6 +143,8 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     image: 'as root: build the image of this Debian release, for users who may not',
     report: 'print a description of this machine to paste into a bug report',
     boxSource: 'file, URL or name in a catalogue of the box for virtual machines, in place of one that is built here',
+    boxUrl: 'the address from which learners download the file',
+    boxArchitecture: 'the processor that the box is made for; by default what the box says, or else amd64',
     boxProvider: 'the provider of Vagrant; a box for virtualbox is written to a file that you can hand out',
     adjustments: 'a file with extensions, extra time, excused labs and corrected grades',
     brightspace: 'fill in grades that Brightspace has exported',
@@ -281,7 +284,10 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
   box: {
     written: (p: { file: string; release: number }) =>
       `The box is in ${p.file}. Whoever has that file runs: quorate up --box ${p.file} --release ${p.release}`,
-    inCourse: 'Or put it on a web server, and add these lines to course.yaml, with its address as URL:',
+    inCourse: (file: string) =>
+      `To give the box to a class, put the file on a web server, and name its address in your course: quorate box add ${file} --url URL`,
+    added: (p: { course: string; provider: string; architecture: string }) =>
+      `${p.course} now names this box for ${p.provider} on ${p.architecture}.\nMake sure that the file is at its address, and send the course to your learners. They run quorate course use FOLDER, and then: quorate up --engine vagrant`,
     built: ({ name }: { name: string }) =>
       `The box is ready: ${name}. quorate up --engine vagrant makes the controllers of it.`
   },

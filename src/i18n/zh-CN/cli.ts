@@ -43,6 +43,7 @@ export const cli = {
     vmShell: '在其中打开 shell',
     vmStop: '停止控制节点和虚拟机；下一条命令会重新启动虚拟机',
     vmRemove: '删除虚拟机及其中的控制节点；你的进度会保留',
+    boxAdd: '把 box 写入你的课程，学生运行 quorate up 时就会下载它',
     boxBuild: '用发行版的软件包制作 libvirt 或 VirtualBox 的 box，不必下载现成的',
     snapshotSave: '在同一时刻保存三个控制节点',
     snapshotList: '列出快照',
@@ -138,6 +139,8 @@ export const cli = {
     image: '以 root 身份使用：为无权构建镜像的用户构建这个 Debian 版本的镜像',
     report: '输出本机的说明，供粘贴到问题报告中',
     boxSource: '虚拟机所用 box 的文件、网址或在 box 目录中的名称，代替在本机制作的 box',
+    boxUrl: '学生下载这个文件的网址',
+    boxArchitecture: 'box 适用的处理器；默认取 box 自己的声明，没有声明时为 amd64',
     boxProvider: 'Vagrant 的提供者；virtualbox 的 box 会写入文件，可以分发给学生',
     adjustments: '记录延期、加时、免做的实验和成绩更正的文件',
     brightspace: '填写从 Brightspace 导出的成绩册',
@@ -274,7 +277,10 @@ export const cli = {
   box: {
     written: (p: { file: string; release: number }) =>
       `box 已写入 ${p.file}。拿到这个文件后运行：quorate up --box ${p.file} --release ${p.release}`,
-    inCourse: '也可以把它放到网站上，再把下面几行加入 course.yaml，并把 URL 换成它的网址：',
+    inCourse: (file: string) =>
+      `要把 box 发给全班，请把文件放到网站上，再把它的网址写入你的课程：quorate box add ${file} --url 网址`,
+    added: (p: { course: string; provider: string; architecture: string }) =>
+      `${p.course} 现在指定了这个 box，用于 ${p.architecture} 上的 ${p.provider}。\n请确认文件已放到该网址，再把课程发给学生。学生先运行 quorate course use 目录，然后运行：quorate up --engine vagrant`,
     built: ({ name }: { name: string }) => `box 已就绪：${name}。quorate up --engine vagrant 会用它创建控制节点。`
   },
   rebuild: {

@@ -214,6 +214,23 @@ export const vagrant = {
       message: 'This provider of Vagrant cannot disconnect the networks of a running machine.',
       fix: 'Use libvirt or VirtualBox, which can.'
     }),
+    'box-of-built-in': (_: object) => ({
+      message:
+        'The built-in course is in use. An update of Quorate replaces that course, so a box belongs in a course of your own.',
+      fix: 'Name your course with --course DIR, or with quorate course use DIR. One file is enough for a course: see docs/teaching.md.'
+    }),
+    'box-url': (p: { url: string }) => ({
+      message: `«${p.url}» is not a web address from which learners can download a box.`,
+      fix: 'Put the file on a web server, and give its address after --url. The address begins with https:// or http://, and has no spaces.'
+    }),
+    'box-file': (p: { file: string; detail: string }) => ({
+      message: `${p.file} is not a box that Quorate can use (${p.detail}).`,
+      fix: 'Name a complete box: a tar archive with a metadata.json for VirtualBox, libvirt, VMware or Parallels. This command makes such a file: quorate box build --provider virtualbox'
+    }),
+    'box-not-listed': (p: { file: string; entry: string }) => ({
+      message: `The box cannot be added to ${p.file}, because of the format of that file. Nothing was changed.`,
+      fix: `Write this entry into the list «boxes» by hand: ${p.entry}`
+    }),
     'box-unsupported': (p: { platform: string }) => ({
       message: `Building a box needs Debian or Ubuntu on a 64-bit Intel or AMD processor; this machine is ${p.platform}.`,
       fix: 'Build it on such a machine, and use the file here: quorate up --box FILE'

@@ -211,6 +211,22 @@ export const vagrant = {
       message: '在 Vagrant 的这个提供者上，无法从外部切断运行中虚拟机的网络。',
       fix: '请改用 libvirt 或 VirtualBox。'
     }),
+    'box-of-built-in': (_: object) => ({
+      message: '正在使用的是内置课程。Quorate 更新时会替换它，所以 box 要写入你自己的课程。',
+      fix: '请用 --course 目录 或 quorate course use 目录 指定你的课程。一门课程只需要一个文件，见 docs/teaching.zh-CN.md。'
+    }),
+    'box-url': (p: { url: string }) => ({
+      message: `“${p.url}”不是可供学生下载 box 的网址。`,
+      fix: '请把文件放到网站上，并在 --url 后面写出它的网址。网址要以 https:// 或 http:// 开头，不能有空格。'
+    }),
+    'box-file': (p: { file: string; detail: string }) => ({
+      message: `${p.file} 不是 Quorate 能用的 box（${p.detail}）。`,
+      fix: '请指定一个完整的 box：它是 tar 归档，其中的 metadata.json 适用于 VirtualBox、libvirt、VMware 或 Parallels。这条命令可以制作这样的文件：quorate box build --provider virtualbox'
+    }),
+    'box-not-listed': (p: { file: string; entry: string }) => ({
+      message: `由于 ${p.file} 的格式，无法把 box 写入其中。没有做任何改动。`,
+      fix: `请手动把这个条目写入列表 boxes：${p.entry}`
+    }),
     'box-unsupported': (p: { platform: string }) => ({
       message: `box 只能在 64 位 Intel 或 AMD 处理器的 Debian 或 Ubuntu 上制作；本机是 ${p.platform}。`,
       fix: '请在这样的机器上制作，再在本机使用得到的文件：quorate up --box 文件'
