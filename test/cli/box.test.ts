@@ -16,7 +16,7 @@ const url = 'https://example.org/ha.box'
 const courseText = 'extends: built-in\nid: spring\ntitle: Spring\nlabs: [ntp]\n'
 
 /** A box as `box build` packs it, or else with these arguments of tar. */
-const boxWith = (metadata: string, [create, ...names] = ['-cf', 'metadata.json', 'box.img']): string => {
+const boxWith = (metadata: string, create = '-cf', names = ['metadata.json', 'box.img']): string => {
   const file = join(folderWith({}), 'a.box')
   const content = folderWith({ 'metadata.json': metadata, 'box.img': 'disk'.repeat(10_000) })
   execFileSync('tar', [create, file, '-C', content, ...names])
@@ -48,7 +48,7 @@ describe('box add', () => {
 
   it('takes the processor from the metadata of a compressed box, or from --architecture', async () => {
     const courseFolder = folderWith({ 'course.yaml': courseText })
-    await add(courseFolder, boxWith('{"provider":"libvirt","architecture":"arm64"}', ['-czf', '.']), '--url', url)
+    await add(courseFolder, boxWith('{"provider":"libvirt","architecture":"arm64"}', '-czf', ['.']), '--url', url)
     await add(courseFolder, boxWith(ofVirtualBox), '--url', url, '--architecture', 'arm64')
     expect(await boxesOfCourse({ courseFolder })).toMatchObject([
       { provider: 'libvirt', architecture: 'arm64' },
@@ -75,7 +75,7 @@ describe('box add', () => {
     ['a missing file', () => join(folderWith({}), 'a.box'), url, 'box build'],
     ['a file that is no archive', () => join(folderWith({ 'a.box': '<html>' }), 'a.box'), url, 'box build'],
     ['a box that was cut off', cutOff, url, 'box build'],
-    ['an archive without metadata', () => boxWith('', ['-cf', 'box.img']), url, 'metadata.json'],
+    ['an archive without metadata', () => boxWith('', '-cf', ['box.img']), url, 'metadata.json'],
     ['a box for Hyper-V', () => boxWith('{"provider":"hyperv"}'), url, 'hyperv'],
     ['a path in place of an address', () => boxWith(ofVirtualBox), '/srv/ha.box', 'https://'],
     ['an address without a server', () => boxWith(ofVirtualBox), 'https://:8080', 'https://']

@@ -103,6 +103,19 @@ describe('the first run', () => {
     )
   })
 
+  it("shows the announcement of Windows' prompt for an administrator while the controllers are created", async () => {
+    const work = held()
+    const window = await open(bare)
+    window.setUp = (survey, job) => {
+      job.onAdministratorPrompt?.('add')
+      job.report({ step: 'create-controllers', done: 0.1 })
+      return work.setUp(survey, job)
+    }
+    window.press(key.enter)
+    await window.shows('Creating the controllers', 'Windows may now ask for an administrator')
+    work.end()
+  })
+
   it('needs one key, shows in words what happens, and goes on into the course', async () => {
     const work = held()
     const window = await open(bare)
