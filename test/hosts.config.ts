@@ -6,7 +6,7 @@ const limit = 120 * 60_000
 
 /**
  * `npm run test:hosts`: Quorate on a stock Debian 13 under QEMU. `npm run test:engines`: the contract of our client with each
- * daemon of Debian. Both need root, and are no part of `npm test`.
+ * daemon and provider of Debian. Both need root, and are no part of `npm test`.
  */
 export default defineConfig({
   test: {

@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config'
 /** The longest that one step takes where processors are emulated and busy: a box and three machines from nothing. */
 const limit = 90 * 60_000
 
-/** `npm run test:vagrant`: the course on virtual machines, half an hour; no part of `npm test`. */
+/** `npm run test:vagrant`: a learner's way and the course on virtual machines; no part of `npm test`. */
 export default defineConfig({
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),

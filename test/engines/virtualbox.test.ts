@@ -13,13 +13,17 @@ let lab: TinyLab
 afterEach(() => lab?.sandbox.stop())
 
 /** Plays a scene until VirtualBox has failed in the way that the scene is about. @param prepare is called before each try */
-const play = async (name: keyof typeof scenes, prepare = async (): Promise<unknown> => undefined): Promise<void> => {
+const play = async (
+  name: keyof typeof scenes,
+  prepare = async (): Promise<unknown> => undefined,
+  runProgram = lab.sandbox.runProgram
+): Promise<void> => {
   const scene = scenes[name]
   const calls: { args: readonly string[]; stderr?: string }[] = []
   const recording: RunProgram = async (file, args, options) => {
     const call = { args }
     calls.push(call)
-    return Object.assign(call, await lab.sandbox.runProgram(file, args, options))
+    return Object.assign(call, await runProgram(file, args, options))
   }
   const hasFailed = (): boolean => !('failure' in scene) || calls.some(({ stderr = '' }) => scene.failure.test(stderr))
   for (let tries = 1; tries === 1 || !hasFailed(); tries += 1) {
@@ -72,19 +76,28 @@ it(scenes['refused-deletion'].statement, async () => {
   expect(await listSnapshots()).toBe('')
 })
 
-it('a removed lab leaves no machine, no master and no host-only card, but a master that has a clone stays', async () => {
+it(scenes['no-module'].statement, async () => {
+  lab = await startVirtualBox('own')
+  const { runProgram } = lab.sandbox
+  // This is the program as users have it, without the script that does without the module.
+  await play('no-module', undefined, (_file, args, options) => runProgram('/usr/bin/VBoxManage', args, options))
+})
+
+it('a removed lab leaves no machine, no master and no host-only card, unless another machine needs them', async () => {
   lab = await startVirtualBox('own')
   const { folder, run } = lab.sandbox
   const box = join(folder, 'boxes', 'quorate-VAGRANTSLASH-given-13', '0', 'virtualbox')
   await run(`mkdir -p ${box}; VBoxManage showvminfo master --machinereadable | sed -n 's/^UUID="\\(.*\\)"/\\1/p' >${box}/master_id
     echo '"labHost": "10.95.0.1"' >${folder}/Vagrantfile
     VBoxManage hostonlyif create; VBoxManage hostonlyif ipconfig vboxnet0 --ip 10.95.0.1 --netmask 255.255.255.0
-    VBoxManage clonevm master --snapshot base --options link --register --name other`)
+    VBoxManage clonevm master --snapshot base --options link --register --name other
+    /usr/bin/VBoxManage modifyvm other --nic2 hostonly --hostonlyadapter2 vboxnet0`)
   const { start, sweep } = lab.connect()
-  const listNames = (): Promise<string> => run(`VBoxManage list vms | cut -d'"' -f2; VBoxManage list hostonlyifs`)
+  const listNames = (): Promise<string> =>
+    run(`VBoxManage list vms | cut -d'"' -f2; VBoxManage list hostonlyifs | grep Name || true`)
   await start(node)
   await sweep()
-  expect(await listNames()).toBe('master\nother')
+  expect(await listNames()).toBe('master\nother\nName: vboxnet0')
   await run('VBoxManage unregistervm other --delete')
   await sweep()
   expect(await listNames()).toBe('')

@@ -26,6 +26,10 @@ const parseMetadata = (text = ''): BoxMetadata | undefined => {
   }
 }
 
+/** Where Vagrant keeps the files of a box. */
+export const folderOfBox = ({ environment }: Pick<Host, 'environment'>, name: string): string =>
+  join(environment['VAGRANT_HOME'] || join(homedir(), '.vagrant.d'), 'boxes', name.replaceAll('/', '-VAGRANTSLASH-'))
+
 /** Reads the whole archive, so that a file which was cut off is refused, too. @throws call error `box-file` */
 export const readBoxMetadata = async (file: string, runProgram: RunProgram): Promise<BoxMetadata> => {
   let detail = ''
@@ -42,8 +46,7 @@ export const readBoxMetadata = async (file: string, runProgram: RunProgram): Pro
 
 /** Whether a box in Vagrant says that it is for another processor. No command of Vagrant prints a box's metadata.json. */
 export const isForOtherProcessor = async (host: Host, name: string, provider: string): Promise<boolean> => {
-  const home = host.environment['VAGRANT_HOME'] || join(homedir(), '.vagrant.d')
-  const folder = join(home, 'boxes', name.replaceAll('/', '-VAGRANTSLASH-'))
+  const folder = folderOfBox(host, name)
   const files = await readdir(folder, { recursive: true }).catch(() => [])
   const own = architectureOf(host.architecture)?.debian
   // Vagrant can keep several versions of a box, also for different processors.

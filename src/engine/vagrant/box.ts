@@ -83,8 +83,8 @@ export const boxHash = async (
 }
 
 const metadata = {
-  libvirt: { provider: 'libvirt', format: 'qcow2', virtual_size: 8 },
-  virtualbox: { provider: 'virtualbox' }
+  libvirt: { provider: 'libvirt', format: 'qcow2', architecture: 'amd64', virtual_size: 8 },
+  virtualbox: { provider: 'virtualbox', architecture: 'amd64' }
 } as const
 
 /** Turns `box.img` into what a provider imports. @returns the names of these files */

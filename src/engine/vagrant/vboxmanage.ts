@@ -12,6 +12,7 @@ export type VirtualBoxHost = Pick<Host, 'platform' | 'environment' | 'runProgram
 /** VBoxManage has no exit codes for these failures. */
 const isAbsence = /Could not find a registered machine/
 const isBusy = /is already locked|is being locked or unlocked|while it is locked|The object is not ready/
+const lacksModule = /vboxdrv (?:does not exist|kernel module is not loaded)/
 
 /** `showvminfo` locks the machine. Beside another call, or just after a power-off, it can fail in many ways, or never end. */
 const questions: readonly string[] = ['showvminfo', 'list']
@@ -50,6 +51,9 @@ export class VBoxManage {
       if (result.kind === 'ended' && result.exitCode === 0) return result.stdout
       const text = result.kind === 'ended' ? result.stderr : `VBoxManage ${args[0]}: ${result.kind}`
       if (isAbsence.test(text) || isRefusal?.test(text)) return undefined
+      // The module is gone after each update of the kernel. Only a start needs it, and the start's own message does not name it.
+      if (args[0] === 'startvm' && result.kind === 'ended' && lacksModule.test(result.stdout))
+        throw environmentError('vagrant-module', {})
       if (!(isQuestion || isBusy.test(text)) || Date.now() > until) throw explainFailure({ type: '', text })
       await pause(200)
     }

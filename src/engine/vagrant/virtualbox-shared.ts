@@ -1,8 +1,8 @@
 // What the machines of a lab share in VirtualBox, and what Vagrant never removes: the master of their disks, and the host-only card.
 
 import { readdir } from 'node:fs/promises'
-import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
+import { folderOfBox } from './box-metadata.ts'
 import type { VBoxManage } from './vboxmanage.ts'
 
 interface Clone {
@@ -36,24 +36,24 @@ export const saveDiskList = async (manage: VBoxManage, machine: string): Promise
 
 /** Removes the masters of Quorate's boxes that have no clones. Vagrant imports a master again when it needs one. */
 export const removeUnusedMasters = async (manage: VBoxManage): Promise<void> => {
-  const { environment, readText } = manage.host
-  const boxes = join(environment['VAGRANT_HOME'] || join(homedir(), '.vagrant.d'), 'boxes')
+  const [boxes, ownBoxes] = [folderOfBox(manage.host, ''), folderOfBox(manage.host, 'quorate/')]
   for (const path of await readdir(boxes, { recursive: true }).catch(() => [])) {
-    if (!path.startsWith('quorate-VAGRANTSLASH-') || basename(path) !== 'master_id') continue
-    const id = (await readText(join(boxes, path)))?.trim()
+    const file = join(boxes, path)
+    if (!file.startsWith(ownBoxes) || basename(file) !== 'master_id') continue
+    const id = (await manage.host.readText(file))?.trim()
     if (id && !(await listClones(manage)).some(({ master }) => master === id))
       await manage.ask(['unregistervm', id, '--delete'])
   }
 }
 
-/**
- * The host-only networks that have the address of the lab host, with the call that removes each. Since version 7, VirtualBox
- * on macOS has networks in place of cards.
- */
-export const findHostNetworks = async (
-  manage: VBoxManage,
-  labHost: string | undefined
-): Promise<readonly { readonly name: string; readonly removal: readonly string[] }[]> => {
+export interface HostNetwork {
+  readonly name: string
+  /** The call that removes the network. */
+  readonly removal: readonly string[]
+}
+
+/** The host-only networks with the address of the lab host. Since version 7, VirtualBox on macOS has networks in place of cards. */
+export const findHostNetworks = async (manage: VBoxManage, labHost?: string): Promise<readonly HostNetwork[]> => {
   const [kind, field, remove] =
     manage.host.platform === 'darwin'
       ? ['hostonlynets', 'LowerIP', ['hostonlynet', 'remove', '--name']]
@@ -63,4 +63,10 @@ export const findHostNetworks = async (
     const name = network.get('Name') ?? ''
     return network.get(field)?.startsWith(labHost.replace(/\d+$/, '')) ? { name, removal: [...remove, name] } : []
   })
+}
+
+export const removeUnusedNetwork = async (manage: VBoxManage, { name, removal }: HostNetwork): Promise<void> => {
+  if ((await manage.ask(['list', '--long', 'vms']))?.includes(`'${name}'`)) return
+  // Windows removes a card only for an administrator. A learner without one must still be able to destroy a lab.
+  await manage.ask(removal, /error/)
 }

@@ -7,7 +7,7 @@ import type { Host } from '../host.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { findLabHost, machinePrefix } from './vagrantfile.ts'
 import { inEnglish, programOf, VBoxManage, type VirtualBoxHost } from './vboxmanage.ts'
-import { findHostNetworks, removeUnusedMasters } from './virtualbox-shared.ts'
+import { findHostNetworks, type HostNetwork, removeUnusedMasters, removeUnusedNetwork } from './virtualbox-shared.ts'
 import { deleteSnapshot, dropMemory, finishDeletions, listKeys } from './virtualbox-snapshots.ts'
 
 /** VirtualBox's states, without their spaces. A machine whose memory is in a file counts as frozen: it goes on where it was. */
@@ -90,7 +90,7 @@ export const virtualboxMachines = (identity: LabIdentity, host: VirtualBoxHost, 
     await (isEmpty ? powerOff(node) : loadPaused(node))
   }
   /** `destroy --all` knows only the id of a lab, so the address comes from the lab's folder. */
-  const findNetworks = async (): ReturnType<typeof findHostNetworks> =>
+  const findNetworks = async (): Promise<readonly HostNetwork[]> =>
     findHostNetworks(manage, findLabHost((await host.readText(join(labFolder, 'Vagrantfile'))) ?? ''))
   /** Card 1 is Vagrant's own. */
   const setLinks = async (node: NodeName, link: 'on' | 'off'): Promise<void> => {
@@ -140,7 +140,7 @@ export const virtualboxMachines = (identity: LabIdentity, host: VirtualBoxHost, 
         await act('unregistervm', node, '--delete')
       }
       await removeUnusedMasters(manage)
-      for (const { removal } of await findNetworks()) await manage.act(...removal)
+      for (const network of await findNetworks()) await removeUnusedNetwork(manage, network)
     },
     diskFolder: async () => {
       // The folder of the snapshots is made with the first one.

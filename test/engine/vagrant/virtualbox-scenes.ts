@@ -36,6 +36,11 @@ export const scenes = {
       await expectStopped(machines)
     }
   },
+  'no-module': {
+    statement: 'a start without the kernel module names that module',
+    failure: /terminated unexpectedly/,
+    play: (machines) => expect(machines.start(node)).rejects.toMatchObject({ code: 'vagrant-module' })
+  },
   'delete-while-running': {
     statement: 'a snapshot of a running machine is deleted, and the lists of disks are written',
     play: async ({ snapshots }) => {
