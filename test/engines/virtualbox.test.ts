@@ -76,6 +76,15 @@ it(scenes['refused-deletion'].statement, async () => {
   expect(await listSnapshots()).toBe('')
 })
 
+it(scenes['service-starts'].statement, async () => {
+  lab = await startVirtualBox('own')
+  await play('service-starts', async () => {
+    await lab.sandbox.run('while pgrep -x VBoxManage; do sleep 0.1; done')
+    await lab.restartService()
+    await lab.sandbox.run('for _ in 1 2 3; do VBoxManage list vms >/dev/null 2>&1 & done')
+  })
+})
+
 it(scenes['no-module'].statement, async () => {
   lab = await startVirtualBox('own')
   const { runProgram } = lab.sandbox

@@ -11,7 +11,10 @@ export type VirtualBoxHost = Pick<Host, 'platform' | 'environment' | 'runProgram
 
 /** VBoxManage has no exit codes for these failures. */
 const isAbsence = /Could not find a registered machine/
-const isBusy = /is already locked|is being locked or unlocked|while it is locked|The object is not ready/
+const isBusy =
+  /is already locked|is being locked or unlocked|while it is locked|The object is not ready|Failed to get a console object/
+/** VirtualBox's service ends some seconds after its last client. If several calls start it at once, some are turned away. */
+const isServiceStarting = /Failed to create the VirtualBox object/
 const lacksModule = /vboxdrv (?:does not exist|kernel module is not loaded)/
 
 /** `showvminfo` locks the machine. Beside another call, or just after a power-off, it can fail in many ways, or never end. */
@@ -54,7 +57,8 @@ export class VBoxManage {
       // The module is gone after each update of the kernel. Only a start needs it, and the start's own message does not name it.
       if (args[0] === 'startvm' && result.kind === 'ended' && lacksModule.test(result.stdout))
         throw environmentError('vagrant-module', {})
-      if (!(isQuestion || isBusy.test(text)) || Date.now() > until) throw explainFailure({ type: '', text })
+      const mayPass = isQuestion || isBusy.test(text) || isServiceStarting.test(text)
+      if (!mayPass || Date.now() > until) throw explainFailure({ type: '', text })
       await pause(200)
     }
   }

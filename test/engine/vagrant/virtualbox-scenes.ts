@@ -36,6 +36,14 @@ export const scenes = {
       await expectStopped(machines)
     }
   },
+  'service-starts': {
+    statement: 'a call succeeds although other calls start the service of VirtualBox at the same time',
+    failure: /Failed to create the VirtualBox object/,
+    play: async ({ snapshots }) => {
+      await snapshots.save(node, 's-1')
+      expect(await snapshots.keys(node)).toContain('s-1')
+    }
+  },
   'no-module': {
     statement: 'a start without the kernel module names that module',
     failure: /terminated unexpectedly/,
