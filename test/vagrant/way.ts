@@ -8,6 +8,7 @@ import { expect, it, vi } from 'vitest'
 import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
 import type { BoxProvider } from '../../src/engine/vagrant/providers.ts'
+import { withLongerLimits } from '../../src/lab/inspect/slow-machine.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { debianCache } from '../dev/debian.ts'
@@ -87,7 +88,7 @@ export class Learner {
   async buildMemcached(): Promise<void> {
     const { course, values } = await openStudy(homeOf({ QUORATE_HOME: this.home }), 'labs')
     for (const { file } of await solutionScripts(requireCourseLab(course, 'memcached')))
-      await this.onAll(`export DEBIAN_FRONTEND=noninteractive\n${fill(readFileSync(file, 'utf8'), values)}`)
+      await this.onAll(withLongerLimits(fill(readFileSync(file, 'utf8'), values), 30))
   }
 }
 
