@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Learner, walkTheWay } from './way.ts'
+import { readRecordings } from '../../src/drill/run/recordings.ts'
+import { homeOf } from '../../src/lab/store/home.ts'
+import { Learner, report, walkTheWay } from './way.ts'
 
 const virsh = 'virsh --connect qemu:///system'
 
@@ -29,7 +31,11 @@ describe("a learner's way on libvirt", () => {
     () =>
       it('measures the power-off of the holder of the VIP, which the cluster fences through the BMC', async () => {
         for (const lab of ['galera', 'pacemaker', 'haproxy']) await learner.run(['solve', lab])
-        process.stdout.write(await learner.run(['drill', 'measure', 'holder-off']))
+        report(await learner.run(['drill', 'measure', 'holder-off']))
+        const [measurement] = await readRecordings(homeOf({ QUORATE_HOME: learner.home }))
+        expect(measurement?.timeline.notices.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fenced', 'vip']))
+        expect(measurement?.rows.lost).toBe(0)
+        expect(measurement?.rows.acknowledged).toBeGreaterThan(0)
       })
   )
 })

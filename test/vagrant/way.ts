@@ -38,7 +38,7 @@ export interface Computer {
 /** The slowest machines are a hundred times slower than the fastest. */
 export const patiently = { timeout: 30 * 60_000, interval: 1000 }
 
-const report = (line: string): void => void process.stdout.write(`${line}\n`)
+export const report = (line: string): void => void process.stdout.write(`${line}\n`)
 
 /** Builds a box as an instructor does. `.cache/debian` keeps the box for the next run. */
 const provideBox = async (provider: BoxProvider): Promise<string> => {

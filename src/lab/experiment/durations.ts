@@ -28,8 +28,8 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 
 /** Roughly how many milliseconds a grade takes in which all these experiments pass, without the parts that have ended. */
 export const estimateGrade = (plan: Plan, durations: Durations, slowness: number, progress = noProgress): number => {
-  // Much of the time goes to the cluster's own timers, which a slow machine does not lengthen.
-  const factor = Math.sqrt(slowness)
+  // About half of the time goes to the cluster's own timers, which a slow machine does not lengthen. The other half follows its speed.
+  const factor = (1 + slowness) / 2
   const timeOf = ({ steps, experiment }: Part): number =>
     sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * factor))
   const parts = plan.flatMap(partsOf).filter((part) => progressOf(progress, part).result === undefined)
