@@ -36,7 +36,7 @@ export interface Computer {
 }
 
 /** The slowest machines are a hundred times slower than the fastest. */
-export const patiently = { timeout: 30 * 60_000, interval: 1000 }
+const patiently = { timeout: 30 * 60_000, interval: 1000 }
 
 export const report = (line: string): void => void process.stdout.write(`${line}\n`)
 

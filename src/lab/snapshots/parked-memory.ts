@@ -14,7 +14,7 @@ import { hasRoomForSnapshot } from './snapshots.ts'
  * The keys of the parked snapshots, except those that will be restored soon: the start of each new workspace, and the state of the
  * workspace that the learner has just left.
  */
-export const listIdleKeys = (record: LabRecord, left: string): readonly string[] => {
+const listIdleKeys = (record: LabRecord, left: string): readonly string[] => {
   const needed = [...record.snapshots, findPristine(record), findReturnPoint(findSnapshotsOf(record, left))]
   const parked = new Set(record.parked.flatMap(({ snapshots }) => snapshots.map(({ key }) => key)))
   return [...parked].filter((key) => !needed.some((snapshot) => snapshot?.key === key))
