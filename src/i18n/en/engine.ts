@@ -30,7 +30,7 @@ export const engine = {
     rebuild: 'Rebuilding the controller',
     'wait-for-fencing': 'Waiting until the old controller is fenced',
     'delete-snapshot': 'Deleting the snapshot',
-    'drop-memory': 'Shrinking the snapshots of the workspaces that are not open',
+    'drop-memory': 'Shrinking the saved workspaces',
     'list-packages': 'Fetching the package lists for this lab',
     'fetch-packages': 'Fetching the packages of this lab, once',
     'copy-packages': 'Copying the packages to the controllers',
