@@ -69,6 +69,15 @@ it.each(['exported', 'own'] as const)(
   }
 )
 
+it(scenes['shared-master'].statement, async () => {
+  lab = await startVirtualBox('own')
+  for (const other of [2, 3])
+    await lab.sandbox.run(
+      `while :; do VBoxManage setextradata master other${other} $(date +%N) || :; done >/dev/null 2>&1 &`
+    )
+  await play('shared-master')
+})
+
 it(scenes['refused-deletion'].statement, async () => {
   lab = await startVirtualBox('own')
   await lab.connect().start(node)

@@ -11,8 +11,9 @@ export type VirtualBoxHost = Pick<Host, 'platform' | 'environment' | 'runProgram
 
 /** VBoxManage has no exit codes for these failures. */
 const isAbsence = /Could not find a registered machine/
+/** A call that did not get the lock of its machine has changed nothing. VirtualBox has many messages for that. */
 const isBusy =
-  /is already locked|is being locked or unlocked|while it is locked|The object is not ready|Failed to get a console object/
+  /Context: "LockMachine|is already locked|is being locked or unlocked|while it is locked|The object is not ready|Failed to get a console object/
 /** VirtualBox's service ends some seconds after its last client. If several calls start it at once, some are turned away. */
 const isServiceStarting = /Failed to create the VirtualBox object/
 const lacksModule = /vboxdrv (?:does not exist|kernel module is not loaded)/

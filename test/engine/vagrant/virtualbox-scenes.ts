@@ -58,6 +58,12 @@ export const scenes = {
       expect(await snapshots.keys(node)).toEqual(['s-1'])
     }
   },
+  'shared-master': {
+    statement:
+      'the lists of disks are written, although the other controllers write the list of their master at the same time',
+    failure: /unlocked unexpectedly|lock request pending|Failed to assign/,
+    play: ({ snapshots }) => expect(snapshots.delete(node, 's-1')).resolves.toBeUndefined()
+  },
   'refused-deletion': {
     statement: 'a snapshot that VirtualBox refuses to delete is not listed, and goes with its child',
     failure: /cannot be deleted/,
