@@ -353,10 +353,10 @@
   when: { oslo.zeroTimeouts: { not: [] } }
   message:
     en: >-
-      On {{node}}, a time-out is 0 or negative: {{oslo.zeroTimeouts}}. Such a value does not mean "no limit". The client
-      abandons each connection before it is established, treats all servers as dead, and caches nothing.
+      On {{node}}, a time-out is below 0.01 s: {{oslo.zeroTimeouts}}. Even 0 does not mean "no limit". The client
+      abandons connections before a healthy server can answer, treats the servers as dead, and loses its keys.
     zh-CN: >-
-      {{node}} 上有超时为零或负数：{{oslo.zeroTimeouts}}。这并不表示“不限时”：客户端在连接建立之前就放弃，把所有服务器都当成宕机，什么也不缓存。
+      {{node}} 上有超时小于 0.01 秒：{{oslo.zeroTimeouts}}。即使是 0 也不表示“不限时”：正常的服务器还没来得及应答，客户端就放弃了连接，把服务器当成宕机，于是丢失缓存的键。
   look: grep -n -E '^\[|timeout|dead_retry' /etc/nova/nova.conf
 
 - code: memcached.token-timeouts-misnamed

@@ -95,6 +95,8 @@ export interface GaleraConfiguration {
   readonly bindAddresses: readonly string[]
   /** A hash of `wsrep_sst_auth`. */
   readonly authentication: string | undefined
+  /** MariaDB 11.8 makes a temporary account for each state transfer, so it needs no `wsrep_sst_auth`. */
+  readonly makesOwnAccount: boolean
   readonly tools: readonly string[]
   /** Option groups with wsrep settings that the server does not read, such as `[client]`. */
   readonly ignoredGroups: readonly string[]
@@ -140,6 +142,7 @@ export const readGaleraConfiguration = (
     values: new Map(set),
     bindAddresses: set.flatMap(([name, value]) => (name === 'bind_address' ? [value] : [])),
     authentication: after('authentication').find((hash) => /^[0-9a-f]{16}$/.test(hash)),
+    makesOwnAccount: (version ?? '').localeCompare('11.8', 'en', { numeric: true }) >= 0,
     tools: after('tool'),
     ignoredGroups: unique(
       groups
@@ -160,10 +163,13 @@ const namesIn = (value: string | undefined): readonly string[] =>
   (value ?? '').split(';').flatMap((part) => /^["'\s]*([a-z_]+\.[a-z_.]+)\s*=/.exec(part)?.[1] ?? [])
 
 /** The requirements of a method of state transfer that are missing on a controller. */
-export const listMissing = (method: string, { tools, authentication }: GaleraConfiguration): readonly Lack[] => {
+export const listMissing = (method: string, configuration: GaleraConfiguration): readonly Lack[] => {
+  const { tools, authentication, makesOwnAccount } = configuration
   const wanted = toolsOf[method] ?? []
   const missing = lackWords.filter((word) => wanted.includes(word) && !tools.includes(word))
-  return method === 'mariabackup' && authentication === undefined ? [...missing, 'credentials'] : missing
+  return method === 'mariabackup' && authentication === undefined && !makesOwnAccount
+    ? [...missing, 'credentials']
+    : missing
 }
 
 /** The hosts in `wsrep_cluster_address`. */

@@ -33,6 +33,9 @@ export type CacheSection = keyof typeof options
 /** Text that looks like a comment behind a value. oslo.config knows none there: it belongs to the value. */
 export const commentBehind = /\s[#;].*$/s
 
+/** In seconds. A healthy server often needs longer than a shorter time-out, and the client then takes it for dead. */
+const leastTimeout = 0.01
+
 /** Options whose value means something else than was written, or nothing. Each has its section: `[cache] enabled = maybe`. */
 export const findSlips = (section: CacheSection, values: ReadonlyMap<string, string>) => {
   const given = Object.entries(options[section]).flatMap(([name, kind]) => {
@@ -43,7 +46,7 @@ export const findSlips = (section: CacheSection, values: ReadonlyMap<string, str
     comments: given.filter(({ value }) => commentBehind.test(value)).map(({ name }) => name),
     refused: given.filter(({ kind, value }) => !accepts[kind](value)).map(({ shown }) => shown),
     zeroTimeouts: given
-      .filter(({ name, value }) => name.endsWith('socket_timeout') && (osloNumber(value, 'float') ?? 1) <= 0)
+      .filter(({ name, value }) => name.endsWith('socket_timeout') && (osloNumber(value, 'float') ?? 1) < leastTimeout)
       .map(({ shown }) => shown)
   }
 }

@@ -7,7 +7,7 @@ export const en = {
     byteOrderMark: 'that file begins with a byte order mark',
     refused: 'settings with which the service does not start',
     secretKeyMissing: 'memcache_security_strategy is set without memcache_secret_key',
-    zeroTimeouts: 'time-outs of 0 or below',
+    zeroTimeouts: 'time-outs below 0.01 s',
     readerError: 'where oslo.config stops reading',
     tokenLine: 'token cache: servers as written',
     tokenSeparator: 'token cache: separator',

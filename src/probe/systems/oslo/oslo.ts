@@ -144,7 +144,7 @@ export const oslo = defineProbe({
       refused: z.array(z.string()),
       /** `memcache_security_strategy` is set and `memcache_secret_key` is not. */
       secretKeyMissing: z.boolean(),
-      /** Time-outs of 0 or below: then every connection fails at once. */
+      /** Time-outs below 0.01 s: then connections to healthy servers fail. */
       zeroTimeouts: z.array(z.string()),
 
       /** `[keystone_authtoken] memcached_servers` */

@@ -7,7 +7,7 @@ export const zhCN = {
     byteOrderMark: '这个文件以字节顺序标记（BOM）开头',
     refused: '使服务无法启动的设置',
     secretKeyMissing: '设置了 memcache_security_strategy，却没有 memcache_secret_key',
-    zeroTimeouts: '为零或负数的超时',
+    zeroTimeouts: '小于 0.01 秒的超时',
     readerError: 'oslo.config 读到哪里停下',
     tokenLine: '令牌缓存：服务器列表原文',
     tokenSeparator: '令牌缓存：分隔符',

@@ -314,6 +314,15 @@ describe('the configuration', () => {
     expect(readGaleraConfiguration(section('exit 137\n'))).toBeUndefined()
   })
 
+  it.each([
+    ['10.11', ['credentials']],
+    ['11.8', []],
+    ['12.0', []]
+  ])('finds that mariabackup without an account lacks, with MariaDB %s: %j', (version, missing) => {
+    const output = section('exit 0\ntool mariabackup\ntool mbstream\ntool socat\n')
+    expect(listMissing('mariabackup', readGaleraConfiguration(output, version)!)).toEqual(missing)
+  })
+
   it('reports missing requirements of the state transfer', () => {
     const given = (lines: string) =>
       read(lines) ?? {
@@ -321,6 +330,7 @@ describe('the configuration', () => {
         values: new Map(),
         bindAddresses: [],
         authentication: undefined,
+        makesOwnAccount: false,
         tools: [],
         ignoredGroups: [],
         ignoredFiles: [],

@@ -118,6 +118,14 @@ describe('slips in the configuration of a service', () => {
     })
   })
 
+  it('are a time-out of a microsecond, but not a time-out of ten milliseconds', () => {
+    const slipsOf = (value: string) => observe(`[cache]\nmemcache_socket_timeout = ${value}\n`)
+    expect(slipsOf('0.000001')).toMatchObject({
+      facts: { zeroTimeouts: ['[cache] memcache_socket_timeout = 0.000001'] }
+    })
+    expect(slipsOf('0.01')).toMatchObject({ facts: { zeroTimeouts: [] } })
+  })
+
   it('are not the new name of a time-out', () => {
     expect(observe('[cache]\nsocket_timeout = 0.5\n')).toMatchObject({
       facts: { cacheSocketTimeout: 0.5, zeroTimeouts: [] }
