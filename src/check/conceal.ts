@@ -6,8 +6,18 @@ import { reportLabs } from './report.ts'
 
 /** It names what stays, so that a new kind of evidence is hidden without a change here. */
 export const concealCheck = (check: CheckResult): CheckResult => {
-  const { id, task, title, outcome, points, possible, durationMs, blockedBy } = check
-  return { id, task, title, outcome, points, possible, durationMs, ...(blockedBy !== undefined && { blockedBy }) }
+  const { id, task, title, outcome, points, possible, durationMs, blockedBy, state } = check
+  return {
+    id,
+    task,
+    title,
+    outcome,
+    points,
+    possible,
+    durationMs,
+    ...(blockedBy && { blockedBy }),
+    ...(state && { state })
+  }
 }
 
 /** Whether the learner of a repair still has to find something. Which checks fail would tell where. */

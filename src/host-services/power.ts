@@ -131,12 +131,14 @@ const stateIn = async (controllers: Switchable, node: NodeName): Promise<PowerSt
   return state
 }
 
-const performStep = async (controllers: Switchable, node: NodeName, step: PowerStep): Promise<void> => {
+/** @returns false for a start of a machine that is on */
+const performStep = async (controllers: Switchable, node: NodeName, step: PowerStep): Promise<boolean> => {
   switch (step) {
     case 'on':
       // `On` does nothing to a machine that is on. It does not thaw a frozen one.
-      if ((await stateIn(controllers, node)) === 'Off') await controllers.start([node])
-      return
+      if ((await stateIn(controllers, node)) === 'On') return false
+      await controllers.start([node])
+      return true
     case 'off':
       // If the engine cannot tell the state, the machine may be running and has to be stopped.
       if (powerIn[await controllers.stateOf(node)] !== 'Off') await controllers.stop([node], 'at-once')
@@ -146,6 +148,7 @@ const performStep = async (controllers: Switchable, node: NodeName, step: PowerS
   }
   // The cluster then starts the services on another machine: this one must certainly be off.
   if ((await stateIn(controllers, node)) !== 'Off') throw environmentError('controller-state-unknown', { node })
+  return true
 }
 
 /** The power switches of a lab's controllers. Actions on one machine are performed one after another. */
@@ -164,20 +167,21 @@ export const createPower = (options: PowerOptions): Power => {
     }
   }
 
-  const perform = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome> => {
+  const perform = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome | 'needless'> => {
     try {
+      let hasActed = false
       for (const step of stepsOf[type]) {
         if (!(await isWanted(by))) return 'refused'
-        await withRetry(options, (controllers) => performStep(controllers, node, step))
+        if (await withRetry(options, (controllers) => performStep(controllers, node, step))) hasActed = true
       }
-      return 'done'
+      return hasActed ? 'done' : 'needless'
     } catch (error) {
       options.onFailure(error)
       return 'failed'
     }
   }
 
-  const enqueue = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome> => {
+  const enqueue = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome | 'needless'> => {
     const queue = queues.get(node) ?? { last: Promise.resolve(), length: 0 }
     queues.set(node, queue)
     if (queue.length >= maxQueueLength) return 'busy'
@@ -196,6 +200,8 @@ export const createPower = (options: PowerOptions): Power => {
     reset: async (node, type, by) => {
       const at = new Date()
       const outcome = await enqueue(node, type, by)
+      // Each experiment ends with a start of its controllers, to be sure. The history shows only what has happened.
+      if (outcome === 'needless') return 'done'
       const durationMs = Date.now() - at.getTime()
       await options
         .record({ at: at.toISOString(), controller: node, action: type, by, outcome, durationMs })

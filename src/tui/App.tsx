@@ -123,7 +123,10 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   )
   const runHostCalls = useCallback(
     (calls: readonly HostCall[]): void =>
-      void handOver((suspend) => services.runOnHost(suspend, calls, language)).then(refreshProgress),
+      void handOver((suspend) => services.runOnHost(suspend, calls, language)).then(() => {
+        services.recheck.outdate()
+        refreshProgress()
+      }),
     [handOver, services, language, refreshProgress]
   )
   useCourseChanges(services, study, setStudy)
@@ -146,6 +149,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       } catch (error) {
         await machines.drop().catch(() => undefined)
         throw error
+      } finally {
+        services.recheck.outdate()
       }
     })
   /** A suspended UI would keep the lock of the lab, and during a snapshot leave the controllers frozen. */

@@ -64,17 +64,14 @@ export const leftAt = ({ lessons }: Places, labs: readonly LabToOpen[]): AppStat
       const place = lessons[lab.id]
       return place === undefined
         ? []
-        : [[lab.id, { ...newLabState(lab), section: place.section, lessonScroll: place.row, reached: place.reached }]]
+        : [[lab.id, { ...newLabState(lab), section: place.section, lessonScroll: place.row }]]
     })
   )
 
 /** The places to keep. */
 export const placesOf = ({ lab, left }: Pick<AppState, 'lab' | 'left'>, before: Places): Places => {
   const states = Object.values({ ...left, ...(lab === undefined ? {} : { [lab.id]: lab }) })
-  const lessons = states.map(
-    ({ id, section, lessonScroll, reached }) =>
-      [id, { section, row: lessonScroll, ...(reached && { reached }) }] as const
-  )
+  const lessons = states.map(({ id, section, lessonScroll }) => [id, { section, row: lessonScroll }] as const)
   const last = lab?.id ?? before.lab
   return {
     version: 1,

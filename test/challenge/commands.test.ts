@@ -2,9 +2,11 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
+import { findTaskForHint } from '../../src/lab/actions/help.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
+import { openStudy } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -29,7 +31,7 @@ describe('during a challenge', () => {
     expect((await run('read')).stdout).toMatch(/^# A shared cache for the API services/)
     expect((await json('challenge')).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
     expect((await run('read', '--lesson')).stdout).toContain('apt install')
-    await run('hint')
+    await run('hint', 'memcached', 'install')
     expect((await json('challenge')).challenge.help).toBe(2)
   })
 
@@ -41,9 +43,10 @@ describe('during a challenge', () => {
   })
 
   it('a hint in a repair is for the task that the mistake has broken', async () => {
-    const { home, json } = await learnerOf()
+    const { course, home } = await learnerOf()
     await enterChallenge(home, 'memcached', 'repair', ['default-memory'])
-    expect(await json('hint')).toMatchObject({ task: 'size', rung: 1 })
+    const study = await openStudy(home, course)
+    expect(findTaskForHint(study, study.current)).toBe('size')
   })
 
   it('there is no solution, and no other lab to read or to check', async () => {

@@ -7,15 +7,15 @@ import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { readPlaces } from '../../src/lab/store/places.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { Window } from '../tui/window.ts'
-import { enterChallenge, passed } from './runs.ts'
+import { enterChallenge, passed, scored } from './runs.ts'
 
 const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
 const allPass = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
 
-const openWithFailure = async (kind: ChallengeKind) => {
+const openWithFailure = async (kind: ChallengeKind, pause = 500) => {
   const prepare = (home: Window['home']) =>
     enterChallenge(home, 'memcached', kind, kind === 'repair' ? ['loopback'] : [])
-  const window = await Window.open({ lab: 'memcached', course: 'shipped', prepare })
+  const window = await Window.open({ lab: 'memcached', course: 'shipped', prepare, pause })
   window.machines.outcomes = { ...allPass, 'management-address': 'fail' }
   window.machines.more = {
     observed: 'only loopback',
@@ -28,7 +28,7 @@ const helpOf = async ({ home }: Window) => listChallengeRuns(await readJournal(h
 
 it('a build shows its sheet and which checks pass, and the cause only after a yes', async () => {
   const window = await openWithFailure('build')
-  await window.shows('Sheet', 'A shared cache for the API services', '✖ memcached listens on the management')
+  await window.shows('Sheet', 'A shared cache for the API services', '✔ Install memcached')
   window.press('\r')
   await window.shows('That counts as help')
   expect(window.screen.text).not.toMatch(/true cause|only loopback|Why it matters/)
@@ -39,9 +39,36 @@ it('a build shows its sheet and which checks pass, and the cause only after a ye
   await window.shows('The true cause.', 'help used once')
 })
 
+it('help checks first, and costs nothing if the failure on the screen is gone', async () => {
+  const window = await openWithFailure('build', 600_000)
+  await window.shows('✔ Install memcached')
+  window.machines.outcomes = allPass
+  window.press('i')
+  await window.shows('All checks pass, and there are no remarks')
+  expect(await helpOf(window)).toBe(0)
+})
+
+it('in a build, only a check that has passed before turns red', async () => {
+  const window = await openWithFailure('build')
+  await window.shows('✔ Install memcached')
+  expect(window.screen.text).not.toContain('✖')
+  await window.waitFor(() => window.machines.noted > 0)
+  await appendJournal(window.home, scored('port'))
+  window.machines.outcomes = { ...window.machines.outcomes, port: 'fail' }
+  await window.shows('✖ memcached listens on port')
+})
+
+it('the way out of a challenge shows in a small window, on the sheet and in the list of labs', async () => {
+  const prepare = (home: Window['home']) => enterChallenge(home, 'memcached', 'build')
+  const window = await Window.open({ lab: 'memcached', course: 'shipped', prepare, size: { columns: 80, rows: 24 } })
+  await window.shows('A shared cache for the API services', 'E leave the challenge')
+  window.press('q')
+  await window.shows('Galera', 'E leave the challenge')
+})
+
 it('the causes are hidden again when another check fails', async () => {
   const window = await openWithFailure('build')
-  await window.shows('✖ memcached listens on the management')
+  await window.shows('✔ Install memcached')
   window.press('i')
   await window.shows('Press y to get it')
   window.press('y')

@@ -96,8 +96,16 @@ describe('a challenge on real controllers', () => {
       code: 3,
       stderr: expect.stringContaining('Not running')
     })
+    expect(await quorate(['hint', '--yes'])).toMatchObject({ code: 3 })
     await json(['up', '--yes'])
     expect((await json(['challenge'])).challenge).toMatchObject({ help: 0 })
+  })
+
+  it('gives a hint for what is wrong now, although the last check has found something else', async () => {
+    await json(['check'], 1)
+    await build()
+    await on(nodeNames[0], "sed -i '/dead_retry/d' /etc/nova/nova.conf")
+    expect(await json(['hint', '--yes'])).toMatchObject({ task: 'lose-one', rung: 1 })
   })
 
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {

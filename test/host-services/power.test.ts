@@ -55,6 +55,11 @@ describe('a power action', () => {
     expect(switches.calls).toEqual([])
   })
 
+  it('records no start of a machine that is on', async () => {
+    await reset('On')
+    expect(switches.noted).toEqual([])
+  })
+
   it('switches off a frozen machine and starts a stopped one', async () => {
     switches.states.set('controller2', 'frozen')
     await reset('ForceOff')

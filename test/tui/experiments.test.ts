@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { isBehaviour } from '../../src/course/course.ts'
+import { factChecksOf, isBehaviour } from '../../src/course/course.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
+import { enterChallenge } from '../challenge/runs.ts'
 import { Window } from './window.ts'
 
 const heals = { lab: 'heals', course: 'experiments' } as const
@@ -122,5 +123,42 @@ describe('an experiment in the UI', () => {
     window.machines.experimenting?.step()
     await window.shows(/演练进行中：[34] 个中的一个被杀死/)
     expect(window.screen.overflows).toBe(false)
+  })
+})
+
+describe('the key of the experiments', () => {
+  /** All plain checks of the lab pass. */
+  const atRemaining = async (): Promise<Window> => {
+    const prepare = (home: Home) => enterChallenge(home, 'galera', 'build')
+    const window = await Window.open({ lab: 'galera', course: 'shipped', prepare })
+    const { current } = await openStudy(window.home, 'labs')
+    window.machines.outcomes = Object.fromEntries(factChecksOf(current).map(({ id }) => [id, 'pass']))
+    await window.shows('run its experiments with e')
+    window.press('e')
+    await window.shows(/run the \d remaining experiments/)
+    window.press('e')
+    return window
+  }
+
+  const endNext = async (window: Window, outcome: 'pass' | 'fail'): Promise<void> => {
+    await window.waitFor(() => window.machines.experimenting !== undefined)
+    const { experimenting } = window.machines
+    window.machines.experimenting = undefined
+    experimenting?.end(outcome)
+  }
+
+  it('runs all remaining experiments in turn', async () => {
+    const window = await atRemaining()
+    const { current } = await openStudy(window.home, 'labs')
+    for (const _ of current.checks.filter(isBehaviour)) await endNext(window, 'pass')
+    await window.shows('run it again')
+  })
+
+  it('stops at an experiment that fails, and shows that experiment', async () => {
+    const window = await atRemaining()
+    await endNext(window, 'pass')
+    await endNext(window, 'fail')
+    await window.shows('FAILED', 'This is the result of the last run')
+    expect(window.machines.experimenting).toBeUndefined()
   })
 })

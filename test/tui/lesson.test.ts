@@ -225,15 +225,12 @@ describe('the search', () => {
   })
 })
 
-it('a task whose checks pass before its work looks done only when its page was read to the end', async () => {
+it('a task whose checks pass is shown as passed, although its page was not read', async () => {
   const { window } = await open({ size: { columns: 120, rows: 36 } })
   await window.shows('○ Debian')
   window.machines.outcomes = { debian: 'pass', bound: 'pass', memory: 'pass', running: 'pass', port: 'pass' }
-  await window.shows('✔▸Look around', /○ Serve the others +not read/)
+  await window.shows('✔▸Look around', '✔ Serve the others')
   window.press('w')
-  await window.shows('Still to do', '○ Serve the others: not read', '○ 1 question (a)')
-  window.press('q', key.right)
-  await window.shows(/◐▸Serve the others +not read/)
-  window.press(key.end)
-  await window.shows('✔▸Serve the others')
+  await window.shows('Still to do', '○ 1 question (a)')
+  expect(window.screen.text).not.toContain('○ Serve the others')
 })

@@ -897,7 +897,7 @@ describe('the window', () => {
       seen += window.screen.text
       const { keys } = (await loadMessages(locale)).tui
       const missing = bindingsShown('lab', paintFor(true, true)).filter(
-        ({ command }) => !seen.includes(keys[command].long)
+        ({ command, shown }) => shown !== '' && !seen.includes(keys[command].long)
       )
       expect(missing).toEqual([])
       window.press('x')

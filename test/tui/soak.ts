@@ -108,7 +108,7 @@ const habit = [
     'z',
     'z',
     'x',
-    'X',
+    ':all panes\r',
     '?',
     'x',
     ':',

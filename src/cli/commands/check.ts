@@ -344,7 +344,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
   let last: CheckReport | undefined
   const outcomeBefore = (id: string) =>
     last?.labs.flatMap((lab) => lab.checks).find((check) => check.id === id)?.outcome
-  const show = (report: CheckReport): void => {
+  const show = (report: CheckReport, doubtful: readonly string[]): void => {
     if (last === undefined) {
       context.print(formatReport(session, report))
       if (report.outcome !== 'pass') context.print(paint('quiet', messages.cli.check.watching))
@@ -353,8 +353,12 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
     for (const check of report.labs
       .flatMap((lab) => lab.checks)
       .filter(({ id, outcome }) => outcomeBefore(id) !== outcome)) {
-      const cause =
-        check.outcome === 'fail' && session.concealed.length === 0 ? `\n  ${summarizeFailure(check, context)}` : ''
+      const isExplained = check.outcome === 'fail' && session.concealed.length === 0
+      const notes = [
+        ...(isExplained ? [summarizeFailure(check, context)] : []),
+        ...(doubtful.includes(check.id) ? [messages.lab.doubtful] : [])
+      ]
+      const cause = notes.map((note) => `\n  ${note}`).join('')
       context.print(
         `${time.format(new Date())}  ${messages.check.outcomes[shownOutcome(check)]}  ${check.title}${cause}`
       )
@@ -364,10 +368,10 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
     signal,
     run: () => checks.run(labs, { locale, signal, allowsStopped: last !== undefined }),
     isOverloaded: isHostOverloaded,
-    onResult: async (run) => {
+    onResult: async (run, doubtful) => {
       if (last === undefined) await revealCauses(session, run.report)
       const report = await explain(session, run)
-      if (!context.json) show(report)
+      if (!context.json) show(report, doubtful)
       last = report
     },
     note: async (run) => (await record(session, run)) !== undefined,

@@ -262,7 +262,8 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
       waiting: 'waiting for the network of the controllers',
       blocked: 'cannot listen on its port'
     },
-    fencing: (count: number) => (count === 1 ? 'Fencing:' : `Fencing, the last ${count}:`),
+    fencing: (count: number) =>
+      count === 1 ? 'Power action of the BMC:' : `Power actions of the BMC, the last ${count}:`,
     fencedBy: (by: string) => `by ${by}`,
     fencingOutcomes: {
       done: 'done',

@@ -21,8 +21,8 @@ export const lab = {
   notBack: (services: string) =>
     `These services ran before the controllers were stopped, and are not back: ${services}. A service starts by itself only if it is enabled. To see what is wrong: quorate check. To roll back: quorate reset`,
   overloaded: 'This machine is overloaded, so the controllers answer late. End other programs, or wait.',
-  overloadedInUi:
-    'This machine is overloaded. Checks and cluster keep their last state; ? marks a check that fails meanwhile.',
+  overloadedInUi: 'This machine is overloaded. ? marks a check that may fail only for that reason.',
+  doubtful: 'This check has passed before. It may fail now only because this machine is overloaded.',
   notStartedAgain: 'This machine was restarted or lost power while the controllers ran. To bring them back: quorate up',
   slept: (minutes: number) =>
     `This machine slept for ${minutes} min. Clusters may need a minute to form again. If one does not, restore a snapshot.`,

@@ -19,7 +19,7 @@ export const live = {
     cut: { management: 'management cut', cluster: 'cluster cut', both: 'both cut' },
     noAddress: { management: 'no management IP', cluster: 'no cluster IP', both: 'no IP' }
   },
-  services: { absent: '', running: 'runs', stopped: 'stopped', suspended: 'halted' },
+  services: { absent: '', installed: 'installed', running: 'runs', stopped: 'stopped', suspended: 'halted' },
   answers: {
     silent: 'hangs',
     unclear: 'unclear',

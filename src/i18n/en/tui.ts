@@ -23,6 +23,7 @@ export const tui = {
   },
   lab: {
     looking: 'Checking the controllers…',
+    outdated: (seconds: number) => `The results are ${seconds} s old. Checking again…`,
     keeping: 'Saving the state that this lab starts from…',
     /** The controllers are saved the first time that a lab is passed. */
     owesExperiments: (count: number) => `To pass this lab, run its experiments with e. Still to run: ${count}.`,
@@ -46,6 +47,8 @@ export const tui = {
     /** Another experiment, which the asked one needs, runs before it. */
     before: (title: string) => `First, because it needs this: ${title}`,
     passedAt: (time: string) => `passed, last on ${time}`,
+    lastRun: 'This is the result of the last run. After a change, run the experiment again.',
+    repeated: (p: { text: string; count: number }) => `${p.text} (${p.count} times)`,
     steps: 'What it does',
     why: 'Why it matters',
     waitsFor: (title: string) => `Another check has to pass first: ${title}`
@@ -53,7 +56,7 @@ export const tui = {
   /** Words for keys in the last row, where the usual ones say less. */
   foot: {
     stop: 'stop the experiment',
-    run: 'run the experiment',
+    run: (count: number) => (count === 1 ? 'run the experiment' : `run the ${count} remaining experiments`),
     runAgain: 'run it again',
     nextCheck: 'next check',
     why: 'what was found',
@@ -77,8 +80,6 @@ export const tui = {
     beforeSearch: 'back to where you were',
     lesson: 'back'
   },
-  /** In place of the count of a task that is not done, although its checks pass. */
-  owes: { reading: 'not read', questions: 'not answered' },
   search: {
     title: 'Search',
     about: 'Type a word. All pages of this lesson are searched, and the definitions in the other lessons.',
@@ -366,7 +367,7 @@ export const tui = {
       long: 'less or more space for the lesson above the shell',
       each: { [-1]: 'less space for the lesson above the shell', 1: 'more space for the lesson above the shell' }
     },
-    hide: { brief: 'hide', long: 'hide the pane' },
+    hide: { brief: 'hide', long: 'hide the pane; an action (:) shows it again' },
     unhide: { brief: 'show all', long: 'show all panes again' },
     open: { brief: 'open', long: "open the lab, a check's details or the questions" },
     shell: {
@@ -416,7 +417,8 @@ export const tui = {
     abortDrill: { brief: 'give up', long: 'give the drill up' },
     setup: { brief: 'set up', long: 'examine this machine, set up the controllers' },
     begin: { brief: 'continue', long: 'do what is listed, or examine again' },
-    experiment: { brief: 'experiment', long: 'show an experiment; again runs it, then stops it' },
+    experiment: { brief: 'experiment', long: 'show an experiment; again runs all, or stops' },
+    checkNow: { brief: 'check now', long: 'run the checks now' },
     palette: { brief: 'actions', long: 'find an action by its name' },
     ask: { brief: 'hand', long: 'ask your instructor a question, or lower your hand' },
     messages: { brief: 'messages', long: 'read the messages of your instructor' },

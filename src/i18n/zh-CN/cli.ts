@@ -255,7 +255,7 @@ export const cli = {
       waiting: '正在等待实验网络就绪',
       blocked: '无法监听端口'
     },
-    fencing: (count: number) => (count === 1 ? '隔离（fencing）记录：' : `最近 ${count} 次隔离（fencing）：`),
+    fencing: (count: number) => (count === 1 ? 'BMC 的电源操作：' : `BMC 最近的 ${count} 次电源操作：`),
     fencedBy: (by: string) => `由 ${by} 发起`,
     fencingOutcomes: {
       done: '已完成',

@@ -17,7 +17,8 @@ export const lab = {
   notBack: (services: string) =>
     `这些服务在实验环境停止前正在运行，现在还没有恢复：${services}。只有设为开机启动的服务才会自行启动。查看原因：quorate check。要回滚：quorate reset`,
   overloaded: '本机负载过高，控制节点应答迟缓。请关闭其他程序，或稍等片刻。',
-  overloadedInUi: '本机负载过高。检查结果和集群状态暂时保持不变；? 表示这项检查在此期间没有通过。',
+  overloadedInUi: '本机负载过高。? 表示这项检查可能只是因此才没有通过。',
+  doubtful: '这项检查之前通过了。现在没有通过，可能只是因为本机负载过高。',
   notStartedAgain: '控制节点运行期间，本机重启过或断过电。要让它们恢复运行：quorate up',
   slept: (minutes: number) =>
     `本机休眠了 ${minutes} 分钟。集群可能需要一分钟才能重新组成；如果没有恢复，请恢复一个快照。`,

@@ -18,7 +18,7 @@ export const live = {
     cut: { management: '管理网断开', cluster: '集群网断开', both: '全部断开' },
     noAddress: { management: '管理网无 IP', cluster: '集群网无 IP', both: '无 IP' }
   },
-  services: { absent: '', running: '运行', stopped: '已停止', suspended: '被挂起' },
+  services: { absent: '', installed: '已安装', running: '运行', stopped: '已停止', suspended: '被挂起' },
   answers: {
     silent: '无响应',
     unclear: '读不懂',

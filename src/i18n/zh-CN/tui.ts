@@ -22,6 +22,7 @@ export const tui = {
   },
   lab: {
     looking: '正在检查控制节点…',
+    outdated: (seconds: number) => `这是 ${seconds} 秒前的结果。正在重新检查…`,
     keeping: '正在保存本实验的起点…',
     /** The controllers are saved the first time that a lab is passed. */
     owesExperiments: (count: number) => `本实验要通过全部演练才算通过：还剩 ${count} 个。按 e 运行。`,
@@ -44,6 +45,8 @@ export const tui = {
     /** Another experiment, which the asked one needs, runs before it. */
     before: (title: string) => `要先做它所依赖的演练：${title}`,
     passedAt: (time: string) => `已通过，最近一次是 ${time}`,
+    lastRun: '这是上一次演练的结果。修改之后，请再运行一次。',
+    repeated: (p: { text: string; count: number }) => `${p.text}（${p.count} 次）`,
     steps: '它会做什么',
     why: '为什么重要',
     waitsFor: (title: string) => `需要先满足另一项检查：${title}`
@@ -51,7 +54,7 @@ export const tui = {
   /** Words for keys in the last row, where the usual ones say less. */
   foot: {
     stop: '停止演练',
-    run: '开始演练',
+    run: (count: number) => (count === 1 ? '开始演练' : `开始剩下的 ${count} 个演练`),
     runAgain: '再做一次',
     nextCheck: '下一项检查',
     why: '查看结果',
@@ -75,7 +78,6 @@ export const tui = {
     beforeSearch: '回到搜索前的位置',
     lesson: '返回'
   },
-  owes: { reading: '未读完', questions: '未答题' },
   search: {
     title: '搜索',
     about: '请输入要找的词。搜索范围是本讲义的所有页，以及其他讲义中的术语定义。',
@@ -347,7 +349,7 @@ export const tui = {
       long: '缩小或扩大 shell 上方的讲义',
       each: { [-1]: '缩小 shell 上方的讲义', 1: '扩大 shell 上方的讲义' }
     },
-    hide: { brief: '隐藏', long: '隐藏这个窗格' },
+    hide: { brief: '隐藏', long: '隐藏这个窗格；可在操作列表（:）中重新显示' },
     unhide: { brief: '全部显示', long: '重新显示全部窗格' },
     open: { brief: '打开', long: '打开实验、一项检查的详情，或题目' },
     shell: {
@@ -393,7 +395,8 @@ export const tui = {
     abortDrill: { brief: '放弃', long: '放弃本次演习' },
     setup: { brief: '准备环境', long: '查看本机的情况，准备或启动控制节点' },
     begin: { brief: '继续', long: '开始准备，或重新检查' },
-    experiment: { brief: '演练', long: '查看一次演练；再按一次开始，再按一次停止' },
+    experiment: { brief: '演练', long: '查看演练；再按一次运行剩下的演练，或者停止' },
+    checkNow: { brief: '立即检查', long: '立即运行检查' },
     palette: { brief: '操作', long: '按名称查找操作' },
     ask: { brief: '举手', long: '向教师提问，或把手放下' },
     messages: { brief: '消息', long: '阅读教师的消息' },

@@ -9,9 +9,8 @@ export interface CheckLoop<Run> {
   /** Records a run whose outcomes have changed. @returns false if the run was outdated, and is not recorded */
   readonly note: (run: Run) => Promise<boolean>
   readonly isOverloaded: () => boolean
-  readonly onResult: (run: Run) => unknown
-  /** Called instead, with the checks that no longer pass, while the machine is overloaded. */
-  readonly onDoubt?: ((checks: readonly string[]) => void) | undefined
+  /** @param doubtful the checks that no longer pass while the machine is overloaded. Such a run is not recorded */
+  readonly onResult: (run: Run, doubtful: readonly string[]) => unknown
   /** Called last for each run that counts. @returns true to end the loop */
   readonly onDone: (run: Run) => boolean
   /** Without it, an error ends the loop. */
@@ -30,11 +29,9 @@ export const watchChecks = async <Run>(loop: CheckLoop<Run>): Promise<void> => {
     const checks = run.report.labs.flatMap((lab) => lab.checks)
     const lost = checks.flatMap(({ id, outcome }) => (outcome !== 'pass' && passed.includes(id) ? id : []))
     // Healthy services miss their time limits on an overloaded machine.
-    if (lost.length > 0 && loop.isOverloaded()) {
-      loop.onDoubt?.(lost)
-      return false
-    }
-    await loop.onResult(run)
+    const doubtful = loop.isOverloaded() ? lost : []
+    await loop.onResult(run, doubtful)
+    if (doubtful.length > 0) return false
     passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
     const outcomes = checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
     if (outcomes !== noted) noted = (await loop.note(run)) ? outcomes : undefined

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { nodeNames } from '../../common/topology.ts'
+import type { PowerAction } from '../../host-services/power.ts'
 import type { Machine } from '../../probe/live/machine.ts'
 import { type Findings, mainFinding, type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
@@ -194,11 +195,20 @@ const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEve
   // This is the first snapshot.
   if (before.at === 0) return []
   const from = last === undefined ? 0 : after.fencing.findLastIndex((one) => isDeepStrictEqual(one, last)) + 1
-  return after.fencing.slice(from).map(({ at, controller, action, by, outcome }) => ({
-    at: Date.parse(at),
-    nodes: [controller],
-    change: { kind: 'fenced', controller, action, by, outcome }
-  }))
+  const isShutdown = (one?: PowerAction): boolean => one?.action === 'GracefulShutdown' && one.outcome === 'done'
+  // An orderly shutdown and the start after it are a reboot, as in an experiment, and no fencing. The machine's own events show them.
+  const isFencing = (one: PowerAction): boolean => {
+    const own = after.fencing.filter(({ controller }) => controller === one.controller)
+    return !isShutdown(one.action === 'On' && one.outcome === 'done' ? own[own.indexOf(one) - 1] : one)
+  }
+  return after.fencing
+    .slice(from)
+    .filter(isFencing)
+    .map(({ at, controller, action, by, outcome }) => ({
+      at: Date.parse(at),
+      nodes: [controller],
+      change: { kind: 'fenced', controller, action, by, outcome }
+    }))
 }
 
 /** Pages that were opened or resolved. Of those from before the live view began, the open ones. */

@@ -6,9 +6,7 @@ const placeSchema = z.object({
   /** The index of the lesson's page. */
   section: z.int().min(0),
   /** The first row of the page that was in view. */
-  row: z.int().min(0),
-  /** The ids of the tasks that the learner has reached. */
-  reached: z.array(z.string()).readonly().optional()
+  row: z.int().min(0)
 })
 
 const placesSchema = z.object({

@@ -1,7 +1,7 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { isOpen } from '../../lab/host-services/pager.ts'
-import type { LiveEvent } from '../../lab/live/change.ts'
+import type { LiveEvent, ServiceWord } from '../../lab/live/change.ts'
 import { phraseText, systemName } from '../../lab/live/event-words.ts'
 import { doesAnswer } from '../../lab/live/live-events.ts'
 import { clusterView, findSample, type LiveNode, type LiveSnapshot, vipHolders } from '../../lab/live/live-snapshot.ts'
@@ -66,13 +66,12 @@ const translated = (system: SystemId, { tone, text }: CellOf<string | Phrase>, l
 /** How long a service may take to start or to join its cluster after its process began, in milliseconds. */
 const startingFor = 180_000
 
-/** Whether the process of a service began a short time ago. */
-const isStarting = (system: SystemId, name: NodeName, { events, at }: LiveSnapshot): boolean => {
+/** What has happened to the process of a service last, if that was a short time ago. */
+const findRecentChange = (system: SystemId, name: NodeName, { events, at }: LiveSnapshot): ServiceWord | undefined => {
   const last = events.findLast(
     ({ nodes, change }) => nodes.includes(name) && change.kind === 'services' && change.services.includes(system)
   )
-  const state = last?.change.kind === 'services' ? last.change.state : undefined
-  return last !== undefined && (state === 'running' || state === 'restarted') && at - last.at < startingFor
+  return last?.change.kind === 'services' && at - last.at < startingFor ? last.change.state : undefined
 }
 
 const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, language: Language): Cell => {
@@ -87,13 +86,16 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   }
   const { kind } = sample.machine.services[system]
   if (kind === 'absent') return nothing
+  const recent = findRecentChange(system, name, snapshot)
+  // A package is unpacked some time before its service starts.
+  if (kind === 'stopped' && recent === 'installed') return quiet(services.installed)
   if (kind !== 'running') return bad(services[kind])
   if (cell === undefined) return good(services.running)
   const finding = mainFinding(system, sample.findings)
   if (finding === undefined) return quiet(answers.waiting)
   if (typeof finding === 'string') return bad(answers[finding])
   const shown = cell(understood(sample.findings[system]), name)
-  if (shown === 'refuses' && isStarting(system, name, snapshot)) {
+  if (shown === 'refuses' && (recent === 'running' || recent === 'restarted')) {
     const isAnswered = nodeNames.some((other) => {
       const findings = findSample(nodes[other])?.findings
       return other !== name && findings !== undefined && doesAnswer(system, findings) === true

@@ -12,7 +12,7 @@ export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   const fingerprint = fingerprintOf(snapshot)
   const { activeAt } = snapshot
   useEffect(() => {
-    if (activeAt !== undefined) recheck.fire()
+    if (activeAt !== undefined) recheck.outdate()
   }, [recheck, activeAt])
   useEffect(() => {
     if (fingerprint !== fingerprintOf(noSnapshot)) recheck.fire()

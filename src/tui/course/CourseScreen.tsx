@@ -8,7 +8,7 @@ import { offersProductionPage } from '../../lab/study/study.ts'
 import { listLocks } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { Frame } from '../frame/Frame.tsx'
+import { type Foot, Frame } from '../frame/Frame.tsx'
 import { type Size, windowStart } from '../frame/layout.ts'
 import { noticeRows } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -98,6 +98,7 @@ export const CourseScreen = ({
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least
   const upperSize = { columns, rows: hasState ? upper.length : rows }
+  const wayOut: Foot = study.workspace.challenge ? [{ command: 'exam', words: messages.challenge.inUi.end }] : []
   const total = sumPresentTotal(study.whole)
   return (
     <Frame
@@ -105,7 +106,7 @@ export const CourseScreen = ({
       title={`${file.title[locale]} (${describeSource(study.course.folder, messages)})`}
       aside={isInExamDesk() ? '' : messages.cli.labs.points(total.credit, total.possible)}
       notice={said}
-      foot={['open', 'move', ...(file.drills?.length ? ['drills' as const] : []), 'language', 'leave']}
+      foot={['open', ...wayOut, 'move', ...(file.drills?.length ? ['drills' as const] : []), 'language', 'leave']}
     >
       <Box flexDirection="column" flexShrink={0}>
         <Rows size={upperSize} rows={upper} />

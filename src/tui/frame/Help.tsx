@@ -22,7 +22,7 @@ const firstKeys: readonly UiCommand[] = [
 export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   const { paint, language, size } = useUi()
   const { keys } = language.messages.tui
-  const all = bindingsShown(scope, paint)
+  const all = bindingsShown(scope, paint).filter(({ shown }) => shown !== '')
   const basic =
     scope === 'lab'
       ? firstKeys.flatMap((wanted) =>

@@ -20,6 +20,7 @@ export type UiCommand =
   | 'mark'
   | 'choose'
   | 'experiment'
+  | 'checkNow'
   | 'code'
   | 'type'
   | 'typeInTurn'
@@ -88,6 +89,9 @@ const allScreens = ['course', 'lab', 'quiz', 'snapshots', 'setup', 'drills', 'dr
 /** For help only: a shell reads the keyboard itself, without this table (`shell/keys.ts`). */
 const inShell: readonly KeyScope[] = ['shell']
 
+/** For a command without a key: no key has the empty name. */
+const onlyInPalette = { keys: { '': 0 }, shown: '' }
+
 /** Letters and numbers of choices; the arrows reach those after the sixth. */
 const choiceKeys = { a: 0, 1: 0, b: 1, 2: 1, c: 2, 3: 2, d: 3, 4: 3, e: 4, 5: 4, f: 5, 6: 5 }
 
@@ -125,6 +129,7 @@ export const bindings: readonly Binding[] = [
   { command: 'questions', keys: { a: 0 }, shown: 'a', scopes: ['lab'] },
   { command: 'skip', keys: { S: 0 }, shown: 'S', scopes: ['lab'] },
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
+  { command: 'checkNow', keys: { r: 0 }, shown: 'r', scopes: ['lab'] },
   { command: 'focus', keys: { tab: 1, 'shift+tab': -1 }, shown: 'Tab', scopes: ['lab'] },
   { command: 'move', keys: { up: -1, k: -1, down: 1, j: 1 }, shown: '↑↓', scopes: allScreens },
   { command: 'code', keys: { c: 1, C: -1 }, shown: 'c', scopes: ['lab'] },
@@ -136,7 +141,7 @@ export const bindings: readonly Binding[] = [
   { command: 'zoom', keys: { z: 0 }, shown: 'z', scopes: ['lab'] },
   { command: 'split', keys: { '<': -1, '>': 1 }, shown: '< >', scopes: ['lab'] },
   { command: 'hide', keys: { x: 0 }, shown: 'x', scopes: ['lab'] },
-  { command: 'unhide', keys: { X: 0 }, shown: 'X', scopes: ['lab'] },
+  { command: 'unhide', ...onlyInPalette, scopes: ['lab'] },
   { command: 'fullShell', keys: { f: 0 }, shown: 'f', scopes: ['lab'] },
   {
     command: 'page',

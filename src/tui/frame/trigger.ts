@@ -1,17 +1,35 @@
 import { setTimeout } from 'node:timers/promises'
 
-/** Ends a pause early. */
+/** Ends the pause between two runs of the checks early. */
 export interface Trigger {
   /** Ends the pause that is under way, or the next one as soon as it begins. */
   fire(): void
+  /** Fires, and says that all results so far are outdated, for example because a command of the learner has ended. */
+  outdate(): void
+  /** How often `outdate` was called. */
+  getCount(): number
+  /** Calls the listener after each `outdate`. Returns a function that ends the subscription. */
+  subscribe(listener: () => void): () => void
   /** Pauses until the time is over, the trigger fires or the signal aborts. @returns whether it fired */
   wait(milliseconds: number, signal: AbortSignal): Promise<boolean>
 }
 
 export const newTrigger = (): Trigger => {
   let fired = Promise.withResolvers<true>()
+  let count = 0
+  const listeners = new Set<() => void>()
   return {
     fire: () => fired.resolve(true),
+    outdate: () => {
+      count += 1
+      fired.resolve(true)
+      for (const listener of listeners) listener()
+    },
+    getCount: () => count,
+    subscribe: (listener) => {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
+    },
     wait: async (milliseconds, signal) => {
       const end = new AbortController()
       const pause = setTimeout(milliseconds, false, { signal: AbortSignal.any([signal, end.signal]) })

@@ -16,8 +16,8 @@ import { type Dispatch, labCommands } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
 import { SearchScreen } from './SearchScreen.tsx'
+import { useCheckFirst } from './useCheckFirst.ts'
 import { type LabData, useLabModel } from './useLabModel.ts'
-import { useReachedTasks } from './useReachedTasks.ts'
 import { useRecording } from './useRecording.ts'
 import { useTyping } from './useTyping.ts'
 import { useUnread } from './useUnread.ts'
@@ -47,23 +47,24 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const { lab, state, areas, sections, entries, limit } = model
   const confirmation = useConfirmation()
   const progress = ui.study.progress.get(lab.id)
-  useReachedTasks(model, progress?.state === 'passed', dispatch)
   useRecording(model, shells, isVisible, dispatch)
   const [isSearching, setIsSearching] = useState(false)
   const unread = useUnread(model)
+  const ofChallenge = challengeCommands(model, ui, dispatch, confirmation)
+  const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['explain', 'hint'] : [])
   const commands: CommandHandlers = {
     ...labCommands(model, ui, dispatch, confirmation, unread),
     ...blockCommands(model, ui, dispatch, typing, confirmation),
-    ...challengeCommands(model, ui, dispatch, confirmation),
+    ...ofChallenge,
+    ...help.commands,
     search: () => setIsSearching(true),
     ...overrides
   }
   const hasKeys = isVisible && !isSearching
-  const overlay = useScreen(
-    'lab',
-    hasKeys ? commands : undefined,
-    (key) => typing.takeKey(key) || confirmation.takeKey(key)
-  )
+  const overlay = useScreen('lab', hasKeys ? commands : undefined, (key) => {
+    help.cancel()
+    return typing.takeKey(key) || confirmation.takeKey(key)
+  })
 
   const onMouse = (act: MouseAct): void => {
     const pane = paneAt(areas, act)

@@ -5,6 +5,7 @@ import { useLive } from '../cluster/useLive.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { type Notice, noticeRows } from '../frame/notice.ts'
 import { useUi } from '../frame/ui.ts'
+import { useClock } from '../frame/useClock.ts'
 import { useHeldKeys } from '../frame/useKeys.ts'
 import { QuizScreen } from '../quiz/QuizScreen.tsx'
 import { ConfirmPaste } from '../shell/ConfirmPaste.tsx'
@@ -54,9 +55,14 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const { running, dropOutdated } = allExperiments
   // While an experiment disturbs the cluster, checks say nothing of the learner's work.
   const allChecks = useChecks(lab, needsMachines && running === undefined)
+  const { outdatedRunAt } = allChecks
+  const sureResult = outdatedRunAt === undefined && allChecks.doubtful === undefined ? allChecks.result : undefined
   useEffect(() => {
-    if (allChecks.result !== undefined) dropOutdated(allChecks.result)
-  }, [allChecks.result, dropOutdated])
+    if (sureResult !== undefined) dropOutdated(sureResult)
+  }, [sureResult, dropOutdated])
+  // The clock only draws the screen again. A screen reader would read the age out each second.
+  useClock(outdatedRunAt !== undefined && needsMachines && !ui.paint.spoken)
+  const age = outdatedRunAt === undefined ? undefined : Math.max(1, Math.round((Date.now() - outdatedRunAt) / 1000))
   const challenge = useChallenge(lab, allChecks, allExperiments.results)
   const checks = challenge?.checks ?? allChecks
   const experiments = { ...allExperiments, results: challenge?.experimentResults ?? allExperiments.results }
@@ -106,7 +112,20 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
       />
     )
   }
-  const data: LabData = { lab, state, lesson, checks, remarks, experiments, live, shellRecord, opened, node, challenge }
+  const data: LabData = {
+    lab,
+    state,
+    lesson,
+    checks,
+    age,
+    remarks,
+    experiments,
+    live,
+    shellRecord,
+    opened,
+    node,
+    challenge
+  }
   // Leaving ends the experiment first, so that it restores the cluster.
   const stay = (): void => say(ui.language.messages.tui.experiment.first)
   const whileRunning: CommandHandlers = {
@@ -118,6 +137,8 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     build: stay,
     repair: stay,
     exam: stay,
+    checkNow: stay,
+    ...(challenge && { explain: stay, hint: stay }),
     setup: stay,
     suspend: stay,
     quit: experiments.stop,

@@ -1,11 +1,11 @@
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
 import { shownOutcome, stateOfTask, type TaskState } from '../../check/task-state.ts'
 import { oneLine } from '../../check/text.ts'
-import { type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, isBehaviour, isOfQuestions } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
-import { nameNodes } from '../../failure/quotations.ts'
+import { nameNodes, quoteText } from '../../failure/quotations.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../score/progress.ts'
@@ -34,7 +34,7 @@ export interface Entry {
   readonly outcome: Outcome | undefined
   /** When it passed last. */
   readonly passedAt: string | undefined
-  /** It has passed, but fails now, while the machine is overloaded. */
+  /** The check has passed before, but fails now, while the machine is overloaded. */
   readonly isDoubtful?: boolean
 }
 
@@ -45,10 +45,6 @@ export interface Group {
   readonly entries: readonly Entry[]
   /** Whether the lesson is open at this task. */
   readonly isInHand: boolean
-  /** Whether the lesson is open at an earlier page. */
-  readonly isAhead: boolean
-  /** What the learner still has to do, even if all checks pass: those of some tasks pass before the work begins. */
-  readonly owes?: 'reading' | 'questions' | undefined
   /** In a lab of questions: how many the task has, and how many of them were answered correctly. */
   readonly questions?: { readonly right: number; readonly of: number }
 }
@@ -63,10 +59,6 @@ export interface Known {
   readonly passing?: readonly string[]
   /** The task that the lesson is open at. */
   readonly task?: string | undefined
-  /** The tasks that the learner has reached; by default all. */
-  readonly reached?: readonly string[] | undefined
-  /** Questions that have an answer, right or wrong. */
-  readonly answered?: readonly string[]
   /** The full ids of checks whose last result does not count. */
   readonly doubtful?: readonly string[] | undefined
 }
@@ -79,14 +71,11 @@ export const groupChecks = (
   values: Values,
   known: Known = {}
 ): readonly Group[] =>
-  lab.tasks.map((task, at) => ({
+  lab.tasks.map((task) => ({
     task,
     title: fillIn(task.title[locale], values),
     isInHand: task.id === known.task,
-    isAhead: at > lab.tasks.findIndex(({ id }) => id === known.task),
-    ...(isOfQuestions(lab)
-      ? { questions: questionsOf(lab, task, known.understood ?? []) }
-      : { owes: owedBy(lab, task, known) }),
+    ...(isOfQuestions(lab) && { questions: questionsOf(lab, task, known.understood ?? []) }),
     entries: lab.checks
       .filter((definition) => definition.task === task.id)
       .map((definition) => {
@@ -105,38 +94,14 @@ export const groupChecks = (
   }))
 
 /** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
-export const knownFrom = (lab: CourseLab, { passedAt, passing, understood, answers }: LabProgress): Known => {
+export const knownFrom = (lab: CourseLab, { passedAt, passing, understood }: LabProgress): Known => {
   // An experiment that passed in another state of the controllers says nothing about this one.
   const outdated = lab.checks.filter(isBehaviour).flatMap(({ id }) => (passing.includes(id) ? [] : id))
   return {
     passing,
     understood,
-    answered: Object.keys(answers),
     passedAt: Object.fromEntries(Object.entries(passedAt).filter(([id]) => !outdated.includes(id)))
   }
-}
-
-const owedBy = (lab: CourseLab, { id }: TaskDefinition, known: Known): Group['owes'] => {
-  const checks = lab.checks.filter(({ task }) => task === id)
-  // Only the learner starts an experiment.
-  const hasRun = checks.some((check) => isBehaviour(check) && known.passedAt?.[check.id] !== undefined)
-  if (known.reached?.includes(id) === false && !hasRun) return 'reading'
-  const isOpen = lab.quiz.some((question) => question.task === id && known.answered?.includes(question.id) === false)
-  return isOpen && checks.every((check) => writtenPointsOf(check) === 0) ? 'questions' : undefined
-}
-
-/**
- * Whether the learner is through with the page of the task in hand. Its checks may pass before that, so either its blocks have
- * run, or it is read to its end. Somebody who only looks ahead, or stops between two blocks, is not through.
- */
-export const isReachedNow = (
-  groups: readonly Group[],
-  page: { readonly isAtEnd: boolean; readonly typed: 'nothing' | 'some' | 'all' }
-): boolean => {
-  const at = groups.findIndex(({ isInHand }) => isInHand)
-  const group = groups[at]
-  if (group === undefined || page.typed === 'all') return group !== undefined
-  return page.isAtEnd && (passes(group) || (page.typed === 'nothing' && groups.slice(0, at).every(passes)))
 }
 
 /** An experiment that has passed stays passed until it is run again, and so does a check until it has a new result. */
@@ -166,14 +131,6 @@ export const firstOpenCheck = (groups: readonly Group[], task: string | undefine
   return first === -1 ? undefined : first
 }
 
-/** Whether all checks of a task pass, apart from its experiments. */
-const passes = ({ entries }: Group): boolean =>
-  entries.every(({ definition, outcome }) => isBehaviour(definition) || outcome === 'pass')
-
-/** What keeps a task open whose checks all pass. */
-export const owedNow = (group: Group): Group['owes'] =>
-  passes(group) && group.entries.some(({ outcome }) => outcome === 'pass') ? group.owes : undefined
-
 /** Undefined while a check has no result. */
 export const stateOf = (group: Group): TaskState | undefined => {
   const { entries, questions } = group
@@ -184,31 +141,18 @@ export const stateOf = (group: Group): TaskState | undefined => {
       isBehaviour(definition) === areExperiments ? (result && outcome !== 'pass' ? result : { outcome }) : []
     )
   const state = stateOfTask(judge(false), judge(true))
-  if (state === 'failed') return state
-  if (entries.some(({ outcome }) => outcome === undefined)) return undefined
-  if (owedNow(group) === undefined) return state
-  return group.isAhead && group.owes === 'reading' ? 'not-begun' : 'under-way'
+  return state !== 'failed' && entries.some(({ outcome }) => outcome === undefined) ? undefined : state
 }
 
-/** Progress in some tasks, such as 3/7: checks that pass, or questions that were answered correctly. */
-const formatCount = (groups: readonly Group[]): string => {
-  const counts = groups.map(({ entries, questions }) => {
-    const right = entries.filter(({ outcome }) => outcome === 'pass').length
-    return questions ?? { right, of: entries.length }
-  })
-  const sum = (part: 'right' | 'of'): number => counts.reduce((total, count) => total + count[part], 0)
-  return `${sum('right')}/${sum('of')}`
-}
+/** Progress in a task, such as 3/7: checks that pass, or questions that were answered correctly. */
+const formatCount = ({ entries, questions }: Group): string =>
+  questions
+    ? `${questions.right}/${questions.of}`
+    : `${entries.filter(({ outcome }) => outcome === 'pass').length}/${entries.length}`
 
 const iconOf = (outcome: Outcome | undefined, isDoubtful = false): Icon => {
   if (outcome === undefined) return unknownIcon
-  return outcome === 'pass' && isDoubtful ? doubtfulIcon : outcomeIcons[outcome]
-}
-
-/** The count of a task, or what it still needs. */
-const standingOf = (group: Group, words: Messages['tui']['owes']): string => {
-  const owed = owedNow(group)
-  return owed === undefined ? formatCount([group]) : words[owed]
+  return isDoubtful ? doubtfulIcon : outcomeIcons[outcome]
 }
 
 /** Where the list of checks is shown. */
@@ -221,18 +165,26 @@ export interface ListPlace extends Size {
 }
 
 /** The row of a task. The one in hand stands out by its sign as well as by its colour. */
-const headingRow = (group: Group, { columns, paint, messages }: ListPlace): string => {
+const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
   const state = stateOf(group)
-  const isDoubtful = state === 'passed' && group.entries.some((entry) => entry.isDoubtful)
+  const isDoubtful =
+    group.entries.some((entry) => entry.isDoubtful) &&
+    group.entries.every((entry) => entry.isDoubtful || entry.outcome !== 'fail')
   const { sign, tone } = isDoubtful ? doubtfulIcon : state === undefined ? unknownIcon : taskIcons[state]
-  const count = standingOf(group, messages.tui.owes)
+  const count = formatCount(group)
   const title = paint('strong', fitExactly(group.title, columns - widthOf(count) - 3))
   const marked = group.isInHand ? paint(inHandIcon.tone, inHandIcon.sign + title) : ` ${title}`
   return `${paint(tone, sign)}${marked} ${paint('quiet', count)}`
 }
 
-/** A statement such as "starts at boot" does not show by itself that it is the fault. */
-const describeFound = ({ mismatches, observed = '', stepsPassed }: CheckResult, messages: Messages): string => {
+/** The learner's refused command, or else what was found. A title such as "starts at boot" does not show by itself that it is the fault. */
+const describeFound = (result: CheckResult, messages: Messages): string => {
+  const { mismatches, observed = '', stepsPassed, findings } = result
+  const refused = findings?.find(({ source }) => source === 'refused-command')
+  if (refused !== undefined) {
+    const node = nameNodes(refused.nodes, messages)
+    return `${messages.check.shell.refused({ node, page: undefined })} ${quoteText(refused.place, messages)}`
+  }
   const [mismatch] = mismatches ?? []
   const found = mismatch?.name === undefined ? mismatch?.found[0] : undefined
   if (found === undefined || stepsPassed !== undefined) return observed
@@ -326,7 +278,7 @@ export const spokenChecks = (
       text: list([
         task(group.title),
         ...(group.isInHand ? [inHand] : []),
-        standingOf(group, messages.tui.owes),
+        formatCount(group),
         wordOfTask(stateOf(group))
       ]),
       isChosen: false

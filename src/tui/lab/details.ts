@@ -42,14 +42,21 @@ const stepRows = (
   values: Values,
   { locale, messages }: Language,
   { columns, paint }: MarkdownPage
-): readonly string[] =>
-  experiment.flatMap(({ says, internal }, stepIndex) => {
+): readonly string[] => {
+  const steps = experiment.flatMap(({ says, internal }, stepIndex) => {
     const at = stepIndex + 1
     const begun = running?.begun ?? 0
     if (internal || at < begun - stepsBehind) return []
     const how = at < begun || (running === undefined && at <= passed) ? 'done' : at === begun ? 'now' : 'later'
-    const step =
+    const text =
       running?.sentences[stepIndex] ?? messages.check.experiment.withVictim({ text: fillIn(says[locale], values) })
+    return { how, text } as const
+  })
+  // Until a step runs, its controller has no name, so the steps for the three controllers would read the same.
+  return [...Map.groupBy(steps, ({ how, text }) => `${how} ${text}`).values()].flatMap(([first, ...repeats]) => {
+    if (first === undefined) return []
+    const { how, text } = first
+    const step = repeats.length === 0 ? text : messages.tui.check.repeated({ text, count: repeats.length + 1 })
     if (paint.spoken)
       return wrapText(
         running === undefined && passed === 0 ? step : messages.tui.spoken.list([step, messages.tui.spoken.steps[how]]),
@@ -58,21 +65,22 @@ const stepRows = (
     const { sign, tone } = stepIcons[how]
     return wrapText(step, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
   })
+}
 
-/** The page of a check: its outcome, and what explains it. @param concealedNote stands in a challenge in place of all explanations */
+/** The page of a check: its outcome, and what explains it. @param note stands in place of all explanations, in a challenge or for an outdated result */
 export const checkRows = (
-  { definition, title, result, outcome, passedAt }: Entry,
+  { definition, title, result, outcome, passedAt, isDoubtful }: Entry,
   titleOf: (id: string) => string,
   values: Values,
   language: Language,
   page: MarkdownPage,
   running?: RunningExperiment,
-  concealedNote?: string
+  note?: string
 ): readonly string[] => {
   const { columns, paint } = page
   const { locale, messages } = language
   const words = messages.tui.check
-  const why = concealedNote ? [] : titled(words.why, renderMarkdown(fillIn(definition.why[locale], values), page), page)
+  const why = note ? [] : titled(words.why, renderMarkdown(fillIn(definition.why[locale], values), page), page)
   const heading = wrapText(title, columns).map((row) => paint('strong', row))
   const own = running?.check === definition ? running : undefined
   /** The experiment that shows its steps: while another one that it needs runs first, that one. */
@@ -116,7 +124,7 @@ export const checkRows = (
   }
   const { sign, tone } = outcomeIcons[shownOutcome(result)]
   const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[shownOutcome(result)]}`
-  const { parts, details } = concealedNote ? { parts: [], details: [] } : describeFailure(result, language)
+  const { parts, details } = note ? { parts: [], details: [] } : describeFailure(result, language)
   const pane = { messages, columns, paint, isPane: true }
   const spans = [
     { text: verdict, tones: [tone] },
@@ -124,10 +132,14 @@ export const checkRows = (
   ] as const
   return [
     ...wrap(spans, columns).map((row) => paintRow(row, paint)),
+    ...(isDoubtful ? quietly(messages.lab.doubtful) : []),
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
+    ...(isBehaviour(definition) && result.outcome === 'fail' ? quietly(words.lastRun) : []),
     ...failureRows(parts, pane),
-    ...(concealedNote && result.outcome !== 'pass' ? ['', ...quietly(concealedNote)] : []),
-    ...(result.state === 'not-begun' && result.outcome === 'fail' ? quietly(messages.check.report.notYet) : []),
+    ...(note && result.outcome !== 'pass' ? ['', ...quietly(note)] : []),
+    ...(!note && result.state === 'not-begun' && result.outcome === 'fail'
+      ? quietly(messages.check.report.notYet)
+      : []),
     // The page scrolls, so it has room for the rest at its end.
     ...why,
     ...titled(messages.check.report.details, failureRows(details, pane), page),

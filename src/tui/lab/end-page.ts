@@ -7,7 +7,7 @@ import type { MarkdownPage } from '../../markdown/render.ts'
 import type { LabProgress } from '../../score/progress.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Icon, outcomeIcons } from '../frame/theme.ts'
-import { type Entry, entriesOf, type Group, owedNow } from './checklist.ts'
+import { type Entry, entriesOf, type Group } from './checklist.ts'
 
 /** Whether each question that carries points was answered. The others are optional. */
 export const hasAllAnswers = ({ quiz }: CourseLab, progress: LabProgress | undefined): boolean =>
@@ -49,13 +49,11 @@ export const endRows = (
   }
   const hasPassed = ({ definition, outcome }: Entry): boolean =>
     outcome === 'pass' || progress?.passing.includes(definition.id) === true
-  const passed = entriesOf(groups.filter((group) => owedNow(group) === undefined)).filter(hasPassed)
+  const passed = entriesOf(groups).filter(hasPassed)
   const openTasks = groups.flatMap((group) => {
-    const owed = owedNow(group)
     const open = group.entries.filter((entry) => !hasPassed(entry))
     const experiments = open.filter(({ definition }) => isBehaviour(definition)).length
     const parts = [
-      ...(owed === undefined ? [] : [messages.tui.owes[owed]]),
       ...(open.length > experiments ? [words.checks(open.length - experiments)] : []),
       ...(experiments > 0 ? [words.experiments(experiments)] : [])
     ]

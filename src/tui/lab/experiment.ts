@@ -2,6 +2,7 @@ import type { CheckResult, LabResult } from '../../check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../course/course.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
+import type { Group } from './checklist.ts'
 
 /** A running experiment. */
 export interface RunningExperiment {
@@ -59,4 +60,22 @@ export const firstExperiment = (
     all.find((check) => check.task === task) ??
     all[0]
   )
+}
+
+/**
+ * The experiments that one key runs: the shown experiment unless it has passed, and then all others that have not passed. An
+ * experiment of a later page of the lesson waits, because the lesson first asks for its outcome. If none is left, the shown one runs again.
+ */
+export const listToRun = (
+  { groups, challenge }: { readonly groups: readonly Group[]; readonly challenge?: unknown },
+  shown: BehaviourCheck
+): readonly BehaviourCheck[] => {
+  const inHand = groups.findIndex(({ isInHand }) => isInHand)
+  const open = groups.flatMap(({ entries }, at) =>
+    entries.flatMap(({ definition, outcome }) => {
+      const isDue = definition === shown || challenge !== undefined || inHand === -1 || at <= inHand
+      return isBehaviour(definition) && outcome !== 'pass' && isDue ? definition : []
+    })
+  )
+  return open.length === 0 || open.includes(shown) ? [shown, ...open.filter((other) => other !== shown)] : open
 }

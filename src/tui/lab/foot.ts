@@ -2,7 +2,8 @@ import { isBehaviour, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
-import { owedNow, stateOf } from './checklist.ts'
+import { stateOf } from './checklist.ts'
+import { listToRun } from './experiment.ts'
 import { hostCallsOf, nextCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
@@ -27,12 +28,14 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   }
   const chosen = entries[state.check]
   if (state.page === 'check') {
-    const isExperiment = chosen !== undefined && isBehaviour(chosen.definition)
+    const toRun = chosen && isBehaviour(chosen.definition) ? listToRun(model, chosen.definition) : []
+    const isRepeat = chosen?.outcome === 'pass' && toRun[0] === chosen.definition
+    const run = isRepeat ? words.runAgain : words.run(toRun.length)
     const { block, nodes: [node] = [] } = findLead(model) ?? {}
     return [
       ...(node ? [{ command: 'code', words: block ? words.toBlock : words.toShell(node) } as const] : []),
       ...(model.challenge?.isConcealed ? (['explain'] as const) : []),
-      isExperiment ? { command: 'experiment', words: chosen.outcome === 'pass' ? words.runAgain : words.run } : 'hint',
+      ...(toRun.length > 0 ? [{ command: 'experiment', words: run } as const] : (['hint', 'checkNow'] as const)),
       { command: 'section', words: words.nextCheck },
       { command: 'back', words: words.lesson }
     ]
@@ -46,13 +49,14 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   if (state.search !== undefined) return [{ command: 'back', words: words.beforeSearch }, 'search', 'move']
   const inHand = groups.findIndex(({ isInHand }) => isInHand)
   const [done, following] = [groups[inHand], groups[inHand + 1]]
-  const isDone = done !== undefined && stateOf(done) === 'passed'
+  // The checks of some tasks pass before their work begins, so the way onward shows only at the end of the page.
+  const isDone = done !== undefined && stateOf(done) === 'passed' && model.scroll >= model.limit
   const turn = { command: 'section', words: isDone && following ? words.done(following.title) : words.page } as const
   const questions: Foot = model.hasOpenQuestions ? [{ command: 'questions', words: words.questions }] : []
   if (isOfQuestions(model.lab)) return [...questions, turn, 'search' as const, 'move' as const].slice(0, maxKeys)
   if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, maxKeys)
   const whyRed: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
-  const isUnderWay = done !== undefined && stateOf(done) === 'under-way' && owedNow(done) === undefined
+  const isUnderWay = done !== undefined && stateOf(done) === 'under-way'
   const why: Foot = whyRed.length === 0 && isUnderWay ? [{ command: 'open', words: words.whatIsLeft }] : whyRed
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =

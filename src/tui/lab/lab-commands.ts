@@ -10,7 +10,7 @@ import type { Confirmation } from '../frame/useConfirmation.ts'
 import { openingAt } from '../quiz/quiz.ts'
 import { firstOpenCheck } from './checklist.ts'
 import { isComplete } from './end-page.ts'
-import { firstExperiment } from './experiment.ts'
+import { firstExperiment, listToRun } from './experiment.ts'
 import { redCheck } from './foot.ts'
 import { askForHint } from './help-commands.ts'
 import type { LabAction, LabToOpen } from './lab-state.ts'
@@ -85,6 +85,7 @@ export const labCommands = (
         }, ui.sayProblem)
     },
     experiment: () => nextOfExperiment(model, ui, dispatch),
+    checkNow: ui.recheck.outdate,
     summary: () => dispatch({ type: 'show', page: 'end' }),
     dismiss: () => {
       const { inUi } = ui.language.messages.remarks
@@ -103,8 +104,9 @@ export const labCommands = (
       if (isOfQuestions(lab)) openQuestions()
       else if (state.page === 'check') dispatch({ type: 'close-page' })
       else if (entries.length > 0) {
-        const red = state.panes.focus === 'tasks' ? undefined : redCheck(model)
-        if (red !== undefined) dispatch({ type: 'choose-check', by: red - state.check, count: entries.length })
+        const open = entries.findIndex(({ result }) => result && result.id === model.challenge?.firstOpen?.id)
+        const check = state.panes.focus === 'tasks' ? -1 : (redCheck(model) ?? open)
+        if (check !== -1) dispatch({ type: 'go-to-check', check })
         dispatch({ type: 'show', page: 'check' })
       }
     },
@@ -127,23 +129,25 @@ const paneCommands = (dispatch: Dispatch): CommandHandlers => ({
   unhide: () => dispatch({ type: 'unhide' })
 })
 
-/** Shows an experiment, runs the one that shows, or stops the one that runs. */
-const nextOfExperiment = ({ lab, state, entries, task, experiments }: LabModel, ui: Ui, dispatch: Dispatch): void => {
+/** Shows an experiment, runs the experiment that shows and the remaining ones, or stops the experiment that runs. */
+const nextOfExperiment = (model: LabModel, ui: Ui, dispatch: Dispatch): void => {
+  const { lab, state, entries, task, experiments } = model
   const show = (experiment: BehaviourCheck | undefined): void => {
     const index = entries.findIndex(({ definition }) => definition === experiment)
-    if (index === -1) {
-      ui.say(ui.language.messages.tui.experiment.none)
-      return
+    if (index === -1) ui.say(ui.language.messages.tui.experiment.none)
+    else {
+      dispatch({ type: 'go-to-check', check: index })
+      dispatch({ type: 'show', page: 'check' })
     }
-    dispatch({ type: 'choose-check', by: index - state.check, count: entries.length })
-    dispatch({ type: 'show', page: 'check' })
   }
   const hasPassed = (id: string): boolean =>
     entries.some(({ definition, outcome }) => definition.id === id && outcome === 'pass')
   const chosen = entries[state.check]?.definition
   const experiment = chosen !== undefined && isBehaviour(chosen) ? chosen : undefined
+  const follow = (next: BehaviourCheck): void =>
+    dispatch({ type: 'go-to-check', check: entries.findIndex(({ definition }) => definition === next) })
   if (experiments.running !== undefined) experiments.stop()
-  else if (experiment !== undefined && state.page === 'check') experiments.run(experiment)
+  else if (experiment !== undefined && state.page === 'check') experiments.run(listToRun(model, experiment), follow)
   else if (experiment !== undefined && (state.panes.focus === 'tasks' || !hasPassed(experiment.id))) show(experiment)
   else show(firstExperiment(lab, task?.id, hasPassed))
 }

@@ -25,6 +25,7 @@ export const labNotice = (data: LabData, step: ProgressStep | undefined, ui: Tex
   if (checks.problem !== undefined) return { text: formatError(checks.problem, messages), tone: 'warning' }
   if (lesson.kind === 'loading') return { text: messages.tui.loading, tone: 'quiet' }
   if (isOfQuestions(lab)) return questionsNotice(data, ui)
+  if (data.age !== undefined) return { text: words.outdated(data.age), tone: 'quiet' }
   if (data.live.isOverloaded) return { text: messages.lab.overloadedInUi, tone: 'warning' }
   if (checks.packages !== undefined && !checks.isKeeping) {
     const { done } = checks.packages

@@ -31,8 +31,6 @@ export interface LabState {
   readonly quiz: QuizState | undefined
   /** After a search: what was found, and the place that the learner had left. */
   readonly search: (Found & { readonly from: Pick<LabState, 'section' | 'lessonScroll' | 'check'> }) | undefined
-  /** The tasks that the learner has reached. Undefined until the lesson is first opened. */
-  readonly reached: readonly string[] | undefined
 }
 
 interface Found {
@@ -55,10 +53,10 @@ export type LabAction =
     } & Found)
   /** Back to the place before the search. */
   | { readonly type: 'leave-found' }
-  | { readonly type: 'reach'; readonly tasks: readonly string[] }
   /** `limit` is the last row that can be the first one to show. */
   | { readonly type: 'scroll'; readonly by: number; readonly limit: number }
   | { readonly type: 'choose-check'; readonly by: number; readonly count: number }
+  | { readonly type: 'go-to-check'; readonly check: number }
   /** Brings the block into view: its first and last row, and the rows of the pane. */
   | {
       readonly type: 'choose-code'
@@ -115,8 +113,7 @@ export const newLabState = ({ id, hidden }: LabToOpen): LabState => ({
   code: undefined,
   typedOn: {},
   quiz: undefined,
-  search: undefined,
-  reached: undefined
+  search: undefined
 })
 
 /** The nearest index of a list of so many items. */
@@ -143,14 +140,14 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
     }
     case 'leave-found':
       return { ...lab, ...lab.search?.from, search: undefined }
-    case 'reach':
-      return { ...lab, reached: [...new Set([...(lab.reached ?? []), ...action.tasks])] }
     case 'scroll': {
       const key = lab.page === 'lesson' ? 'lessonScroll' : 'scroll'
       return { ...lab, [key]: indexWithin(Math.min(lab[key], action.limit) + action.by, action.limit + 1) }
     }
     case 'choose-check':
       return { ...lab, check: indexWithin(lab.check + action.by, action.count), scroll: 0 }
+    case 'go-to-check':
+      return { ...lab, check: action.check, scroll: 0 }
     case 'choose-code':
       return {
         ...withPanes({ focus: 'lesson' }),

@@ -35,7 +35,7 @@ const lessonPosition = ({ rows, scroll, limit, height }: LabModel, { tui }: Mess
 const TasksPane = ({ area, model: { groups, state, challenge, checks } }: PaneProps): ReactElement => {
   const { paint, language } = useUi()
   if (challenge?.isMistakeHidden)
-    return <Rows size={area} rows={hiddenMistakeRows(checks.result, language, { ...area, paint })} />
+    return <Rows size={area} rows={hiddenMistakeRows(checks, language, { ...area, paint })} />
   const list = paint.spoken
     ? spokenChecks(groups, state.check, area.columns, language.messages)
     : listRows(groups, state.check, {

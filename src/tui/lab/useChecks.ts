@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { concealCheck } from '../../check/conceal.ts'
 import type { LabResult, Remark } from '../../check/outcome.ts'
 import type { ProgressEvent } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { useUi } from '../frame/ui.ts'
-import { watchLab } from './watch.ts'
+import { type RunFacts, watchLab } from './watch.ts'
 
 /** The results of a lab's checks. The last ones stay when the machines cannot be reached any more. */
 export interface CheckState {
@@ -13,8 +14,10 @@ export interface CheckState {
   /** How far the packages of the lab are, before the first result. */
   readonly packages?: ProgressEvent
   readonly result: LabResult | undefined
-  /** Checks that pass in the result, but have failed since, while the machine was overloaded. */
-  readonly doubtful?: readonly string[]
+  /** Checks that have passed before, and that fail in the result while the machine is overloaded. */
+  readonly doubtful?: readonly string[] | undefined
+  /** Only for an outdated result, which has no causes: when its run began, in milliseconds since 1970. */
+  readonly outdatedRunAt?: number | undefined
   /** From the last time that the lab passed. */
   readonly remarks?: readonly Remark[] | undefined
   readonly problem: unknown
@@ -29,18 +32,34 @@ const withoutDurations = (result: LabResult | undefined): unknown => ({
 })
 
 /** The state after a run. Equal results stay the same object, so that nothing is drawn again. */
-const afterRun = (before: CheckState, result: LabResult): CheckState => {
+const afterRun = (before: CheckState, result: LabResult, { began, isOutdated, doubtful }: RunFacts): CheckState => {
   const isSame = isDeepStrictEqual(withoutDurations(before.result), withoutDurations(result))
-  return isSame && !before.isKeeping && before.problem === undefined && before.doubtful === undefined
-    ? before
-    : { isKeeping: false, result: isSame ? before.result : result, remarks: before.remarks, problem: undefined }
+  const after: CheckState = {
+    isKeeping: false,
+    result: isSame ? before.result : result,
+    doubtful: doubtful.length > 0 ? doubtful : undefined,
+    outdatedRunAt: isOutdated ? began : undefined,
+    remarks: before.remarks,
+    problem: undefined
+  }
+  return isDeepStrictEqual(before, after) ? before : after
 }
+
+const withoutCauses = (state: CheckState): CheckState =>
+  state.result === undefined || state.outdatedRunAt === undefined
+    ? state
+    : { ...state, result: { ...state.result, checks: state.result.checks.map(concealCheck) } }
 
 /** Runs the checks of a lab again and again while they are wanted. */
 export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
   const { machines, language, pause, recheck, keyboard, refreshProgress } = useUi()
   const { locale } = language
   const [state, setState] = useState(nothing)
+  const lastRunAt = useRef<number>(undefined)
+  useEffect(
+    () => recheck.subscribe(() => setState((before) => ({ ...before, outdatedRunAt: lastRunAt.current }))),
+    [recheck]
+  )
   // A run that was stopped still has to end before the next one begins.
   const last = useRef(Promise.resolve())
   useEffect(() => {
@@ -57,13 +76,15 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
         signal: stop.signal,
         onPackages: (packages) => setState({ ...nothing, packages }),
         onKeeping: (isKeeping) => setState((before) => ({ ...before, isKeeping, problem: undefined })),
-        onResult: (result) => setState((before) => afterRun(before, result)),
+        onResult: (result, facts) => {
+          lastRunAt.current = facts.began
+          setState((before) => afterRun(before, result, facts))
+        },
         onRemarks: (remarks) =>
           setState((before) => (isDeepStrictEqual(before.remarks ?? [], remarks) ? before : { ...before, remarks })),
-        onDoubt: (doubtful) => setState((before) => ({ ...before, doubtful })),
         onNoted: refreshProgress,
         onProblem: (problem) => {
-          setState(({ result }) => ({ isKeeping: false, result, problem }))
+          setState(({ result }) => ({ isKeeping: false, result, outdatedRunAt: lastRunAt.current, problem }))
           // Another command may have opened another workspace.
           refreshProgress()
         }
@@ -71,5 +92,5 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
     last.current = last.current.then(watching)
     return () => stop.abort()
   }, [machines, lab, locale, pause, recheck, keyboard, refreshProgress, isWanted])
-  return state
+  return useMemo(() => withoutCauses(state), [state])
 }

@@ -14,7 +14,8 @@ export interface Experiments {
   readonly results: readonly CheckResult[]
   /** Drops the results of experiments whose needs are no longer met, by the latest results of the checks. */
   readonly dropOutdated: (latest: LabResult) => void
-  readonly run: (check: BehaviourCheck) => void
+  /** Runs experiments in turn, until an experiment does not pass. */
+  readonly run: (checks: readonly BehaviourCheck[], onBegin: (check: BehaviourCheck) => void) => void
   /** Stops the running one, which restores the cluster first. */
   readonly stop: () => void
 }
@@ -34,34 +35,47 @@ export const useExperiments = (lab: CourseLab): Experiments => {
     [lab]
   )
 
-  const perform = async (check: BehaviourCheck, { signal }: AbortController): Promise<void> => {
-    const machines = await ui.machines.get()
+  const perform = async (
+    checks: readonly BehaviourCheck[],
+    onBegin: (check: BehaviourCheck) => void,
+    { signal }: AbortController
+  ): Promise<void> => {
     const onEvent = (event: ExperimentEvent): void => setRunning((before) => before && afterEvent(before, event))
-    const passed = results.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id.slice(lab.id.length + 1)] : []))
-    const report = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
-    const result = report.labs.find(({ id }) => id === lab.id)
-    if (result !== undefined) setResults((before) => experimentsAfter(lab, before, result))
-    await machines.note(report)
-    ui.refreshProgress()
+    let known = results
+    for (const [index, check] of checks.entries()) {
+      const passed = known.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id.slice(lab.id.length + 1)] : []))
+      // An earlier experiment of the list may have needed this experiment.
+      if (index > 0 && passed.includes(check.id)) continue
+      began.current = Date.now()
+      setRunning({ check, now: check, begun: 0, sentences: {}, elapsed: 0, isStopping: false })
+      onBegin(check)
+      const machines = await ui.machines.get()
+      const report = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
+      const result = report.labs.find(({ id }) => id === lab.id)
+      if (result !== undefined) known = experimentsAfter(lab, known, result)
+      setResults(known)
+      await machines.note(report)
+      ui.refreshProgress()
+      const { outcome } = known.find(({ id }) => id === `${lab.id}.${check.id}`) ?? {}
+      if (signal.aborted || outcome !== 'pass') return
+    }
   }
   return {
     running: running && { ...running, elapsed: now - began.current },
     results,
     dropOutdated,
-    run: (check) => {
+    run: (checks, onBegin) => {
       if (stop.current !== undefined) return
       const own = new AbortController()
       stop.current = own
-      began.current = Date.now()
-      setRunning({ check, now: check, begun: 0, sentences: {}, elapsed: 0, isStopping: false })
-      perform(check, own)
+      perform(checks, onBegin, own)
         .catch((error: unknown) => {
           if (!(error instanceof Interrupted)) ui.sayProblem(error)
         })
         .finally(() => {
           stop.current = undefined
           setRunning(undefined)
-          ui.recheck.fire()
+          ui.recheck.outdate()
         })
     },
     stop: () => {

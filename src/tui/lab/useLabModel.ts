@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { NodeName } from '../../common/topology.ts'
-import type { CourseLab, Lesson } from '../../course/course.ts'
+import { type CourseLab, isBehaviour, type Lesson } from '../../course/course.ts'
 import { placeRuns } from '../../course/lesson/failures.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
@@ -16,7 +16,7 @@ import { resultRows } from './challenge/challenge-rows.ts'
 import type { ChallengeView } from './challenge/useChallenge.ts'
 import { type Entry, entriesOf, type Group, groupChecks, knownFrom } from './checklist.ts'
 import { checkRows, hintRows, markdownPage } from './details.ts'
-import { endRows, isComplete } from './end-page.ts'
+import { endRows } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
 import { type BlockState, listBlockStates, renderWithCode, withChosenCode } from './lesson-code.ts'
 import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
@@ -33,6 +33,8 @@ export interface LabData {
   readonly state: LabState
   readonly lesson: LoadedLesson
   readonly checks: CheckState
+  /** Of outdated results, in seconds. */
+  readonly age?: number | undefined
   readonly remarks: Remarks
   readonly experiments: Experiments
   readonly live: LiveSnapshot
@@ -117,25 +119,9 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
         : groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
             ...(progress && knownFrom(lab, progress)),
             task: inHand,
-            reached: lab.challenge
-              ? lab.tasks.map(({ id }) => id)
-              : isComplete(lab, progress)
-                ? undefined
-                : [...(state.reached ?? []), ...(progress?.solved ?? [])],
             doubtful: checks.doubtful
           }),
-    [
-      lab,
-      state.reached,
-      checks.doubtful,
-      checks.result,
-      experiments.results,
-      locale,
-      values,
-      progress,
-      inHand,
-      isMistakeHidden
-    ]
+    [lab, checks.doubtful, checks.result, experiments.results, locale, values, progress, inHand, isMistakeHidden]
   )
   const hintsGiven = progress?.hints[task?.id ?? ''] ?? 0
 
@@ -154,13 +140,15 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   )
   const review = challenge?.review ?? ''
   const concealedNote = challenge?.isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
+  const outdatedNote = data.age === undefined ? undefined : messages.tui.lab.outdated(data.age)
   const rows = useMemo((): readonly string[] => {
     const entries = entriesOf(groups)
     const entry = entries[state.check]
     if (state.page === 'check' && entry !== undefined) {
       const titleOf = (id: string): string =>
         entries.find(({ definition }) => `${lab.id}.${definition.id}` === id)?.title ?? id
-      return checkRows(entry, titleOf, values, language, page, experiments.running, concealedNote)
+      const note = isBehaviour(entry.definition) ? concealedNote : (outdatedNote ?? concealedNote)
+      return checkRows(entry, titleOf, values, language, page, experiments.running, note)
     }
     if (state.page === 'end' && run) return resultRows(lab, run, { review, remarks: remarks.shown }, language, page)
     if (state.page === 'end')
@@ -191,6 +179,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     run,
     review,
     concealedNote,
+    outdatedNote,
     offersChallenge
   ])
   const limit = Math.max(0, rows.length - height)

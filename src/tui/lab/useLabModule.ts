@@ -50,7 +50,7 @@ export const useLabModule = (
               switchesOn
             ),
           capabilities,
-          onCommandEnd: () => recheck.fire(),
+          onCommandEnd: () => recheck.outdate(),
           onSeen: (...seen) => machines.getSnapshot()?.shellRecord.note(...seen)
         })
       },

@@ -7,6 +7,16 @@ import { watchChecks } from '../../lab/actions/watch.ts'
 import type { MachineAccess } from '../frame/machines.ts'
 import type { Trigger } from '../frame/trigger.ts'
 
+/** What is known of a run of the checks, besides its result. */
+export interface RunFacts {
+  /** In milliseconds since 1970. */
+  readonly began: number
+  /** A command has ended since the run began, so the result may be false by now. */
+  readonly isOutdated: boolean
+  /** The checks that no longer pass, while the machine is overloaded. */
+  readonly doubtful: readonly string[]
+}
+
 export interface Watch {
   readonly machines: MachineAccess
   readonly lab: CourseLab
@@ -22,11 +32,9 @@ export interface Watch {
   readonly onKeeping: (isKeeping: boolean) => void
   /** Called while the packages of the lab are fetched. */
   readonly onPackages?: Report
-  readonly onResult: (result: LabResult) => void
+  readonly onResult: (result: LabResult, facts: RunFacts) => void
   /** Called some time after a result that passes, if the learner may have changed something. */
   readonly onRemarks?: (remarks: readonly Remark[]) => void
-  /** Called instead, with the checks that no longer pass, while the machine is overloaded. */
-  readonly onDoubt?: (checks: readonly string[]) => void
   /** Called when results were recorded in the journal. Only changes are. */
   readonly onNoted: () => void
   /** Called when the lab cannot be reached or a run failed. The next run tries again. */
@@ -57,18 +65,19 @@ export const watchLab = (watch: Watch): Promise<void> => {
     if (!isBegun && !signal.aborted) await reached.begin(lab, watch.onKeeping, watch.onPackages)
     isBegun = true
     signal.throwIfAborted()
+    const [began, count] = [Date.now(), recheck.getCount()]
     const report = await reached.check(lab, locale, signal)
     const result = report.labs.find(({ id }) => id === lab.id)
     if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
     isOverloaded = reached.live.getSnapshot().isOverloaded === true
-    return { reached, report, result }
+    return { reached, report, result, began, count }
   }
   return watchChecks<Awaited<ReturnType<typeof run>>>({
     signal,
     run,
     isOverloaded: () => isOverloaded,
-    onResult: ({ result }) => watch.onResult(result),
-    onDoubt: watch.onDoubt,
+    onResult: ({ result, began, count }, doubtful) =>
+      watch.onResult(result, { began, isOutdated: count !== recheck.getCount(), doubtful }),
     note: async ({ reached, report }) => {
       const isNoted = await reached.note(report)
       changedAt = performance.now()

@@ -174,6 +174,23 @@ describe('what changed between two looks', () => {
     expect(changes({ controller1: answering(minority, 9) })).toEqual([])
   })
 
+  it('is no fencing where the BMC has shut a controller down in order, and has started it again', () => {
+    const action = {
+      at: '2026-11-22T10:00:00.000Z',
+      controller: 'controller3',
+      by: 'controller1',
+      durationMs: 9
+    } as const
+    const fencing = (['GracefulShutdown', 'On', 'On'] as const).map((type) => ({
+      ...action,
+      action: type,
+      outcome: 'done' as const
+    }))
+    const eventsOf = (count: number) =>
+      eventsBetween(solved, { ...snapshotOf({}, 2000), fencing: fencing.slice(0, count) })
+    expect([eventsOf(2).length, eventsOf(3).length]).toEqual([0, 1])
+  })
+
   it('is what the virtual BMC did since, with its own time', () => {
     const action = { at: '2026-11-22T10:00:00.000Z', controller: 'controller3', durationMs: 900 } as const
     const off = { ...action, action: 'ForceOff', by: 'controller1', outcome: 'done' } as const

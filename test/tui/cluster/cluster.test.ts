@@ -95,6 +95,15 @@ describe('the live cluster as rows', () => {
     expect(row(rows, '虚拟 IP')).toMatch(/✔ 在此/)
   })
 
+  it('shows a service that has just been installed as such, and as stopped only later', () => {
+    const nodes = { controller2: answering('controller2', {}, { without: ['memcached'] }) }
+    const change = { kind: 'services', state: 'installed', services: ['memcached'] } as const
+    const rowAfter = (ago: number) =>
+      row(drawn(snapshotOf(nodes, [{ at: at - ago, nodes: ['controller2'], change }])), 'Memcached')
+    expect(rowAfter(5000)).toMatch(/runs +installed/)
+    expect(rowAfter(600_000)).toContain('✖ stopped')
+  })
+
   it('shows before anybody has answered', () => {
     const rows = drawn({ ...noSnapshot, nodes: noNodes })
     expect(row(rows, 'Machine')).toMatch(/asking\s+asking\s+asking/)

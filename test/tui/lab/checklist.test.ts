@@ -6,7 +6,7 @@ import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { entriesOf, groupChecks, isReachedNow, listRows } from '../../../src/tui/lab/checklist.ts'
+import { entriesOf, groupChecks, listRows } from '../../../src/tui/lab/checklist.ts'
 import { checkRows } from '../../../src/tui/lab/details.ts'
 
 const paint = paintFor(false, true)
@@ -121,29 +121,19 @@ describe('the list of checks', () => {
     expect(rows.slice(0, 2)).toEqual([expect.stringMatching(/^\?▸Look/), expect.stringMatching(/^- \? /)])
   })
 
-  it('keeps a task without points open until its questions are answered', () => {
-    const checks = first.checks.map((check) => ({ ...check, points: 0 }))
-    const quiz = first.quiz.map((question) => ({ ...question, task: 'look' }))
-    const headingWith = (answered: readonly string[]) =>
-      listRows(groupChecks({ ...first, checks, quiz }, result.checks, 'en', {}, { answered }), 0, place).rows[0]
-    expect(headingWith([])).toMatch(/^◐ Look around +not answered$/)
-    expect(headingWith(quiz.map(({ id }) => id))).toMatch(/^✔/)
-  })
-
-  it('does not count a task as reached by a look ahead', () => {
-    const [open] = groupChecks(first, failed, 'en', {})
-    const [done] = groupChecks(first, result.checks, 'en', {})
-    if (open === undefined || done === undefined) throw new Error('fixture')
-    const inHand = { ...open, isInHand: true }
-    expect(isReachedNow([open, inHand], { isAtEnd: true, typed: 'nothing' })).toBe(false)
-    expect(isReachedNow([done, inHand], { isAtEnd: true, typed: 'nothing' })).toBe(true)
-  })
-
-  it('counts a task that passes early as reached only after all its blocks, or at the end of its page', () => {
-    const groups = groupChecks(first, result.checks, 'en', {}, { task: 'look' })
-    expect(isReachedNow(groups, { isAtEnd: false, typed: 'some' })).toBe(false)
-    expect(isReachedNow(groups, { isAtEnd: false, typed: 'all' })).toBe(true)
-    expect(isReachedNow(groups, { isAtEnd: true, typed: 'some' })).toBe(true)
+  it("names the learner's refused command below a red check, and not what the check has found", () => {
+    const refused = {
+      source: 'refused-command',
+      task: 'look',
+      nodes: ['controller1'],
+      place: 'apt install memcache',
+      lines: [],
+      facts: []
+    } as const
+    const results = failed.map((check) => ({ ...check, findings: [refused] }))
+    expect(rowsWith(results, { task: 'look' }).join(' ').replace(/ +/g, ' ')).toContain(
+      'Your command failed on controller1: apt install memcache'
+    )
   })
 
   it('folds a finished task, and opens it for the cursor', () => {

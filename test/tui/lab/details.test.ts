@@ -122,6 +122,12 @@ describe('what is known of a check', () => {
     expect(rows.join('\n')).toContain('First, because it needs this: It comes back')
   })
 
+  it('lists equal steps for the three controllers once, with their number', () => {
+    const thrice = { ...experiment, experiment: [1, 2, 3].flatMap(() => experiment.experiment) }
+    const rows = checkRows(entryOf(thrice, 'It'), () => '', values, english, markdownPage(80, drawn, en, undefined))
+    expect(rows.filter((row) => row.includes('killed'))).toEqual(['· one of 3 is killed (3 times)'])
+  })
+
   it('says when an experiment passed that was not run since', () => {
     const page = markdownPage(80, drawn, en, undefined)
     const entry: Entry = { ...entryOf(experiment, 'It'), outcome: 'pass', passedAt: '2026-12-24T18:04:00' }

@@ -79,12 +79,21 @@ const watch = async (
 const count = (events: readonly string[], event: string): number => events.filter((one) => one === event).length
 
 describe('watching the checks of a lab', () => {
-  it('shows and journals no check that turns red while this machine is overloaded', async () => {
+  it('shows, but does not journal, a run in which a check turns red while this machine is overloaded', async () => {
     let runs = 0
     const check = async () => reportOf(++runs === 1 ? 'pass' : 'error', runs < 4 ? 'fail' : 'not-yet')
     const live = { ...noLive, getSnapshot: () => ({ ...noSnapshot, isOverloaded: runs < 4 }) }
     const events = await watch({ check, live }, (all) => count(all, 'noted') === 2)
-    expect(events.slice(2)).toEqual(['result pass,fail', 'note', 'noted', 'result error,not-yet', 'note', 'noted'])
+    expect(events.slice(2)).toEqual([
+      'result pass,fail',
+      'note',
+      'noted',
+      'result error,fail',
+      'result error,fail',
+      'result error,not-yet',
+      'note',
+      'noted'
+    ])
   })
 
   it('opens the lab once, then looks again and again', async () => {

@@ -31,14 +31,12 @@ export const challengeCommands = (
     view.reveal()
     const checks = lab.tasks.flatMap(({ id }) => lab.checks.filter((check) => check.task === id))
     const first = checks.findIndex(({ id }) => `${lab.id}.${id}` === view.firstOpen?.id)
-    if (first !== -1 && state.page !== 'check')
-      dispatch({ type: 'choose-check', by: first - state.check, count: checks.length })
+    if (first !== -1 && state.page !== 'check') dispatch({ type: 'go-to-check', check: first })
     dispatch({ type: 'show', page: first === -1 ? 'end' : 'check' })
   }
   return {
     explain: () => {
-      if (view.checks.result === undefined) say(ui.language.messages.tui.lab.looking)
-      else if (view.firstOpen === undefined && !view.hasRemarks) say(words.allPass)
+      if (view.firstOpen === undefined && !view.hasRemarks) say(words.allPass)
       else if (view.isConcealed) withHelp('causes', showCauses)
       else showCauses()
     },
@@ -48,7 +46,7 @@ export const challengeCommands = (
     },
     hint: () => {
       const show = (): void => dispatch({ type: 'show', page: 'hints' })
-      if (task === undefined) say(view.checks.result ? words.allPass : ui.language.messages.tui.lab.looking)
+      if (task === undefined) say(words.allPass)
       else if (hintsGiven > 0 && (state.page !== 'hints' || hintsGiven >= task.hints.length)) show()
       else askForHint(model, ui, confirmation, show)
     },
@@ -71,6 +69,7 @@ export const challengeFoot = (
   if (view.showsLesson)
     return [{ command: 'lesson', words: language.messages.challenge.inUi.sheet }, 'section', 'shell']
   const hasOnlyExperiments = view.checks.result?.outcome === 'pass' && entries.some(({ outcome }) => outcome !== 'pass')
-  const work: Foot = [...(hasOnlyExperiments ? ['experiment' as const] : []), 'shell', 'page']
-  return study.challenge ? [...work, 'explain', 'hint', 'lesson', end] : work
+  const experiment: Foot = hasOnlyExperiments ? ['experiment'] : []
+  // A narrow window has room only for the first keys, and the way out has to be among them.
+  return study.challenge ? [...experiment, end, 'shell', 'explain', 'hint', 'lesson'] : [...experiment, 'shell', 'page']
 }

@@ -1,4 +1,4 @@
-import type { LabResult, Remark } from '../../../check/outcome.ts'
+import type { Remark } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
 import { secondLookRows } from '../../../failure/remark-rows.ts'
 import type { Language } from '../../../i18n/messages.ts'
@@ -7,18 +7,19 @@ import type { ChallengeRun } from '../../../lab/store/challenges.ts'
 import { type MarkdownPage, renderMarkdown } from '../../../markdown/render.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import { outcomeIcons } from '../../frame/theme.ts'
+import type { CheckState } from '../useChecks.ts'
 
 type Page = Pick<MarkdownPage, 'columns' | 'paint'>
 
 /** In place of the list of checks, while a repair has a mistake. */
 export const hiddenMistakeRows = (
-  result: LabResult | undefined,
+  { result, doubtful }: CheckState,
   { messages }: Language,
   { columns, paint }: Page
 ): readonly string[] => {
   if (result === undefined) return []
   const { sign, tone } = outcomeIcons[result.outcome]
-  const text = result.outcome === 'error' ? messages.challenge.noAnswer : messages.challenge.somethingWrong
+  const text = result.outcome === 'error' || doubtful ? messages.challenge.noAnswer : messages.challenge.somethingWrong
   return wrapText(paint.spoken ? text : `${sign} ${text}`, columns).map((row) => paint(tone, row))
 }
 

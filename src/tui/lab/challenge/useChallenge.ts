@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { concealCheck, concealLab, hasHiddenMistake } from '../../../check/conceal.ts'
-import type { CheckResult } from '../../../check/outcome.ts'
+import type { CheckResult, LabResult } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
 import { describeMistakes, revealMistakes } from '../../../lab/challenge/text.ts'
 import { useUi } from '../../frame/ui.ts'
@@ -24,6 +24,16 @@ export interface ChallengeView {
   readonly showLesson: (isShown: boolean) => void
 }
 
+/** In a build, a check that has never passed is work that is still to do, and no mistake. */
+const withOpenWork = (result: LabResult, passedAt: Readonly<Record<string, string>> = {}): LabResult => ({
+  ...result,
+  checks: result.checks.map((check) =>
+    check.outcome === 'fail' && !(check.id.slice(result.id.length + 1) in passedAt)
+      ? { ...check, state: 'not-begun' }
+      : check
+  )
+})
+
 /** Undefined for a lab that is no challenge. */
 export const useChallenge = (
   lab: CourseLab,
@@ -39,14 +49,19 @@ export const useChallenge = (
     if (run?.passedAt === undefined) return
     revealMistakes(lab, run, values, language).then((all) => setReview(describeMistakes(all, language)), sayProblem)
   }, [lab, run, values, language, sayProblem])
+  const passedAt = study.progress.get(lab.id)?.passedAt
   return useMemo((): ChallengeView | undefined => {
     if (lab.challenge === undefined) return undefined
     const { result, remarks = [] } = checks
     const results = [...(result?.checks ?? []), ...experimentResults]
-    const outcomes = results.map(({ id, outcome }) => `${id} ${outcome}`).join()
+    // An overloaded machine must not take away the causes that the learner has paid for.
+    const outcomes = results
+      .map(({ id, outcome }) => `${id} ${checks.doubtful?.includes(id) ? 'pass' : outcome}`)
+      .join()
     const isConcealed = revealed !== outcomes
+    const concealed = result && withOpenWork(concealLab(lab, result), passedAt)
     return {
-      checks: isConcealed ? { ...checks, result: result && concealLab(lab, result), remarks: undefined } : checks,
+      checks: isConcealed ? { ...checks, result: concealed, remarks: undefined } : checks,
       experimentResults: isConcealed ? experimentResults.map(concealCheck) : experimentResults,
       isConcealed,
       isMistakeHidden: isConcealed && hasHiddenMistake(lab, result),
@@ -57,5 +72,5 @@ export const useChallenge = (
       reveal: () => setRevealed(outcomes),
       showLesson
     }
-  }, [lab, checks, experimentResults, revealed, showsLesson, review])
+  }, [lab, checks, experimentResults, revealed, showsLesson, review, passedAt])
 }
