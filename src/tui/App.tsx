@@ -322,6 +322,8 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
             notice={state.notice}
             State={loaded?.HomeState}
             ProductionPage={loaded?.ProductionPage}
+            RepeatScreen={loaded?.RepeatScreen}
+            onChallenge={switchTo}
             dispatch={dispatch}
           />
         )

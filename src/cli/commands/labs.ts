@@ -8,6 +8,7 @@ import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
 import { describeWorkspaces, listWholeCourse, summarizeWorkspaces } from '../../lab/study/overview.ts'
 import { stateOfExam } from '../../lab/study/schedule.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
+import { planToday } from '../../lab/study/today.ts'
 import { listLocks, showState } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import type { CommandHandler } from '../context.ts'
@@ -96,9 +97,17 @@ export const run: CommandHandler<[]> = async (context) => {
   const better = rows.flatMap(({ lab, at }) =>
     at?.better ? paint('accent', messages.rollback.betterIn({ lab: lab.id, ...at.better })) : []
   )
+  const { questions, challenge } = planToday(study, Date.now())
+  const { today: words } = messages
+  const command = `challenge ${challenge?.lab}${challenge?.kind === 'repair' ? ' --repair' : ''}`
+  const due = [
+    ...(questions.length > 0 ? [words.inUi(words.questions(questions.length))] : []),
+    ...(challenge ? [words.withCommand({ text: words.challenge(challenge), command })] : [])
+  ]
   context.print(
     [
       `${paint('strong', localization.text(course.file.title))} ${paint('quiet', `(${describeSource(course.folder, messages)})`)}`,
+      ...due.map((line) => paint('accent', line)),
       ...lines,
       ...(locks.length === 0 ? [] : [...locks, texts.aboutLocks].map((line) => paint('quiet', line))),
       ...(offersProductionPage(study) ? [paint('quiet', texts.production)] : []),

@@ -21,6 +21,7 @@ import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
 import { site, siteErrors } from './site.ts'
+import { today } from './today.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
@@ -51,6 +52,7 @@ export const en = {
   remarks,
   rollback,
   site,
+  today,
   tui,
   vm,
   web,

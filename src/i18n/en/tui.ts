@@ -399,6 +399,7 @@ export const tui = {
     skip: { brief: 'skip', long: 'skip the prediction, and show its outcome' },
     dismiss: { brief: 'hide a remark', long: 'hide a remark until its line changes' },
     summary: { brief: 'what you built', long: 'what is left, what you built, and what comes next' },
+    today: { brief: 'today', long: 'begin what is due today' },
     snapshots: { brief: 'snapshots', long: 'save, restore or delete snapshots' },
     saveSnapshot: { brief: 'save', long: 'save a snapshot of all three controllers' },
     restoreSnapshot: { brief: 'restore', long: 'restore all controllers to the chosen snapshot' },

@@ -22,6 +22,7 @@ import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
 import { site, siteErrors } from './site.ts'
+import { today } from './today.ts'
 import { tui } from './tui.ts'
 import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
@@ -52,6 +53,7 @@ export const zhCN = {
   remarks,
   rollback,
   site,
+  today,
   tui,
   vm,
   web,

@@ -377,6 +377,7 @@ export const tui = {
     skip: { brief: '跳过', long: '跳过预测，显示它的结果' },
     dismiss: { brief: '隐藏意见', long: '隐藏一条复查意见，直到那一行有变化' },
     summary: { brief: '成果', long: '还要做什么，建成了什么，接下来是什么' },
+    today: { brief: '今天', long: '开始今天该复习的内容' },
     snapshots: { brief: '快照', long: '三个控制节点的快照：保存、恢复、删除' },
     saveSnapshot: { brief: '保存', long: '在同一时刻保存三个控制节点' },
     restoreSnapshot: { brief: '恢复', long: '让三个控制节点回到选中的快照' },

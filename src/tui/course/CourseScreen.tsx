@@ -1,14 +1,17 @@
 import { Box } from 'ink'
-import type { ReactElement } from 'react'
+import { type ReactElement, useMemo, useState } from 'react'
 import { isInExamDesk } from '../../common/desk.ts'
+import type { Challenge } from '../../course/challenge/kinds.ts'
 import { describeSource } from '../../course/load/origin.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { summarizeWorkspaces } from '../../lab/study/overview.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
+import { type DueQuestion, planToday } from '../../lab/study/today.ts'
 import { listLocks } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Foot, Frame } from '../frame/Frame.tsx'
+import type { CommandHandlers } from '../frame/keys.ts'
 import { type Size, windowStart } from '../frame/layout.ts'
 import { noticeRows } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -16,7 +19,8 @@ import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { LabState } from '../lab/lab-state.ts'
 import { labRows, spokenLabs } from './course-rows.ts'
-import { goOnRow } from './go-on.ts'
+import { dueRows, goOnRow } from './go-on.ts'
+import type { RepeatScreenProps } from './RepeatScreen.tsx'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
@@ -31,6 +35,9 @@ export interface CourseScreenProps {
   readonly State: ((props: { readonly size: Size }) => ReactElement) | undefined
   /** The last page of the course, once it is loaded. */
   readonly ProductionPage: (() => ReactElement) | undefined
+  /** Asks today's questions, once it is loaded. */
+  readonly RepeatScreen: ((props: RepeatScreenProps) => ReactElement | undefined) | undefined
+  readonly onChallenge: (challenge: Challenge) => void
   readonly dispatch: (action: { readonly type: 'choose-lab'; readonly by: number; readonly count: number }) => void
 }
 
@@ -45,9 +52,11 @@ export const CourseScreen = ({
   notice,
   State,
   ProductionPage,
+  RepeatScreen,
+  onChallenge,
   dispatch
 }: CourseScreenProps): ReactElement => {
-  const { paint, language, size, openLab, overlay: opened, setOverlay } = useUi()
+  const { paint, language, size, openLab, overlay: opened, setOverlay, say } = useUi()
   const { locale, messages } = language
   const { labs, file } = study.course
   const lab = labs[chosen]
@@ -60,12 +69,23 @@ export const CourseScreen = ({
   const openChosen = (): void => {
     if (lab !== undefined && (aboutLock === undefined || study.workspace.challenge?.lab === lab.id)) openLab(lab)
   }
-  const overlay = useScreen('course', {
+  const today = useMemo(() => planToday(study, Date.now()), [study])
+  // The list of the due questions changes with each answer, so the questions that are asked are kept here.
+  const [repeated, setRepeated] = useState<readonly DueQuestion[]>()
+  const isRepeating = repeated !== undefined && RepeatScreen !== undefined
+  const commands: CommandHandlers = {
+    today: () => {
+      if (today.questions.length > 0) setRepeated(today.questions)
+      else if (today.challenge) onChallenge(today.challenge)
+      else say(messages.today.nothing)
+    },
     move: (by) => dispatch({ type: 'choose-lab', by, count: labs.length }),
     edge: (by) => dispatch({ type: 'choose-lab', by: by * labs.length, count: labs.length }),
     open: openChosen,
     ...(offersProductionPage(study) && { production: () => setOverlay('production') })
-  })
+  }
+  const overlay = useScreen('course', isRepeating ? undefined : commands)
+  if (isRepeating) return <RepeatScreen questions={repeated} notice={notice} onClose={() => setRepeated(undefined)} />
   if (opened === 'production' && ProductionPage) return <ProductionPage />
   if (overlay !== undefined) return overlay
 
@@ -86,7 +106,12 @@ export const CourseScreen = ({
   const head =
     lab === undefined
       ? []
-      : [goOnRow(lab, page, study, language, columns, paint), ...(place ? aboutWorkspaces : []), '']
+      : [
+          goOnRow(lab, page, study, language, columns, paint),
+          ...dueRows(today, language, columns, paint),
+          ...(place ? aboutWorkspaces : []),
+          ''
+        ]
   const summary = wrapText(lab?.summary[locale] ?? '', columns - 2).map((row) => paint('quiet', `  ${row}`))
   const list = paint.spoken
     ? spokenLabs(study, language, columns, chosen)

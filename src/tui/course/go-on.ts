@@ -1,7 +1,8 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import type { Today } from '../../lab/study/today.ts'
+import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 /** A page of a lesson. */
@@ -10,6 +11,33 @@ export interface PageOfLesson {
   readonly page: number
   readonly of: number
   readonly heading: string
+}
+
+/** A row with a verb, its object, and the key that does it. */
+const actionRow = (verb: string, text: string, key: string, columns: number, paint: Paint): string => {
+  const shownKey = key && ` ${key}`
+  const room = columns - widthOf(verb) - widthOf(shownKey) - 5
+  return ` ${paint('accent', '▌')} ${paint('accent', paint('strong', verb))}  ${paint('strong', fitExactly(text, room))}${paint('accent', shownKey)}`
+}
+
+/** What is due today. The key stands beside the row that it begins. */
+export const dueRows = (
+  { questions, challenge }: Today,
+  { messages }: Language,
+  columns: number,
+  paint: Paint
+): readonly string[] => {
+  const { today: words, tui } = messages
+  const texts = [
+    ...(questions.length > 0 ? [words.questions(questions.length)] : []),
+    ...(challenge ? [words.challenge(challenge)] : [])
+  ]
+  return texts.map((text, index) => {
+    const key = index === 0 ? 'w' : ''
+    return paint.spoken
+      ? fit(tui.spoken.list([`${words.title} ${text}`, key].filter(Boolean)), columns)
+      : actionRow(words.title, text, key, columns, paint)
+  })
 }
 
 /** The action of Enter on a lab: begin it, go on at a page, or look at it again. */
@@ -27,8 +55,5 @@ export const goOnRow = (
   const verb = at?.state === 'locked' ? words.locked : at?.opened === true ? words.goOn : words.begin
   const place = page === undefined || at?.opened !== true ? lab.title[locale] : words.page({ lab: title, ...page })
   if (paint.spoken) return fit(`${verb} ${place}`, columns)
-  const key = at?.state === 'locked' ? '' : ' Enter'
-  const shown = fit(place, columns - widthOf(verb) - widthOf(key) - 5)
-  const gap = ' '.repeat(Math.max(0, columns - widthOf(verb) - widthOf(shown) - widthOf(key) - 5))
-  return ` ${paint('accent', '▌')} ${paint('accent', paint('strong', verb))}  ${paint('strong', shown)}${gap}${paint('accent', key)}`
+  return actionRow(verb, place, at?.state === 'locked' ? '' : 'Enter', columns, paint)
 }

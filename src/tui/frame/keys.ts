@@ -41,6 +41,7 @@ export type UiCommand =
   | 'leaveShell'
   | 'shellPage'
   | 'summary'
+  | 'today'
   | 'dismiss'
   | 'snapshots'
   | 'saveSnapshot'
@@ -152,6 +153,7 @@ export const bindings: readonly Binding[] = [
   { command: 'page', keys: { pageUp: -1, pageDown: 1 }, shown: 'PgUp PgDn', scopes: ['quiz'] },
   { command: 'edge', keys: { home: -1, g: -1, end: 1, G: 1 }, shown: 'Home End', scopes: allScreens },
   { command: 'summary', keys: { w: 0 }, shown: 'w', scopes: ['lab'] },
+  { command: 'today', keys: { w: 0 }, shown: 'w', scopes: ['course'] },
   { command: 'dismiss', keys: { D: 0 }, shown: 'D', scopes: ['lab'] },
   { command: 'build', keys: { B: 0 }, shown: 'B', scopes: outsideQuiz },
   { command: 'repair', keys: { P: 0 }, shown: 'P', scopes: outsideQuiz },

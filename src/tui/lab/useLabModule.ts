@@ -9,6 +9,7 @@ export interface LoadedLab {
   readonly LabScreen: LabModule['LabScreen']
   readonly HomeState: LabModule['HomeState']
   readonly ProductionPage: LabModule['ProductionPage']
+  readonly RepeatScreen: LabModule['RepeatScreen']
   /** The shells on the controllers. They stay open when the lab is closed. */
   readonly shells: ShellDeck
 }
@@ -41,6 +42,7 @@ export const useLabModule = (
         LabScreen: module.LabScreen,
         HomeState: module.HomeState,
         ProductionPage: module.ProductionPage,
+        RepeatScreen: module.RepeatScreen,
         shells: new module.ShellDeck({
           open: async (node, size, switchesOn) =>
             (await machines.get()).openShell(

@@ -25,6 +25,8 @@ export interface QuizScreenProps {
   readonly quiz: QuizState
   readonly notice: readonly string[]
   readonly isVisible: boolean
+  /** By default, the key leads back to the lesson. */
+  readonly onBack?: () => void
   readonly dispatch: (
     action: { readonly type: 'quiz'; readonly action: QuizAction } | { readonly type: 'close-quiz' }
   ) => void
@@ -32,7 +34,7 @@ export interface QuizScreenProps {
 
 /** The questions of a lab or of one of its tasks, one at a time. */
 export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => {
-  const { lab, quiz, notice, isVisible, dispatch } = props
+  const { lab, quiz, notice, isVisible, onBack, dispatch } = props
   const { home, paint, language, size, study, say, sayProblem, refreshProgress } = useUi()
   const { locale, messages } = language
   // Enter gives no second answer while the first one is being recorded.
@@ -91,7 +93,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       return
     }
     dispatch({ type: 'close-quiz' })
-    if (quiz.isPrediction) return
+    if (quiz.isPrediction || quiz.repeat) return
     const right = lab.quiz.filter(({ id }) => understood.includes(id)).length
     const points = { points: progress?.pointsNow ?? 0, possible: lab.points }
     say(
@@ -120,7 +122,8 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     },
     move,
     page: (by) => scrollBy(by * Math.max(1, place.rows - 1)),
-    edge: (by) => scrollBy(by * (limit + 1))
+    edge: (by) => scrollBy(by * (limit + 1)),
+    ...(onBack && { back: onBack })
   }
   /** Types a number, where one is asked for. */
   const typeNumber = (key: string): boolean => {
@@ -152,7 +155,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       notice={notice}
       foot={[
         quiz.given === undefined ? 'answer' : { command: 'answer', words: messages.tui.foot.goOn },
-        ...(choices > 0 ? (['mark'] as const) : quiz.isPrediction ? [] : (['question'] as const)),
+        ...(choices > 0 ? (['mark'] as const) : quiz.isPrediction || quiz.repeat ? [] : (['question'] as const)),
         'back'
       ]}
     >

@@ -28,10 +28,9 @@ export const quizPage = (
   page: MarkdownPage
 ): QuizPage => {
   const { locale, messages } = language
+  const title = quiz.isPrediction ? messages.predictions.title : quiz.repeat && messages.today.place(quiz.repeat)
   const head = [
-    ...(quiz.isPrediction
-      ? quiet(messages.predictions.title, page)
-      : headRows(quiz, question, lab, study, language, page)),
+    ...(title ? quiet(title, page) : headRows(quiz, question, lab, study, language, page)),
     '',
     ...renderInline(fillIn(question.question[locale], study.values), page).map((row) => page.paint('strong', row)),
     ''
@@ -168,6 +167,6 @@ const verdictRows = (
     ...(given.counts ? [] : quiet(remarkOnPoints(question, true, messages), page)),
     ...(given.passesLab ? renderInline(messages.tui.quiz.passed, page).map((row) => page.paint('good', row)) : []),
     '',
-    ...quiet(next === undefined ? messages.tui.quiz.last : messages.tui.quiz.next, page)
+    ...quiet(next === undefined && !quiz.repeat ? messages.tui.quiz.last : messages.tui.quiz.next, page)
   ]
 }

@@ -10,6 +10,8 @@ export interface QuizState {
   readonly isPractice: boolean
   /** Only the present question is asked, and only once. */
   readonly isPrediction?: boolean
+  /** Only the present question is asked, at this place among today's questions from earlier labs. */
+  readonly repeat?: { readonly at: number; readonly of: number }
   /** The id of the present question. */
   readonly question: string
   /** The index of the choice at the cursor. */
@@ -37,7 +39,7 @@ const end = Number.MAX_SAFE_INTEGER
 /** Longer than any number. */
 const maxAnswerLength = 30
 
-type Opening = Pick<QuizState, 'task' | 'question' | 'isPractice' | 'isPrediction'>
+type Opening = Pick<QuizState, 'task' | 'question' | 'isPractice' | 'isPrediction' | 'repeat'>
 
 /** Whether a quiz that was left unfinished goes on. */
 export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
@@ -45,13 +47,14 @@ export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
 
 export const questionsIn = (
   all: readonly Question[],
-  { task, question, isPrediction }: Opening
-): readonly Question[] => (isPrediction ? all.filter(({ id }) => id === question) : questionsOf(all, task))
+  { task, question, isPrediction, repeat }: Opening
+): readonly Question[] => (isPrediction || repeat ? all.filter(({ id }) => id === question) : questionsOf(all, task))
 
-export const openedQuiz = ({ task, question, isPractice, isPrediction }: Opening): QuizState => ({
+export const openedQuiz = ({ task, question, isPractice, isPrediction, repeat }: Opening): QuizState => ({
   task,
   isPractice,
   ...(isPrediction && { isPrediction }),
+  ...(repeat && { repeat }),
   question,
   cursor: 0,
   marked: [],
