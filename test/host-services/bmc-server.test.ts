@@ -86,7 +86,7 @@ describe('the virtual BMC', () => {
 
   it('records the client of a reset', async () => {
     expect(
-      await ask('POST', `${system}/Actions/ComputerSystem.Reset`, { ...known, body: '{"ResetType":"On"}' })
+      await ask('POST', `${system}/Actions/ComputerSystem.Reset`, { ...known, body: '{"ResetType":"PowerCycle"}' })
     ).toMatchObject({
       status: 204,
       body: ''

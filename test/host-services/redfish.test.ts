@@ -87,6 +87,7 @@ describe('a client without credentials', () => {
 
 describe('a reset', () => {
   it.each(resetTypes)('%s is accepted', async (type) => {
+    if (type === 'On') switches.states.set('controller2', 'stopped')
     expect(await reset(JSON.stringify({ ResetType: type }))).toEqual({ status: 204 })
     expect(switches.noted).toMatchObject([{ action: type, by: 'controller1', controller: 'controller2' }])
   })
