@@ -30,7 +30,13 @@ describe("a learner's way on libvirt", () => {
     () => learner,
     () =>
       it('measures the power-off of the holder of the VIP, which the cluster fences through the BMC', async () => {
-        for (const lab of ['galera', 'pacemaker', 'haproxy']) await learner.run(['solve', lab])
+        for (const lab of ['galera', 'pacemaker']) await learner.run(['solve', lab])
+        await learner.run(['solve', 'haproxy', 'balance'])
+        // Each health check starts several programs. Nine checks in two seconds overload emulated processors.
+        await learner.onAll(
+          "sed -i 's/inter 2s fastinter 1s/inter 20s fastinter 10s/' /etc/haproxy/haproxy.cfg; systemctl try-reload-or-restart haproxy"
+        )
+        await learner.run(['solve', 'haproxy', 'follow'])
         report(await learner.run(['drill', 'measure', 'holder-off']))
         const [measurement] = await readRecordings(homeOf({ QUORATE_HOME: learner.home }))
         expect(measurement?.timeline.notices.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fenced', 'vip']))
