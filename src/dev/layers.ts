@@ -75,7 +75,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'tui/course': {
     job: 'has the list of labs',
-    imports: ['tui/lab/lab-state.ts', 'tui/frame', 'score', 'lab', 'course', 'terminal']
+    imports: ['tui/lab/lab-state.ts', 'tui/quiz/RepeatScreen.tsx', 'tui/frame', 'score', 'lab', 'course', 'terminal']
   },
   'tui/lab': {
     job: 'has the screen of a lab',

@@ -14,6 +14,17 @@ const scripts = {
   bytes: 'du --block-size=1 /var/lib/libvirt/images/q-* 2>/dev/null || true'
 }
 
+/**
+ * The client's load leaves emulated processors no time for Pacemaker's monitors. A fence device does one action at a time, so
+ * its monitor would also delay the fencing past its time limit.
+ */
+const makePacemakerPatient = `set -eo pipefail
+crm configure op_defaults timeout=900s
+cibadmin --query --scope resources |
+  sed -E 's/(timeout=|value=)"[0-9]+0s"/\\1"900s"/g; s/interval="[1-9][0-9]*s"/interval="3600s"/g' |
+  cibadmin --replace --scope resources --xml-pipe
+crm --wait configure property stonith-timeout=900s`
+
 describe("a learner's way on libvirt", () => {
   const folder = mkdtempSync('/var/tmp/quorate-libvirt-')
   const learner = new Learner({ provider: 'libvirt', prefix: '10.98', folder, enter: [], scripts })
@@ -37,6 +48,7 @@ describe("a learner's way on libvirt", () => {
           "sed -i 's/inter 2s fastinter 1s/inter 20s fastinter 10s/' /etc/haproxy/haproxy.cfg; systemctl try-reload-or-restart haproxy"
         )
         await learner.run(['solve', 'haproxy', 'follow'])
+        await learner.run(['exec', 'controller1', '--', 'bash', '-c', makePacemakerPatient])
         report(await learner.run(['drill', 'measure', 'holder-off']))
         const [measurement] = await readRecordings(homeOf({ QUORATE_HOME: learner.home }))
         expect(measurement?.timeline.notices.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fenced', 'vip']))

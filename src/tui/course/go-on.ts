@@ -1,7 +1,7 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Language } from '../../i18n/messages.ts'
+import type { Today } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/study.ts'
-import type { Today } from '../../lab/study/today.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 

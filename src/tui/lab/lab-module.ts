@@ -2,7 +2,7 @@
 
 export { shellEnvironment } from '../../terminal/shell-integration.ts'
 export { HomeState } from '../cluster/HomeState.tsx'
-export { RepeatScreen } from '../course/RepeatScreen.tsx'
+export { RepeatScreen } from '../quiz/RepeatScreen.tsx'
 export { ShellDeck } from '../shell/deck.ts'
 export { LabScreen } from './LabScreen.tsx'
 export { ProductionPage } from './ProductionPage.tsx'

@@ -3,9 +3,9 @@
 import type { Challenge } from '../../course/challenge/kinds.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { findChallengeRefusal } from '../challenge/refusal.ts'
 import { listChallengeRuns } from '../store/challenges.ts'
-import type { Study } from './build-study.ts'
+import type { Study } from '../study/build-study.ts'
+import { findChallengeRefusal } from './refusal.ts'
 
 /** From a lesson to its build, and from the build to its repair, in milliseconds. */
 const challengePause = 3 * 24 * 60 * 60_000

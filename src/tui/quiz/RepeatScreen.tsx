@@ -1,9 +1,9 @@
 import { type ReactElement, useState } from 'react'
-import type { DueQuestion } from '../../lab/study/today.ts'
+import type { DueQuestion } from '../../lab/challenge/today.ts'
 import { noticeRows } from '../frame/notice.ts'
 import { useUi } from '../frame/ui.ts'
-import { QuizScreen } from '../quiz/QuizScreen.tsx'
-import { openedQuiz, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
+import { QuizScreen } from './QuizScreen.tsx'
+import { openedQuiz, type QuizState, reduceQuiz } from './quiz.ts'
 
 export interface RepeatScreenProps {
   readonly questions: readonly DueQuestion[]
