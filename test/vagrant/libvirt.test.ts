@@ -42,12 +42,12 @@ describe("a learner's way on libvirt", () => {
     () =>
       it('measures the power-off of the holder of the VIP, which the cluster fences through the BMC', async () => {
         for (const lab of ['galera', 'pacemaker']) await learner.run(['solve', lab])
-        await learner.run(['solve', 'haproxy', 'balance'])
         // Each health check starts several programs. Nine checks in two seconds overload emulated processors.
-        await learner.onAll(
-          "sed -i 's/inter 2s fastinter 1s/inter 20s fastinter 10s/' /etc/haproxy/haproxy.cfg; systemctl try-reload-or-restart haproxy"
-        )
-        await learner.run(['solve', 'haproxy', 'follow'])
+        const checkLess = (script: string): string =>
+          script
+            .replace('inter 2s fastinter 1s', 'inter 20s fastinter 10s')
+            .replace('timeout check 3s', 'timeout check 20s')
+        await learner.build('haproxy', ['balance', 'follow'], checkLess)
         await learner.run(['exec', 'controller1', '--', 'bash', '-c', makePacemakerPatient])
         report(await learner.run(['drill', 'measure', 'holder-off']))
         const [measurement] = await readRecordings(homeOf({ QUORATE_HOME: learner.home }))

@@ -84,11 +84,12 @@ export class Learner {
     return this.run(['exec', 'all', '--', 'bash', '-c', script])
   }
 
-  /** Types what the reference solution of `memcached` has, with the values of the open workspace. */
-  async buildMemcached(): Promise<void> {
+  /** Types what the reference solution of a lab has, with the values of the open workspace. @param tasks by default, all */
+  async build(lab: string, tasks?: readonly string[], edit = (script: string): string => script): Promise<void> {
     const { course, values } = await openStudy(homeOf({ QUORATE_HOME: this.home }), 'labs')
-    for (const { file } of await solutionScripts(requireCourseLab(course, 'memcached')))
-      await this.onAll(withLongerLimits(fill(readFileSync(file, 'utf8'), values), 30))
+    for (const { task, file } of await solutionScripts(requireCourseLab(course, lab)))
+      if (tasks?.includes(task) ?? true)
+        await this.onAll(withLongerLimits(edit(fill(readFileSync(file, 'utf8'), values)), 30))
   }
 }
 
@@ -119,7 +120,7 @@ export const walkTheWay = (learnerNow: () => Learner, beforeDestroy = (): void =
 
   it('finds memcached undone, and done when the learner has built it', async () => {
     await learnerNow().run(['check', 'memcached'], 1)
-    await learnerNow().buildMemcached()
+    await learnerNow().build('memcached')
     await run('check', 'memcached')
   })
 
@@ -139,7 +140,7 @@ export const walkTheWay = (learnerNow: () => Learner, beforeDestroy = (): void =
     await learner.onAll('test -e /root/homework -a ! -e /root/challenge')
     await run('challenge', 'memcached')
     await learner.onAll('test -e /root/challenge')
-    await learner.buildMemcached()
+    await learner.build('memcached')
     expect(await run('check', '--experiments')).toContain('passed alone')
     await run('challenge', 'end')
   })
