@@ -13,6 +13,7 @@ points: 38
 
 tasks:
   - id: install
+    buildMinutes: 5
     title:
       en: Install chrony, and let it run in a container
       zh-CN: 安装 chrony，并让它在容器里运行起来
@@ -35,6 +36,7 @@ tasks:
           容器没有自己的时钟：它读的是实验主机的时钟，也只有实验主机可以设置它。chronyd 有一个选项，让它只测量和提供时间，而不去动时钟。选项只有写在单元会读取的地方才算数。
 
   - id: source
+    buildMinutes: 5
     title:
       en: Follow the lab host's time source
       zh-CN: 跟随实验主机的时间源
@@ -56,6 +58,7 @@ tasks:
         zh-CN: reach 为 0 表示最近八次询问一次都没有得到应答：地址不对、端口不对、被防火墙拦下，或者那里根本没有服务器在运行。如果文件对而时间源列表不对，那就是改完文件没有重启 chronyd。
 
   - id: serve
+    buildMinutes: 5
     title:
       en: Serve the management network
       zh-CN: 为管理网络提供时间
@@ -76,6 +79,7 @@ tasks:
         zh-CN: '`allow` 后面要写网段。不写就是允许所有地址；写错了，你的控制节点就得不到应答。'
 
   - id: peers
+    buildMinutes: 15
     title:
       en: Keep the clocks in agreement when the source is gone
       zh-CN: 时间源消失时彼此仍然一致

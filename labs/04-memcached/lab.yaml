@@ -14,6 +14,7 @@ points: 32
 
 tasks:
   - id: install
+    buildMinutes: 5
     title:
       en: Install memcached on every controller
       zh-CN: 在每个控制节点上安装 memcached
@@ -36,6 +37,7 @@ tasks:
           安装软件包时，apt 两件事都会做好。所以缺了哪一项，要么是后来被改掉了，要么是 apt 没有在这个节点上执行过。apt 要先用 `apt update` 读一次软件包索引，才知道有哪些软件包。
 
   - id: address
+    buildMinutes: 5
     title:
       en: Listen on the management address
       zh-CN: 监听管理地址
@@ -56,6 +58,7 @@ tasks:
           在 `/etc/memcached.conf` 里，`-l` 指定地址，每个控制节点都不同，所以这个文件不能简单复制。`-U` 是 UDP 端口，零表示不用。两者都只在启动时读取。
 
   - id: size
+    buildMinutes: 5
     title:
       en: Set the limits for memory and connections
       zh-CN: 设置内存与连接数上限
@@ -74,6 +77,7 @@ tasks:
         zh-CN: '`-m` 的单位是 MB（1048576 字节），`-c` 是连接数。如果文件对而进程不对，那就是改完文件没有重启 memcached。'
 
   - id: clients
+    buildMinutes: 10
     title:
       en: Give the services the list of all three servers
       zh-CN: 让服务知道全部三台服务器
@@ -94,6 +98,7 @@ tasks:
         zh-CN: 选项名在一个小节里是 `memcached_servers`，在另一个里是 `memcache_servers`；oslo.cache 会悄悄忽略写错的那种。值是一样的：三个“主机:端口”，用逗号分隔，所有节点上用同一个顺序。
 
   - id: lose-one
+    buildMinutes: 10
     title:
       en: Keep the clients fast when one server fails
       zh-CN: 失去三台中的一台，依然不慢

@@ -14,6 +14,7 @@ points: 41
 
 tasks:
   - id: install
+    buildMinutes: 5
     title:
       en: Install MariaDB and Galera
       zh-CN: 安装 MariaDB 与 Galera
@@ -41,6 +42,7 @@ tasks:
           找不到主组件的节点半分钟后会放弃。这时先看有没有其他节点在提供服务。如果有，就查明这个节点为什么连不上它；如果没有，就必须引导一个节点。服务器显示 `active` 却不应答，可能是进程被冻结了：看看进程处于什么状态。
 
   - id: configure
+    buildMinutes: 20
     title:
       en: Configure all three nodes
       zh-CN: 配置三个节点
@@ -93,6 +95,7 @@ tasks:
           uuid 不同的两个数据库无法合并。uuid 不同的那个节点必须放弃自己的数据，作为新节点加入。没有 `grastate.dat` 的节点会报告自己没有数据，于是得到一次全量同步。
 
   - id: accounts
+    buildMinutes: 10
     endsSitting: true
     title:
       en: Accounts, and why one node gets all writes
@@ -200,6 +203,7 @@ tasks:
           全部断电之后，先查出每个节点的数据位置，再引导。只引导 seqno 最大的那个节点，其余的正常启动。成员已经在集群里，却不是 `Synced` 或者不接受写入，多半是有人让它脱离了同步，或者把它设成了只读；看它的变量就知道是哪一种。
 
   - id: health-check
+    buildMinutes: 10
     title:
       en: Give each database a health check
       zh-CN: 为每个数据库配置健康检查

@@ -17,6 +17,7 @@ points: 40
 
 tasks:
   - id: install
+    buildMinutes: 5
     title:
       en: Install RabbitMQ on every controller
       zh-CN: 在每个控制节点上安装 RabbitMQ
@@ -42,6 +43,7 @@ tasks:
           哪一层是谁停的，就由谁来启动：单元归 systemd，里面的应用归 rabbitmqctl。一直停在 `activating` 的单元并没有失败：它的 broker 在等一个比自己停得更晚的节点，所以要看其他控制节点。另外，现在在运行，不等于开机会启动。
 
   - id: cookie
+    buildMinutes: 10
     title:
       en: Give all brokers the same Erlang cookie
       zh-CN: 让所有 broker 使用同一个 Erlang cookie
@@ -67,6 +69,7 @@ tasks:
           broker 只在启动时读取这个文件，而且是以用户 rabbitmq 的身份。所以副本的属主或权限不对，要到下次启动才会出错。请先停止 broker，再把文件的内容、属主和权限都改对，最后启动 broker。
 
   - id: address
+    buildMinutes: 5
     title:
       en: Name each node after its controller, and listen on the management address
       zh-CN: 节点以控制节点命名，并监听管理地址
@@ -91,6 +94,7 @@ tasks:
           名称在 `/etc/rabbitmq/rabbitmq-env.conf` 里设置，地址在 `/etc/rabbitmq/rabbitmq.conf` 里设置；两者在每个控制节点上都不同，都在启动时读取。25672 端口是给其他节点用的，保持原样即可。
 
   - id: cluster
+    buildMinutes: 10
     title:
       en: Make one cluster, in which a minority stops
       zh-CN: 组成一个集群，少数派会自己停下
@@ -116,6 +120,7 @@ tasks:
           节点加入之前要先停止应用，而且一次只加入一个；加入的节点会丢弃自己的数据。网络恢复后如果分区仍在，就重启其中一边的 broker，这一边单独做过的改动会丢失。消除起因之后，资源告警就会结束。
 
   - id: access
+    buildMinutes: 10
     endsSitting: true
     title:
       en: Give the services access to all three brokers
@@ -194,6 +199,7 @@ tasks:
           每个 broker 都能把消息路由到任何队列，所以客户端可以通过任何一个 broker 发布或消费。不可用的队列，等它的节点恢复就会恢复。只有一个成员的仲裁队列和经典队列一样，只在一个节点上。
 
   - id: survive
+    buildMinutes: 10
     title:
       en: Let messages survive the loss of a broker
       zh-CN: broker 宕机，消息不丢

@@ -16,6 +16,7 @@ points: 55
 
 tasks:
   - id: install
+    buildMinutes: 20
     title:
       en: Install the cluster stack
       zh-CN: 安装集群软件
@@ -94,6 +95,7 @@ tasks:
           链路有两端。如果其他节点在同一条链路上都缺同一个控制节点，就到那个节点上找原因：丢弃 corosync 数据包的过滤规则，或者没有了地址的网卡。如果两条链路上都没有它，问题就不在网线：要启动的是那里的 corosync。待机的节点是人设置的，也只能由人改回来。
 
   - id: fencing
+    buildMinutes: 15
     title:
       en: Fence controllers that fall silent
       zh-CN: 用隔离（fencing）关掉失联的节点
@@ -119,6 +121,7 @@ tasks:
           设备能登录 BMC 才会启动：地址、端口、用户和密码都要正确，隔离代理还要接受 BMC 的证书。已启动的设备仍可能关错机器，或者根本不关机。请比较三个设备的参数：它们应当只有控制节点的编号不同。
 
   - id: properties
+    buildMinutes: 10
     endsSitting: true
     title:
       en: Set the cluster's properties
@@ -168,6 +171,7 @@ tasks:
           少数派会停掉自己的资源，策略才是对的。前面的尝试可能留下了别的策略、过滤规则（在 controller3 上看 `nft list tables`），或者没有重新打开隔离。这个任务最后的清理步骤会恢复这两个属性。
 
   - id: first-resource
+    buildMinutes: 5
     title:
       en: Give the cluster its first resource
       zh-CN: 把第一个资源交给集群
@@ -194,6 +198,7 @@ tasks:
           资源代理会根据地址和掩码自己找到网卡，所以不要指定网卡：这个名称在另一个节点上可能不对。启动失败之后，要等失败记录过期，或者你用 `crm resource cleanup`（或 `pcs resource cleanup`）清除它，集群才会在该节点上再试。移动留下的规则会一直保留，直到你删除它。
 
   - id: reach
+    buildMinutes: 15
     title:
       en: Let the address follow the users
       zh-CN: 让地址跟着用户走
@@ -219,6 +224,7 @@ tasks:
           要满足三点：ping 资源在所有节点上运行（克隆），它 ping 的主机会应答，地址的位置规则写的正是 ping 资源写入的那个属性。此外，能连到那台主机的节点所得的分数，必须高于粘性给当前持有者的分数。
 
   - id: once
+    buildMinutes: 10
     title:
       en: A service that may exist only once
       zh-CN: 只能有一份的服务

@@ -17,6 +17,7 @@ points: 43
 
 tasks:
   - id: balance
+    buildMinutes: 20
     title:
       en: Put HAProxy in front of the three databases
       zh-CN: 在三个数据库前面放上 HAProxy
@@ -43,6 +44,7 @@ tasks:
           单点写入靠三件事：一台服务器不带 `backup`、两台带；三个控制节点上选的是同一台；并且用 HTTP 去健康检查所在的端口检查。另外，只有告诉内核允许，进程才能绑定本机没有的地址，现在要允许，开机之后也要。
 
   - id: follow
+    buildMinutes: 10
     title:
       en: Tie the VIP to HAProxy
       zh-CN: 让虚拟 IP 跟着 HAProxy 走
@@ -95,6 +97,7 @@ tasks:
           一个地址只能由一个程序来管。尝试时要用另外的地址；如果要换的是虚拟 IP 本身，就先从一个程序中去掉，再交给另一个。手工加上的地址则根本没有谁管，也就没有谁会把它收回。
 
   - id: statistics
+    buildMinutes: 5
     title:
       en: Look at HAProxy's own page
       zh-CN: 查看 HAProxy 自己的页面
@@ -115,6 +118,7 @@ tasks:
           单独写一个 `listen`，使用 http 模式，加上 `stats enable` 和 `stats auth`。每个控制节点的数字各不相同，所以页面应当放在节点自己的地址上，而不是虚拟 IP 上。
 
   - id: api
+    buildMinutes: 15
     title:
       en: Let all three controllers serve an API
       zh-CN: 让三个控制节点共同提供一个 API

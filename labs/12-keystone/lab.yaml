@@ -17,6 +17,7 @@ points: 47
 
 tasks:
   - id: one
+    buildMinutes: 20
     title:
       en: Begin with one Keystone
       zh-CN: 先从一个 Keystone 开始
@@ -37,6 +38,7 @@ tasks:
         zh-CN: 只在 controller1 上：安装，创建数据库及其用户，设置 `connection`，运行 `db_sync`、`fernet_setup`、`credential_setup` 和 `bootstrap`，启动服务，再创建项目 {{projectName}}。
 
   - id: three
+    buildMinutes: 20
     title:
       en: Grow to three controllers
       zh-CN: 扩展到三个控制节点
@@ -73,6 +75,7 @@ tasks:
         zh-CN: 用 `rsync -a --checksum --delete` 从 controller1 复制这两个目录，属主和权限都会保留。
 
   - id: vip
+    buildMinutes: 10
     title:
       en: Put Keystone behind the VIP
       zh-CN: 把 Keystone 放到虚拟 IP 后面
@@ -89,6 +92,7 @@ tasks:
         zh-CN: 在每个 HAProxy 里为 5000 端口加一段，配三台活动的服务器。然后把所有端点改成 `http://{{vip}}:5000/v3`。
 
   - id: health
+    buildMinutes: 10
     title:
       en: Notice a Keystone without its database
       zh-CN: 发现失去数据库的 Keystone
@@ -107,6 +111,7 @@ tasks:
         zh-CN: 让 HAProxy 登录一个不存在的域：`http-check send meth POST …`，再加 `http-check expect status 401`。
 
   - id: rotate
+    buildMinutes: 10
     title:
       en: Rotate the keys
       zh-CN: 轮换密钥
@@ -123,6 +128,7 @@ tasks:
         zh-CN: 在一个控制节点上，用 systemd 定时器运行 `keystone-manage fernet_rotate`，再用带 `--delete` 的 `rsync` 同步到另外两个。
 
   - id: placement
+    buildMinutes: 20
     title:
       en: Add Placement, which asks Keystone
       zh-CN: 部署依赖 Keystone 的 Placement
@@ -142,6 +148,7 @@ tasks:
         zh-CN: 只做一次：数据库、表、用户、角色和端点。三个节点都做：软件包、`[placement_database]`、`[keystone_authtoken]` 和 HAProxy 里的一段。
 
   - id: volume
+    buildMinutes: 20
     title:
       en: Run cinder-volume once, under one name
       zh-CN: 让 cinder-volume 只运行一份、只用一个名称

@@ -58,6 +58,8 @@ export interface CheckResult {
   readonly leftFailing?: readonly string[]
   /** Of an experiment: the promises that it has not tested, each with the name of the check that has to pass first. */
   readonly untested?: readonly { readonly promise: string; readonly until: string }[]
+  /** Of an experiment that failed: the remarks on its lab, and on the labs that its lab needs. */
+  readonly remarks?: readonly Remark[]
   /** The controllers on which it failed. */
   readonly failedOn?: readonly NodeName[]
   /** Of a check that is not yet done, but passes on other controllers: those on which its work is missing. */

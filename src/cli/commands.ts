@@ -137,12 +137,13 @@ export const commands: readonly CommandDefinition[] = [
     load: async () => (await import('./commands/check.ts')).run
   },
   {
-    syntax: 'challenge [lab]',
+    syntax: 'challenge [lab] [task]',
     help: 'challenge',
     options: [
       { flags: '--repair', help: 'repair' },
       { flags: '--again', help: 'again' },
-      { flags: '--give-up', help: 'giveUp' }
+      { flags: '--give-up', help: 'giveUp' },
+      { flags: '--review', help: 'review', conflicts: ['again', 'giveUp'] }
     ],
     load: async () => (await import('./commands/challenge.ts')).run,
     subcommands: [

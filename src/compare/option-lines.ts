@@ -74,13 +74,24 @@ const groupByFile = (node: NodeName, lines: readonly Line[], absent?: string): r
 const groupsDeciding = (id: ProbeId, facts: readonly string[]): readonly OptionGroup[] =>
   (probeOf(id).options ?? []).filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
 
-/** Whether a line of a difference, which begins with its headings, sets an option that decides one of some facts. */
-export const decidesFact = (line: string, facts: readonly string[], inBlock?: readonly string[]): boolean =>
+const listDecidingKeys = (facts: readonly string[], inBlock?: readonly string[]): readonly string[] =>
   probesOf(facts)
     .flatMap((id) => groupsDeciding(id, facts))
     .filter(({ block }) => inBlock?.some((other) => block?.test(other) ?? true) ?? true)
-    .flatMap(({ names }) => names)
-    .some((name) => ` ${normalize(line)}`.includes(` ${splitName(name).key}`))
+    .flatMap(({ names }) => names.map((name) => splitName(name).key))
+
+/** Whether a line of a difference, which begins with its headings, sets an option that decides one of some facts, or a longer form of it. */
+export const decidesFact = (line: string, facts: readonly string[], inBlock?: readonly string[]): boolean =>
+  listDecidingKeys(facts, inBlock).some((key) => ` ${normalize(line)}`.includes(` ${key}`))
+
+/** Whether a line sets exactly such an option. A check that reads `backend` says nothing about `backend_argument`. */
+export const isReadByCheck = (line: string, facts: readonly string[]): boolean =>
+  listDecidingKeys(facts).some((key) =>
+    ` ${normalize(line)}`
+      .split(` ${key}`)
+      .slice(1)
+      .some((rest) => !/^[a-z_]/i.test(rest))
+  )
 
 /** These facts, and those of their systems whose options a cause quotes, such as `-l`. */
 export const withFactsOfQuoted = (facts: readonly string[], cause: string): readonly string[] => [

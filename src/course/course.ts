@@ -14,6 +14,8 @@ export interface CourseLab extends LabFile {
   readonly hasSheet?: true
   /** Set while the learner has this lab as a challenge, also in an exam. */
   readonly challenge?: ChallengeKind
+  /** Set in a build of one task. The lab then has only the checks of that build. */
+  readonly builtTask?: string
 }
 
 /** The points that the author gave. A check without any may pass before work is done, whatever a course pays for it. */

@@ -82,6 +82,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     imports: [
       'tui/cluster',
       'tui/quiz',
+      'tui/work',
       'score',
       'tui/shell',
       'tui/frame',
@@ -206,7 +207,16 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/challenge': {
     job: 'begins a challenge, and says its result',
-    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/checking', 'lab/solving']
+    imports: [
+      ...ofWork,
+      'lab/machines',
+      'lab/workspace',
+      'lab/checking',
+      'lab/solving',
+      'lab/explaining',
+      'compare/review.ts',
+      'failure'
+    ]
   },
   'lab/workspace': {
     job: 'puts another workspace on the controllers',
@@ -284,7 +294,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   process: { job: 'starts programs', imports: [] },
   failure: {
     job: 'chooses what to say about a failed check, and lays it out',
-    imports: ['check/finding.ts', 'check/outcome.ts', 'compare', 'probe', 'terminal']
+    imports: ['check/finding.ts', 'check/outcome.ts', 'compare', 'course/challenge/kinds.ts', 'probe', 'terminal']
   },
   compare: {
     job: 'finds and ranks the evidence of a failed check, and reaches no machine',

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { listErrorOutput, listPresent, withContext } from '../check/finding.ts'
-import type { CheckResult, Mismatch } from '../check/outcome.ts'
+import type { CheckResult, Mismatch, Remark } from '../check/outcome.ts'
 import { isAtLeast, isSetupPlace, type Ranked } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
@@ -10,7 +10,16 @@ import type { Language, Messages } from '../i18n/messages.ts'
 import { splitSentences } from '../text/sentences.ts'
 import { asPasted, asTyped, commandToShow } from './commands.ts'
 import { type Mentions, markMentioned, markName } from './marks.ts'
-import { areAllNodes, nameNodes, nameSecrets, type Quotation, quoteEvidence, quoteFinding } from './quotations.ts'
+import {
+  areAllNodes,
+  nameNodes,
+  namePlace,
+  nameSecrets,
+  type Quotation,
+  quoteEvidence,
+  quoteFinding,
+  quoteText
+} from './quotations.ts'
 import { findCause, listNamed, listRanked, select } from './selection.ts'
 
 export interface Statement {
@@ -35,10 +44,13 @@ export interface Failure {
 }
 
 export type FailedCheck = Failed &
-  Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed' | 'logCommand'>
+  Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed' | 'logCommand' | 'remarks'>
 
 /** The rest of a longer diagnosis becomes a note. */
 const causeSentences = 2
+
+/** The remarks on further places stand in the details. */
+const maxRemarkedPlaces = 3
 
 const state = (label: Statement['label'], text: string | undefined): readonly Part[] =>
   text ? [{ kind: 'statements', statements: [{ label, text }] }] : []
@@ -124,6 +136,26 @@ const stateFacts = (
   }
 }
 
+/** The remarks whose lines the failure has not quoted, in one part for each place. */
+const quoteRemarks = ({ remarks = [] }: FailedCheck, quoted: readonly Part[], messages: Messages): readonly Part[] => {
+  const shown = quoted.flatMap((part) => ('lines' in part ? part.lines.map(({ text }) => text) : []))
+  const fresh = remarks.filter(({ line }) => !shown.includes(quoteText(line, messages)))
+  const titleOf = ({ kind, place, nodes }: Remark): string =>
+    messages.remarks.kinds[kind]({
+      place: quoteText(namePlace(place, messages), messages),
+      nodes: nameNodes(nodes, messages)
+    })
+  return [...Map.groupBy(fresh, titleOf)].map(([title, same]) => ({
+    kind: 'place',
+    title: messages.remarks.inFailure(title),
+    lines: same.map(({ line, number, context }) => ({
+      text: quoteText(line, messages),
+      number,
+      context: context && quoteText(context, messages)
+    }))
+  }))
+}
+
 /** @param why why the check matters, from its definition */
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
@@ -161,7 +193,9 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     (check.stepsPassed === undefined && found.every(({ value }) => repeats(said, value)))
   const { fresh, repeated } = stateFacts(check, best, isSaid, messages)
   const [first, second, ...moreFacts] = fresh
-  const noCause = best === undefined && check.logCommand !== undefined
+  const ofRemarks = quoteRemarks(check, quoted, messages)
+  const remarked = ofRemarks.slice(0, maxRemarkedPlaces)
+  const noCause = best === undefined && remarked.length === 0 && check.logCommand !== undefined
   const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
   const withCommands = [
     ...main.filter((finding) => !isSetupPlace(finding)),
@@ -176,11 +210,13 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const command = commands.find(Boolean) ?? check.logCommand
   const look = state('look', command)
 
-  const parts = [...quoted, first, second, ...note, ...look, ...hints.map(toPart)].filter((part) => part !== undefined)
+  const parts = [...quoted, first, second, ...remarked, ...note, ...look, ...hints.map(toPart)].filter(
+    (part) => part !== undefined
+  )
   const ofOther = quoted.slice(main.length)
   const preferred = isExplained
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
-    : [quoted[0], ...ofOther, first, ...(noCause ? note : []), ...look]
+    : [quoted[0], ...ofOther, first, ...remarked, ...(noCause ? note : []), ...look]
   const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
   const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
   return {
@@ -188,6 +224,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     byImportance: [...new Set([...preferred, ...parts])].filter((part) => part !== undefined),
     details: [
       ...moreFacts,
+      ...ofRemarks.slice(maxRemarkedPlaces),
       ...repeated,
       ...state('why', why),
       ...rest.flatMap((finding) => [toPart(finding), ...stateLook(commandToShow(finding))]),

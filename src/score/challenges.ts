@@ -36,12 +36,13 @@ export const isPassedUnrecorded = ({ isUnrecorded, passedAt, scores }: Challenge
 
 /** The states of a run, each with its share of the points. Without `judged`, the journal is believed. */
 const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<string, JudgedRun> | undefined) => {
-  if (isPassedUnrecorded(run)) return [{ at: run.passedAt ?? run.begunAt, help: run.help, share: 1 }]
+  if (isPassedUnrecorded(run))
+    return [{ at: run.passedAt ?? run.begunAt, help: run.help, helpCost: run.helpCost, share: 1 }]
   const proved = judged && (judged.get(run.id)?.passing ?? [])
-  return run.scores.map(({ at, help, passing }, index) => {
+  return run.scores.map(({ passing, ...score }, index) => {
     const isLast = index === run.scores.length - 1
     const counted = proved && isLast ? proved : passing.filter((id) => proved?.includes(id) ?? true)
-    return { at, help, share: findShare(lab, run, counted) }
+    return { ...score, share: findShare(lab, run, counted) }
   })
 }
 
@@ -57,18 +58,17 @@ export const gradeChallenges = (
 ): readonly Credit[] => {
   const { grading, journal } = rules
   if (grading?.challenges === undefined) return []
-  const { points, helpCost } = grading.challenges
-  const forHelp = { ...rules, grading: { ...grading, hintCost: helpCost } }
+  const { points, helpCost: percentOfCause } = grading.challenges
   const allRuns = listChallengeRuns(journal)
   return Object.entries(points).map(([name, possible]): Credit => {
     const item = { id: `${challengesPart}.${name}`, kind: 'challenge', possible } as const
     const runs = allRuns.filter((run) => nameOfChallenge(run) === name)
     const lab = labs.find(({ id }) => id === runs[0]?.lab)
     const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
-      ({ at, help, share }): Credit => {
+      ({ at, help, helpCost, share }): Credit => {
         const reached = hundredths(possible * share)
-        const reductions =
-          reached === 0 ? [] : reductionsOf(forHelp, { id: challengesPart }, { at, hints: help, isSolved: false })
+        const how = { at, hints: help, hintPercent: (helpCost * percentOfCause) / 100, isSolved: false }
+        const reductions = reached === 0 ? [] : reductionsOf(rules, { id: challengesPart }, how)
         return {
           ...item,
           outcome: share === 1 ? 'pass' : 'fail',
@@ -88,18 +88,21 @@ export const gradeChallenges = (
 /** Whether the first run is at least as good under all rules for help and lateness, and its evidence fits the same checks. */
 const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
   nameOfChallenge(first) === nameOfChallenge(second) &&
-  second.scores.every(({ at, help, passing, judgedBy }) =>
+  second.scores.every(({ at, help, helpCost, passing, judgedBy }) =>
     first.scores.some(
       (score) =>
         score.at <= at &&
         score.help <= help &&
+        score.helpCost <= helpCost &&
         score.judgedBy === judgedBy &&
         passing.every((id) => score.passing.includes(id))
     )
   )
 
-/** The runs whose evidence a submission needs. A repair has no points before it is passed. */
+/** The runs whose evidence a submission needs. A repair has no points before it is passed, and a build of one task has none. */
 export const listRunsThatMayCount = (runs: readonly ChallengeRun[]): readonly ChallengeRun[] => {
-  const scored = runs.filter(({ kind, scores, passedAt }) => scores.length > 0 && (kind === 'build' || passedAt))
+  const scored = runs.filter(
+    ({ kind, task, scores, passedAt }) => scores.length > 0 && !task && (kind === 'build' || passedAt)
+  )
   return scored.filter((run, index) => !scored.slice(0, index).some((earlier) => isAsGood(earlier, run)))
 }

@@ -54,14 +54,23 @@ export const findExamDoubt = ({
   return isPartial ? {} : undefined
 }
 
+/** When and how points were reached. */
+interface Reached {
+  readonly at: string
+  readonly hints: number
+  /** What the hints cost together. By default, each hint costs the course's `hintCost`. */
+  readonly hintPercent?: number
+  readonly isSolved: boolean
+}
+
 /** The reductions of reached points. One that takes all points stands alone. */
 export const reductionsOf = (
   { grading, journal, allowance }: CreditRules,
   lab: Pick<CourseLab, 'id'>,
-  { at, hints, isSolved }: { readonly at: string; readonly hints: number; readonly isSolved: boolean }
+  { at, hints, isSolved, hintPercent = hints * (grading?.hintCost ?? 0) }: Reached
 ): readonly Reduction[] => {
   if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
-  const { late, exam, hintCost = 0 } = grading ?? {}
+  const { late, exam } = grading ?? {}
   const reached = Date.parse(at)
   const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
   if (scheduled !== undefined) {
@@ -92,7 +101,7 @@ export const reductionsOf = (
     const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
     if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
   }
-  if (hints > 0 && hintCost > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hints * hintCost) })
+  if (hintPercent > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hintPercent) })
   return reductions
 }
 

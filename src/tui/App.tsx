@@ -3,7 +3,7 @@ import { useApp } from 'ink'
 import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { isInDesk } from '../common/desk.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import type { ChallengeKind } from '../course/challenge/kinds.ts'
+import type { Challenge } from '../course/challenge/kinds.ts'
 import { type CourseLab, isOfQuestions } from '../course/course.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { requireChallengeLab } from '../lab/challenge/refusal.ts'
@@ -14,7 +14,7 @@ import { listWholeCourse } from '../lab/study/overview.ts'
 import { closureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
-import { initialState, leftAt, type MachineScreen, placesOf, reduceApp } from './app-state.ts'
+import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
 import { DrillsGate } from './drills/DrillsGate.tsx'
 import { ClosedLab } from './frame/ClosedLab.tsx'
@@ -62,12 +62,16 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     const { labs } = course
     const lab = labs.find(({ id }) => id === start.lab)
     const last = start.lab ?? workspace.labs.find((id) => id === start.places.lab) ?? current.id
+    const sheetPlaces = labs.flatMap(({ id, challenge }) =>
+      challenge ? [[id, { section: 0, row: start.sheetRow ?? 0 }]] : []
+    )
     return initialState({
       chosen: start.study.whole.course.labs.findIndex(({ id }) => id === last),
       lab: lab && labToOpen(lab, paint),
       left: leftAt(
-        start.places,
-        labs.flatMap((one) => (one.challenge ? [] : labToOpen(one, paint)))
+        // The place in a lesson says nothing about the sheet.
+        { ...start.places, lessons: { ...start.places.lessons, ...Object.fromEntries(sheetPlaces) } },
+        labs.map((one) => labToOpen(one, paint))
       ),
       machineScreen: start.setup && 'setup',
       isInDrills: start.drills !== undefined
@@ -131,9 +135,12 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   )
   useCourseChanges(services, study, setStudy)
   const exam = useExam(home, study, { language, say, isHandedOver })
+  const challengeRequest = typeof state.machineScreen === 'object' ? state.machineScreen.challenge : undefined
+  // The screen of a challenge opens another workspace itself, and must not be closed in the middle of that work.
+  const mustFollow = isOutdated && !isHandedOver && challengeRequest === undefined
   useEffect(() => {
-    if (isOutdated && !isHandedOver) exit({ target: 'follow', locale: language.locale } satisfies SwitchRequest)
-  }, [isOutdated, isHandedOver, exit, language])
+    if (mustFollow) exit({ target: 'follow', locale: language.locale } satisfies SwitchRequest)
+  }, [mustFollow, exit, language])
 
   const switchLanguage = (): void => {
     const locale = language.locale === 'en' ? 'zh-CN' : 'en'
@@ -176,8 +183,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     }
   }
   const switchTo = (target: SwitchTarget): void => leaveWith({ target, locale: language.locale })
-  const beginChallenge = (kind: ChallengeKind): void =>
-    attempt(() => switchTo({ lab: requireChallengeLab(study, { lab: chosenLab.id, kind }).id, kind }))
+  const offerChallenge = (challenge: Challenge): void =>
+    attempt(() => {
+      requireChallengeLab(study, challenge)
+      dispatch({ type: 'machine-screen', screen: { challenge } })
+    })
   /** Calls `act` with a lab of the open workspace. For another lab, it switches the workspace. */
   const withLabAtHand = (id: string, act: (found: CourseLab) => void): void =>
     attempt(() => {
@@ -209,11 +219,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     messages: () => void (isInDesk() && setOverlay('messages')),
     exam: () => {
       if (exam?.kind === 'open' || exam?.kind === 'running') switchTo('exam')
-      else if (study.challenge) switchTo('end')
+      else if (study.challenge) dispatch({ type: 'machine-screen', screen: { challenge: 'end' } })
       else say(messages.challenge.inUi.nothingToEnd)
     },
-    build: () => beginChallenge('build'),
-    repair: () => beginChallenge('repair'),
+    build: () => offerChallenge({ lab: chosenLab.id, kind: 'build', task: lab?.builtTask }),
+    repair: () => offerChallenge({ lab: chosenLab.id, kind: 'repair' }),
     drills: () =>
       attempt(() => {
         requireDrills(study)
@@ -289,11 +299,11 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }
 
   const isSmall = isTooSmall(size)
-  const changes: Partial<Record<MachineScreen, ChangeRequest>> = {
+  const changes: Readonly<Record<string, ChangeRequest>> = {
     undo: { kind: 'undo' },
     start: { kind: 'start', lab: chosenLab.id, how: lab ? 'reset' : 'needed' }
   }
-  const change = state.machineScreen && changes[state.machineScreen]
+  const change = typeof state.machineScreen === 'string' ? changes[state.machineScreen] : undefined
   const hasRoom = !isSmall && state.machineScreen === undefined
   const closure = lab && closureError(study, lab.id)
   const isBaseVisible = hasRoom && closure === undefined
@@ -323,7 +333,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
             State={loaded?.HomeState}
             ProductionPage={loaded?.ProductionPage}
             RepeatScreen={loaded?.RepeatScreen}
-            onChallenge={switchTo}
+            onChallenge={offerChallenge}
             dispatch={dispatch}
           />
         )
@@ -372,6 +382,17 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
           shells={loaded?.shells}
           isVisible={!isSmall}
           onClose={(end) => closeMachineScreen(end !== 'cancelled')}
+        />
+      )}
+      {challengeRequest && loaded && (
+        <loaded.ChallengeScreen
+          request={challengeRequest}
+          shells={loaded.shells}
+          isVisible={!isSmall}
+          onCancel={() => closeMachineScreen(false)}
+          onSwitched={(sheetRow) =>
+            exit({ target: 'follow', locale: language.locale, sheetRow } satisfies SwitchRequest)
+          }
         />
       )}
       {state.machineScreen === 'hand-in' && (

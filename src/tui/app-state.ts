@@ -1,9 +1,16 @@
 import type { NodeName } from '../common/topology.ts'
+import type { Challenge } from '../course/challenge/kinds.ts'
 import type { Places } from '../lab/store/places.ts'
 import { indexWithin, type LabAction, type LabState, type LabToOpen, newLabState, reduceLab } from './lab/lab-state.ts'
 
 /** Screens about the machines. They open over the course or a lab, and lead back there. */
-export type MachineScreen = 'snapshots' | 'setup' | 'undo' | 'start' | 'hand-in'
+export type MachineScreen =
+  | 'snapshots'
+  | 'setup'
+  | 'undo'
+  | 'start'
+  | 'hand-in'
+  | { readonly challenge: Challenge | 'end' }
 
 /** The user's selection and open screens. Their content comes from elsewhere: course, journal, controllers. */
 export interface AppState {

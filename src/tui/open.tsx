@@ -21,7 +21,16 @@ import { accessTo } from './frame/machines.ts'
 import { createKeeper } from './frame/place-keeper.ts'
 import type { SwitchRequest } from './frame/switch-request.ts'
 import { newTrigger } from './frame/trigger.ts'
-import type { ChangeAccess, DrillAccess, HandInAccess, SetupAccess, Suspend, UiServices, UiStart } from './frame/ui.ts'
+import type {
+  ChallengeAccess,
+  ChangeAccess,
+  DrillAccess,
+  HandInAccess,
+  SetupAccess,
+  Suspend,
+  UiServices,
+  UiStart
+} from './frame/ui.ts'
 import { depthOf } from './shell/colors.ts'
 import { interruptedCode } from './shell/useHandOver.ts'
 
@@ -34,6 +43,7 @@ export interface UiOptions {
   readonly openMachines: (report: Report) => Promise<LabConnection>
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
   readonly changes: ChangeAccess
+  readonly challenges: ChallengeAccess
   /** Runs Quorate with these arguments in this terminal. @returns its exit code */
   readonly runCall: (call: readonly string[], locale: Locale) => Promise<number>
   readonly handIn: () => Promise<HandInAccess>
@@ -121,6 +131,7 @@ export const openUi = async (
       perform: (plan, job, hooks) =>
         options.changes.perform(plan, { ...job, signal: AbortSignal.any([job.signal, closing.signal]) }, hooks)
     },
+    challenges: options.challenges,
     handIn: options.handIn,
     setup: options.setup,
     drills: options.drills,

@@ -1,11 +1,13 @@
-import { mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
-import { findTaskForHint } from '../../src/lab/actions/help.ts'
+import { loadMessages } from '../../src/i18n/locale.ts'
+import { offerHelp } from '../../src/lab/actions/help.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
+import { addToReview } from '../../src/lab/store/reviews.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
@@ -25,14 +27,23 @@ const learnerOf = async (grading = '{}') => {
 }
 
 describe('during a challenge', () => {
-  it('`read` shows the sheet, and the lesson and a hint are counted', async () => {
+  it('`read` shows the sheet, and the lesson is counted once', async () => {
     const { home, run, json } = await learnerOf()
     await enterChallenge(home, 'memcached', 'build')
     expect((await run('read')).stdout).toMatch(/^# A shared cache for the API services/)
     expect((await json('challenge')).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
     expect((await run('read', '--lesson')).stdout).toContain('apt install')
-    await run('hint', 'memcached', 'install')
-    expect((await json('challenge')).challenge.help).toBe(2)
+    await run('read', '--lesson')
+    expect((await json('challenge')).challenge.help).toBe(1)
+  })
+
+  it('of one task, `read` shows only the part of that task, with its time', async () => {
+    const { home, run, json } = await learnerOf()
+    await enterChallenge(home, 'memcached', 'build', [], 'size')
+    const { stdout } = await run('read')
+    expect(stdout).toMatch(/about 5 minutes.*### The site.*### Their limits\n.*### Manuals/s)
+    expect(stdout).not.toMatch(/UDP|nova\.conf|\{#/)
+    expect((await json('challenge')).challenge).toEqual({ lab: 'memcached', kind: 'build', task: 'size', help: 0 })
   })
 
   it('a page that the lesson does not have counts as no help', async () => {
@@ -42,11 +53,26 @@ describe('during a challenge', () => {
     expect((await json('challenge')).challenge.help).toBe(0)
   })
 
-  it('a hint in a repair is for the task that the mistake has broken', async () => {
-    const { course, home } = await learnerOf()
+  it('help in a desk is free for a minute after a watching instructor has typed', async () => {
+    const { course, home } = await learnerOf('{ challenges: { points: { memcached.repair: 40 } } }')
     await enterChallenge(home, 'memcached', 'repair', ['default-memory'])
-    const study = await openStudy(home, course)
-    expect(findTaskForHint(study, study.current)).toBe('size')
+    const [study, messages] = [await openStudy(home, course), await loadMessages('en')]
+    const offer = () => offerHelp(home, study, study.current, { kind: 'command', check: 'memcached.memory' }, messages)
+    writeFileSync(home.watcherTyped, '')
+    expect((await offer()).price).toContain('costs 10 %')
+    vi.stubEnv('QUORATE_GATE', 'gate.sock')
+    const { price, take } = await offer()
+    utimesSync(home.watcherTyped, new Date(0), new Date(Date.now() - 61_000))
+    await take()
+    expect([price, (await offer()).price]).toEqual([undefined, expect.stringContaining('costs 10 %')])
+    expect((await openStudy(home, course)).challenge).toMatchObject({ help: 0, helpCost: 0 })
+  })
+
+  it('the review of an earlier run is refused, because it shows the reference', async () => {
+    const { home, errorOf } = await learnerOf()
+    await appendJournal(home, ...passedRun('build'))
+    await enterChallenge(home, 'memcached', 'repair', ['loopback'])
+    expect(await errorOf('challenge', 'memcached', '--review')).toBe('no-review')
   })
 
   it('there is no solution, and no other lab to read or to check', async () => {
@@ -73,7 +99,31 @@ describe('during a challenge', () => {
   })
 })
 
+it('the review of a repair that was given up can be read again, with its changed lines as plain text', async () => {
+  const { home, run, errorOf } = await learnerOf()
+  expect(await errorOf('challenge', '--review')).toBe('no-review')
+  await appendJournal(home, begun('challenge-1', 'memcached', 'repair', ['loopback']))
+  const change = { place: '/etc/memcached.conf', nodes: ['controller2'], removed: ['-l 10.77.0.12'] } as const
+  await addToReview(home, 'challenge-1', {
+    changes: [{ ...change, added: ['-l \u001b[2J127.0.0.1'] }],
+    commands: ['ss -ltn']
+  })
+  const { stdout } = await run('challenge', 'memcached', '--repair', '--review')
+  expect(stdout).toMatch(
+    /management address.*ss -ltn.*memcached.conf, on controller2\n +right +-l 10.77.0.12\n +mistake +-l .*127.0.0.1/s
+  )
+  expect(stdout).not.toContain('\u001b')
+  expect(stdout).not.toContain('sed -')
+})
+
 describe('a challenge does not begin', () => {
+  it.each([
+    [['memcached', 'sise'], 'task-unknown'],
+    [['memcached', 'size', '--repair'], 'repair-of-task']
+  ])('with the arguments %j', async (args, code) => {
+    expect(await (await learnerOf()).errorOf('challenge', ...args)).toBe(code)
+  })
+
   it.each([
     ['without a sheet', '{}', 'lab-tour', 'no-challenge'],
     ['before its lab opens', `{ opens: { memcached: ${inMinutes(60)} } }`, 'memcached', 'lab-not-open'],
@@ -89,7 +139,7 @@ describe('an exam with a challenge', () => {
   it('has its sheet, and no help', async () => {
     const { home, run, errorOf } = await learnerOf(grading)
     await appendJournal(home, { event: 'exam-begun', exam: 'midterm' })
-    expect((await run('read', 'memcached')).stdout).toContain('### The servers')
+    expect((await run('read', 'memcached')).stdout).toContain('### The servers\n')
     expect([await errorOf('read', 'memcached', '--lesson'), await errorOf('hint', 'memcached')]).toEqual([
       'exam-no-help',
       'exam-no-help'

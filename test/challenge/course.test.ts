@@ -1,10 +1,10 @@
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
-import { asChallenge, challengesOf } from '../../src/course/challenge/challenge.ts'
+import { asChallenge, challengesOf, findBuiltTask, taskBuildsOf } from '../../src/course/challenge/challenge.ts'
 import { drawRepairs } from '../../src/course/challenge/draw.ts'
-import { sheetFile } from '../../src/course/challenge/sheet.ts'
+import { selectSheetText, sheetFile } from '../../src/course/challenge/sheet.ts'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
@@ -25,10 +25,48 @@ describe('the built-in course', () => {
     expect(core.flatMap(({ repairs = [] }) => repairs).length).toBeGreaterThanOrEqual(100)
   })
 
-  it.each(withSheet)('has a sheet of $id without a block of code, in about two screens', (lab) => {
+  it.each(withSheet)('has a sheet of $id without a block of code, and each task of it in about two screens', (lab) => {
     const text = readFileSync(sheetFile(lab, 'en'), 'utf8')
     expect(text).not.toMatch(/^ *(```|~~~)/m)
-    expect(text.split('\n').length).toBeLessThanOrEqual(80)
+    for (const { task } of taskBuildsOf(lab))
+      expect(selectSheetText(text, task).split('\n').length).toBeLessThanOrEqual(60)
+  })
+
+  it.each(withSheet)('has a build for each task of $id', (lab) => {
+    expect(lab.tasks.filter(({ id }) => findBuiltTask(lab, id) === undefined)).toEqual([])
+  })
+
+  it.each(withSheet)(
+    'supplies the files that the sheets of $id name, and the programs as its lesson has them',
+    (lab) => {
+      const read = (name: string) => readFileSync(join(lab.folder, name), 'utf8')
+      const named = (read('sheet.en.md') + read('sheet.zh-CN.md')).matchAll(/\/usr\/share\/doc\/quorate\/([\w.-]+)/g)
+      const supplies = globSync('*', { cwd: join(lab.folder, 'supplies') })
+      expect(new Set([...named].map(([, name]) => name))).toEqual(new Set(supplies))
+      const lesson = read('lesson.en.md').replace(/\[\?(.*?)\?\]/g, '$1')
+      for (const name of supplies.filter((one) => !one.endsWith('.md')))
+        expect(lesson).toContain(read(`supplies/${name}`))
+    }
+  )
+})
+
+describe('a build of one task', () => {
+  const checksOf = (lab: string, task: string) =>
+    asChallenge(requireCourseLab(course, lab), 'build', task).checks.map(({ id }) => id)
+
+  it('has the checks of its task, and the earlier checks that these need', () => {
+    expect(checksOf('memcached', 'size')).toEqual(['running', 'memory', 'connections'])
+  })
+
+  it('includes a task that has no build of its own', () => {
+    expect(findBuiltTask(galera, 'form')).toBe('configure')
+    expect(checksOf('galera', 'configure')).toEqual(expect.arrayContaining(['members', 'cluster-size']))
+  })
+
+  it('lacks the experiments of demonstrations, and those that need a later task', () => {
+    expect(checksOf('galera', 'accounts')).not.toContain('killed-node')
+    expect(checksOf('pacemaker', 'fencing')).not.toContain('fenced')
+    expect(checksOf('pacemaker', 'reach')).toContain('users-first')
   })
 })
 
@@ -101,6 +139,22 @@ describe('lint', () => {
       without(join(folder, '04-memcached/sheet.zh-CN.md'), '{{deadRetry}}')
     )
     expect(problems).toMatchObject([{ code: 'sheet-lacks', name: 'deadRetry', check: 'fails-fast' }])
+  })
+
+  it('refuses a value that only the part of another task names', async () => {
+    const problems = await problemsAfter((folder) => {
+      const file = join(folder, '04-memcached/sheet.en.md')
+      writeFileSync(
+        file,
+        readFileSync(file, 'utf8').replace('{{deadRetry}}', 'some').replace('UDP is off.', '{{deadRetry}}')
+      )
+    })
+    expect(problems).toMatchObject([{ code: 'sheet-lacks', name: 'deadRetry' }])
+  })
+
+  it('refuses a build of one task without its part of the sheet', async () => {
+    const problems = await problemsAfter((folder) => without(join(folder, '04-memcached/sheet.en.md'), ' {#size}'))
+    expect(problems).toMatchObject([{ code: 'task-build-empty', task: 'size' }])
   })
 
   it('asks for a password, and not for its hash', async () => {

@@ -1,13 +1,15 @@
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { asChallenge } from '../../src/course/challenge/challenge.ts'
+import { helpSteps } from '../../src/course/challenge/kinds.ts'
 import { leftPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { currentView } from '../../src/lab/store/attempts.ts'
 import { findBestResults, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { oldReturnPoint, upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
-import { gradeChallenges } from '../../src/score/challenges.ts'
+import { gradeChallenges, listRunsThatMayCount } from '../../src/score/challenges.ts'
 import { computeProgress } from '../../src/score/progress.ts'
 import { checkedLine, lab, line, reportWith } from '../grade/lab.ts'
 import { help, passed, scored, wholeRun } from './runs.ts'
@@ -22,7 +24,39 @@ describe('the help of a challenge', () => {
   const helpIn = (...events: JournalEvent[]) =>
     listChallengeRuns(journalOf(...wholeRun('a', 'ring', 'build', ...events)))[0]?.help
 
-  it('counts each hint and each look at the causes, and the lesson once', () => {
+  const creditAfter = (...events: JournalEvent[]) => {
+    const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
+    const journal = journalOf(...wholeRun('a', 'ring', 'build', ...events, ...allPass))
+    return gradeChallenges(course, { grading, journal })[0]?.credit
+  }
+
+  it('costs less for an earlier step, and `helpCost` for a cause', () => {
+    const steps = helpSteps.map((step) => help(step, 'ring.joined'))
+    expect([1, 2, 3].map((count) => creditAfter(...steps.slice(0, count)))).toEqual([39, 36, 30])
+  })
+
+  it('costs what the last step of each check costs, in whichever order and however often it was asked for', () => {
+    const asked = fc.record({
+      step: fc.constantFrom(...helpSteps),
+      check: fc.constantFrom('ring.running', 'ring.joined')
+    })
+    fc.assert(
+      fc.property(fc.array(asked), (all) => {
+        const last = [...Map.groupBy(all, ({ check }) => check)].map(([check, own]) =>
+          help(helpSteps.findLast((step) => own.some((one) => one.step === step)) ?? 'causes', check)
+        )
+        expect(creditAfter(...all.map(({ step, check }) => help(step, check)))).toBe(creditAfter(...last))
+      })
+    )
+  })
+
+  it('is free if an instructor has asked for it, also when the learner reads it again', () => {
+    const ofInstructor = { ...help('causes', 'ring.joined'), isFree: true } as const
+    const events = [ofInstructor, help('command', 'ring.joined'), help('causes', 'ring.joined')]
+    expect([helpIn(...events), creditAfter(...events)]).toEqual([0, 40])
+  })
+
+  it('of version 0.10.0 counts each hint and each look at the causes, and the lesson once', () => {
     expect(helpIn(help('causes'), help('lesson'), help('hint'), help('lesson'), help('causes'))).toBe(4)
   })
 
@@ -73,6 +107,14 @@ describe('a challenge lowers nothing', () => {
       { id: 'challenges.ring.repair', outcome: 'not-yet', credit: 0 }
     ])
   })
+})
+
+it('a build of one task earns no points of the whole build, and puts no evidence into a submission', () => {
+  const [begun, ...rest] = wholeRun('a', 'ring', 'build', ...allPass)
+  const journal = journalOf({ ...begun, task: 'join' } as JournalEvent, ...rest)
+  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
+  expect(gradeChallenges(course, { grading, journal })).toMatchObject([{ outcome: 'not-yet', credit: 0 }])
+  expect(listRunsThatMayCount(listChallengeRuns(journal))).toEqual([])
 })
 
 it('a challenge that is passed after the deadline counts less', () => {

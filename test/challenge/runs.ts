@@ -1,5 +1,5 @@
 import { mkdirSync } from 'node:fs'
-import type { ChallengeKind, HelpKind } from '../../src/course/challenge/kinds.ts'
+import type { ChallengeKind, HelpStep } from '../../src/course/challenge/kinds.ts'
 import { sealMistake } from '../../src/lab/store/challenges.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalEvent } from '../../src/lab/store/journal.ts'
@@ -14,7 +14,11 @@ export const begun = (id: string, lab: string, kind: ChallengeKind, mistakes: st
   mistakes: mistakes.map((name) => sealMistake(id, name))
 })
 
-export const help = (kind: HelpKind): JournalEvent => ({ event: 'challenge-help', kind })
+export const help = (kind: HelpStep | 'lesson' | 'hint', check?: string): JournalEvent => ({
+  event: 'challenge-help',
+  kind,
+  check
+})
 
 export const scored = (...passing: string[]): JournalEvent => ({ event: 'challenge-scored', passing, judgedBy: '' })
 
@@ -25,7 +29,13 @@ export const wholeRun = (id: string, lab: string, kind: ChallengeKind, ...events
   [begun(id, lab, kind), ...events].map((event) => ({ ...event, workspace: makeWorkspaceId('challenge', id) }))
 
 /** The files of a home after the start of a challenge, for commands that reach no controller. */
-export const enterChallenge = async (home: Home, lab: string, kind: ChallengeKind, mistakes: string[] = []) => {
+export const enterChallenge = async (
+  home: Home,
+  lab: string,
+  kind: ChallengeKind,
+  mistakes: string[] = [],
+  task?: string
+) => {
   const id = 'challenge-1'
   mkdirSync(home.folder, { recursive: true })
   await writeRecord(home, {
@@ -33,5 +43,5 @@ export const enterChallenge = async (home: Home, lab: string, kind: ChallengeKin
     workspace: makeWorkspaceId('challenge', id),
     parked: [{ id: courseWorkspace, snapshots: [] }]
   })
-  await appendJournal(home, begun(id, lab, kind, mistakes))
+  await appendJournal(home, { ...begun(id, lab, kind, mistakes), task } as JournalEvent)
 }

@@ -105,6 +105,20 @@ describe('the second look at a passed lab', () => {
     ]
   ])('finds %s', async (_, id, edit, remark) => expect(await afterEdits(id, edit)).toMatchObject([remark]))
 
+  describe('in a file that several labs have', () => {
+    const argument = 'backend_argument = url:controller1:11211'
+    const addArgument: Edit = [nodeNames, '/etc/nova/nova.conf', (text) => `${text}\n[cache]\n${argument}\n`]
+    const changeRule: Edit = [nodeNames, cib, (text) => text.replace('operation="defined"', 'operation="not_defined"')]
+
+    it.each([
+      ['memcached', 'rabbitmq', addArgument],
+      ['pacemaker', 'haproxy', changeRule]
+    ])('lists a line of %s under that lab, and not under %s', async (owner, other, edit) => {
+      expect(await afterEdits(owner, edit)).toHaveLength(1)
+      expect(await afterEdits(other, edit)).toEqual([])
+    })
+  })
+
   describe('with units that no lab has', () => {
     const flush =
       '/etc/systemd/system/tidy.service\tExecStart=/usr/local/bin/tidy\techo flush_all | nc controller1 11211'

@@ -24,9 +24,9 @@ const studyNow = () => openStudy(homeOf(environment), 'labs')
 const lab = requireCourseLab(await studyNow().then(({ course }) => course), 'memcached')
 
 /** The learner types what the reference solution has. */
-const build = async () => {
+const build = async (only?: string) => {
   const { values } = await studyNow()
-  for (const { file } of await solutionScripts(lab)) {
+  for (const { file } of (await solutionScripts(lab)).filter(({ task }) => task === (only ?? task))) {
     const script = `export DEBIAN_FRONTEND=noninteractive\n${fill(readFileSync(file, 'utf8'), values)}`
     expect(await quorate(['exec', 'all', '--', 'bash', '-c', script])).toMatchObject({ code: 0 })
   }
@@ -52,7 +52,8 @@ beforeAll(async () => {
 
 // The other files share this lab.
 afterAll(async () => {
-  for (const kind of [[], ['--repair']]) await quorate(['challenge', 'memcached', ...kind, '--give-up', '--yes'])
+  for (const kind of [[], ['size'], ['--repair']])
+    await quorate(['challenge', 'memcached', ...kind, '--give-up', '--yes'])
 })
 
 describe('a challenge on real controllers', () => {
@@ -75,15 +76,39 @@ describe('a challenge on real controllers', () => {
     expect((await quorate(['check', '--behaviour'])).stdout).toContain('passed alone')
   })
 
+  it('of one task begins with the earlier tasks solved, and ends with the settings beside the reference', async () => {
+    expect((await quorate(['challenge', 'memcached', 'size'])).stdout).toMatch(/^# A shared cache.*### Their limits/s)
+    await on(
+      'all',
+      'grep -q memcache_servers /usr/share/doc/quorate/cache-clients.en.md && test ! -e /etc/nova/nova.conf'
+    )
+    const open = { outcome: expect.not.stringMatching('pass') }
+    expect((await json(['check'], 1)).labs).toMatchObject([{ checks: [{ outcome: 'pass' }, open, open] }])
+    await on('all', 'echo "-t 3" >> /etc/memcached.conf')
+    await build('size')
+    const { stdout } = await quorate(['check'])
+    expect(stdout).toMatch(
+      /the task size in memcached: passed alone.*A remark.*-t 3.*beside the reference.* same +-m \d+/s
+    )
+  })
+
   it('is repaired with counted help, and then says what the mistake was', async () => {
     await json(await repairCall())
     for (const options of [[], ['--only', 'running'], ['--behaviour']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
     await json(['reset', '--yes'])
-    expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
+    expect(await json(['hint'])).toEqual({
+      lab: 'memcached',
+      rung: 1,
+      of: 3,
+      hint: expect.stringContaining('all three')
+    })
+    for (const _ of ['paid', 'free'])
+      expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
     await build()
     expect((await json(['check', '--behaviour'])).challenge).toMatchObject({
-      help: 1,
+      help: 2,
+      changes: expect.arrayContaining([expect.objectContaining({ place: '/etc/memcached.conf' })]),
       passedAt: expect.any(String),
       mistakes: expect.arrayContaining([expect.objectContaining({ script: expect.stringMatching(/\w/) })])
     })
@@ -101,11 +126,13 @@ describe('a challenge on real controllers', () => {
     expect((await json(['challenge'])).challenge).toMatchObject({ help: 0 })
   })
 
-  it('gives a hint for what is wrong now, although the last check has found something else', async () => {
+  it('gives help with what is wrong now, although the last check has found something else', async () => {
     await json(['check'], 1)
     await build()
     await on(nodeNames[0], "sed -i '/dead_retry/d' /etc/nova/nova.conf")
-    expect(await json(['hint', '--yes'])).toMatchObject({ task: 'lose-one', rung: 1 })
+    expect(await json(['hint', '--yes'])).toMatchObject({ hint: expect.stringContaining('Look on controller1.') })
+    expect(await json(['hint', '--yes'])).toMatchObject({ rung: 2, hint: expect.stringContaining('dead_retry') })
+    expect(await json(['hint', '--yes'])).toMatchObject({ rung: 3, task: 'lose-one' })
   })
 
   it('begins the next repair from a snapshot, and gives the homework back at its end', async () => {
@@ -113,6 +140,7 @@ describe('a challenge on real controllers', () => {
     expect(next).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Solving') })
     await json(['challenge', '--give-up', '--yes'])
     await expectHomework()
+    expect((await quorate(['challenge', '--review'])).stdout).toMatch(/The changed lines.*beside the reference/s)
   })
 
   it('loses nothing when its start is killed', async () => {

@@ -27,6 +27,21 @@ const changed = (here: string[], there: string[]) => ({
 })
 
 describe('a failure', () => {
+  it('of an experiment has the lines of the remarks, and does not say that no cause was found', () => {
+    const remark = {
+      id: 'abcde',
+      kind: 'changed',
+      nodes: nodeNames,
+      place: '/etc/a.conf',
+      line: 'expires = 60'
+    } as const
+    const failed = { observed: 'lost', expected: 'kept', stepsPassed: 2, logCommand: 'journalctl' }
+    expect(show(failed)).toContain('no cause')
+    expect(show({ ...failed, remarks: [remark] })).toMatch(
+      /^(?!.*no cause).*No check has judged this: \/etc\/a.conf.*expires = 60/s
+    )
+  })
+
   it('has the cause, the marked line, the values and one command, and names all three controllers once', () => {
     const message = `It listens on 127.0.0.1 on ${en.check.concerned(nodeNames)}. Nobody reaches it. That is the default.`
     expect(

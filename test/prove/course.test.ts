@@ -6,12 +6,15 @@ import { checkText } from '../../src/cli/check/check-text.ts'
 import { proofText } from '../../src/cli/check/proof-text.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
+import { findCheckToHelp, listHelpSteps } from '../../src/failure/help-steps.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
+import { nameOf } from '../../src/prove/proofs.ts'
 import { nameOfRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
 import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.ts'
 import { countStatuses, type RecordingStatus } from '../../src/prove/recording/status.ts'
+import { mistakesIn } from '../../src/prove/states.ts'
 import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { findSystemctlAdvice, findUnitsOfPacemaker, listAdvice } from './advice.ts'
@@ -80,6 +83,27 @@ describe('the recordings of the course', () => {
       await expect(text).toMatchFileSnapshot(`first-evidence/${id}.txt`)
     }
   )
+
+  it.each(
+    targets
+      .filter(({ lab, release }) => lab.repairs && release === 13)
+      .map((target) => [target.lab.id, target] as const)
+  )('give help with a command and a cause for each repair of %s', async (_, target) => {
+    const { lab } = target
+    const right = await readRightSetups(course, lab, 13)
+    const helped = (await replayOf(target)).all.flatMap(({ states, comparedWith }) => {
+      const repairs = mistakesIn(lab, states).filter(({ name }) => lab.repairs?.includes(name))
+      const checks = repairs.length === 0 ? [] : comparedWith(right).checks
+      return repairs.flatMap(({ name, fails }) => {
+        const own = checks.filter(({ id }) => fails.includes(nameOf(id)))
+        const check = findCheckToHelp({ kind: 'repair', lastSteps: new Map() }, own)
+        const steps = check ? listHelpSteps(check, terminal).map(({ step }) => step) : []
+        return steps.slice(-2).join() === 'command,causes' ? name : []
+      })
+    })
+    const wanted = lab.mistakes.filter(({ name, release = 13 }) => lab.repairs?.includes(name) && release === 13)
+    expect(helped.toSorted()).toEqual(wanted.map(({ name }) => name).toSorted())
+  })
 
   const statesOf = async (id: string) =>
     (await Promise.all(targets.filter(({ lab, release }) => lab.id === id && release === 13).map(replayOf))).flatMap(

@@ -217,6 +217,7 @@ const exited = openUi(
     drills: { begin: () => Promise.reject(new Error('no drills')), end: () => Promise.reject(new Error('no drills')) },
     actOnSnapshot: async () => undefined,
     changes: { preview: () => Promise.reject(new Error('unused')), perform: () => Promise.reject(new Error('unused')) },
+    challenges: { open: () => Promise.reject(new Error('unused')), leave: () => Promise.reject(new Error('unused')) },
     runCall: async () => 0,
     handIn: () => Promise.reject(new Error('unused')),
     setup: {

@@ -94,7 +94,7 @@ describe('what is due today', () => {
   })
 })
 
-it('one key asks the three questions, which change no points, and then begins the due build', async () => {
+it('one key asks the three questions, which change no points, and then offers the due build', async () => {
   const window = await Window.open({ course: 'shipped', prepare: (home) => passLab(home, 'memcached', 4) })
   const pointsNow = async () => sumPresentTotal((await openStudy(window.home, 'labs')).whole)
   const before = await pointsNow()
@@ -109,5 +109,5 @@ it('one key asks the three questions, which change no points, and then begins th
   await window.shows(/Today +Build memcached.* w/)
   expect(await pointsNow()).toEqual(before)
   window.press('w')
-  expect(await window.exited).toEqual({ target: { lab: 'memcached', kind: 'build' }, locale: 'en' })
+  await window.shows('Challenges of memcached', /› Build the whole lab/)
 })

@@ -23,7 +23,7 @@ import { openStudy } from '../../src/lab/study/study.ts'
 import { copyToClipboard } from '../../src/process/clipboard.ts'
 import { type PaintOptions, paintFor } from '../../src/terminal/paint.ts'
 import type { Size } from '../../src/tui/frame/layout.ts'
-import type { DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
+import type { ChallengeAccess, DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
 import { openUi, type UiTerminal } from '../../src/tui/open.tsx'
 import { PreparedMachines } from './prepared.ts'
 
@@ -204,6 +204,9 @@ export class Window {
   asRoot: (show: (call: string) => void) => Promise<void> = async () => undefined
   setUp: (survey: Survey, job: Job) => Promise<readonly LabNotice[] | undefined> = async () => undefined
 
+  /** Runs when a challenge is opened or left. */
+  challenges: ChallengeAccess = { open: async () => undefined, leave: async () => undefined }
+
   /** Runs when a drill is begun or ended. */
   drills: DrillAccess = { begin: async () => undefined, end: () => Promise.reject(new Error('no drill runs')) }
 
@@ -289,6 +292,10 @@ export class Window {
               await window.actOnSnapshot(act, job)
               return { saved: undefined, solved: [], broken: [] }
             }
+          },
+          challenges: {
+            open: (...call) => window.challenges.open(...call),
+            leave: (job) => window.challenges.leave(job)
           },
           runCall: async (call) => {
             window.calls.push(call)

@@ -202,6 +202,7 @@ vi.mock('../../src/lab/explaining/differences.ts', () => ({
   askNode: async () => [],
   openDifferenceFinder: () => ({ explain: async (report: unknown) => report })
 }))
+vi.mock('../../src/lab/explaining/review.ts', () => ({ keepWorkForReview: async () => undefined }))
 vi.mock('../../src/grade/hand-in/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
 vi.mock('../../src/grade/submission/seal.ts', async (original) => ({
   ...(await original<object>()),
@@ -228,7 +229,7 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
   if (command === 'challenge')
     return first === 'end'
       ? endChallenge(context)
-      : challenge(context, first, { giveUp: second === '--give-up', again: second === '--again' })
+      : challenge(context, first, undefined, { giveUp: second === '--give-up', again: second === '--again' })
   if (command === 'status') return status(context)
   if (command === 'up') return up(context, { [first.slice(2)]: second })
   if (command === 'destroy') return destroy(context, { lost: second })

@@ -9,7 +9,7 @@ import { heaviest } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { revealMistakes } from '../../src/lab/challenge/text.ts'
+import { readReview } from '../../src/lab/challenge/review.ts'
 import { isRollbackDue } from '../../src/lab/snapshots/rollback.ts'
 import { findReturnPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { earlierFile } from '../../src/lab/store/earlier.ts'
@@ -103,8 +103,9 @@ it('the setups of the homework stay out of an exam that runs', async () => {
 })
 
 it('a repair that runs still knows its mistake', async () => {
-  const { challenge: run, current, values } = (await upgraded('in-challenge')).study
-  expect(await revealMistakes(current, run!, values, { locale: 'en', messages: en })).toHaveLength(1)
+  const { home, study } = await upgraded('in-challenge')
+  const place = { home, courseFolder: study.course.folder }
+  expect((await readReview(place, study.challenge!, { locale: 'en', messages: en })).mistakes).toHaveLength(1)
 })
 
 it('a challenge in a submission of version 0.9.0 keeps its points, with a note that it has no evidence', async () => {

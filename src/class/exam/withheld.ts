@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { callError } from '../../common/errors.ts'
+import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { examAsLab, examsOf } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
@@ -29,7 +30,7 @@ const removeHelp = async (folder: string, { tasks, mistakes, defects }: CourseLa
   // The desk makes the defects when its learner begins.
   const kept = mistakes.filter(({ name }) => defects?.groups.flat().includes(name))
   const others = mistakes.filter((one) => !kept.includes(one)).map(({ name }) => `mistakes/${name}.sh`)
-  for (const name of ['solution', 'routes', ...(kept.length === 0 ? ['mistakes'] : others)])
+  for (const name of ['solution', 'routes', suppliesFolder, ...(kept.length === 0 ? ['mistakes'] : others)])
     await rm(join(folder, name), { recursive: true, force: true })
   for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
     await writeFile(file, hideAnswers(await readFile(file, 'utf8')))

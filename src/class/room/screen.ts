@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import type { Channel } from '../../engine/engine.ts'
 import { stripControl } from '../../text/control.ts'
+import { deskHome } from '../names.ts'
 import { sessionScript } from '../seats/session-script.ts'
 
 const typingSchema = z.enum(['off', 'asked', 'allowed'])
@@ -70,7 +71,11 @@ export interface ScreenWatch {
 }
 
 /** @param notices what the last row of the learner's screen says in each state */
-export const watchScreen = (channel: Pick<Channel, 'ask'>, notices: Readonly<Record<Typing, string>>): ScreenWatch => {
+export const watchScreen = (
+  channel: Pick<Channel, 'ask'>,
+  notices: Readonly<Record<Typing, string>>,
+  typedFile = deskHome.watcherTyped
+): ScreenWatch => {
   const watcher = randomBytes(8).toString('hex')
   const run = (...args: readonly string[]) => channel.ask(sessionScript('watch', watcher, ...args), limits.answer)
   // tmux reads # as the start of a style, and a last ; as the end of a command.
@@ -86,7 +91,7 @@ export const watchScreen = (channel: Pick<Channel, 'ask'>, notices: Readonly<Rec
     stopTyping: () => run('stop'),
     type: (keys) => {
       const parts = keys.toString('hex').match(new RegExp(`.{1,${2 * limits.keysAtOnce}}`, 'g')) ?? []
-      return Promise.all(parts.map((part) => run('type', ...(part.match(/../g) ?? []))))
+      return Promise.all(parts.map((part) => run('type', typedFile, ...(part.match(/../g) ?? []))))
     },
     leave: () => run('leave')
   }

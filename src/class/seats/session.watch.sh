@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs in a desk for `class watch`. It copies the screen, and attaches no client, so tmux never fits the screen to the watcher,
 # and never waits for the watcher.
-# Usage: WATCHER (show TEXT_OFF TEXT_ASKED TEXT_ALLOWED | ask | stop | type HEX... | leave)
+# Usage: WATCHER (show TEXT_OFF TEXT_ASKED TEXT_ALLOWED | ask | stop | type FILE_TO_TOUCH HEX... | leave)
 
 session() { tmux -u -L quorate "$@"; }
 
@@ -28,6 +28,11 @@ STATE
     ;;
   ask) session if -F -t desk "$is_mine" 'set -g @typing asked' ;;
   stop) session if -F -t desk "$is_mine" 'set -g @typing off' ;;
-  type) session if -F -t desk "#{&&:$is_mine,#{==:#{@typing},allowed}}" "send-keys -t desk -H $*" ;;
+  type)
+    # Quorate charges the learner for no help that follows a key of the watcher.
+    file=$1
+    shift
+    session if -F -t desk "#{&&:$is_mine,#{==:#{@typing},allowed}}" "run-shell -b 'touch -- $file 2>/dev/null || true' ; send-keys -t desk -H $*"
+    ;;
   leave) session if -F -t desk "$is_mine" 'set-environment -gh WATCHED_UNTIL 0; set -g @typing off' ;;
 esac

@@ -1,16 +1,16 @@
 import { callError } from '../../common/errors.ts'
-import { challengesOf } from '../../course/challenge/challenge.ts'
-import type { Challenge } from '../../course/challenge/kinds.ts'
-import { leaveChallenge, openChallenge } from '../../lab/challenge/open.ts'
-import { findChallengeWorkspace, requireChallengeLab } from '../../lab/challenge/refusal.ts'
+import { challengesOf, taskBuildsOf } from '../../course/challenge/challenge.ts'
+import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { withOwnCommands } from '../../i18n/invocation.ts'
+import { type ChallengePlan, planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
+import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
+import { findRunToReview, readReview, withMistakesOnly } from '../../lab/challenge/review.ts'
 import { describeLabWork, describeResult, resultsOf } from '../../lab/challenge/text.ts'
-import { requireRecord } from '../../lab/machines/session.ts'
-import type { ChallengeRun } from '../../lab/store/challenges.ts'
-import { findSnapshotsOf, readOpenWorkspace } from '../../lab/store/record.ts'
+import { type ChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
+import { readOpenWorkspace } from '../../lab/store/record.ts'
 import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { openStudy } from '../../lab/study/study.ts'
-import { deleteWorkspace, withSwitch } from '../../lab/workspace/switch.ts'
-import { printMistakes, readMistakes, readOpenRun, summarizeRun } from '../challenge/review.ts'
+import { printReview, readOpenRun } from '../challenge/review.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { tellSolving } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
@@ -21,16 +21,27 @@ interface Options {
   readonly repair?: boolean
   readonly again?: boolean
   readonly giveUp?: boolean
+  readonly review?: boolean
 }
 
-/** Says how a run has ended, and what the mistakes of a repair were. @returns the same for `--json` */
-const conclude = async (context: CliContext, run: ChallengeRun): Promise<object> => {
-  const mistakes = await readMistakes(context, run)
-  if (!context.json) {
-    context.print(context.messages.challenge.state({ ...run, result: describeResult(run, context) }))
-    await printMistakes(context, mistakes)
-  }
-  return { ...summarizeRun(run), mistakes }
+/** Loaded after the sheet is printed: the code for engines is half of the program. */
+const loadSwitch = () => import('../../lab/challenge/open.ts')
+
+/** Says how a run has ended, and shows its review. @returns the same for `--json` */
+const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = false): Promise<object> => {
+  const review = await readReview(context, run, context)
+  return printReview(context, run, isInChallenge ? withMistakesOnly(review) : review)
+}
+
+const printSheet = async (context: CliContext, plan: ChallengePlan): Promise<void> => {
+  const { columns, paint } = context
+  const sheet = await readPlannedSheet(plan, context)
+  const { renderMarkdown } = await import('../../markdown/render.ts')
+  context.print(
+    process.stdout.isTTY
+      ? [...renderMarkdown(sheet, { columns, paint, longCode: 'whole' }), ''].join('\n')
+      : withOwnCommands(sheet)
+  )
 }
 
 const agreeToGiveUp = (context: CliContext, run: ChallengeRun): Promise<boolean> =>
@@ -40,18 +51,17 @@ const agreeToGiveUp = (context: CliContext, run: ChallengeRun): Promise<boolean>
 const open = async (context: CliContext, challenge: Challenge, again: boolean): Promise<boolean> => {
   const words = context.messages.challenge
   const study = await openStudy(context.home, context.courseFolder)
-  requireChallengeLab(study, challenge)
-  const known = findChallengeWorkspace(study, challenge)?.challenge
-  const unfinished = known?.passedAt === undefined ? known : undefined
-  const resumed = again ? undefined : unfinished
-  if (again && unfinished && !(await agreeToGiveUp(context, unfinished))) return false
+  const plan = planChallenge(study, challenge, again)
+  const { resumed, givenUp } = plan
+  if (givenUp && !(await agreeToGiveUp(context, givenUp))) return false
+  if (!resumed && !context.json) await printSheet(context, plan)
   if (resumed !== study.challenge || !resumed) context.remark(resumed ? words.resuming : words.preparing)
-  await openChallenge(context.lab, { ...challenge, again }, context.job, tellSolving(context))
+  await (await loadSwitch()).openChallenge(context.lab, plan, context.job, tellSolving(context))
   // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
-  const last = again && unfinished ? unfinished : study.challenge?.passedAt ? study.challenge : undefined
-  const ended = last && (await conclude(context, last))
-  if (context.json) context.printJson({ challenge: summarizeRun(resumed ?? { ...challenge, help: 0 }), ended })
-  else sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge.lab))
+  const last = givenUp ?? (study.challenge?.passedAt ? study.challenge : undefined)
+  const ended = last && (await conclude(context, last, true))
+  if (context.json) context.printJson({ challenge: summarizeRun(resumed ?? { ...plan.challenge, help: 0 }), ended })
+  else sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge))
   return true
 }
 
@@ -63,7 +73,7 @@ const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> =>
   const run = await readOpenRun(context.home)
   if (givesUp && run && !run.passedAt && !(await agreeToGiveUp(context, run))) return false
   context.remark(words.returning)
-  await leaveChallenge(context.lab, givesUp ? 'give-up' : 'save', context.job)
+  await (await loadSwitch()).leaveChallenge(context.lab, givesUp ? 'give-up' : 'save', context.job)
   const paused = givesUp || run?.passedAt ? undefined : run
   const ended = run && !paused ? await conclude(context, run) : undefined
   if (context.json) context.printJson({ challenge: null, ended, paused: paused && summarizeRun(paused) })
@@ -81,10 +91,23 @@ const giveUp = async (context: CliContext, challenge: Challenge | undefined): Pr
   if (id === undefined || run === undefined) throw callError('challenge-not-begun', challenge)
   if (id === study.workspace.id) return leave(context, true)
   if (!(await agreeToGiveUp(context, run))) return false
+  const { deleteWorkspace, withSwitch } = await import('../../lab/workspace/switch.ts')
   await withSwitch(context.lab, context.job, (lab) => deleteWorkspace(lab, id))
-  const ended = await conclude(context, run)
+  const ended = await conclude(context, run, study.challenge !== undefined)
   if (context.json) context.printJson({ challenge: study.challenge ? summarizeRun(study.challenge) : null, ended })
   return true
+}
+
+/** Without a name, it shows the review of the last run of any challenge. */
+const review = async (context: CliContext, challenge: Challenge | undefined): Promise<void> => {
+  const study = await openStudy(context.home, context.courseFolder)
+  const run = findRunToReview(study, challenge)
+  if (run === undefined)
+    throw callError('no-review', { isInChallenge: study.challenge?.passedAt === undefined && !!study.challenge })
+  // A review is help with its lab, which an exam may forbid now.
+  requireChallengeLab(study, run)
+  const ended = await conclude(context, run)
+  if (context.json) context.printJson({ challenge: study.challenge ? summarizeRun(study.challenge) : null, ended })
 }
 
 const show = async (context: CliContext): Promise<void> => {
@@ -93,48 +116,57 @@ const show = async (context: CliContext): Promise<void> => {
   const { challenge: run } = study
   const labs = (study.exam ? study : study.whole).course.labs.filter((lab) => challengesOf(lab).length > 0)
   if (context.json) {
-    const challenges = labs.flatMap(challengesOf).map((challenge) => ({
-      ...challenge,
-      best: resultsOf(study, challenge.lab).find(({ kind }) => kind === challenge.kind)
-    }))
+    const challenges = labs
+      .flatMap((lab) => [...challengesOf(lab), ...taskBuildsOf(lab)])
+      .map((challenge) => ({
+        ...challenge,
+        best: resultsOf(study, challenge.lab).find((result) => nameOfChallenge(result) === nameOfChallenge(challenge))
+      }))
     context.printJson({ challenge: run ? summarizeRun(run) : null, challenges })
   } else if (run)
     context.print(`${words.state({ ...run, result: describeResult(run, context) })}\n${words.next(run.lab)}`)
   else if (labs.length === 0) context.print(words.none)
   else {
-    const rows = labs.map(({ id }) => [
-      id,
-      describeLabWork(study, id, context) || context.paint('quiet', words.notTried)
-    ])
+    const rows = labs.flatMap((lab) => {
+      const tasks = taskBuildsOf(lab).flatMap(({ task }) => task ?? [])
+      return [
+        [lab.id, describeLabWork(study, lab.id, context) || context.paint('quiet', words.notTried)],
+        ...(tasks.length === 0 ? [] : [['', context.paint('quiet', words.tasks(tasks))]])
+      ]
+    })
     context.print([...table(rows), '', words.howToBegin].join('\n'))
   }
 }
 
-/** `quorate challenge [LAB] [--repair] [--again | --give-up]`: opens a challenge; without a lab, shows the open one or lists all. */
-export const run: CommandHandler<[string | undefined, Options]> = async (context, lab, options) => {
-  const { repair, again = false } = options
-  const named: Challenge | undefined = lab === undefined ? undefined : { lab, kind: repair ? 'repair' : 'build' }
+const nameChallenge = async (
+  context: CliContext,
+  lab: string,
+  task: string | undefined,
+  isRepair: boolean
+): Promise<Challenge> => {
+  if (task === undefined) return { lab, kind: isRepair ? 'repair' : 'build' }
+  if (isRepair) throw callError('repair-of-task', { lab })
+  return requireTaskBuild(await openStudy(context.home, context.courseFolder), lab, task)
+}
+
+/** `quorate challenge [LAB [TASK]] [--repair]`: opens a challenge; without a lab, shows the open one or lists all. */
+export const run: CommandHandler<[string | undefined, string | undefined, Options]> = async (
+  context,
+  lab,
+  task,
+  options
+) => {
+  const { repair = false, again = false } = options
+  const named = lab === undefined ? undefined : await nameChallenge(context, lab, task, repair)
   if (options.giveUp) return (await giveUp(context, named)) ? 0 : 1
+  if (options.review) return review(context, named).then(() => 0)
   const challenge = named ?? (again && !repair ? await readOpenRun(context.home) : undefined)
   if (challenge === undefined && (repair || again)) throw callError('challenge-which-lab', {})
   if (challenge === undefined) return show(context).then(() => 0)
-  if (!(await open(context, { lab: challenge.lab, kind: challenge.kind }, again))) return 1
+  if (!(await open(context, challenge, again))) return 1
   if (!context.json) context.print(context.messages.challenge.next(challenge.lab))
   return 0
 }
 
 /** `quorate challenge end`: brings the learner's own cluster back. */
 export const runEnd: CommandHandler<[]> = async (context) => ((await leave(context, false)) ? 0 : 1)
-
-/** Opens or leaves a challenge for the terminal UI, which has been left for that. @returns whether there is a mistake to read about */
-export const betweenUis = async (context: CliContext, request: Challenge | 'end'): Promise<boolean> => {
-  const study = await openStudy(context.home, context.courseFolder)
-  const { challenge: before } = study
-  const isRepairEnded = async (): Promise<boolean> =>
-    before?.kind === 'repair' && !findSnapshotsOf(await requireRecord(context.lab), study.workspace.id)
-  if (request === 'end') return leave(context, false).then(isRepairEnded)
-  const known = findChallengeWorkspace(study, request)
-  if (!known && !(await confirm(context, context.messages.challenge.beginQuestion(request)))) return false
-  // In the open challenge, its key asks for a new run.
-  return open(context, request, known === study.workspace).then(isRepairEnded)
-}

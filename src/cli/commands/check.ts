@@ -11,13 +11,14 @@ import { type CourseLab, isBehaviour, isOfQuestions, isOptional } from '../../co
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
+import { helpRows } from '../../failure/help-steps.ts'
 import {
   type CheckedRun,
   type LearnerChecks,
   type LearnerRunOptions,
   openLearnerChecks
 } from '../../lab/actions/check.ts'
-import { requireHelp, takeHelp } from '../../lab/actions/help.ts'
+import { requireHelp } from '../../lab/actions/help.ts'
 import { watchChecks } from '../../lab/actions/watch.ts'
 import { forLearner } from '../../lab/checking/checker.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/checking/lab-start.ts'
@@ -33,6 +34,7 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
 import { concludeCheck } from '../challenge/check.ts'
 import { formatOutcomes } from '../challenge/check-text.ts'
+import { buyCause } from '../challenge/help.ts'
 import { formatClosing, formatWaiting } from '../check/check-closing.ts'
 import { tellExperiments } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
@@ -40,7 +42,6 @@ import { checkText, createPage } from '../check/check-text.ts'
 import { remarkOnDamage } from '../check/damage.ts'
 import { standingText, withQuestions } from '../check/questions.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { agreeToHelp } from '../course/help-price.ts'
 import { remarkOnExam } from '../grading/exam-text.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -88,7 +89,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     if (problem !== undefined) context.remark(problem)
     // Opening the lab may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
-    const concealed = labs.filter(({ challenge }) => challenge)
+    const concealed = options.explain && present.challenge?.passedAt ? [] : labs.filter(({ challenge }) => challenge)
     for (const lab of options.explain ? concealed : []) requireHelp(present, lab)
     const checks = openLearnerChecks(context.lab, open, present, context.job, context.locale)
     const session: CheckSession = {
@@ -120,8 +121,8 @@ interface CheckSession {
   readonly checks: LearnerChecks
   readonly options: Options
   readonly labs: readonly CourseLab[]
-  /** The challenges among them, until the learner has got their causes as help. */
-  concealed: readonly CourseLab[]
+  /** The challenges among them, whose reports have only outcomes. */
+  readonly concealed: readonly CourseLab[]
   /** The check of `--only`. */
   readonly single: SingleCheck | undefined
   /** The lines of the labs that were done before the others. */
@@ -175,15 +176,20 @@ const experimentsOf = ({
   return { only: [single.check.id], passed, onEvent }
 }
 
-/** For `--explain` in a challenge. Help is counted only if there is something to show, and the learner agrees to its price. */
-const revealCauses = async (session: CheckSession, report: CheckReport): Promise<void> => {
-  const { context, study, checks, options, concealed } = session
-  const [lab] = concealed
-  if (!options.explain || lab === undefined) return
-  const hasNews = report.outcome !== 'pass' || (await checks.review([lab], report)).labs[0]?.remarks?.length
-  if (!hasNews || !(await agreeToHelp(context, study, lab, 'causes'))) return
-  await takeHelp(context.home, study, lab, 'causes')
-  session.concealed = []
+/** For `--explain` in a challenge: shows the cause of one check. @returns the report with that cause in it */
+const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckReport): Promise<CheckReport> => {
+  const { context, study, checks, single } = session
+  const cause = await buyCause(context, study, checks, whole, single && `${single.lab.id}.${single.check.id}`)
+  if (cause === undefined) return shown
+  if (!context.json) context.print(['', ...helpRows(cause.steps, context)].join('\n'))
+  const withCause = (lab: LabResult): LabResult => ({
+    ...lab,
+    checks:
+      lab.checks.length === 0
+        ? [cause.check]
+        : lab.checks.map((check) => (check.id === cause.check.id ? cause.check : check))
+  })
+  return { ...shown, labs: shown.labs.map(withCause) }
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
@@ -287,12 +293,7 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
   let shown: CheckReport | undefined
   const onWait = async (sofar: CheckReport): Promise<void> => {
-    if (
-      context.brief &&
-      !context.json &&
-      shown === undefined &&
-      !(session.options.explain && session.concealed.length > 0)
-    ) {
+    if (context.brief && !context.json && shown === undefined) {
       shown = await explain(session, { report: sofar, began: Infinity })
       context.print(formatReport(session, shown))
     }
@@ -308,12 +309,13 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   const printsEachLab = labs.length > 1 && experiments === undefined && !context.json
   const onLab = printsEachLab ? (result: LabResult) => printLab(session, result) : undefined
   const run = await checks.run(labs, { ...patiently, experiments, onWait, onLab })
-  await revealCauses(session, run.report)
   const reviewed = session.single ? [] : labs.filter((lab) => !session.concealed.includes(lab))
   const report = await checks.review(reviewed, await explain(session, { ...run, began: Infinity }))
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
   let hasAdvice = await record(session, run)
+  // The results are recorded first, so that they count from before the help.
+  if (session.options.explain && session.concealed.length > 0) return addCause(session, run.report, report)
   for (const lab of labs) {
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
     if (!isNotBegun || !(await lacksDefects(open, lab, context.job.signal))) continue
@@ -369,7 +371,6 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
     run: () => checks.run(labs, { locale, signal, allowsStopped: last !== undefined }),
     isOverloaded: isHostOverloaded,
     onResult: async (run, doubtful) => {
-      if (last === undefined) await revealCauses(session, run.report)
       const report = await explain(session, run)
       if (!context.json) show(report, doubtful)
       last = report

@@ -1,41 +1,27 @@
 import { callError } from '../../common/errors.ts'
-import type { CourseLab } from '../../course/course.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { openLearnerChecks } from '../../lab/actions/check.ts'
-import { findTaskForHint, requireHelp, takeHint } from '../../lab/actions/help.ts'
-import { withLab } from '../../lab/machines/session.ts'
-import { labToWorkOn, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
-import type { CliContext, CommandHandler } from '../context.ts'
-import { agreeToHelp } from '../course/help-price.ts'
-
-/** Records the present results, so that counted help is not about a task that the learner has finished since the last check. */
-const checkFirst = (context: CliContext, study: Study, lab: CourseLab): Promise<Study> =>
-  withLab(context.lab, 'to-read', context.job, async (open) => {
-    const checks = openLearnerChecks(context.lab, open, study, context.job, context.locale)
-    try {
-      await checks.note(await checks.run([lab], { ...context.job, locale: context.locale }))
-    } finally {
-      checks.close()
-    }
-    return openStudy(context.home, context.courseFolder)
-  })
+import { findTaskForHint, offerHint, requireHelp } from '../../lab/actions/help.ts'
+import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
+import type { CommandHandler } from '../context.ts'
+import { acceptHelp } from '../course/help-price.ts'
 
 /** `quorate hint [LAB] [TASK]`: gives the next hint; without a task, for the first one that is not done. */
 export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, labId, taskId) => {
   const { messages, locale, paint, columns } = context
-  const before = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(before, labId ?? before.current.id)
-  requireHelp(before, lab)
-  const study = before.challenge && taskId === undefined ? await checkFirst(context, before, lab) : before
+  const study = await openStudy(context.home, context.courseFolder)
+  const lab = labToWorkOn(study, labId ?? study.current.id)
+  requireHelp(study, lab)
+  if (study.challenge)
+    return (await import('../challenge/help.ts')).giveNextStep(context, study, taskId && requireTask(lab, taskId).id)
   const at = study.progress.get(lab.id)
   const task = requireTask(lab, taskId ?? findTaskForHint(study, lab))
   const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, await readLesson(lab, locale), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
-  if (!(await agreeToHelp(context, study, lab, 'hint'))) return 1
-  await takeHint(context.home, study, lab, task.id, hint.rung)
+  if (!(await acceptHelp(context, offerHint(context.home, study, { lab, task: task.id, rung: hint.rung }, messages))))
+    return 1
   if (context.json) {
     context.printJson({ lab: lab.id, task: task.id, rung: hint.rung, of: hint.of, hint: hint.text })
   } else {

@@ -1,3 +1,4 @@
+import { commandOfChallenge } from '../../course/challenge/kinds.ts'
 import { type CourseLab, isOptional } from '../../course/course.ts'
 import { shownDate } from '../../course/grading/due.ts'
 import { examsOf } from '../../course/grading/exam.ts'
@@ -99,10 +100,11 @@ export const run: CommandHandler<[]> = async (context) => {
   )
   const { questions, challenge } = planToday(study, Date.now())
   const { today: words } = messages
-  const command = `challenge ${challenge?.lab}${challenge?.kind === 'repair' ? ' --repair' : ''}`
   const due = [
     ...(questions.length > 0 ? [words.inUi(words.questions(questions.length))] : []),
-    ...(challenge ? [words.withCommand({ text: words.challenge(challenge), command })] : [])
+    ...(challenge
+      ? [words.withCommand({ text: words.challenge(challenge), command: commandOfChallenge(challenge) })]
+      : [])
   ]
   context.print(
     [

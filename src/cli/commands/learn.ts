@@ -26,6 +26,7 @@ interface Opening {
   readonly beginsWithSetup: boolean
   /** Opens the drills, and begins one of them. */
   readonly drills?: UiStart['drills']
+  readonly sheetRow?: UiStart['sheetRow']
   readonly screenReader?: boolean | undefined
   readonly mouse?: boolean | undefined
 }
@@ -47,18 +48,14 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
   const { messages } = context
   if (target === 'follow') return undefined
   if (target === 'exam') return (await import('./exam.ts')).betweenUis(context)
-  // The learner has to read what the last mistake was, before the UI covers it.
-  let hasNews = true
   try {
-    if (target !== 'end' && 'homework' in target)
-      return (await openHomework(context, target.homework)) ? target.homework : undefined
-    hasNews = await (await import('./challenge.ts')).betweenUis(context, target)
+    return (await openHomework(context, target.homework)) ? target.homework : undefined
   } catch (error) {
     if (!(error instanceof QuorateError) || context.job.signal.aborted) throw error
     const { message, fix } = error.render(messages)
     context.remark(messages.cli.sentences([message, fix]))
   }
-  if (hasNews) await askLine(context, messages.exam.goOn)
+  await askLine(context, messages.exam.goOn)
   return undefined
 }
 
@@ -75,7 +72,8 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
         ...first,
         lab: await switchBetweenUis(context, end.target),
         beginsWithSetup: false,
-        drills: undefined
+        drills: undefined,
+        sheetRow: end.sheetRow
       }
     }
   } finally {
@@ -86,7 +84,7 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
 /** @returns the exit code, or the workspace that the learner wants */
 export const showUiOnce = async (
   context: CliContext,
-  { lab: labId, beginsWithSetup, drills, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
+  { lab: labId, beginsWithSetup, drills, sheetRow, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
 ): Promise<number | SwitchRequest> => {
   const { home, courseFolder, locale, messages } = context
   const { signal } = context.job
@@ -108,7 +106,7 @@ export const showUiOnce = async (
     home,
     courseFolder,
     paint: paintFor(color, unicode, { links, spoken, background }),
-    start: { study, language: { locale, messages }, lab, setup, places, drills },
+    start: { study, language: { locale, messages }, lab, setup, places, drills, sheetRow },
     // Loaded after the first frame: the code for engines is half of the program.
     openMachines: async (report) =>
       (await import('../../lab/connection/connection.ts')).connectLab(context.lab, courseFolder, { report, signal }),
@@ -119,6 +117,11 @@ export const showUiOnce = async (
         (await import('../../lab/rollback/change.ts')).previewChange(context.lab, request, job),
       perform: async (plan, job, hooks) =>
         (await import('../../lab/rollback/change.ts')).performChange(context.lab, plan, job, hooks)
+    },
+    challenges: {
+      open: async (plan, job, onSolve) =>
+        (await import('../../lab/challenge/open.ts')).openChallenge(context.lab, plan, job, onSolve),
+      leave: async (job) => (await import('../../lab/challenge/open.ts')).leaveChallenge(context.lab, 'save', job)
     },
     runCall: async (call, shown) => {
       const { runInForeground, sparedFromCtrlC } = await import('../../process/foreground.ts')

@@ -11,12 +11,12 @@ import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { requireHelp, takeHelp } from '../../lab/actions/help.ts'
+import { offerHelp } from '../../lab/actions/help.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { agreeToHelp } from '../course/help-price.ts'
+import { acceptHelp } from '../course/help-price.ts'
 import { withOutcomesAtEnd, withOwnOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -100,10 +100,9 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
   const isHelp = lab.challenge !== undefined && !isSheet
-  if (isHelp) requireHelp(study, lab)
-  const written = onPage(await (isSheet ? readSheet : readLesson)(lab, context.locale), page, lab.id)
-  if (isHelp && !(await agreeToHelp(context, study, lab, 'lesson'))) throw new Interrupted()
-  if (isHelp) await takeHelp(context.home, study, lab, 'lesson')
+  const offer = isHelp && (await offerHelp(context.home, study, lab, { kind: 'lesson' }, context.messages))
+  const written = onPage(await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale)), page, lab.id)
+  if (offer && !(await acceptHelp(context, offer))) throw new Interrupted()
   const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,

@@ -58,8 +58,8 @@ export const lessonText = (lab: CourseLab, lesson: Lesson, edition: Edition): st
   })
 }
 
-export const sheetText = async (lab: CourseLab, { locale }: Edition): Promise<string> =>
-  joinSections(await readSheet(lab, locale))
+export const sheetText = async (lab: CourseLab, edition: Edition): Promise<string> =>
+  joinSections(await readSheet(lab, edition))
 
 /** Empty if the lab has only predictions, which stand in its lesson. */
 export const questionsText = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {

@@ -9,7 +9,7 @@ import { isState } from '../../probe/setup/state.ts'
 import { stripControl } from '../../text/control.ts'
 import { compareWithOthers, withoutSelf } from '../differences.ts'
 import { lineText, locatorFor } from '../lines.ts'
-import { decidesFact } from '../option-lines.ts'
+import { isReadByCheck } from '../option-lines.ts'
 import { type Entry, entryOf, isHeading, isKnown, lessonHas, Reference, type RightSetup } from '../reference.ts'
 import type { Setting } from '../settings.ts'
 import { isMode } from './reviewed.ts'
@@ -72,7 +72,7 @@ const findUnequal = (setup: RightSetup): readonly Finding[] => {
 
 /** A line with several values may set more than a check reads. */
 const isJudged = ({ setting, words }: Entry, facts: readonly string[]): boolean =>
-  words.length <= 3 && !setting.text.includes(';') && decidesFact(setting.text, facts)
+  words.length <= 3 && !setting.text.includes(';') && isReadByCheck(setting.text, facts)
 
 /** Whether a lesson explains a setting in another way than by a line for that controller. */
 const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accepted): ((entry: Entry) => boolean) => {
@@ -107,6 +107,23 @@ const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): 
       references.some((reference) => reference.in(block).some((right) => reference.isNamedAlike(right, entry)))
     return [{ kind: isChanged ? 'changed' : 'added', node, setting }]
   })
+}
+
+const contextOf = ({ section, heading }: Setting): string =>
+  stripControl([section, heading].join(' ').trim()).slice(0, maxLength)
+
+/** A constraint of Pacemaker's is one line in no block. Its kind and its resource stand for the block. */
+const findBlock = (context: string | undefined, line: string): string | undefined =>
+  context || /^rsc_\w+ .*?rsc=\S+/.exec(line)?.[0]
+
+/** Whether some right setups have the section or block in which the line of a remark stands. */
+export const hasBlock = (setups: readonly RightSetup[], { place, context, line }: Remark): boolean => {
+  const block = findBlock(context, line)
+  const isInBlock = (setting: Setting): boolean =>
+    setting.place === place && findBlock(contextOf(setting), setting.text) === block
+  return (
+    block !== undefined && setups.some(({ nodes }) => Object.values(nodes).some((settings) => settings.some(isInBlock)))
+  )
 }
 
 /** The longest line that is shown, such as a grant with many privileges. */
@@ -148,7 +165,7 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
     if (first === undefined) return []
     const { kind, setting } = first
     const [number, ...otherNumbers] = new Set(same.map((found) => findNumber(found)))
-    const context = stripControl([setting.section, setting.heading].join(' ').trim()).slice(0, maxLength)
+    const context = contextOf(setting)
     return [
       {
         id,

@@ -1,17 +1,61 @@
 // A challenge is a lab without its lesson: the same checks, a sheet that says what has to be true, and no questions.
 
-import { type Course, type CourseLab, isOfQuestions, writtenPointsOf } from '../course.ts'
+import { type Course, type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../course.ts'
+import type { CheckDefinition } from '../schema/check.ts'
 import type { Challenge, ChallengeKind } from './kinds.ts'
 
-/** The challenges that a lab offers. */
+/** The challenges of a whole lab. Only these can have points. */
 export const challengesOf = (lab: CourseLab): readonly Challenge[] => {
   if (!lab.hasSheet || isOfQuestions(lab)) return []
   const kinds: readonly ChallengeKind[] = lab.repairs?.length ? ['build', 'repair'] : ['build']
   return kinds.map((kind) => ({ lab: lab.id, kind }))
 }
 
+/** The builds of one task that a lab offers. */
+export const taskBuildsOf = (lab: CourseLab): readonly Challenge[] =>
+  lab.tasks.flatMap(({ id, buildMinutes }) =>
+    buildMinutes && challengesOf(lab).length > 0 ? { lab: lab.id, kind: 'build', task: id } : []
+  )
+
+/** The task with whose build a learner does this task. Some tasks can only be checked together with the next one. */
+export const findBuiltTask = ({ tasks }: Pick<CourseLab, 'tasks'>, task: string): string | undefined =>
+  tasks.slice(0, tasks.findIndex(({ id }) => id === task) + 1).findLast(({ buildMinutes }) => buildMinutes)?.id
+
+/** The tasks that the reference solution does before a build of one task. */
+export const listTasksBefore = ({ tasks }: CourseLab, task: string): CourseLab['tasks'] =>
+  tasks.slice(
+    0,
+    tasks.findIndex(({ id }) => id === task)
+  )
+
+/** How long a build takes, if the lab says that. */
+export const findBuildMinutes = ({ tasks }: CourseLab, task: string | undefined): number | undefined =>
+  tasks.reduce((sum, { id, buildMinutes = 0 }) => sum + (id === (task ?? id) ? buildMinutes : 0), 0) || undefined
+
+/**
+ * The lab with the checks of one task, and with the earlier checks that these need. It lacks the checks that need a later task,
+ * and the long experiments of demonstrations.
+ */
+const narrowToTask = (lab: CourseLab, builtTask: string): CourseLab => {
+  const own = lab.tasks.filter(({ id }) => findBuiltTask(lab, id) === builtTask)
+  const reached = [...listTasksBefore(lab, builtTask), ...own].map(({ id }) => id)
+  const withNeeded = (check: CheckDefinition): readonly CheckDefinition[] => [
+    check,
+    ...lab.checks.filter(({ id }) => check.needs.includes(id)).flatMap(withNeeded)
+  ]
+  const wanted = lab.checks
+    .filter((check) => own.some(({ id, demonstration }) => id === check.task && !(demonstration && isBehaviour(check))))
+    .map(withNeeded)
+    .filter((checks) => checks.every(({ task }) => reached.includes(task)))
+    .flat()
+  const checks = lab.checks.filter((check) => wanted.includes(check))
+  const tasks = lab.tasks.filter((task) => own.includes(task) || checks.some((check) => check.task === task.id))
+  return { ...lab, builtTask, checks, tasks }
+}
+
 /** The checks of a demonstration judge what other tasks have built, so they stay, under the task before it. */
-export const asChallenge = (lab: CourseLab, challenge: ChallengeKind): CourseLab => {
+export const asChallenge = (whole: CourseLab, challenge: ChallengeKind, builtTask?: string): CourseLab => {
+  const lab = builtTask === undefined ? whole : narrowToTask(whole, builtTask)
   const tasks = lab.tasks.filter(({ demonstration }, index) => !demonstration || index === 0)
   const placeOf = (id: string): number => lab.tasks.findIndex((task) => task.id === id)
   const taskFor = (id: string): string => tasks.findLast((task) => placeOf(task.id) <= placeOf(id))?.id ?? id
@@ -35,11 +79,13 @@ const withoutPoints = (lab: CourseLab): CourseLab => ({
 })
 
 /** The course as a learner has it during a challenge. It keeps its exams, because one may open meanwhile. */
-export const courseInChallenge = (course: Course, { lab, kind }: Challenge): Course => {
+export const courseInChallenge = (course: Course, { lab, kind, task }: Challenge): Course => {
   const { timeZone, exams } = course.file.grading ?? {}
   return {
     ...course,
     file: { ...course.file, drills: [], ungraded: [], grading: { hintCost: 0, timeZone, exams } },
-    labs: course.labs.flatMap((own) => (own.id === lab ? { ...withoutPoints(asChallenge(own, kind)), needs: [] } : []))
+    labs: course.labs
+      .filter((own) => own.id === lab && (task === undefined || findBuiltTask(own, task) === task))
+      .map((own) => ({ ...withoutPoints(asChallenge(own, kind, task)), needs: [] }))
   }
 }

@@ -1,17 +1,37 @@
 import { join } from 'node:path'
 import { callError } from '../../common/errors.ts'
-import type { Locale } from '../../i18n/messages.ts'
+import type { Language, Locale } from '../../i18n/messages.ts'
 import type { CourseLab, Lesson } from '../course.ts'
 import { parseLesson, readInLanguage } from '../lesson/lesson.ts'
+import { findBuildMinutes } from './challenge.ts'
 
 export const sheetFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `sheet.${locale}.md`)
 
+/** The folder of a lab with the programs and the pages of reference that a challenge puts on the controllers. */
+export const suppliesFolder = 'supplies'
+
+/** The end of a heading such as `### Accounts {#accounts}`. */
+const taskMark = /(?<=^###[ \t].*)[ \t]\{#([^{}\n]*)\}[ \t]*$/m
+
+/** The parts of a sheet. Each part begins with a heading of the third level, which may name a task. */
+export const splitSheet = (text: string): readonly { readonly task: string | undefined; readonly text: string }[] =>
+  text.split(/^(?=###[ \t])/m).map((part) => ({ task: taskMark.exec(part)?.[1], text: part.replace(taskMark, '') }))
+
+/** The whole sheet, or for a build of one task the part of that task and the parts without a task. */
+export const selectSheetText = (text: string, builtTask: string | undefined): string =>
+  splitSheet(text)
+    .flatMap((part) => (builtTask === undefined || (part.task ?? builtTask) === builtTask ? part.text : []))
+    .join('')
+
 /** The sheet has the form of a lesson, because it is shown in the lesson's place. @throws call error `no-challenge` */
-export const readSheet = async (lab: CourseLab, locale: Locale): Promise<Lesson> => {
-  try {
-    return parseLesson(await readInLanguage((language) => sheetFile(lab, language), locale))
-  } catch (error) {
+export const readSheet = async (lab: CourseLab, { locale, messages }: Language): Promise<Lesson> => {
+  const { builtTask, challenge } = lab
+  const written = await readInLanguage((language) => sheetFile(lab, language), locale).catch((error: unknown) => {
     throw callError('no-challenge', { lab: lab.id, isRepair: false, others: [] }, error)
-  }
+  })
+  const minutes = challenge === 'repair' ? undefined : findBuildMinutes(lab, builtTask)
+  const text = selectSheetText(written, builtTask)
+  const time = minutes && messages.challenge.sheetTime({ minutes, isOneTask: builtTask !== undefined })
+  return parseLesson(time ? text.replace(/^# .*$/m, (title) => `${title}\n\n*${time}*`) : text)
 }

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
-import { sheetFile } from '../challenge/sheet.ts'
+import { sheetFile, suppliesFolder } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, languagesOf } from '../course.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
@@ -112,6 +112,7 @@ const lintLabFiles = async (
     'solution',
     'mistakes',
     'routes',
+    suppliesFolder,
     ...locales.flatMap((locale) => [lessonFile(lab, locale), sheetFile(lab, locale)].map((file) => basename(file)))
   ]
   for (const name of await namesIn(lab.folder)) {
@@ -134,6 +135,8 @@ const lintLabFiles = async (
     if (text !== undefined)
       lintSheet(lab, vocabulary.definitions, { file: shown(sheetFile(lab, locale)), text }, report)
   }
+  for (const name of await namesIn(join(lab.folder, suppliesFolder)))
+    await lintFile(join(lab.folder, suppliesFolder, name))
   const tasks = lab.tasks.map(({ id }) => id)
   const taskScripts = async (folder: string): Promise<readonly string[]> => {
     const done: string[] = []

@@ -1,6 +1,8 @@
 import { defaultPrefix, nodeNames, topologyOf } from '../../common/topology.ts'
+import { asChallenge, findBuiltTask } from '../challenge/challenge.ts'
+import { selectSheetText, splitSheet } from '../challenge/sheet.ts'
 import { type CourseLab, isBehaviour } from '../course.ts'
-import type { ReportProblem } from '../load/report-problem.ts'
+import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { findPlaceholders, topologyVariables } from '../variables.ts'
 
@@ -20,11 +22,16 @@ const variablesIn = (value: unknown): readonly string[] => {
   )
 }
 
+interface SheetFile {
+  readonly file: string
+  readonly text: string
+}
+
 /** A drawn value cannot be guessed, so a sheet has to name each one that a check uses. */
-export const lintSheet = (
-  { checks }: Pick<CourseLab, 'checks'>,
+const lintValues = (
+  checks: CourseLab['checks'],
   definitions: CourseFile['variables'],
-  { file, text }: { readonly file: string; readonly text: string },
+  { file, text }: SheetFile,
   report: ReportProblem
 ): void => {
   const known = new Set([...findPlaceholders(text), ...ownAddresses])
@@ -37,5 +44,32 @@ export const lintSheet = (
       if (!known.has(name)) report({ file }, { code: 'sheet-lacks', name, check: check.id })
       known.add(name)
     }
+  }
+}
+
+/** Checks the whole sheet, and the part of it that each build of one task shows. */
+export const lintSheet = (
+  lab: CourseLab,
+  definitions: CourseFile['variables'],
+  sheet: SheetFile,
+  report: ReportProblem
+): void => {
+  const { file, text } = sheet
+  const [tasks, marked] = [lab.tasks.map(({ id }) => id), splitSheet(text).flatMap(({ task }) => task ?? [])]
+  const reported = new Set<string>()
+  const reportOnce: ReportProblem = (place, problem) => {
+    const key = JSON.stringify(problem)
+    if (!reported.has(key)) report(place, problem)
+    reported.add(key)
+  }
+  lintValues(lab.checks, definitions, sheet, reportOnce)
+  for (const task of marked.filter((name) => !tasks.includes(name)))
+    report({ file }, describeUnknown('task', task, tasks))
+  for (const { id } of lab.tasks.filter(({ buildMinutes }) => buildMinutes)) {
+    // The reference solution has made the values of the earlier tasks.
+    const own = asChallenge(lab, 'build', id).checks.filter(({ task }) => findBuiltTask(lab, task) === id)
+    if (marked.includes(id) && own.length > 0)
+      lintValues(own, definitions, { file, text: selectSheetText(text, id) }, reportOnce)
+    else report({ file }, { code: 'task-build-empty', task: id })
   }
 }

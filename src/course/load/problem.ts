@@ -119,6 +119,7 @@ export type ProblemDetail =
   | { readonly code: 'one-language-variable'; readonly name: string; readonly locale: Locale }
   | { readonly code: 'section-missing'; readonly task: string }
   | { readonly code: 'sheet-lacks'; readonly name: string; readonly check: string }
+  | { readonly code: 'task-build-empty'; readonly task: string }
   | { readonly code: 'repair-unseen'; readonly name: string }
   | { readonly code: 'review-missing'; readonly cause: string }
   | { readonly code: 'sections-differ'; readonly other: string }

@@ -95,7 +95,9 @@ const grading = z
         points: z
           .record(z.string(), z.int().min(1).max(1000))
           .describe('The points of the challenges that count, by LAB.build or LAB.repair'),
-        helpCost: percent.default(25).describe('The cost of each use of help, in percent of those points')
+        helpCost: percent
+          .default(25)
+          .describe('The cost of the cause of one check, and of the lesson, in percent of those points')
       })
       .optional()
       .describe('Challenges as homework. Without this, their results are shown, but give no points'),

@@ -16,6 +16,13 @@ const task = z.strictObject({
     .literal(true)
     .optional()
     .describe('The learner only watches something here. A challenge lists its checks under the task before it'),
+  buildMinutes: z
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'The task has a build of its own, which takes about so long. That build includes the next tasks that lack this key'
+    ),
   endsSitting: z
     .literal(true)
     .optional()

@@ -60,7 +60,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     }
     if (!('lab' in line)) return line
     const lab = labId(line.lab)
-    if ('task' in line) return { ...line, lab, task: name('task', line.lab, line.task) }
+    if ('task' in line && line.task !== undefined) return { ...line, lab, task: name('task', line.lab, line.task) }
     if ('question' in line) return { ...line, lab, question: name('question', line.lab, line.question) }
     if (!('checks' in line)) return { ...line, lab }
     const solved = line.solved?.map((task) => name('task', line.lab, task))

@@ -57,7 +57,7 @@ export const noteExamined = async (
   await appendJournal(home, ...events)
   // A paused challenge has not changed since the learner left it.
   const leftAt = timeline.milestones.find(({ name }) => name === leftPoint)?.createdAt
-  await noteChallengeEvidence(home, study, report, evidence, leftAt && leftAt < at ? leftAt : at)
+  await noteChallengeEvidence(home, study, report, evidence, { reachedAt: leftAt && leftAt < at ? leftAt : at })
 }
 
 /** The results of all labs and exams. Those of a challenge stay out: their causes would be help. */

@@ -94,7 +94,7 @@ export const listJudgedResults = (
       // Only names of the course get into a gradebook, whatever a journal says.
       const lab = labs.find(({ id }) => id === run.lab)
       const isProved = isPassedUnrecorded(run) || judged.get(run.id)?.passing.length === lab?.checks.length
-      return lab ? { ...run, passedAt: isProved ? run.passedAt : undefined } : []
+      return lab && !run.task ? { ...run, passedAt: isProved ? run.passedAt : undefined } : []
     })
   )
 

@@ -1,8 +1,23 @@
-import type { Challenge, ChallengeKind } from '../../course/challenge/kinds.ts'
+import {
+  type Challenge,
+  type ChallengeKind,
+  commandOfChallenge,
+  type Help,
+  type HelpStep
+} from '../../course/challenge/kinds.ts'
 
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 const kinds = { build: 'Build', repair: 'Repair' } as const
+
+const subjectOf = (p: Challenge): string => (p.task ? `the task ${p.task} in ${p.lab}` : p.lab)
+
+const helpNames = {
+  controller: 'the controller to look on',
+  command: 'a command to look with',
+  causes: 'the cause',
+  lesson: 'the lesson'
+} as const
 
 export const challenge = {
   title: 'Challenges',
@@ -15,27 +30,41 @@ export const challenge = {
   /** For tables. */
   short: { open: 'not passed', alone: 'passed alone', helped: (help: number) => `passed, help used ${times(help)}` },
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
-  name: (p: Challenge) => `${kinds[p.kind]} of ${p.lab}`,
-  state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${p.lab}: ${p.result}.`,
+  name: (p: Challenge) => `${kinds[p.kind]} of ${subjectOf(p)}`,
+  state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${subjectOf(p)}: ${p.result}.`,
   aboutResults: 'The best run of each challenge, as your course judges its evidence.',
   openPoints: (points: number) => `${points} for challenges`,
   inRoom: (kind: ChallengeKind) => `${kind} challenge`,
   none: 'No lab of this course has a challenge.',
   notTried: 'not tried',
+  builtTasks: (count: number) => `Builds of one task: ${count} passed`,
+  tasks: (ids: readonly string[]) => `tasks: ${ids.join(', ')}`,
   howToBegin:
-    'Build a lab without its lesson: quorate challenge LAB\nFind a mistake in it:           quorate challenge LAB --repair',
+    'Build one task without the lesson: quorate challenge LAB TASK\nBuild the whole lab:               quorate challenge LAB\nFind a mistake in the lab:         quorate challenge LAB --repair',
+  sheetTime: (p: { minutes: number; isOneTask: boolean }) =>
+    p.isOneTask
+      ? `You build one task, in about ${p.minutes} minutes. The earlier tasks are done.`
+      : `The whole build takes about ${p.minutes} minutes, without its experiments.`,
   offer: (lab: string) => `Can you do it without the lesson? Try it in a few days: quorate challenge ${lab}`,
-  beginQuestion: (p: Challenge) =>
-    `${p.kind === 'build' ? `You build ${p.lab} on fresh controllers, without the lesson.` : `You get ${p.lab} with a mistake in it, and repair it.`}\nYour own cluster is saved, and comes back afterwards. Begin?`,
+  givingUp: (p: Challenge) =>
+    `You have not passed the ${p.kind} of ${subjectOf(p)}. A new run deletes your work in it.`,
   giveUpQuestion: (p: Challenge) =>
-    `You have not passed the ${p.kind} of ${p.lab}. If you give it up, your work in it is deleted. Give it up?`,
+    `You have not passed the ${p.kind} of ${subjectOf(p)}. If you give it up, your work in it is deleted. Give it up?`,
   resuming: 'Saving your work, and bringing the challenge back',
   resumed: (p: Challenge) =>
-    `You are in the ${p.kind} of ${p.lab}, where you left it. To begin it again: quorate challenge --again`,
+    `You are in the ${p.kind} of ${subjectOf(p)}, where you left it. To begin it again: quorate challenge --again`,
   paused: (p: Challenge) =>
-    `The ${p.kind} of ${p.lab} is kept. To go on with it: quorate challenge ${p.lab}${p.kind === 'repair' ? ' --repair' : ''}`,
-  price: (percent: number) =>
-    `Help is counted${percent > 0 ? `, and costs ${percent} % of the points` : ''}. This run is then not "passed alone".`,
+    `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${commandOfChallenge(p)}`,
+  price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
+    `This help is ${helpNames[p.kind]}. It is counted${p.percent > 0 ? `, and costs ${p.percent} % of the points` : ''}.${p.isFirst ? ' This run is then not "passed alone".' : ''}`,
+  stepTitle: (step: HelpStep) => `Help: ${helpNames[step]}`,
+  lookOn: (nodes: string) => `Look on ${nodes}.`,
+  failingCheck: (title: string) => `This check does not pass: ${title}`,
+  nothingToTell: 'No check has a cause to show now, so no help is counted.',
+  onward: {
+    step: 'The next step of help: quorate hint',
+    lesson: 'The last step of help is the lesson: quorate read --lesson'
+  },
   lostBy: {
     checks: 'checks of a challenge have not passed, or only late or with help',
     evidence: 'a challenge has no evidence for the checks of this course'
@@ -43,10 +72,10 @@ export const challenge = {
   preparing: 'Saving your work, and preparing the controllers for the challenge',
   steps: { 'make-mistakes': 'Breaking something' },
   begun: {
-    build: (lab: string) =>
-      `The challenge has begun. Build ${lab} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
-    repair: (lab: string) =>
-      `The challenge has begun. Something is wrong in ${lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
+    build: (p: Challenge) =>
+      `The challenge has begun. Build ${subjectOf(p)} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
+    repair: (p: Challenge) =>
+      `The challenge has begun. Something is wrong in ${p.lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
   },
   next: (lab: string) =>
     `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Pause it:          quorate challenge end\n  Give it up:        quorate challenge --give-up`,
@@ -56,25 +85,55 @@ export const challenge = {
   noAnswer: 'Not all checks got an answer from the controllers.',
   waiting: 'The checks run again, because a system is still changing.',
   patience: 'After a change, some checks need up to a minute to pass.',
-  help: 'Help is counted. The causes: quorate check --explain\nA hint: quorate hint. The lesson: quorate read --lesson',
+  help: 'Help comes in steps, and each step says its price first: quorate hint',
   experimentsLeft: 'The experiments have to pass, too: quorate check --experiments',
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
   howToEnd: 'Get your own cluster back: quorate challenge end',
-  whatItWas: (nodes: string) => `This was done on ${nodes}:`,
-  broke: 'It made these checks fail. Below each one, you read why it matters.',
+  review: {
+    effects: 'The checks that failed, and why they matter',
+    commands: 'Commands that lead to the cause',
+    changes: 'The changed lines',
+    script: (nodes: string) => `This was done on ${nodes}`,
+    placeOn: (p: { place: string; nodes: string }) => `${p.place}, on ${p.nodes}`,
+    settings: 'Your settings beside the reference',
+    aboutSettings:
+      'These are the settings of controller1. A setting that differs from the reference may be right, too.',
+    labels: { right: 'right', wrong: 'mistake', same: 'same', own: 'yours', reference: 'reference' },
+    empty: 'Quorate has kept nothing of this run.'
+  },
+  menu: {
+    title: (lab: string) => `Challenges of ${lab}`,
+    task: (title: string) => `One task: ${title}`,
+    build: 'Build the whole lab',
+    repair: 'Repair a mistake',
+    open: 'open',
+    paused: 'paused',
+    about: {
+      task: 'You build this task without the lesson. The earlier tasks are done. It gives no points.',
+      build: 'You build the lab on fresh controllers, without the lesson.',
+      repair: 'You get the finished lab with a mistake in it, and repair it.'
+    },
+    isSaved: 'Your own cluster is saved, and comes back afterwards.',
+    keys: (hasReview: boolean) => `Up, Down: choose. Enter: begin. ${hasReview ? 'w: last review. ' : ''}Esc: back.`
+  },
   inUi: {
     sheet: 'Sheet',
     result: 'Result',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
-    concealed: 'Press i to see what was found, and why it matters. That counts as help.',
+    concealed: 'Press h for help with this check. Each step says its price first.',
     noHelp: 'An exam does not show what was found.',
-    allPass: 'All checks pass, and there are no remarks.',
-    liveHidden: 'The live view would give the mistake away. It shows while you have help (i).',
+    nothingToTell: 'No check has a cause to show now, so no help is counted. L opens the lesson.',
+    nextStep: (kind: Help['kind']) => `Press h for the next step: ${helpNames[kind]}.`,
+    liveHidden: 'The live view would give the mistake away. It shows once help has named the cause.',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
-    readMore: 'Press w to read more.',
+    readMore: 'Press w for the review of your work.',
+    progress: (p: { doing: string; elapsed: string }) => `The shells are not ready yet. ${p.doing}… ${p.elapsed}`,
+    preparingKeys: 'Up, Down, Space: read the sheet. Ctrl-C: stop.',
+    reviewKeys: 'Up, Down, Space: read. Enter: go on.',
+    goOn: 'Go on?',
     only: 'This key works only in a challenge. B begins one.',
-    offer: 'Can you do it alone? In a few days, press B to build this lab without its lesson.',
+    offer: 'Can you do it alone? Press B to build one task, or the whole lab, without the lesson.',
     offerRepair: 'P gives you a new mistake to find and repair.',
     afterwards: 'E brings your own cluster back.',
     noQuestions: 'A challenge has no questions.',
@@ -90,9 +149,31 @@ export const challengeErrors = {
       : `The lab ${p.lab} has no challenge, because it has no sheet.`,
     fix: p.others.length > 0 ? `These labs have one: ${p.others.join(', ')}.` : 'See the challenges: quorate challenge'
   }),
+  'no-task-build': (p: { lab: string; task: string }) => ({
+    message: `The task ${p.task} of ${p.lab} has no build of its own.`,
+    fix: 'See the tasks that have one: quorate challenge'
+  }),
+  'repair-of-task': (p: { lab: string }) => ({
+    message: 'A repair is about the whole lab, so it takes no task.',
+    fix: `Leave the task out: quorate challenge ${p.lab} --repair`
+  }),
+  'no-review': (p: { isInChallenge: boolean }) => ({
+    message: p.isInChallenge
+      ? 'A review shows the reference, so you cannot read one during a challenge.'
+      : 'You have not passed or given up such a challenge, so there is no review.',
+    fix: p.isInChallenge ? 'Pause the challenge first: quorate challenge end' : 'See your results: quorate challenge'
+  }),
   'challenge-no-solution': (_: object) => ({
     message: 'A challenge has no reference solution: it shows what you can do yourself.',
-    fix: 'Ask for the causes, which counts as help: quorate check --explain'
+    fix: 'Ask for help, which is counted: quorate hint'
+  }),
+  'help-nothing-to-tell': (_: object) => ({
+    message: 'No check has a cause to show now: the checks pass, or their work is not begun. No help is counted.',
+    fix: 'See what is left: quorate check. For the cause of a failed experiment: quorate check --experiments --explain'
+  }),
+  'help-used-up': (_: object) => ({
+    message: 'You have got all steps of help with this check.',
+    fix: 'Read the cause again, which is free: quorate check --explain. The last step is the lesson: quorate read --lesson'
   }),
   'challenge-no-questions': (_: object) => ({
     message: 'A challenge has no questions: only its checks count.',
@@ -103,7 +184,7 @@ export const challengeErrors = {
     fix: 'Use the course that it was begun with, or go back to your own work: quorate challenge end'
   }),
   'challenge-not-begun': (p: Challenge) => ({
-    message: `You have no ${p.kind} of ${p.lab} that you could give up.`,
+    message: `You have no ${p.kind} of ${subjectOf(p)} that you could give up.`,
     fix: 'See the challenges: quorate challenge'
   }),
   'site-in-challenge': (_: object) => ({

@@ -145,6 +145,8 @@ const problems = {
   'section-missing': (p) => `The lesson has no section for the task «${p.task}»: ## … {#${p.task}}`,
   'sheet-lacks': (p) =>
     `The check «${p.check}» uses {{${p.name}}}, but the sheet does not name that value. A learner could not know it.`,
+  'task-build-empty': (p) =>
+    `The task «${p.task}» has «buildMinutes». So it needs a part in the sheet, ### … {#${p.task}}, and a check that needs no later task.`,
   'repair-unseen': (p) =>
     `Only experiments catch the mistake «${p.name}», so a repair would begin with green checks. Take it out of «repairs».`,
   'review-missing': (p) => `The review has no section for the cause «${p.cause}»: ## … {#${p.cause}}`,

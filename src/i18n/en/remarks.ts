@@ -14,6 +14,7 @@ export const remarks = {
     changed: ({ place, nodes }: Where) => `${place}, changed on ${nodes}`,
     added: ({ place, nodes }: Where) => `${place}, added on ${nodes}`
   },
+  inFailure: (where: string) => `No check has judged this: ${where}`,
   more: (p: { count: number; lab: string }) => `See ${p.count} more: quorate check ${p.lab} --verbose`,
   dismissWith: (id: string) => `Hide one until its line changes: quorate dismiss ${id}`,
   dismissed: (count: number) =>

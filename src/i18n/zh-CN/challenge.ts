@@ -1,6 +1,16 @@
-import type { Challenge, ChallengeKind } from '../../course/challenge/kinds.ts'
+import {
+  type Challenge,
+  type ChallengeKind,
+  commandOfChallenge,
+  type Help,
+  type HelpStep
+} from '../../course/challenge/kinds.ts'
 
 const kinds = { build: '搭建', repair: '排障' } as const
+
+const subjectOf = (p: Challenge): string => (p.task ? `${p.lab} 中任务 ${p.task}` : p.lab)
+
+const helpNames = { controller: '该查看的控制节点', command: '用来查看的命令', causes: '原因', lesson: '讲义' } as const
 
 export const challenge = {
   title: '挑战',
@@ -12,26 +22,36 @@ export const challenge = {
   },
   short: { open: '未通过', alone: '独立通过', helped: (help: number) => `通过，求助 ${help} 次` },
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}：${p.result}`,
-  name: (p: Challenge) => `${p.lab} 的${kinds[p.kind]}挑战`,
-  state: (p: Challenge & { result: string }) => `${p.lab} 的${kinds[p.kind]}挑战：${p.result}。`,
+  name: (p: Challenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战`,
+  state: (p: Challenge & { result: string }) => `${subjectOf(p)} 的${kinds[p.kind]}挑战：${p.result}。`,
   aboutResults: '每项挑战的最好成绩，由你的课程根据证据重新评定。',
   openPoints: (points: number) => `挑战 ${points} 分`,
   inRoom: (kind: ChallengeKind) => `${kinds[kind]}挑战`,
   none: '本课程的实验都没有挑战。',
   notTried: '未尝试',
-  howToBegin: '不看讲义搭建一个实验：quorate challenge LAB\n找出并修复其中的错误：quorate challenge LAB --repair',
+  builtTasks: (count: number) => `单项任务搭建：已通过 ${count} 项`,
+  tasks: (ids: readonly string[]) => `任务：${ids.join('、')}`,
+  howToBegin:
+    '不看讲义搭建一项任务：quorate challenge LAB TASK\n不看讲义搭建整个实验：quorate challenge LAB\n找出并修复其中的错误：quorate challenge LAB --repair',
+  sheetTime: (p: { minutes: number; isOneTask: boolean }) =>
+    p.isOneTask
+      ? `你只搭建一项任务，大约需要 ${p.minutes} 分钟。前面的任务都已完成。`
+      : `整个搭建大约需要 ${p.minutes} 分钟，不含演练。`,
   offer: (lab: string) => `不看讲义，你也能做出来吗？过几天试一试：quorate challenge ${lab}`,
-  beginQuestion: (p: Challenge) =>
-    `${p.kind === 'build' ? `你将在全新的控制节点上，不看讲义搭建 ${p.lab}。` : `你将拿到带有错误的 ${p.lab}，并修复它。`}\n你自己的集群会先保存，结束后恢复。现在开始吗？`,
+  givingUp: (p: Challenge) => `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。重新开始会删除这一次的进度。`,
   giveUpQuestion: (p: Challenge) =>
-    `你还没有通过 ${p.lab} 的${kinds[p.kind]}挑战。放弃之后，挑战中的进度将被删除。要放弃吗？`,
+    `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。放弃之后，挑战中的进度将被删除。要放弃吗？`,
   resuming: '正在保存你的工作，并恢复挑战',
   resumed: (p: Challenge) =>
-    `你正在进行 ${p.lab} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
-  paused: (p: Challenge) =>
-    `${p.lab} 的${kinds[p.kind]}挑战已保留。如要继续：quorate challenge ${p.lab}${p.kind === 'repair' ? ' --repair' : ''}`,
-  price: (percent: number) =>
-    `求助会计入次数${percent > 0 ? `，并扣除 ${percent}% 的分数` : ''}，这一次就不算“独立通过”。`,
+    `你正在进行 ${subjectOf(p)} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
+  paused: (p: Challenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战已保留。如要继续：quorate ${commandOfChallenge(p)}`,
+  price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
+    `这一步帮助是：${helpNames[p.kind]}。求助会计入次数${p.percent > 0 ? `，并扣除 ${p.percent}% 的分数` : ''}。${p.isFirst ? '这一次就不算“独立通过”。' : ''}`,
+  stepTitle: (step: HelpStep) => `帮助：${helpNames[step]}`,
+  lookOn: (nodes: string) => `请查看：${nodes}。`,
+  failingCheck: (title: string) => `这项检查没有通过：${title}`,
+  nothingToTell: '现在没有哪项检查有原因可以显示，所以不计为求助。',
+  onward: { step: '下一步帮助：quorate hint', lesson: '最后一步帮助是讲义：quorate read --lesson' },
   lostBy: {
     checks: '挑战中有检查没有通过，或者求助之后、逾期之后才通过',
     evidence: '有挑战缺少本课程的检查所需的证据'
@@ -39,10 +59,10 @@ export const challenge = {
   preparing: '正在保存你的工作，并为挑战准备控制节点',
   steps: { 'make-mistakes': '正在制造错误' },
   begun: {
-    build: (lab: string) =>
-      `挑战已开始。请按任务单搭建 ${lab}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
-    repair: (lab: string) =>
-      `挑战已开始。${lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
+    build: (p: Challenge) =>
+      `挑战已开始。请按任务单搭建 ${subjectOf(p)}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
+    repair: (p: Challenge) =>
+      `挑战已开始。${p.lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
   },
   next: (lab: string) =>
     `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  暂停挑战：      quorate challenge end\n  放弃挑战：      quorate challenge --give-up`,
@@ -52,25 +72,54 @@ export const challenge = {
   noAnswer: '有的检查没有得到控制节点的应答。',
   waiting: '有系统还在变化，检查将再次运行。',
   patience: '改动之后，有的检查最多需要一分钟才会通过。',
-  help: '求助会计入次数。查看原因：quorate check --explain\n提示：quorate hint。讲义：quorate read --lesson',
+  help: '帮助分步给出，每一步都先说明代价：quorate hint',
   experimentsLeft: '演练也必须通过：quorate check --experiments',
   nextRepair: (lab: string) => `修复一个新的错误：quorate challenge ${lab} --repair`,
   howToEnd: '恢复你自己的集群：quorate challenge end',
-  whatItWas: (nodes: string) => `在 ${nodes} 上做过以下改动`,
-  broke: '这项改动使以下检查失败。每项检查下面说明了它为什么重要。',
+  review: {
+    effects: '失败的检查，以及它们为什么重要',
+    commands: '可以找到原因的命令',
+    changes: '被改动的行',
+    script: (nodes: string) => `在以下节点上做过这些改动：${nodes}`,
+    placeOn: (p: { place: string; nodes: string }) => `${p.place}（${p.nodes}）`,
+    settings: '你的设置与参考解答的对照',
+    aboutSettings: '下面是 controller1 上的设置。与参考解答不同的设置也可能是对的。',
+    labels: { right: '正确', wrong: '错误', same: '相同', own: '你的', reference: '参考' },
+    empty: 'Quorate 没有保留这一次的内容。'
+  },
+  menu: {
+    title: (lab: string) => `${lab} 的挑战`,
+    task: (title: string) => `单项任务：${title}`,
+    build: '搭建整个实验',
+    repair: '找出并修复一个错误',
+    open: '进行中',
+    paused: '已暂停',
+    about: {
+      task: '你将不看讲义搭建这一项任务。前面的任务都已完成。这项挑战不计分。',
+      build: '你将在全新的控制节点上，不看讲义搭建这个实验。',
+      repair: '你将拿到已完成但带有错误的实验，并修复它。'
+    },
+    isSaved: '你自己的集群会先保存，结束后恢复。',
+    keys: (hasReview: boolean) => `上下键：选择。Enter：开始。${hasReview ? 'w：上一次的复盘。' : ''}Esc：返回。`
+  },
   inUi: {
     sheet: '任务单',
     result: '结果',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]}挑战${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
-    concealed: '按 i 查看检查发现了什么，以及它为什么重要。这计为一次求助。',
+    concealed: '按 h 获得这项检查的帮助。每一步都先说明代价。',
     noHelp: '考试中不显示检查发现了什么。',
-    allPass: '所有检查都已通过，复查也没有发现什么。',
-    liveHidden: '实时视图会暴露错误所在。求助（i）之后才会显示。',
+    nothingToTell: '现在没有哪项检查有原因可以显示，所以不计为求助。按 L 打开讲义。',
+    nextStep: (kind: Help['kind']) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
+    liveHidden: '实时视图会暴露错误所在。帮助给出原因之后才会显示。',
     experimentsLater: '修复错误之后才能运行演练。',
-    readMore: '按 w 查看详情。',
+    readMore: '按 w 查看这一次的复盘。',
+    progress: (p: { doing: string; elapsed: string }) => `终端还不能使用。${p.doing}… ${p.elapsed}`,
+    preparingKeys: '上下键、空格：阅读任务单。Ctrl-C：停止。',
+    reviewKeys: '上下键、空格：阅读。Enter：继续。',
+    goOn: '要继续吗？',
     only: '这个键只在挑战中有效。按 B 开始挑战。',
-    offer: '你能独立完成吗？过几天按 B，不看讲义搭建这个实验。',
+    offer: '你能独立完成吗？按 B，不看讲义搭建一项任务或整个实验。',
     offerRepair: '按 P 找出并修复一个新的错误。',
     afterwards: '按 E 恢复你自己的集群。',
     noQuestions: '挑战没有题目。',
@@ -86,9 +135,31 @@ export const challengeErrors = {
       : `实验 ${p.lab} 没有任务单，所以没有挑战。`,
     fix: p.others.length > 0 ? `以下实验有：${p.others.join('、')}。` : '查看所有挑战：quorate challenge'
   }),
+  'no-task-build': (p: { lab: string; task: string }) => ({
+    message: `${p.lab} 的任务 ${p.task} 不能单独搭建。`,
+    fix: '查看哪些任务可以单独搭建：quorate challenge'
+  }),
+  'repair-of-task': (p: { lab: string }) => ({
+    message: '排障针对的是整个实验，所以不能指定任务。',
+    fix: `请去掉任务：quorate challenge ${p.lab} --repair`
+  }),
+  'no-review': (p: { isInChallenge: boolean }) => ({
+    message: p.isInChallenge
+      ? '复盘中有参考解答，所以挑战期间不能阅读。'
+      : '你还没有通过或放弃过这样的挑战，所以没有复盘。',
+    fix: p.isInChallenge ? '请先暂停挑战：quorate challenge end' : '查看你的成绩：quorate challenge'
+  }),
   'challenge-no-solution': (_: object) => ({
     message: '挑战检验的是你自己能做到什么，所以不提供参考解答。',
-    fix: '查看原因（计为一次求助）：quorate check --explain'
+    fix: '求助（会计入次数）：quorate hint'
+  }),
+  'help-nothing-to-tell': (_: object) => ({
+    message: '现在没有哪项检查有原因可以显示：检查已经通过，或者相应的工作还没有开始。这次不计为求助。',
+    fix: '查看还剩什么：quorate check。查看演练失败的原因：quorate check --experiments --explain'
+  }),
+  'help-used-up': (_: object) => ({
+    message: '这项检查的每一步帮助你都已经得到了。',
+    fix: '再看一次原因（不计为求助）：quorate check --explain。最后一步是讲义：quorate read --lesson'
   }),
   'challenge-no-questions': (_: object) => ({
     message: '挑战没有题目，只看检查的结果。',
@@ -99,7 +170,7 @@ export const challengeErrors = {
     fix: '请使用开始这项挑战时的课程，或者回到你自己的工作：quorate challenge end'
   }),
   'challenge-not-begun': (p: Challenge) => ({
-    message: `你没有可以放弃的 ${p.lab} ${kinds[p.kind]}挑战。`,
+    message: `你没有可以放弃的 ${subjectOf(p)} ${kinds[p.kind]}挑战。`,
     fix: '查看所有挑战：quorate challenge'
   }),
   'site-in-challenge': (_: object) => ({

@@ -11,6 +11,7 @@ export const remarks = {
     changed: ({ place, nodes }: Where) => `${place}，已改动：${nodes}`,
     added: ({ place, nodes }: Where) => `${place}，已添加：${nodes}`
   },
+  inFailure: (where: string) => `没有检查评判过这项设置：${where}`,
   more: (p: { count: number; lab: string }) => `查看其余 ${p.count} 项：quorate check ${p.lab} --verbose`,
   dismissWith: (id: string) => `隐藏其中一条，直到那一行有变化：quorate dismiss ${id}`,
   dismissed: (count: number) => `已隐藏 ${count} 条复查意见，直到相应的行有变化。`,

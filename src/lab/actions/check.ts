@@ -15,7 +15,8 @@ import { isOutdated, noteResults, type PassedLab, requireSameWorkspace } from '.
 import type { ExperimentEvent } from '../experiment/events.ts'
 import { openDifferenceFinder } from '../explaining/differences.ts'
 import { learnerReporterOf } from '../explaining/learner-report.ts'
-import { takeSecondLook } from '../explaining/second-look.ts'
+import { keepWorkForReview } from '../explaining/review.ts'
+import { addRemarksToExperiments, takeSecondLook } from '../explaining/second-look.ts'
 import { openShellRecorder, type ShellRecorder } from '../explaining/shell-record.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import type { LabContext } from '../machines/session.ts'
@@ -112,7 +113,7 @@ export const openLearnerChecks = (
       return { report, began, evidence }
     },
     explain: async ({ report, began }, shown) => {
-      const explained = await differences.explain(report, shown)
+      const explained = await addRemarksToExperiments(open, study, await differences.explain(report, shown), shared)
       // The UI shows the record beside the lesson, so it reads the record with each run.
       if (shared && explained.outcome !== 'pass') await shellRecord.read(shared)
       return addWork(explained, shellRecord.getSnapshot(), began)
@@ -122,7 +123,9 @@ export const openLearnerChecks = (
       if (await isOutdated(home, began)) return undefined
       const present = await openStudy(home, courseFolder)
       if (present.workspace.id !== study.workspace.id) return undefined
-      await noteChallengeEvidence(home, present, report, evidence)
+      await noteChallengeEvidence(home, present, report, evidence, {
+        beforePass: () => keepWorkForReview(open, present)
+      })
       return noteResults(open, present, report, command, job)
     },
     close: () => {

@@ -1,13 +1,13 @@
-// Hints, causes and the lesson as help: what they cost, and how they are recorded. Commands and the terminal UI share this.
+// Hints, and the help in a challenge: what they cost, and how they are recorded. Commands and the terminal UI share this.
 
 import { callError } from '../../common/errors.ts'
-import { type HelpKind, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Help, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { hasMistake } from '../store/challenges.ts'
+import { findHelpCost } from '../store/challenges.ts'
+import { hasWatcherJustTyped } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal } from '../store/journal.ts'
-import type { JournalEvent } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 import { findHelpRule } from '../study/workspace.ts'
 
@@ -16,55 +16,65 @@ export const requireHelp = (study: Study, lab: CourseLab): void => {
   if (findHelpRule(study, lab.id) === 'none') throw callError('exam-no-help', { lab: lab.id })
 }
 
-export interface HelpPrice {
-  /** Of the points of the challenge, or else of the task. */
-  readonly percent: number
-  /** In a challenge, the first help ends "passed alone", also where it costs no points. */
-  readonly isOfChallenge: boolean
+/** Help that the learner can get. */
+export interface HelpOffer {
+  /** Says what the help costs. Undefined for free help, which needs no question. */
+  readonly price: string | undefined
+  /** Records the help, right before it is shown. */
+  readonly take: () => Promise<void>
 }
 
-/** What the next help costs. Undefined where it is free, and the learner need not be asked. @throws call error `exam-no-help` */
-export const findHelpPrice = (study: Study, lab: CourseLab, kind: HelpKind): HelpPrice | undefined => {
+/** Offers a hint of a lesson's task. @throws call error `exam-no-help` */
+export const offerHint = (
+  home: Home,
+  study: Study,
+  { lab, task, rung }: { readonly lab: CourseLab; readonly task: string; readonly rung: number },
+  { cli }: Messages
+): HelpOffer => {
   requireHelp(study, lab)
-  const { hintCost = 0, challenges } = study.whole.course.file.grading ?? {}
-  const { challenge: run } = study
-  if (run === undefined)
-    return kind === 'hint' && hintCost > 0 ? { percent: hintCost, isOfChallenge: false } : undefined
-  if (run.passedAt !== undefined || (kind === 'lesson' && run.hasReadLesson)) return undefined
-  const percent = challenges?.points[nameOfChallenge(run)] === undefined ? 0 : challenges.helpCost
-  return percent > 0 || run.help === 0 ? { percent, isOfChallenge: true } : undefined
+  const { hintCost = 0 } = study.whole.course.file.grading ?? {}
+  return {
+    price: hintCost > 0 ? cli.hintPrice(hintCost) : undefined,
+    take: () => appendJournal(home, { event: 'hint', lab: lab.id, task, rung, workspace: study.workspace.id })
+  }
 }
 
-export const describePrice = ({ percent, isOfChallenge }: HelpPrice, { challenge, cli }: Messages): string =>
-  isOfChallenge ? challenge.price(percent) : cli.hintPrice(percent)
-
-/** Comes right before the help is shown. @param events are recorded with it @throws call error `exam-no-help` */
-export const takeHelp = async (
+/** Offers a step of help in a challenge. @throws call error `exam-no-help` */
+export const offerHelp = async (
   home: Home,
   study: Study,
   lab: CourseLab,
-  kind: HelpKind,
-  ...events: readonly JournalEvent[]
-): Promise<void> => {
+  help: Help,
+  { challenge: words }: Messages
+): Promise<HelpOffer> => {
   requireHelp(study, lab)
-  const { id: workspace, rules } = study.workspace
-  const all = [...(rules.help === 'counted' ? [{ event: 'challenge-help', kind } as const] : []), ...events]
-  if (all.length > 0) await appendJournal(home, ...all.map((event) => ({ ...event, workspace })))
+  const { challenge: run, workspace, whole } = study
+  const cost = run ? findHelpCost(run, help) : 0
+  if (run === undefined || cost === 0) return { price: undefined, take: async () => undefined }
+  const { challenges } = whole.course.file.grading ?? {}
+  const percent = challenges?.points[nameOfChallenge(run)] === undefined ? 0 : (cost * challenges.helpCost) / 100
+  const isOfWatcher = await hasWatcherJustTyped(home)
+  return {
+    price: isOfWatcher ? undefined : words.price({ kind: help.kind, percent, isFirst: run.help === 0 }),
+    take: async () => {
+      // An instructor may also be the one who answers the question.
+      const isFree = isOfWatcher || (await hasWatcherJustTyped(home))
+      await appendJournal(home, {
+        event: 'challenge-help',
+        ...help,
+        ...(isFree && { isFree }),
+        workspace: workspace.id
+      })
+    }
+  }
 }
 
-/** Records that the learner gets this hint of a task. */
-export const takeHint = (home: Home, study: Study, lab: CourseLab, task: string, rung: number): Promise<void> =>
-  takeHelp(home, study, lab, 'hint', { event: 'hint', lab: lab.id, task, rung })
-
-/** The task whose hint helps most: the first one that is not done, or in a repair the first one that its mistakes break. */
-export const findTaskForHint = ({ progress, challenge: run }: Study, lab: CourseLab): string => {
+/** The task whose hint helps most: the first one that is not done. */
+export const findTaskForHint = ({ progress }: Study, lab: CourseLab): string => {
   const at = progress.get(lab.id)
-  const notPassed = lab.checks.filter(({ id }) => at?.checks[id] !== 'pass')
-  const broken = notPassed.filter(({ id }) =>
-    lab.mistakes.some(({ name, fails }) => run && hasMistake(run, name) && fails.includes(id))
-  )
-  const checks = broken.length > 0 ? broken : notPassed
-  const open = isOfQuestions(lab) ? lab.quiz.filter(({ id }) => at?.understood.includes(id) !== true) : checks
+  const open = isOfQuestions(lab)
+    ? lab.quiz.filter(({ id }) => at?.understood.includes(id) !== true)
+    : lab.checks.filter(({ id }) => at?.checks[id] !== 'pass')
   const task = lab.tasks.find(({ id }) => open.some((one) => one.task === id)) ?? lab.tasks[0]
   return task?.id ?? ''
 }

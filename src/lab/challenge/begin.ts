@@ -1,32 +1,36 @@
 // Builds the workspace of a challenge.
 
-import { hash, randomBytes } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { topologyOf } from '../../common/topology.ts'
-import { asChallenge } from '../../course/challenge/challenge.ts'
+import { listChanges } from '../../compare/review.ts'
+import { listTasksBefore } from '../../course/challenge/challenge.ts'
 import { drawRepairs } from '../../course/challenge/draw.ts'
-import type { ChallengeKind } from '../../course/challenge/kinds.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { solutionScripts } from '../../course/scripts.ts'
-import { drawValues, type Values } from '../../course/variables.ts'
+import type { Values } from '../../course/variables.ts'
+import { commandToShow } from '../../failure/commands.ts'
+import { findLookCommand } from '../../failure/help-steps.ts'
+import { loadMessages } from '../../i18n/locale.ts'
 import { readText } from '../../text/decode.ts'
+import { openChecker } from '../checking/checker.ts'
 import { newChallengeEvidence, withProbeRun } from '../checking/evidence.ts'
-import { judgeOnce } from '../checking/scan.ts'
-import type { FactsReader } from '../inspect/facts-reader.ts'
-import { withReaders } from '../snapshots/readiness.ts'
+import { describeForChanges } from '../explaining/review.ts'
+import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { deleteDropped, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import { makeMistakes, type OnSolve } from '../solving/solve.ts'
-import { hasMistake, keyOfValues, listChallengeRuns, sealMistake } from '../store/challenges.ts'
+import { hasMistake, listChallengeRuns, sealMistake } from '../store/challenges.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../store/evidence.ts'
 import { appendJournal } from '../store/journal.ts'
 import { type OpenLab, withRecord } from '../store/open-lab.ts'
+import { addToReview } from '../store/reviews.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
-import { hasSnapshotKey, prepareControllers, type Start, waitUntilLabs } from '../workspace/prepare.ts'
+import { hasSnapshotKey, prepareControllers, provideSupplies, type Start, waitUntilLabs } from '../workspace/prepare.ts'
 import { createWorkspace, type Leaving } from '../workspace/switch.ts'
+import type { ChallengePlan } from './plan.ts'
 
 const solvedPoint = 'challenge/solved'
 
@@ -50,7 +54,7 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
     if (kept) await withRecord(solved, { ...solved.record, solvedForRepairs: { ...kept, digest: '' } })
     throw environmentError('repair-not-ready', { lab: lab.id })
   }
-  if (isKept) return solved
+  if (isKept) return provideSupplies(solved, lab, start.values, job).then(() => solved)
   const dropped = [...(solved.record.dropped ?? []), ...(kept ? [kept.snapshot.key] : [])]
   const cleared = await deleteDropped(
     await withRecord(solved, { ...solved.record, dropped, solvedForRepairs: undefined })
@@ -81,18 +85,21 @@ const breakLab = async (
   return waitUntilLabs('wrong', open, [lab], values, job)
 }
 
-/** Records the controllers with their mistakes. A repair earns points only if its evidence shows that it began broken. */
-const recordStart = (open: OpenLab, lab: CourseLab, values: Values): Promise<RecordedOutput['looks'] | undefined> =>
-  withReaders(open, async ({ facts }) => {
-    let looks: RecordedOutput['looks'] = []
-    const probe: FactsReader['probe'] = async (wanted) => {
-      const run = await facts.probe(wanted)
-      looks = withProbeRun(looks, run.recorded)
-      return run
-    }
-    const judgements = (await judgeOnce({ probe }, { values }, [lab]))?.get(lab) ?? []
-    return judgements.some(({ outcome }) => outcome === 'fail' || outcome === 'not-yet') ? looks : undefined
-  })
+/**
+ * Records the controllers with their mistakes. A repair earns points only if its evidence shows that it began broken.
+ * @returns also the commands with which the checks that fail would send a learner to look
+ */
+const recordStart = async (open: OpenLab, study: Study, lab: CourseLab, { signal }: Job) => {
+  const checker = openChecker(open, study, 'en')
+  let looks: RecordedOutput['looks'] = []
+  const onProbeRun = (run: RecordedProbeRun): void => {
+    looks = withProbeRun(looks, run)
+  }
+  const report = await checker.check([lab], { settle: false, signal, onProbeRun }).finally(() => checker.close())
+  const broken = report.labs[0]?.checks.filter(({ outcome }) => outcome === 'fail' || outcome === 'not-yet') ?? []
+  const language = { locale: 'en', messages: await loadMessages('en') } as const
+  return broken.length === 0 ? undefined : { looks, commands: broken.map((check) => findLookCommand(check, language)) }
+}
 
 const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: string, start: Start, job: Job) => {
   const earlier = listChallengeRuns(study.whole.journal)
@@ -102,9 +109,21 @@ const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: 
   for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: before.record.release })) {
     open = await reachSolved(open, lab, { ...start, solved: [...start.solved, lab] }, job)
     job.report({ step: 'make-mistakes' })
-    const isBroken = await breakLab(open, lab, mistakes, start.values, job)
-    const looks = isBroken ? await recordStart(open, lab, start.values) : undefined
-    if (looks) return { open, looks, mistakes: mistakes.map(({ name }) => sealMistake(id, name)) }
+    const describe = () => describeForChanges(open, study.whole.course, lab, start.values)
+    const solved = await describe()
+    if (!(await breakLab(open, lab, mistakes, start.values, job))) continue
+    const [recorded, broken] = await Promise.all([
+      recordStart(open, { ...study, values: start.values }, lab, job),
+      describe()
+    ])
+    if (recorded === undefined) continue
+    const changes = listChanges(solved, broken)
+    const ofPlaces = changes.map(({ place }) =>
+      commandToShow({ source: 'others', place, nodes: [], lines: [], facts: [] })
+    )
+    const commands = [...new Set([...recorded.commands, ...ofPlaces])].filter((command) => command !== undefined)
+    await addToReview(open.home, id, { changes, commands })
+    return { open, looks: recorded.looks, mistakes: mistakes.map(({ name }) => sealMistake(id, name)) }
   }
   throw environmentError('repair-not-ready', { lab: lab.id })
 }
@@ -113,20 +132,20 @@ const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: 
 export const createChallenge = (
   before: OpenLab,
   study: Study,
-  { lab, kind, leaving }: { readonly lab: CourseLab; readonly kind: ChallengeKind; readonly leaving: Leaving },
+  { id, challenge, lab, shownLab, values }: ChallengePlan,
+  leaving: Leaving,
   job: Job,
   onSolve: OnSolve
 ): Promise<void> => {
   const { home } = before
-  const { course } = study.whole
-  const id = `challenge-${randomBytes(6).toString('hex')}`
-  const values = drawValues(
-    course.file.variables,
-    study.seed,
-    topologyOf(study.prefix),
-    keyOfValues({ id, lab: lab.id, kind })
-  )
-  const start: Start = { solved: neededFor(course, lab), labs: [asChallenge(lab, kind)], values, onSolve }
+  const { kind, task } = challenge
+  const earlierTasks = task === undefined ? [] : [{ ...lab, tasks: listTasksBefore(lab, task) }]
+  const start: Start = {
+    solved: [...neededFor(study.whole.course, lab), ...earlierTasks],
+    labs: [shownLab],
+    values,
+    onSolve
+  }
   let mistakes: string[] = []
   const prepare = async (empty: OpenLab): Promise<OpenLab> => {
     if (kind === 'build') return prepareControllers(empty, start, job)
@@ -135,7 +154,7 @@ export const createChallenge = (
     await writeChallengeEvidence(home, { ...newChallengeEvidence(id, lab, { ...study, values }), start: repair.looks })
     return repair.open
   }
-  const enter = (): Promise<void> => appendJournal(home, { event: 'challenge-begun', lab: lab.id, kind, mistakes })
+  const enter = (): Promise<void> => appendJournal(home, { event: 'challenge-begun', ...challenge, mistakes })
   const workspace = { id: makeWorkspaceId('challenge', id), start: { name: untouched }, leaving, prepare, enter }
   return createWorkspace(before, workspace, job)
 }

@@ -1,8 +1,10 @@
 // Opens, leaves and gives up challenges.
 
+import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import type { Challenge } from '../../course/challenge/kinds.ts'
+import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { listRunsThatMayCount } from '../../score/challenges.ts'
+import { keepWorkForReview } from '../explaining/review.ts'
 import type { LabContext } from '../machines/session.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import type { OnSolve } from '../solving/solve.ts'
@@ -10,42 +12,48 @@ import { listChallengeRuns } from '../store/challenges.ts'
 import { challengeEvidenceFile } from '../store/evidence.ts'
 import { removeFile } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
+import { reviewFile } from '../store/reviews.ts'
 import { isHomeworkId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
 import { openStudy } from '../study/study.ts'
 import { deleteWorkspace, type Leaving, resumeWorkspace, withSwitch } from '../workspace/switch.ts'
 import { createChallenge } from './begin.ts'
+import type { ChallengePlan } from './plan.ts'
 import { findChallengeWorkspace, requireChallengeLab } from './refusal.ts'
 
-/** Deletes the evidence of the runs that can count in no grade. */
-const deleteSurplusEvidence = async (home: Home, { whole, workspaces }: Study): Promise<void> => {
+/** Deletes the evidence of the runs that can count in no grade, and the reviews of all but the last two runs of a challenge. */
+const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Promise<void> => {
   const runs = listChallengeRuns(whole.journal)
   const kept = [...listRunsThatMayCount(runs), ...workspaces.flatMap(({ challenge }) => challenge ?? [])]
   for (const { id } of runs.filter((run) => !kept.some((other) => other.id === run.id)))
     await removeFile(challengeEvidenceFile(home, id))
+  for (const { id } of [...Map.groupBy(runs, nameOfChallenge).values()].flatMap((same) => same.slice(0, -2)))
+    await removeFile(reviewFile(home, id))
 }
 
-/** Goes on with a paused challenge, or begins a new run. With `again`, an unfinished run is given up. */
-export const openChallenge = (
-  context: LabContext,
-  { again, ...challenge }: Challenge & { readonly again: boolean },
-  job: Job,
-  onSolve: OnSolve
-): Promise<void> =>
+/** Goes on with a paused challenge, or begins a new run. @throws environment error `workspace-changed` for an outdated plan */
+export const openChallenge = (context: LabContext, plan: ChallengePlan, job: Job, onSolve: OnSolve): Promise<void> =>
   withSwitch(context, job, async (open) => {
     const study = await openStudy(context.home, context.courseFolder)
-    const lab = requireChallengeLab(study, challenge)
-    const known = findChallengeWorkspace(study, challenge)
+    requireChallengeLab(study, plan.challenge)
+    const known = findChallengeWorkspace(study, plan.challenge)
+    const unfinished = known?.challenge?.passedAt === undefined ? known?.challenge : undefined
+    // Another command may have begun a run, which the learner has not agreed to give up.
+    if (unfinished?.id !== (plan.resumed ?? plan.givenUp)?.id && (unfinished || plan.resumed))
+      throw environmentError('workspace-changed', {})
     const isOpen = known === study.workspace
-    if (known && !again && known.challenge?.passedAt === undefined)
-      return isOpen ? undefined : resumeWorkspace(open, known.id, job)
-    await deleteSurplusEvidence(context.home, study)
+    if (known && plan.resumed) return isOpen ? undefined : resumeWorkspace(open, known.id, job)
+    await deleteSurplusFiles(context.home, study)
+    if (isOpen && unfinished) await keepWorkForReview(open, study)
     const cleared = known && !isOpen ? await deleteWorkspace(open, known.id) : open
-    await createChallenge(cleared, study, { ...challenge, lab, leaving: isOpen ? 'give-up' : 'save' }, job, onSolve)
+    await createChallenge(cleared, study, plan, isOpen ? 'give-up' : 'save', job, onSolve)
   })
 
-/** Brings the homework back. It opens no study, so that it also works with a course that lacks the lab of the challenge. */
+/** Brings the homework back. That also works with a course that lacks the lab of the challenge, and has no study. */
 export const leaveChallenge = (context: LabContext, how: Leaving, job: Job): Promise<void> =>
   withSwitch(context, job, async (open) => {
-    if (!isHomeworkId(open.record.workspace)) await resumeWorkspace(open, findLastHomework(open.record), job, how)
+    if (isHomeworkId(open.record.workspace)) return
+    const study = how === 'give-up' && (await openStudy(context.home, context.courseFolder).catch(() => undefined))
+    if (study && !study.challenge?.passedAt) await keepWorkForReview(open, study)
+    await resumeWorkspace(open, findLastHomework(open.record), job, how)
   })

@@ -1,11 +1,11 @@
 // Which challenges a learner can open now. The terminal UI asks before it has loaded the code for engines.
 
 import { callError, type QuorateError } from '../../common/errors.ts'
-import { challengesOf } from '../../course/challenge/challenge.ts'
+import { challengesOf, findBuiltTask } from '../../course/challenge/challenge.ts'
 import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import type { Study } from '../study/build-study.ts'
-import { findRefusalToLeave, findRefusalToSolve, requireCourseLab } from '../study/study.ts'
+import { findRefusalToLeave, findRefusalToSolve, requireCourseLab, requireTask } from '../study/study.ts'
 import type { Workspace } from '../study/workspace.ts'
 
 /** Why a challenge cannot be opened now, if there is a reason. @throws call error `lab-unknown` */
@@ -29,6 +29,14 @@ export const requireChallengeLab = (study: Study, challenge: Challenge): CourseL
   return requireCourseLab(study.whole.course, challenge.lab)
 }
 
-/** The workspace of a challenge, open or paused. There is at most one for each lab and kind. */
+/** The build that has a task of a lab. @throws call errors `lab-unknown`, `task-unknown` and `no-task-build` */
+export const requireTaskBuild = (study: Study, labId: string, taskId: string): Challenge => {
+  const lab = requireChallengeLab(study, { lab: labId, kind: 'build' })
+  const task = findBuiltTask(lab, requireTask(lab, taskId).id)
+  if (task === undefined) throw callError('no-task-build', { lab: labId, task: taskId })
+  return { lab: labId, kind: 'build', task }
+}
+
+/** The workspace of a challenge, open or paused. Each challenge has at most one. */
 export const findChallengeWorkspace = ({ workspaces }: Study, challenge: Challenge): Workspace | undefined =>
   workspaces.find((workspace) => workspace.challenge && workspace.name === nameOfChallenge(challenge))

@@ -24,7 +24,7 @@ export interface Today {
 
 /** The challenge that has become due last. An older challenge that the learner leaves out must not hide the newer ones. */
 const findDueChallenge = (study: Study, labs: readonly CourseLab[], now: number): Challenge | undefined => {
-  const runs = listChallengeRuns(study.whole.journal)
+  const runs = listChallengeRuns(study.whole.journal).filter(({ task }) => task === undefined)
   const due = labs.flatMap(({ id: lab }) => {
     const [build, repair] = (['build', 'repair'] as const).map(
       (kind) => runs.find((run) => run.lab === lab && run.kind === kind && run.passedAt)?.passedAt

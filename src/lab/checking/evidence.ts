@@ -63,14 +63,21 @@ const compareResults = ({ checks }: CourseLab, first: readonly string[], second:
  * Stores the evidence of a challenge, if these checks show a better state than the stored one. The plain checks have to pass
  * together. An experiment counts from its first pass on, because a learner can run them one at a time.
  * @param study of the challenge; any other workspace keeps no evidence
- * @param reachedAt for a hand-in: when the controllers were in this state
  */
 export const noteChallengeEvidence = async (
   home: Home,
   study: Study,
   report: CheckReport,
   seen: RecordedOutput,
-  reachedAt?: string
+  {
+    reachedAt,
+    beforePass
+  }: {
+    /** For a hand-in: when the controllers were in this state. */
+    readonly reachedAt?: string | undefined
+    /** Runs before the journal says that the challenge is passed. */
+    readonly beforePass?: () => Promise<void>
+  } = {}
 ): Promise<void> => {
   const { challenge: run, current: lab, workspace } = study
   if (run === undefined || run.passedAt !== undefined) return
@@ -104,6 +111,9 @@ export const noteChallengeEvidence = async (
   const evidence = { ...newChallengeEvidence(run.id, lab, study), start: stored?.start, looks: seen.looks, experiments }
   await writeChallengeEvidence(home, evidence)
   const events: JournalEvent[] = [{ event: 'challenge-scored', passing: [...passing], judgedBy, reachedAt }]
-  if (passing.length === lab.checks.length) events.push({ event: 'challenge-passed' })
+  if (passing.length === lab.checks.length) {
+    await beforePass?.()
+    events.push({ event: 'challenge-passed' })
+  }
   await appendJournal(home, ...events.map((event) => ({ ...event, workspace: workspace.id })))
 }

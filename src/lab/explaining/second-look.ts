@@ -1,7 +1,7 @@
 // Reads the setup of a lab that has passed, and all that is needed to tell the learner's own settings in it.
 
 import { hash } from 'node:crypto'
-import type { CheckReport, Remark } from '../../check/outcome.ts'
+import { type CheckReport, type CheckResult, mapChecks, type Remark } from '../../check/outcome.ts'
 import { expectedFacts } from '../../check/run.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Release } from '../../common/release.ts'
@@ -10,7 +10,7 @@ import { version } from '../../common/version.ts'
 import { listFiles } from '../../compare/description.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import { belongsTo, listOwnUnits, remarkOnUnits } from '../../compare/remarks/own-units.ts'
-import { type Accepted, findRemarks, type Review } from '../../compare/remarks/remarks.ts'
+import { type Accepted, findRemarks, hasBlock, type Review } from '../../compare/remarks/remarks.ts'
 import { hasPlace, listReviewed, type Reviewed, reviewedIn, reviewScript } from '../../compare/remarks/reviewed.ts'
 import { isReplicated, listSettings } from '../../compare/settings.ts'
 import { comparedProbes } from '../../compare/subject.ts'
@@ -87,12 +87,17 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   const others = course.labs.filter(
     (other) => other !== lab && isCompared(course, other) && !isStandalone(course, other) && mayChangeIt(other)
   )
-  const ofOthers = await readAccepted(others)
+  const ofLabs = new Map(
+    await Promise.all(others.map(async (other) => [other, await readAccepted([other])] as const))
+  ).set(lab, ofLab)
   const accepted: Accepted = {
-    setups: [...ofLab.setups, ...ofOthers.setups],
-    lessonLines: (node) => [...ofLab.lessonLines(node), ...ofOthers.lessonLines(node)]
+    setups: [lab, ...others].flatMap((one) => ofLabs.get(one)?.setups ?? []),
+    lessonLines: (node) => [...ofLabs.values()].flatMap(({ lessonLines }) => lessonLines(node))
   }
-  const remarks = findRemarks(review, accepted)
+  // Labs share files. A section or a constraint belongs to the first lab whose right setups have it.
+  const belongsHere = (remark: Remark): boolean =>
+    (course.labs.find((one) => hasBlock(ofLabs.get(one)?.setups ?? [], remark)) ?? lab) === lab
+  const remarks = findRemarks(review, accepted).filter(belongsHere)
   const inFiles = remarks.filter(({ place, kind }) => place.startsWith('/etc/') && kind !== 'lacks')
   if (inFiles.length === 0) return remarks
 
@@ -100,7 +105,7 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   const originals = await Promise.all(
     [...paths].map(([node, own]) => source.readOriginals(node, [...new Set(own.map(({ place }) => place))]))
   )
-  return findRemarks(review, { ...accepted, originals: listSettings(originals.flat(), mask) })
+  return findRemarks(review, { ...accepted, originals: listSettings(originals.flat(), mask) }).filter(belongsHere)
 }
 
 export const reviewLab = async (lab: CourseLab, source: ReviewSource): Promise<readonly Remark[]> => [
@@ -125,7 +130,7 @@ export const readStatesBelow = (open: OpenLab, node: NodeName, course: Course, l
 }
 
 /** The services replicate most of what they store, so one controller is asked for that. */
-const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
+export const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
   const [first] = nodeNames
   const seconds = Math.ceil(limit * slownessOf(open))
   const ofOthers = { ...reviewed, states: reviewed.states.filter((name) => !isReplicated(name)) }
@@ -136,35 +141,34 @@ const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChanne
   return forEachNode(async (node) => (node === first ? raw[node] : [...raw[node], ...replicated]))
 }
 
-/**
- * Adds remarks to the labs that have passed.
- * @param checker lends its open channels. It must not probe meanwhile.
- */
-export const takeSecondLook = async (
+/** A controller that has not answered would seem to lack everything. */
+export const hasAllAnswered = (raw: RawSetups): boolean =>
+  Object.values(raw).every((lines) => lines.some(([word]) => word === 'firewall'))
+
+/** The remarks on some labs, by their ids. @param checker lends its open channels. It must not probe meanwhile. */
+const findRemarksOf = async (
   open: OpenLab,
-  { course, values }: Study,
+  { whole: { course }, course: present, values }: Study,
   labs: readonly CourseLab[],
-  report: CheckReport,
   checker?: OpenChannels
-): Promise<CheckReport> => {
+): Promise<ReadonlyMap<string, readonly Remark[]>> => {
   const { home, record } = open
-  const passed = labs
-    // A hand-in grades an exam as one lab that the course does not have.
-    .filter((lab) => course.labs.some(({ id }) => id === lab.id) && isCompared(course, lab))
-    .filter((lab) => report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'pass'))
-  if (passed.length === 0) return report
+  const remarks = new Map<string, readonly Remark[]>()
+  // A hand-in grades an exam as one lab that the course does not have.
+  const compared = [...new Set(labs)].filter(
+    (lab) => course.labs.some(({ id }) => id === lab.id) && isCompared(present, lab)
+  )
+  if (compared.length === 0) return remarks
   const readOriginals: ReviewSource['readOriginals'] = (node, paths) => askNode(open, node, buildOriginalsScript(paths))
   const [raw, kept, dismissed] = await Promise.all([
-    readSetup(open, reviewedIn(passed), checker),
+    readSetup(open, reviewedIn(compared), checker),
     readRemarks(home),
     readDismissed(home)
   ])
-  // A controller that has not answered would seem to lack everything.
-  if (Object.values(raw).some((lines) => !lines.some(([word]) => word === 'firewall'))) return report
+  if (!hasAllAnswered(raw)) return remarks
   const found = { ...kept }
   const shown = new Set<string>()
-  const remarks = new Map<string, readonly Remark[]>()
-  for (const lab of passed) {
+  for (const lab of compared) {
     // Reading the right setups takes longer than the checks.
     const setup = hash('sha256', JSON.stringify([version, course.folder, raw]))
     const source = { course, values, release: record.release, raw, readOriginals }
@@ -176,9 +180,44 @@ export const takeSecondLook = async (
     remarks.set(lab.id, markDismissed(fresh, dismissed))
   }
   // Without the file, the next look only takes longer.
-  if (passed.some(({ id }) => found[id] !== kept[id])) await writeJson(home.remarks, found).catch(() => undefined)
+  if (compared.some(({ id }) => found[id] !== kept[id])) await writeJson(home.remarks, found).catch(() => undefined)
+  return remarks
+}
+
+/** Adds remarks to the labs that have passed. */
+export const takeSecondLook = async (
+  open: OpenLab,
+  study: Study,
+  labs: readonly CourseLab[],
+  report: CheckReport,
+  checker?: OpenChannels
+): Promise<CheckReport> => {
+  const passed = labs.filter((lab) => report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'pass'))
+  const remarks = await findRemarksOf(open, study, passed, checker)
   return {
     ...report,
     labs: report.labs.map((lab) => (remarks.has(lab.id) ? { ...lab, remarks: remarks.get(lab.id) ?? [] } : lab))
   }
+}
+
+/** An experiment fails although the plain checks pass, so its cause is often a line that no check judges. */
+export const addRemarksToExperiments = async (
+  open: OpenLab,
+  study: Study,
+  report: CheckReport,
+  checker?: OpenChannels
+): Promise<CheckReport> => {
+  const { course } = study.whole
+  const isFailedExperiment = ({ outcome, stepsPassed }: CheckResult): boolean =>
+    outcome === 'fail' && stepsPassed !== undefined
+  const listLabs = ({ id }: CheckResult): readonly CourseLab[] =>
+    course.labs
+      .filter((lab) => id.startsWith(`${lab.id}.`) && isCompared(study.course, lab))
+      .flatMap((lab) => [lab, ...neededFor(course, lab)])
+  const failed = report.labs.flatMap(({ checks }) => checks.filter(isFailedExperiment))
+  const remarks = await findRemarksOf(open, study, failed.flatMap(listLabs), checker)
+  return mapChecks(report, (check) => {
+    const own = failed.includes(check) ? listLabs(check).flatMap(({ id }) => remarks.get(id) ?? []) : []
+    return own.length === 0 ? check : { ...check, remarks: own }
+  })
 }

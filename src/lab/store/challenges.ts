@@ -1,7 +1,7 @@
 // The challenges in a journal. Each run is a workspace of its own.
 
 import { hash } from 'node:crypto'
-import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, type HelpStep, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { JournalLine } from './journal-line.ts'
 import { makeWorkspaceId, parseWorkspaceId } from './workspace-id.ts'
 
@@ -12,6 +12,7 @@ export interface ChallengeScore {
   readonly judgedBy: string
   /** How often the learner had asked for help by then. */
   readonly help: number
+  readonly helpCost: number
 }
 
 export interface ChallengeRun extends Challenge {
@@ -19,8 +20,12 @@ export interface ChallengeRun extends Challenge {
   /** The mistakes that a repair began with, as `sealMistake` writes them. */
   readonly mistakes: readonly string[]
   readonly begunAt: string
-  /** How often the learner asked for help before it was passed. The lesson counts once. */
+  /** How often the learner got new help before the run was passed. */
   readonly help: number
+  /** The price of that help, in percent of the price of one cause. */
+  readonly helpCost: number
+  /** The last step of help that the learner has got, by the id of the check. */
+  readonly lastSteps: ReadonlyMap<string, HelpStep>
   readonly hasReadLesson: boolean
   /** Oldest first. The stored evidence is that of the last one. */
   readonly scores: readonly ChallengeScore[]
@@ -35,15 +40,39 @@ export const sealMistake = (run: string, name: string): string => hash('sha256',
 export const hasMistake = (run: Pick<ChallengeRun, 'id' | 'mistakes'>, name: string): boolean =>
   run.mistakes.includes(sealMistake(run.id, name))
 
+/** What the learner has paid for a check after each step. So the steps together cost as much as the cause alone. */
+const costAfter: Readonly<Record<HelpStep, number>> = { controller: 10, command: 40, causes: 100 }
+
+type HelpLine = Pick<Extract<JournalLine, { readonly event: 'challenge-help' }>, 'kind' | 'check'>
+
+/** The price of some help, in percent of the price of one cause. Help that the learner has got already is free. */
+export const findHelpCost = (run: ChallengeRun, { kind, check }: HelpLine): number => {
+  if (run.passedAt !== undefined || (kind === 'lesson' && run.hasReadLesson)) return 0
+  if (kind === 'lesson' || kind === 'hint' || check === undefined) return costAfter.causes
+  const last = run.lastSteps.get(check)
+  return Math.max(0, costAfter[kind] - (last ? costAfter[last] : 0))
+}
+
+/** The last step of help with a check that the learner may read. A passed run hides nothing. */
+export const findLastStep = (run: ChallengeRun | undefined, check: string): HelpStep | undefined =>
+  run?.passedAt === undefined ? run?.lastSteps.get(check) : 'causes'
+
 const withLine = (run: ChallengeRun, line: JournalLine): ChallengeRun => {
   if (run.passedAt !== undefined) return run
   if (line.event === 'challenge-passed') return { ...run, passedAt: run.scores.at(-1)?.at ?? line.at }
   if (line.event === 'challenge-scored') {
     const { reachedAt: at = line.at, passing, judgedBy } = line
-    return { ...run, scores: [...run.scores, { at, passing, judgedBy, help: run.help }] }
+    return { ...run, scores: [...run.scores, { at, passing, judgedBy, help: run.help, helpCost: run.helpCost }] }
   }
-  if (line.event !== 'challenge-help' || (line.kind === 'lesson' && run.hasReadLesson)) return run
-  return { ...run, help: run.help + 1, hasReadLesson: run.hasReadLesson || line.kind === 'lesson' }
+  if (line.event !== 'challenge-help' || findHelpCost(run, line) === 0) return run
+  const { kind, check, isFree } = line
+  return {
+    ...run,
+    ...(!isFree && { help: run.help + 1, helpCost: run.helpCost + findHelpCost(run, line) }),
+    ...(kind === 'lesson'
+      ? { hasReadLesson: true }
+      : kind !== 'hint' && check !== undefined && { lastSteps: new Map(run.lastSteps).set(check, kind) })
+  }
 }
 
 /** Oldest first. */
@@ -53,12 +82,20 @@ export const listChallengeRuns = (journal: readonly JournalLine[]): readonly Cha
     const run = runs.get(line.workspace)
     if (run !== undefined) runs.set(line.workspace, withLine(run, line))
     else if (line.event === 'challenge-begun') {
-      const { lab, kind, mistakes, at: begunAt, isUnrecorded = false, workspace } = line
-      const untried = { help: 0, hasReadLesson: false, scores: [], passedAt: undefined }
+      const { lab, kind, task, mistakes, at: begunAt, isUnrecorded = false, workspace } = line
+      const untried = {
+        help: 0,
+        helpCost: 0,
+        lastSteps: new Map(),
+        hasReadLesson: false,
+        scores: [],
+        passedAt: undefined
+      }
       runs.set(workspace, {
         id: parseWorkspaceId(workspace).name,
         lab,
         kind,
+        ...(task !== undefined && { task }),
         mistakes,
         begunAt,
         isUnrecorded,
@@ -82,6 +119,15 @@ export interface ChallengeResult extends Challenge {
   readonly passedAt?: string | undefined
 }
 
+/** The result alone. It leaves out the mistakes of a repair. */
+export const summarizeRun = ({ lab, kind, task, help, passedAt }: ChallengeResult): ChallengeResult => ({
+  lab,
+  kind,
+  ...(task !== undefined && { task }),
+  help,
+  passedAt
+})
+
 /** The best of the results of each challenge: the first one that was passed with the least help. */
 export const findBestResults = (results: readonly ChallengeResult[]): readonly ChallengeResult[] => {
   const timeOf = ({ passedAt }: ChallengeResult): number => Date.parse(passedAt ?? '') || 0
@@ -89,6 +135,6 @@ export const findBestResults = (results: readonly ChallengeResult[]): readonly C
     (a, b) => Number(!a.passedAt) - Number(!b.passedAt) || a.help - b.help || timeOf(a) - timeOf(b)
   )
   return [...Map.groupBy(ranked, nameOfChallenge).values()]
-    .flatMap(([best]) => (best ? { lab: best.lab, kind: best.kind, help: best.help, passedAt: best.passedAt } : []))
+    .flatMap(([best]) => (best ? summarizeRun(best) : []))
     .toSorted((a, b) => nameOfChallenge(a).localeCompare(nameOfChallenge(b)))
 }

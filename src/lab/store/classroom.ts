@@ -97,6 +97,12 @@ export interface Classroom {
 
 const writtenAt = async (path: string): Promise<number> => (await stat(path).catch(() => undefined))?.mtimeMs ?? 0
 
+/** The checks run between the instructor's last key and the help, so the key counts for this long, in milliseconds. */
+const typedFor = 60_000
+
+export const hasWatcherJustTyped = async (home: Home): Promise<boolean> =>
+  isInDesk() && Date.now() - (await writtenAt(home.watcherTyped)) < typedFor
+
 export const readClassroom = async (home: Home): Promise<Classroom> => {
   const [hand, watched, sent, read] = await Promise.all([
     readHand(home),

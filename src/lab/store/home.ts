@@ -32,6 +32,8 @@ export interface Home {
   readonly earlier: string
   /** A folder with the evidence of each run of a challenge. */
   readonly challenges: string
+  /** A folder with the review of the last run of each challenge. */
+  readonly reviews: string
   /** The last remarks on passed labs, and the ids of those that the learner has dismissed. */
   readonly remarks: string
   readonly dismissed: string
@@ -78,6 +80,8 @@ export interface Home {
   /** In a desk: the learner's raised hand, and the instructor's note while looking at the lab. */
   readonly hand: string
   readonly watched: string
+  /** In a desk: written with each key that an instructor types on the learner's screen. */
+  readonly watcherTyped: string
   /** In a desk: the last command that has failed in a shell of the UI. */
   readonly failedCommand: string
   /** In a desk: the instructor's rules and messages for this learner, and a file that is written when the messages are read. */
@@ -110,6 +114,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     places: file('places.json'),
     earlier: file('earlier'),
     challenges: file('challenges'),
+    reviews: file('reviews'),
     remarks: file('remarks.json'),
     dismissed: file('dismissed.json'),
     pending: file('pending.json'),
@@ -135,6 +140,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     recordings: file('drills/recordings'),
     hand: file('hand.json'),
     watched: file('watched'),
+    watcherTyped: file('watcher-typed'),
     failedCommand: file('failed-command.json'),
     briefing: file('briefing.json'),
     messages: file('messages.json'),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { challengeKinds, helpKinds } from '../../course/challenge/kinds.ts'
+import { challengeKinds, helpSteps } from '../../course/challenge/kinds.ts'
 
 const outcome = z.enum(['pass', 'fail', 'not-yet', 'blocked', 'error'])
 
@@ -69,6 +69,8 @@ const eventSchema = z.discriminatedUnion('event', [
     event: z.literal('challenge-begun'),
     lab: z.string(),
     kind: z.enum(challengeKinds),
+    /** For a build of one task. */
+    task: z.string().optional(),
     /** The mistakes of a repair, as `sealMistake` writes them. */
     mistakes: z.array(z.string()),
     /** The run began before Quorate kept the evidence of challenges. */
@@ -84,7 +86,14 @@ const eventSchema = z.discriminatedUnion('event', [
     reachedAt: z.iso.datetime().optional()
   }),
   z.object({ event: z.literal('challenge-left') }),
-  z.object({ event: z.literal('challenge-help'), kind: z.enum(helpKinds) }),
+  z.object({
+    event: z.literal('challenge-help'),
+    kind: z.enum([...helpSteps, 'lesson', 'hint']),
+    /** As `<lab>.<check>`. Version 0.10.0 gave a hint of the lesson or the causes of all checks, and named no check. */
+    check: z.string().optional(),
+    /** An instructor has asked for this help on the learner's screen. */
+    isFree: z.literal(true).optional()
+  }),
   z.object({ event: z.literal('challenge-passed') }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the start and the end of the time by the instructor's clock. */
   z.object({

@@ -1,6 +1,7 @@
 // The whole course with its workspaces, as `labs`, `status` and the terminal UI list them.
 
 import { isInExamDesk } from '../../common/desk.ts'
+import { commandOfChallenge } from '../../course/challenge/kinds.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Study } from './build-study.ts'
 import type { Closure } from './schedule.ts'
@@ -31,7 +32,7 @@ export interface WorkspaceSummary extends Pick<Workspace, 'name' | 'kind' | 'lab
 
 const findCommand = (workspace: Workspace): string | undefined => {
   const { challenge, exam } = workspace
-  if (challenge) return `challenge ${challenge.lab}${challenge.kind === 'repair' ? ' --repair' : ''}`
+  if (challenge) return commandOfChallenge(challenge)
   return exam ? undefined : `goto ${findLastLab(workspace)}`
 }
 

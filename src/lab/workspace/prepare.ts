@@ -1,9 +1,13 @@
 // Builds the state in which the work in a new workspace begins.
 
+import { join } from 'node:path'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
+import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import { type CourseLab, packageSetsOf } from '../../course/course.ts'
-import type { Values } from '../../course/variables.ts'
+import { namesIn } from '../../course/load/sources.ts'
+import { fill, type Values } from '../../course/variables.ts'
+import { readText } from '../../text/decode.ts'
 import { judgeOnce } from '../checking/scan.ts'
 import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
@@ -20,6 +24,24 @@ export const hasSnapshotKey = async ({ controllers }: OpenLab, key: string): Pro
 
 /** The image leaves out the documentation of packages. Without a lesson, it is the only manual of some services. */
 const keepManuals = "echo 'path-include=/usr/share/doc/*' > /etc/dpkg/dpkg.cfg.d/quorate-manuals"
+
+/** Puts the programs and the pages of reference that a sheet names on the controllers. */
+export const provideSupplies = async (
+  open: OpenLab,
+  lab: CourseLab,
+  values: Values,
+  { signal }: Job
+): Promise<void> => {
+  const folder = join(lab.folder, suppliesFolder)
+  const names = (await namesIn(folder)).filter((name) => /^\w[\w.-]*$/.test(name))
+  const commands = names.map(async (name) => {
+    const text = fill(await readText(join(folder, name)), values).replaceAll('\r\n', '\n')
+    const target = `-m ${text.startsWith('#!') ? 755 : 644} /dev/stdin /usr/share/doc/quorate/${name}`
+    return `base64 -d <<< ${Buffer.from(text).toString('base64')} | install -D ${target}`
+  })
+  if (names.length > 0)
+    await runText(open, suppliesFolder, ['set -e', ...(await Promise.all(commands))].join('\n'), nodeNames, {}, signal)
+}
 
 export interface Start {
   /** The labs that get their reference solution. */
@@ -42,6 +64,7 @@ export const prepareControllers = async (
   for (const lab of labs) {
     // A sheet may point to the manual in an optional package.
     for (const set of lab.challenge ? packageSetsOf(lab) : [lab]) await providePackages(fresh, set, job)
+    if (lab.challenge) await provideSupplies(fresh, lab, values, job)
     await makeDefects(fresh, lab, values, job)
   }
   return fresh

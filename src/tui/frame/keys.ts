@@ -66,7 +66,6 @@ export type UiCommand =
   | 'exam'
   | 'build'
   | 'repair'
-  | 'explain'
   | 'lesson'
   | 'suspend'
   | 'quit'
@@ -157,7 +156,6 @@ export const bindings: readonly Binding[] = [
   { command: 'dismiss', keys: { D: 0 }, shown: 'D', scopes: ['lab'] },
   { command: 'build', keys: { B: 0 }, shown: 'B', scopes: outsideQuiz },
   { command: 'repair', keys: { P: 0 }, shown: 'P', scopes: outsideQuiz },
-  { command: 'explain', keys: { i: 0 }, shown: 'i', scopes: ['lab'] },
   { command: 'lesson', keys: { L: 0 }, shown: 'L', scopes: ['lab'] },
   { command: 'production', keys: { A: 0 }, shown: 'A', scopes: ['course'] },
   { command: 'drills', keys: { d: 0 }, shown: 'd', scopes: outsideQuiz },

@@ -7,11 +7,13 @@ import type { DrillRecording } from '../../drill/judge/recording.ts'
 import type { BeginOptions } from '../../drill/run/begin.ts'
 import type { EndOptions } from '../../drill/run/end.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
+import type { ChallengePlan } from '../../lab/challenge/plan.ts'
 import type { LabNotice } from '../../lab/machines/notices.ts'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
 import type { ChangeHooks, ChangeResult } from '../../lab/rollback/change.ts'
 import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
 import type { SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import type { OnSolve } from '../../lab/solving/solve.ts'
 import type { Home } from '../../lab/store/home.ts'
 import type { Places } from '../../lab/store/places.ts'
 import type { ExamState } from '../../lab/study/schedule.ts'
@@ -42,6 +44,12 @@ export interface SetupAccess {
 export interface ChangeAccess {
   preview(request: ChangeRequest, job: Job): Promise<ChangePlan>
   perform(plan: ChangePlan, job: Job, hooks: ChangeHooks): Promise<ChangeResult>
+}
+
+/** Opens and leaves challenges, as the commands do. */
+export interface ChallengeAccess {
+  open(plan: ChallengePlan, job: Job, onSolve: OnSolve): Promise<void>
+  leave(job: Job): Promise<void>
 }
 
 export interface HandInPreview {
@@ -113,6 +121,7 @@ export interface UiServices {
   /** Saves or deletes a snapshot, as the commands do. */
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
   readonly changes: ChangeAccess
+  readonly challenges: ChallengeAccess
   readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
@@ -131,6 +140,8 @@ export interface UiStart {
   readonly places: Places
   /** Opens the drills at once, and begins the named one. */
   readonly drills?: { readonly begin?: string | undefined; readonly seed?: string | undefined } | undefined
+  /** The first row of the sheet that shows, in a challenge. */
+  readonly sheetRow?: number | undefined
   /** Whether the setup comes first. */
   readonly setup: Exclude<SetupMode, 'view'> | undefined
 }

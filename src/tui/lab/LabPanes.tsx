@@ -51,7 +51,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const [isSearching, setIsSearching] = useState(false)
   const unread = useUnread(model)
   const ofChallenge = challengeCommands(model, ui, dispatch, confirmation)
-  const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['explain', 'hint'] : [])
+  const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['hint'] : [])
   const commands: CommandHandlers = {
     ...labCommands(model, ui, dispatch, confirmation, unread),
     ...blockCommands(model, ui, dispatch, typing, confirmation),

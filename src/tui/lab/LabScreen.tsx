@@ -66,8 +66,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const challenge = useChallenge(lab, allChecks, allExperiments.results)
   const checks = challenge?.checks ?? allChecks
   const experiments = { ...allExperiments, results: challenge?.experimentResults ?? allExperiments.results }
-  // The last hint of a task shows lines of the lesson.
-  const lesson = useLesson(lab, challenge !== undefined && !challenge.showsLesson && state.page !== 'hints')
+  const lesson = useLesson(lab, challenge?.showsLesson === false)
   // A key that scrolls or turns the page would be lost while there is no lesson.
   useHeldKeys(lesson.kind === 'loading')
   const remarks = useRemarks(checks)
@@ -138,7 +137,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     repair: stay,
     exam: stay,
     checkNow: stay,
-    ...(challenge && { explain: stay, hint: stay }),
+    ...(challenge && { hint: stay }),
     setup: stay,
     suspend: stay,
     quit: experiments.stop,

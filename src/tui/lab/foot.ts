@@ -34,7 +34,6 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
     const { block, nodes: [node] = [] } = findLead(model) ?? {}
     return [
       ...(node ? [{ command: 'code', words: block ? words.toBlock : words.toShell(node) } as const] : []),
-      ...(model.challenge?.isConcealed ? (['explain'] as const) : []),
       ...(toRun.length > 0 ? [{ command: 'experiment', words: run } as const] : (['hint', 'checkNow'] as const)),
       { command: 'section', words: words.nextCheck },
       { command: 'back', words: words.lesson }

@@ -1,33 +1,21 @@
-import type { HelpKind } from '../../course/challenge/kinds.ts'
-import { describePrice, findHelpPrice, takeHint } from '../../lab/actions/help.ts'
+import { type HelpOffer, offerHint } from '../../lab/actions/help.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** Takes some help, after a yes if it has a price. */
-export const askForHelp = (
-  { lab }: LabModel,
-  ui: Ui,
-  { ask }: Confirmation,
-  kind: HelpKind,
-  take: () => Promise<unknown>
-): void => {
-  const { messages } = ui.language
-  const takeAndRefresh = (): void => void take().then(ui.refreshProgress, ui.sayProblem)
-  try {
-    const price = findHelpPrice(ui.study, lab, kind)
-    if (price === undefined) takeAndRefresh()
-    else ask(messages.cli.sentences([describePrice(price, messages), messages.tui.hints.confirm]), takeAndRefresh)
-  } catch (error) {
-    ui.sayProblem(error)
-  }
+export const askForHelp = (ui: Ui, { ask }: Confirmation, offer: () => Promise<HelpOffer>, show?: () => void): void => {
+  const { cli, tui } = ui.language.messages
+  offer().then(({ price, take }) => {
+    const takeAndShow = (): void => void take().then(show).then(ui.refreshProgress, ui.sayProblem)
+    if (price === undefined) takeAndShow()
+    else ask(cli.sentences([price, tui.hints.confirm]), takeAndShow)
+  }, ui.sayProblem)
 }
 
 /** Takes the next hint of the task, if it has one. */
-export const askForHint = (model: LabModel, ui: Ui, confirmation: Confirmation, show?: () => void): void => {
-  const { lab, task, hintsGiven } = model
-  if (task !== undefined && hintsGiven < task.hints.length)
-    askForHelp(model, ui, confirmation, 'hint', () =>
-      takeHint(ui.home, ui.study, lab, task.id, hintsGiven + 1).then(show)
-    )
+export const askForHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui, confirmation: Confirmation): void => {
+  if (task === undefined || hintsGiven >= task.hints.length) return
+  const hint = { lab, task: task.id, rung: hintsGiven + 1 }
+  askForHelp(ui, confirmation, async () => offerHint(ui.home, ui.study, hint, ui.language.messages))
 }

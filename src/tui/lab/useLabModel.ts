@@ -8,11 +8,12 @@ import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { findChallengeRefusal } from '../../lab/challenge/refusal.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
+import { findLastStep } from '../../lab/store/challenges.ts'
 import { findNextLab, type NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
-import { resultRows } from './challenge/challenge-rows.ts'
+import { type CheckHelp, findHelp, helpPageRows, resultRows } from './challenge/challenge-rows.ts'
 import type { ChallengeView } from './challenge/useChallenge.ts'
 import { type Entry, entriesOf, type Group, groupChecks, knownFrom } from './checklist.ts'
 import { checkRows, hintRows, markdownPage } from './details.ts'
@@ -58,6 +59,8 @@ export interface LabModel extends LabData {
   readonly sections: Lesson
   readonly task: TaskDefinition | undefined
   readonly hintsGiven: number
+  /** In a challenge, unless help has nothing to tell. */
+  readonly help: CheckHelp | undefined
   /** Whether that task has questions without an answer. */
   readonly hasOpenQuestions: boolean
   /** The first prediction of this part that is neither answered nor skipped. */
@@ -107,7 +110,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     [written, at, lab, answers]
   )
   const inHand = section?.task
-  // A sheet has no part for each task, so hints are for the first one that does not pass.
+  // A sheet has no page for each task, so the task is the first one that does not pass.
   const task = lab.tasks.find(
     ({ id }) => id === ((challenge?.showsLesson !== false && inHand) || challenge?.firstOpen?.task)
   )
@@ -138,8 +141,15 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     () => findChallengeRefusal(study, { lab: lab.id, kind: 'build' }) === undefined,
     [study, lab]
   )
-  const review = challenge?.review ?? ''
-  const concealedNote = challenge?.isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
+  const review = challenge?.review
+  const selectedId = entriesOf(groups)[state.check]?.result?.id
+  const results = challenge?.results
+  const help = useMemo(
+    () => results && findHelp(study, results, selectedId, language),
+    [study, results, selectedId, language]
+  )
+  const isConcealed = challenge !== undefined && findLastStep(run, selectedId ?? '') !== 'causes'
+  const concealedNote = isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
   const outdatedNote = data.age === undefined ? undefined : messages.tui.lab.outdated(data.age)
   const rows = useMemo((): readonly string[] => {
     const entries = entriesOf(groups)
@@ -150,9 +160,10 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
       const note = isBehaviour(entry.definition) ? concealedNote : (outdatedNote ?? concealedNote)
       return checkRows(entry, titleOf, values, language, page, experiments.running, note)
     }
-    if (state.page === 'end' && run) return resultRows(lab, run, { review, remarks: remarks.shown }, language, page)
+    if (state.page === 'end' && run) return resultRows(lab, run, review, language, page)
     if (state.page === 'end')
       return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
+    if (state.page === 'hints' && run) return helpPageRows(help, run, outdatedNote, language, page)
     if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
     if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
     return withChosenCode(text, state.code, blockStates, page, messages.tui.code)
@@ -166,6 +177,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     lab,
     task,
     hintsGiven,
+    help,
     written,
     text,
     values,
@@ -193,6 +205,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     sections,
     task,
     hintsGiven,
+    help,
     hasOpenQuestions: lab.quiz.some((one) => one.task === task?.id && progress?.answers[one.id] === undefined),
     prediction,
     rows,

@@ -7,6 +7,7 @@ type LabModule = typeof import('./lab-module.ts')
 
 export interface LoadedLab {
   readonly LabScreen: LabModule['LabScreen']
+  readonly ChallengeScreen: LabModule['ChallengeScreen']
   readonly HomeState: LabModule['HomeState']
   readonly ProductionPage: LabModule['ProductionPage']
   readonly RepeatScreen: LabModule['RepeatScreen']
@@ -40,6 +41,7 @@ export const useLabModule = (
     () =>
       module && {
         LabScreen: module.LabScreen,
+        ChallengeScreen: module.ChallengeScreen,
         HomeState: module.HomeState,
         ProductionPage: module.ProductionPage,
         RepeatScreen: module.RepeatScreen,

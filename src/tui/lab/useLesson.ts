@@ -15,13 +15,12 @@ export type LoadedLesson =
 
 const loading: LoadedLesson = { kind: 'loading' }
 
-const readWithIds: typeof readSheet = async (lab, locale) =>
+const readWithIds: typeof readSheet = async (lab, { locale }) =>
   parseLesson(withBlockIds(await readLessonText(lab, locale)))
 
 /** Reads the lesson of a lab, or its sheet. After a change of language, the old one stays until the new one has been read. */
 export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
   const { language, study } = useUi()
-  const { locale } = language
   const { course, values } = study
   const [last, setLast] = useState<{ readonly isSheet: boolean; readonly loaded: LoadedLesson }>()
   useEffect(() => {
@@ -30,7 +29,7 @@ export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
       if (isWanted) setLast({ isSheet, loaded })
     }
     const read = isSheet ? readSheet : readWithIds
-    const filled = read(lab, locale).then((lesson) =>
+    const filled = read(lab, language).then((lesson) =>
       lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
     )
     Promise.all([filled, isSheet ? [] : readBlocks(lab, { course, values })]).then(
@@ -40,6 +39,6 @@ export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
     return () => {
       isWanted = false
     }
-  }, [lab, locale, course, values, isSheet])
+  }, [lab, language, course, values, isSheet])
   return last?.isSheet === isSheet ? last.loaded : loading
 }

@@ -51,7 +51,7 @@ const openDesk = async (change = (settings: string): string => settings) => {
     type(learner, `\r${command}; echo end$((6 * 7))\r`)
     await shows(learner, 'end42')
   }
-  return { folder, learner, tmux, connect, run, watch: watchScreen(connect(), notices) }
+  return { folder, learner, tmux, connect, run, watch: watchScreen(connect(), notices, join(folder, 'typed')) }
 }
 
 const openView = (watch: ScreenWatch, size = { columns: 80, rows: 24 }) => {
@@ -94,6 +94,7 @@ describe('a watched learner', needsLinux('tmux'), () => {
     view.press(ctrlG)
     await shows(learner, 'Ctrl-G lets them type')
     await watch.type(Buffer.from('touch early\r'))
+    expect(existsSync(join(folder, 'typed'))).toBe(false)
     type(learner, ctrlG)
     await view.see('You are typing')
     view.press('echo 好$((1 + 1)); touch allowed\r')
@@ -105,6 +106,7 @@ describe('a watched learner', needsLinux('tmux'), () => {
     await run('true')
     const files = ['unasked', 'forced', 'early', 'allowed', 'late'].filter((name) => existsSync(join(folder, name)))
     expect(files).toEqual(['allowed'])
+    await expect.poll(() => existsSync(join(folder, 'typed')), patiently).toBe(true)
     view.press(ctrlG)
     await view.see('read-only')
   })

@@ -224,8 +224,9 @@ describe('a hand-in on a busy machine', () => {
 
 it('a hand-in tells each verdict, names controllers, and explains all points that are missing', async () => {
   const { output, grade } = await handIn(labs, { flaws: Object.values(flaws) })
-  expect(output).toMatch(/^\d\d:\d\d Experiment 19 of 19: /m)
-  expect(output.match(/^\d\d:\d\d (?:passed|FAILED) /gm)).toHaveLength(19)
+  // The simulated clock runs on while a busy machine reads files, so the times may have hours.
+  expect(output).toMatch(/^[\d:]+ Experiment 19 of 19: /m)
+  expect(output.match(/^[\d:]+ (?:passed|FAILED) /gm)).toHaveLength(19)
   expect(output).toMatch(/2 in memcached: .* stores a key on controller3/)
   expect(output).not.toContain('victim')
   const lost = [...output.matchAll(/^ {2}([\d.]+) in /gm)].reduce((sum, [, points]) => sum + Number(points), 0)

@@ -1,12 +1,12 @@
 // The keys for help in a challenge.
 
-import type { HelpKind } from '../../../course/challenge/kinds.ts'
-import { takeHelp } from '../../../lab/actions/help.ts'
+import type { Help } from '../../../course/challenge/kinds.ts'
+import { offerHelp, requireHelp } from '../../../lab/actions/help.ts'
 import type { Foot } from '../../frame/Frame.tsx'
 import type { CommandHandlers } from '../../frame/keys.ts'
 import type { Ui } from '../../frame/ui.ts'
 import type { Confirmation } from '../../frame/useConfirmation.ts'
-import { askForHelp, askForHint } from '../help-commands.ts'
+import { askForHelp } from '../help-commands.ts'
 import type { LabAction } from '../lab-state.ts'
 import type { LabModel } from '../useLabModel.ts'
 
@@ -16,39 +16,33 @@ export const challengeCommands = (
   dispatch: (action: LabAction) => void,
   confirmation: Confirmation
 ): CommandHandlers => {
-  const { lab, state, challenge: view, task, hintsGiven } = model
+  const { lab, state, challenge: view, help } = model
   const { home, study, say } = ui
-  const words = ui.language.messages.challenge.inUi
-  if (view === undefined) return { explain: () => say(words.only), lesson: () => say(words.only) }
+  const { messages } = ui.language
+  const words = messages.challenge.inUi
+  if (view === undefined) return { lesson: () => say(words.only) }
 
-  const withHelp = (kind: HelpKind, show: () => unknown): void =>
-    askForHelp(model, ui, confirmation, kind, () => takeHelp(home, study, lab, kind).then(show))
+  const withHelp = (wanted: Help, show: () => void): void =>
+    askForHelp(ui, confirmation, () => offerHelp(home, study, lab, wanted, messages), show)
   const turnTo = (isLesson: boolean): void => {
     view.showLesson(isLesson)
     dispatch({ type: 'go-to-section', section: 0, check: undefined })
   }
-  const showCauses = (): void => {
-    view.reveal()
-    const checks = lab.tasks.flatMap(({ id }) => lab.checks.filter((check) => check.task === id))
-    const first = checks.findIndex(({ id }) => `${lab.id}.${id}` === view.firstOpen?.id)
-    if (first !== -1 && state.page !== 'check') dispatch({ type: 'go-to-check', check: first })
-    dispatch({ type: 'show', page: first === -1 ? 'end' : 'check' })
-  }
+  const showLesson = (): void => withHelp({ kind: 'lesson' }, () => turnTo(true))
+  const showHelp = (): void => dispatch({ type: 'show', page: 'hints' })
   return {
-    explain: () => {
-      if (view.firstOpen === undefined && !view.hasRemarks) say(words.allPass)
-      else if (view.isConcealed) withHelp('causes', showCauses)
-      else showCauses()
-    },
-    lesson: () => {
-      if (view.showsLesson || study.challenge?.hasReadLesson) turnTo(!view.showsLesson)
-      else withHelp('lesson', () => turnTo(true))
-    },
+    lesson: () => (view.showsLesson ? turnTo(false) : showLesson()),
     hint: () => {
-      const show = (): void => dispatch({ type: 'show', page: 'hints' })
-      if (task === undefined) say(words.allPass)
-      else if (hintsGiven > 0 && (state.page !== 'hints' || hintsGiven >= task.hints.length)) show()
-      else askForHint(model, ui, confirmation, show)
+      try {
+        requireHelp(study, lab)
+      } catch (error) {
+        return ui.sayProblem(error)
+      }
+      if (help === undefined) say(words.nothingToTell)
+      // The first key shows the steps that the learner has got, which costs nothing.
+      else if (help.given.length > 0 && state.page !== 'hints') showHelp()
+      else if (help.next === undefined) showLesson()
+      else withHelp({ kind: help.next.step, check: help.check.id }, showHelp)
     },
     questions: () => say(words.noQuestions),
     ...(view.isMistakeHidden && { experiment: () => say(words.experimentsLater) }),
@@ -71,5 +65,5 @@ export const challengeFoot = (
   const hasOnlyExperiments = view.checks.result?.outcome === 'pass' && entries.some(({ outcome }) => outcome !== 'pass')
   const experiment: Foot = hasOnlyExperiments ? ['experiment'] : []
   // A narrow window has room only for the first keys, and the way out has to be among them.
-  return study.challenge ? [...experiment, end, 'shell', 'explain', 'hint', 'lesson'] : [...experiment, 'shell', 'page']
+  return study.challenge ? [...experiment, end, 'shell', 'hint', 'lesson'] : [...experiment, 'shell', 'page']
 }

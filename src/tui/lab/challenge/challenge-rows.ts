@@ -1,10 +1,13 @@
-import type { Remark } from '../../../check/outcome.ts'
+import type { CheckResult } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
-import { secondLookRows } from '../../../failure/remark-rows.ts'
+import { fill } from '../../../course/variables.ts'
+import { divideSteps, findCheckToHelp, helpRows, listHelpSteps } from '../../../failure/help-steps.ts'
+import { type Review, reviewRows } from '../../../failure/review-rows.ts'
 import type { Language } from '../../../i18n/messages.ts'
 import { describeResult } from '../../../lab/challenge/text.ts'
-import type { ChallengeRun } from '../../../lab/store/challenges.ts'
-import { type MarkdownPage, renderMarkdown } from '../../../markdown/render.ts'
+import { type ChallengeRun, findLastStep } from '../../../lab/store/challenges.ts'
+import type { Study } from '../../../lab/study/study.ts'
+import type { MarkdownPage } from '../../../markdown/render.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import { outcomeIcons } from '../../frame/theme.ts'
 import type { CheckState } from '../useChecks.ts'
@@ -23,24 +26,63 @@ export const hiddenMistakeRows = (
   return wrapText(paint.spoken ? text : `${sign} ${text}`, columns).map((row) => paint(tone, row))
 }
 
-/** The last page of a challenge: its result, what the mistake was, and what comes next. */
+/** The help with one check: the steps that the learner has got, and the next step. */
+export interface CheckHelp extends ReturnType<typeof divideSteps> {
+  readonly check: CheckResult
+}
+
+/** The help with the selected check, or else with the first check that has a cause. */
+export const findHelp = (
+  { challenge: run, current: lab, values }: Pick<Study, 'challenge' | 'current' | 'values'>,
+  results: readonly CheckResult[],
+  selectedId: string | undefined,
+  language: Language
+): CheckHelp | undefined => {
+  const check = run && (findCheckToHelp(run, results, ({ id }) => id === selectedId) ?? findCheckToHelp(run, results))
+  if (check === undefined) return undefined
+  const why = lab.checks.find(({ id }) => `${lab.id}.${id}` === check.id)?.why[language.locale]
+  const steps = listHelpSteps(check, language, why && fill(why, values))
+  return { check, ...divideSteps(steps, findLastStep(run, check.id)) }
+}
+
+/** The page of the help. @param outdatedNote stands in place of a cause that is older than the learner's last command */
+export const helpPageRows = (
+  help: CheckHelp | undefined,
+  { kind }: ChallengeRun,
+  outdatedNote: string | undefined,
+  { messages }: Language,
+  { columns, paint }: Page
+): readonly string[] => {
+  const words = messages.challenge.inUi
+  const quietly = (text: string): readonly string[] => wrapText(text, columns).map((row) => paint('quiet', row))
+  if (help === undefined) return quietly(outdatedNote ?? words.nothingToTell)
+  const { check, given, next } = help
+  const shown = given.filter(({ step }) => step !== 'causes' || outdatedNote === undefined)
+  return [
+    ...(kind === 'repair' || next === undefined ? [] : [...wrapText(check.title, columns), '']),
+    ...helpRows(shown, { messages, columns, paint, isPane: true }),
+    '',
+    ...quietly(shown.length < given.length ? (outdatedNote ?? '') : words.nextStep(next?.step ?? 'lesson'))
+  ]
+}
+
+/** The last page of a challenge: its result, what comes next, and the review. */
 export const resultRows = (
   lab: CourseLab,
   run: ChallengeRun,
-  { review, remarks }: { readonly review: string; readonly remarks: readonly Remark[] },
+  review: Review | undefined,
   language: Language,
   page: MarkdownPage
 ): readonly string[] => {
   const { messages } = language
   const { columns, paint } = page
   const words = messages.challenge
-  const onward = [...(lab.repairs && run.passedAt ? [words.inUi.offerRepair] : []), words.inUi.afterwards]
+  const onward = [...(lab.repairs && run.passedAt && !run.task ? [words.inUi.offerRepair] : []), words.inUi.afterwards]
   return [
     ...wrapText(words.state({ ...run, result: describeResult(run, language) }), columns).map((row) =>
       paint(run.passedAt ? 'good' : 'strong', row)
     ),
     ...wrapText(messages.cli.sentences(onward), columns).map((row) => paint('accent', row)),
-    ...(review === '' ? [] : ['', ...renderMarkdown(review, page)]),
-    ...(remarks.length === 0 ? [] : ['', ...secondLookRows(remarks, { messages, columns, paint })])
+    ...(review ? reviewRows(review, { messages, columns, paint, isPane: true }) : [])
   ]
 }

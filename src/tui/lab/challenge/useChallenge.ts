@@ -2,7 +2,9 @@ import { useEffect, useMemo, useState } from 'react'
 import { concealCheck, concealLab, hasHiddenMistake } from '../../../check/conceal.ts'
 import type { CheckResult, LabResult } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
-import { describeMistakes, revealMistakes } from '../../../lab/challenge/text.ts'
+import type { Review } from '../../../failure/review-rows.ts'
+import { readReview } from '../../../lab/challenge/review.ts'
+import { findLastStep } from '../../../lab/store/challenges.ts'
 import { useUi } from '../../frame/ui.ts'
 import type { CheckState } from '../useChecks.ts'
 
@@ -10,17 +12,15 @@ import type { CheckState } from '../useChecks.ts'
 export interface ChallengeView {
   readonly checks: CheckState
   readonly experimentResults: readonly CheckResult[]
-  readonly isConcealed: boolean
+  /** The results with their causes. Only the steps of help may show them. */
+  readonly results: readonly CheckResult[]
   /** In a repair: not even the outcomes of the checks show. */
   readonly isMistakeHidden: boolean
   /** The first check that does not pass, also while it is hidden. */
   readonly firstOpen: CheckResult | undefined
-  readonly hasRemarks: boolean
   readonly showsLesson: boolean
-  /** After a passed repair: what it was, as Markdown. */
-  readonly review: string
-  /** Shows the causes, until an outcome changes. */
-  readonly reveal: () => void
+  /** Once the run is passed. */
+  readonly review: Review | undefined
   readonly showLesson: (isShown: boolean) => void
 }
 
@@ -40,37 +40,38 @@ export const useChallenge = (
   checks: CheckState,
   experimentResults: readonly CheckResult[]
 ): ChallengeView | undefined => {
-  const { study, language, sayProblem } = useUi()
-  const { challenge: run, values } = study
-  const [revealed, setRevealed] = useState<string>()
+  const { home, courseFolder, study, language, sayProblem } = useUi()
+  const { challenge: run } = study
   const [showsLesson, showLesson] = useState(false)
-  const [review, setReview] = useState('')
+  const [review, setReview] = useState<Review>()
   useEffect(() => {
     if (run?.passedAt === undefined) return
-    revealMistakes(lab, run, values, language).then((all) => setReview(describeMistakes(all, language)), sayProblem)
-  }, [lab, run, values, language, sayProblem])
+    readReview({ home, courseFolder }, run, language).then(setReview, sayProblem)
+  }, [home, courseFolder, run, language, sayProblem])
   const passedAt = study.progress.get(lab.id)?.passedAt
   return useMemo((): ChallengeView | undefined => {
     if (lab.challenge === undefined) return undefined
-    const { result, remarks = [] } = checks
+    const { result } = checks
     const results = [...(result?.checks ?? []), ...experimentResults]
-    // An overloaded machine must not take away the causes that the learner has paid for.
-    const outcomes = results
-      .map(({ id, outcome }) => `${id} ${checks.doubtful?.includes(id) ? 'pass' : outcome}`)
-      .join()
-    const isConcealed = revealed !== outcomes
-    const concealed = result && withOpenWork(concealLab(lab, result), passedAt)
+    const isExplained = ({ id }: CheckResult): boolean => findLastStep(run, id) === 'causes'
+    const conceal = (check: CheckResult): CheckResult => (isExplained(check) ? check : concealCheck(check))
+    // The cause of a repair's mistake names its check, so the list of checks has nothing left to give away.
+    const isMistakeHidden =
+      hasHiddenMistake(lab, result) && !results.some((check) => check.outcome !== 'pass' && isExplained(check))
+    const shown =
+      result &&
+      (isMistakeHidden
+        ? concealLab(lab, result)
+        : withOpenWork({ ...result, checks: result.checks.map(conceal) }, passedAt))
     return {
-      checks: isConcealed ? { ...checks, result: concealed, remarks: undefined } : checks,
-      experimentResults: isConcealed ? experimentResults.map(concealCheck) : experimentResults,
-      isConcealed,
-      isMistakeHidden: isConcealed && hasHiddenMistake(lab, result),
+      checks: { ...checks, result: shown, remarks: undefined },
+      experimentResults: experimentResults.map(conceal),
+      results,
+      isMistakeHidden,
       firstOpen: results.find(({ outcome }) => outcome === 'fail') ?? results.find(({ outcome }) => outcome !== 'pass'),
-      hasRemarks: remarks.length > 0,
       showsLesson,
       review,
-      reveal: () => setRevealed(outcomes),
       showLesson
     }
-  }, [lab, checks, experimentResults, revealed, showsLesson, review, passedAt])
+  }, [lab, checks, experimentResults, run, showsLesson, review, passedAt])
 }

@@ -1,0 +1,92 @@
+// The comparisons in the review of a challenge: the lines that a mistake has changed, and the learner's settings beside the reference.
+
+import type { Remark } from '../check/outcome.ts'
+import { type ByNode, type NodeName, nodeNames } from '../common/topology.ts'
+import type { Values } from '../course/variables.ts'
+import type { Description } from './description.ts'
+import { lineText } from './lines.ts'
+import { type Entry, entryOf, isHeading, Reference, type RightSetup } from './reference.ts'
+import { isMode } from './remarks/reviewed.ts'
+import type { Setting } from './settings.ts'
+import { normalize } from './words.ts'
+
+/** The lines of one place that have changed in the same way on some controllers. */
+export interface PlaceChange {
+  readonly place: string
+  readonly nodes: readonly NodeName[]
+  readonly removed: readonly string[]
+  readonly added: readonly string[]
+}
+
+/** A setting that the learner has, or the reference, or both. Both texts are equal if the setting is the same. */
+export interface SettingPair {
+  readonly place: string
+  readonly own?: string | undefined
+  readonly reference?: string | undefined
+}
+
+export interface StoredReview {
+  /** Of a repair: what its mistakes have changed, and the commands that show that. */
+  readonly changes?: readonly PlaceChange[] | undefined
+  readonly commands?: readonly string[] | undefined
+  /** Of the first controller, when the run ended. */
+  readonly settings?: readonly SettingPair[] | undefined
+  readonly remarks?: readonly Remark[] | undefined
+}
+
+export const listChanges = (before: ByNode<Description>, after: ByNode<Description>): readonly PlaceChange[] => {
+  const ofNodes = nodeNames.flatMap((node) =>
+    Object.keys({ ...before[node], ...after[node] }).flatMap((place) => {
+      const [old, present] = [before[node][place], after[node][place]]
+      // Only a file can appear or vanish. A service that the mistake has stopped tells nothing of what it stores.
+      if (!place.startsWith('/') && (old === undefined || present === undefined)) return []
+      const removed = old?.filter((line) => !present?.includes(line)) ?? []
+      const added = present?.filter((line) => !old?.includes(line)) ?? []
+      return removed.length + added.length === 0 ? [] : { node, change: { place, removed, added } }
+    })
+  )
+  return [...Map.groupBy(ofNodes, ({ change }) => JSON.stringify(change)).values()].flatMap((same) =>
+    same[0] ? { ...same[0].change, nodes: same.map(({ node }) => node) } : []
+  )
+}
+
+/** A line of the reference with the values that the learner has drawn. */
+const withOwnValues = (text: string, theirs: Values, own: Values): string => {
+  const drawn = new Map(Object.entries(theirs).map(([name, value]) => [String(value), String(own[name] ?? value)]))
+  return text.replace(/[\w.-]+/g, (word) => drawn.get(word) ?? word)
+}
+
+/**
+ * Pairs the settings that a solution writes with those of the learner, and adds the settings that only the learner has.
+ * @param solution the text of its scripts. A setting that they do not name is a default of a package
+ */
+export const pairSettings = (
+  node: NodeName,
+  own: { readonly settings: readonly Setting[]; readonly values: Values },
+  right: RightSetup,
+  solution: string
+): readonly SettingPair[] => {
+  const reference = new Reference(right, node, own.values)
+  const named = new Set(normalize(solution).match(/[\w.-]+/g))
+  const withoutHeadings = (all: readonly Entry[]): readonly Entry[] =>
+    all.filter((entry) => !isMode(entry.setting) && !isHeading(entry, all))
+  const entries = withoutHeadings(own.settings.map(entryOf))
+  const unpaired = new Set(entries.filter((entry) => !reference.has(entry)))
+  const pairs = withoutHeadings(reference.entries)
+    .filter(({ words }) => named.has(words[0] ?? ''))
+    .map((written): SettingPair => {
+      const candidates = entries.filter(({ block }) => block === written.block)
+      const equal = candidates.find((entry) => reference.isEqual(written, entry))
+      if (equal) return { place: equal.setting.place, own: lineText(equal.setting), reference: lineText(equal.setting) }
+      const other = candidates.find((entry) => unpaired.has(entry) && reference.isNamedAlike(written, entry))
+      if (other) unpaired.delete(other)
+      return {
+        place: (other ?? written).setting.place,
+        own: other && lineText(other.setting),
+        reference: withOwnValues(lineText(written.setting), right.values, own.values)
+      }
+    })
+  const all = [...pairs, ...[...unpaired].map(({ setting }) => ({ place: setting.place, own: lineText(setting) }))]
+  // A package and the solution may have the same line.
+  return [...new Map(all.map((pair) => [JSON.stringify(pair), pair])).values()]
+}

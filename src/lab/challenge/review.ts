@@ -1,0 +1,70 @@
+// The review of a run that has ended, for the terminal UI and the command line.
+
+import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { loadCourse } from '../../course/load/loader.ts'
+import { mistakeScript } from '../../course/scripts.ts'
+import { drawValues, fill, type Values } from '../../course/variables.ts'
+import type { RevealedMistake, Review } from '../../failure/review-rows.ts'
+import type { Language } from '../../i18n/messages.ts'
+import { readText } from '../../text/decode.ts'
+import { type ChallengeRun, hasMistake, keyOfValues, listChallengeRuns } from '../store/challenges.ts'
+import type { Home } from '../store/home.ts'
+import { readLearner } from '../store/learner.ts'
+import { readRecord } from '../store/record.ts'
+import { readStoredReview } from '../store/reviews.ts'
+import type { Study } from '../study/build-study.ts'
+
+const withoutPreamble = (script: string): string => script.replace(/^(#!.*|set -\w+( pipefail)?)\n+/gm, '').trim()
+
+const revealMistakes = (
+  lab: CourseLab,
+  run: ChallengeRun,
+  values: Values,
+  { locale }: Language
+): Promise<readonly RevealedMistake[]> =>
+  Promise.all(
+    lab.mistakes
+      .filter(({ name }) => hasMistake(run, name))
+      .map(async ({ name, on, fails }) => ({
+        name,
+        on,
+        checks: lab.checks
+          .filter(({ id }) => fails.includes(id))
+          .map(({ id, title, why }) => ({
+            id: `${lab.id}.${id}`,
+            title: fill(title[locale], values),
+            why: fill(why[locale], values).trim()
+          })),
+        script: fill(withoutPreamble(await readText(mistakeScript(lab, name)).catch(() => '')), values)
+      }))
+  )
+
+/** It opens no study, so that a challenge can be ended with a course that lacks its lab. */
+export const readReview = async (
+  { home, courseFolder }: { readonly home: Home; readonly courseFolder: string },
+  run: ChallengeRun,
+  language: Language
+): Promise<Review> => {
+  const stored = await readStoredReview(home, run.id)
+  if (run.mistakes.length === 0) return { ...stored, mistakes: [] }
+  const [course, { seed }, record] = await Promise.all([loadCourse(courseFolder), readLearner(home), readRecord(home)])
+  const values = drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), keyOfValues(run))
+  const lab = course.labs.find(({ id }) => id === run.lab)
+  return { ...stored, mistakes: lab ? await revealMistakes(lab, run, values, language) : [] }
+}
+
+/** In a new run, the settings of the reference would be help that nobody counts. */
+export const withMistakesOnly = ({ mistakes, changes, commands }: Review): Review => ({ mistakes, changes, commands })
+
+/** The last run of a challenge that is passed or given up. None while the learner is in an unfinished run, for the same reason. */
+export const findRunToReview = (
+  { whole, workspaces, challenge: open }: Study,
+  challenge?: Challenge
+): ChallengeRun | undefined =>
+  open && !open.passedAt
+    ? undefined
+    : listChallengeRuns(whole.journal)
+        .filter(({ id, passedAt }) => passedAt || !workspaces.some((workspace) => workspace.challenge?.id === id))
+        .findLast((run) => nameOfChallenge(run) === nameOfChallenge(challenge ?? run))

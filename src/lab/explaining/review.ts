@@ -1,0 +1,72 @@
+// Reads from the controllers what the review of a challenge shows.
+
+import { QuorateError } from '../../common/errors.ts'
+import { type ByNode, forEachNode, nodeNames } from '../../common/topology.ts'
+import { type Description, readDescription } from '../../compare/description.ts'
+import { hasPlace, listReviewed, reviewedIn } from '../../compare/remarks/reviewed.ts'
+import { pairSettings } from '../../compare/review.ts'
+import { subjectOf } from '../../compare/subject.ts'
+import { findBuiltTask } from '../../course/challenge/challenge.ts'
+import type { Course, CourseLab } from '../../course/course.ts'
+import { solutionScripts } from '../../course/scripts.ts'
+import type { Values } from '../../course/variables.ts'
+import { buildOriginalsScript } from '../../probe/setup/setup.ts'
+import { redact } from '../../secrets/redact.ts'
+import { readText } from '../../text/decode.ts'
+import type { OpenLab } from '../store/open-lab.ts'
+import { addToReview } from '../store/reviews.ts'
+import type { Study } from '../study/study.ts'
+import { askNode, describeNode } from './differences.ts'
+import { readSetups } from './right-setups.ts'
+import { hasAllAnswered, readSetup, reviewLab } from './second-look.ts'
+
+/** The places of the controllers that a mistake of a lab can change. Ports and the states of services only follow from a mistake. */
+export const describeForChanges = (
+  open: OpenLab,
+  { file }: Course,
+  lab: CourseLab,
+  values: Values
+): Promise<ByNode<Description>> =>
+  forEachNode(async (node) => {
+    const raw = await describeNode(open, node, subjectOf([lab]), false)
+    const isSetup = (place: string): boolean =>
+      place.startsWith('/') || place === 'units' || hasPlace(reviewedIn([lab]), place)
+    const description = readDescription(raw, (text) => redact(text, file.variables, values))
+    return Object.fromEntries(Object.entries(description).filter(([place]) => isSetup(place)))
+  })
+
+/** Stores the learner's settings beside the reference, and the remarks. Without an answer of the controllers, the review lacks both. */
+export const keepWorkForReview = async (
+  open: OpenLab,
+  { challenge: run, whole: { course }, values }: Study
+): Promise<void> => {
+  const lab = course.labs.find(({ id }) => id === run?.lab)
+  if (run === undefined || lab === undefined) return
+  const { release } = open.record
+  const reviewed = reviewedIn([lab])
+  const read: typeof listReviewed = (setup, mask) =>
+    listReviewed(setup, mask).filter(({ place }) => hasPlace(reviewed, place))
+  try {
+    const [raw, [right], scripts] = await Promise.all([
+      readSetup(open, reviewed),
+      readSetups(course, lab, release, { most: 1, read }),
+      solutionScripts(lab)
+    ])
+    if (right === undefined || !hasAllAnswered(raw)) return
+    const built = scripts.filter(({ task }) => run.task === undefined || findBuiltTask(lab, task) === run.task)
+    const solution = (await Promise.all(built.map(({ file }) => readText(file)))).join('\n')
+    const [node] = nodeNames
+    const own = { values, settings: read(raw[node], (text) => redact(text, course.file.variables, values)) }
+    const remarks = await reviewLab(lab, {
+      course,
+      values,
+      release,
+      raw,
+      readOriginals: (other, paths) => askNode(open, other, buildOriginalsScript(paths))
+    })
+    await addToReview(open.home, run.id, { settings: pairSettings(node, own, right, solution), remarks })
+  } catch (error) {
+    // A review must not keep a challenge from being passed or left, for example on a full disk.
+    if (!(error instanceof QuorateError)) throw error
+  }
+}

@@ -1,0 +1,39 @@
+// What the review of a challenge needs from the controllers. It is stored, so that the learner can read it again without them.
+
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
+import * as z from 'zod'
+import { writePrivateFile } from '../../common/private-file.ts'
+import { nodeNames } from '../../common/topology.ts'
+import type { StoredReview } from '../../compare/review.ts'
+import { writingState } from './files.ts'
+import type { Home } from './home.ts'
+import { remarkSchema } from './remarks.ts'
+
+const lines = z.array(z.string())
+
+const schema = z.object({
+  changes: z
+    .array(z.object({ place: z.string(), nodes: z.array(z.enum(nodeNames)), removed: lines, added: lines }))
+    .optional(),
+  commands: lines.optional(),
+  settings: z
+    .array(z.object({ place: z.string(), own: z.string().optional(), reference: z.string().optional() }))
+    .optional(),
+  remarks: z.array(remarkSchema).optional()
+})
+
+/** The file is compressed, so that a glance or a `grep` does not show the mistake of an unfinished repair. */
+export const reviewFile = (home: Home, run: string): string => join(home.reviews, `${run}.json.br`)
+
+/** A missing or damaged file gives a shorter review. */
+export const readStoredReview = (home: Home, run: string): Promise<StoredReview> =>
+  readFile(reviewFile(home, run))
+    .then((packed) => schema.parse(JSON.parse(brotliDecompressSync(packed).toString())))
+    .catch(() => ({}))
+
+export const addToReview = async (home: Home, run: string, parts: StoredReview): Promise<void> => {
+  const [file, text] = [reviewFile(home, run), JSON.stringify({ ...(await readStoredReview(home, run)), ...parts })]
+  await writingState(file, () => writePrivateFile(file, brotliCompressSync(text)))
+}

@@ -1,0 +1,85 @@
+import { type ReactElement, useState } from 'react'
+import { challengesOf, findBuildMinutes, taskBuildsOf } from '../../../course/challenge/challenge.ts'
+import { type Challenge, nameOfChallenge } from '../../../course/challenge/kinds.ts'
+import { fill } from '../../../course/variables.ts'
+import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
+import { findRunToReview } from '../../../lab/challenge/review.ts'
+import { describeBriefly, resultsOf } from '../../../lab/challenge/text.ts'
+import type { ChallengeRun } from '../../../lab/store/challenges.ts'
+import { requireCourseLab, requireTask } from '../../../lab/study/study.ts'
+import { fit, fitExactly, widthOf } from '../../../terminal/cells.ts'
+import { wrapText } from '../../../terminal/wrap.ts'
+import { Frame } from '../../frame/Frame.tsx'
+import { findCommand } from '../../frame/keys.ts'
+import { windowStart } from '../../frame/layout.ts'
+import { Rows } from '../../frame/Rows.tsx'
+import { cursorSign } from '../../frame/theme.ts'
+import { useUi } from '../../frame/ui.ts'
+import { useEveryKey } from '../../frame/useKeys.ts'
+import { indexWithin } from '../lab-state.ts'
+
+export interface ChallengeMenuProps {
+  /** The challenge that is selected first. The menu has all challenges of its lab. */
+  readonly first: Challenge
+  readonly onChoose: (challenge: Challenge) => void
+  readonly onReview: (run: ChallengeRun) => void
+  readonly onCancel: () => void
+}
+
+/** Lists the challenges of a lab, from the smallest step to the repair. */
+export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: ChallengeMenuProps): ReactElement => {
+  const { study, language, paint, size } = useUi()
+  const { locale, messages } = language
+  const words = messages.challenge.menu
+  const lab = requireCourseLab(study.whole.course, first.lab)
+  const challenges = [...taskBuildsOf(lab), ...challengesOf(lab)]
+  const [index, setIndex] = useState(challenges.map(nameOfChallenge).indexOf(nameOfChallenge(first)))
+  const selected = challenges[index] ?? first
+  const reviewed = findRunToReview(study, selected)
+  useEveryKey((key) => {
+    const { command, argument = 0 } = findCommand('lab', key) ?? {}
+    if (command === 'move') setIndex((before) => indexWithin(before + argument, challenges.length))
+    else if (command === 'open') onChoose(selected)
+    else if (command === 'summary' && reviewed) onReview(reviewed)
+    else if (command === 'back' || command === 'quit') onCancel()
+  })
+
+  const results = resultsOf(study, lab.id)
+  const describe = (challenge: Challenge) => {
+    const { kind, task } = challenge
+    const minutes = kind === 'build' && findBuildMinutes(lab, task)
+    const workspace = findChallengeWorkspace(study, challenge)
+    const result = results.find((best) => best.passedAt && nameOfChallenge(best) === nameOfChallenge(challenge))
+    const isUnfinished = workspace !== undefined && !workspace.challenge?.passedAt
+    const state = isUnfinished
+      ? words[workspace.id === study.workspace.id ? 'open' : 'paused']
+      : result && describeBriefly(result, messages)
+    return {
+      name: task ? words.task(fill(requireTask(lab, task).title[locale], study.values)) : words[kind],
+      notes: [state, minutes && messages.cli.labs.minutes(minutes)].filter(Boolean).join(' · ')
+    }
+  }
+  const { columns } = size
+  const list = challenges.map(describe).map(({ name, notes }, at) => {
+    if (paint.spoken) {
+      const text = messages.tui.spoken.list([name, notes].filter(Boolean))
+      return fit(at === index ? messages.tui.spoken.chosen(text) : text, columns)
+    }
+    const text = fitExactly(name, Math.min(columns, 100) - widthOf(notes) - 4)
+    return at === index
+      ? `${paint('accent', cursorSign)} ${paint('strong', text)}  ${notes}`
+      : `  ${text}  ${paint('quiet', notes)}`
+  })
+  const about = wrapText(
+    messages.cli.sentences([words.about[selected.task ? 'task' : selected.kind], words.isSaved]),
+    columns
+  )
+  const room = { columns, rows: size.rows - 3 }
+  const listRows = Math.max(1, room.rows - about.length - 1)
+  const from = windowStart(list.length, listRows, index)
+  return (
+    <Frame scope="lab" title={words.title(lab.id)} keys={words.keys(reviewed !== undefined)}>
+      <Rows size={room} rows={[...list.slice(from, from + listRows), '', ...about]} />
+    </Frame>
+  )
+}

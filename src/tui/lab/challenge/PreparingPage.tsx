@@ -1,0 +1,52 @@
+import { type ReactElement, useEffect, useMemo, useState } from 'react'
+import { type ChallengePlan, readPlannedSheet } from '../../../lab/challenge/plan.ts'
+import { renderMarkdown } from '../../../markdown/render.ts'
+import { fit } from '../../../terminal/cells.ts'
+import { formatElapsed } from '../../../text/elapsed.ts'
+import { useUi } from '../../frame/ui.ts'
+import { useClock } from '../../frame/useClock.ts'
+import type { StartedWork } from '../../work/useWork.ts'
+import { markdownPage } from '../details.ts'
+import { labToOpen, newLabState } from '../lab-state.ts'
+import { labLayout, layOutPanes } from '../pane-layout.ts'
+import { ScrollPage, type ScrollPageProps } from './ScrollPage.tsx'
+
+export interface PreparingPageProps extends Pick<ScrollPageProps, 'scroll' | 'onScroll'> {
+  readonly plan: ChallengePlan
+  readonly work: Extract<StartedWork, { readonly kind: 'running' }>
+  /** Says which task the reference solution is doing. */
+  readonly solving: string | undefined
+  readonly onStop: () => void
+}
+
+/** Shows the sheet of a challenge, with one line of progress, while its controllers are prepared. */
+export const PreparingPage = ({ plan, work, solving, onStop, ...scrolling }: PreparingPageProps): ReactElement => {
+  const { language, paint, size, sayProblem } = useUi()
+  const { messages } = language
+  const words = messages.challenge.inUi
+  const [sheet, setSheet] = useState('')
+  useEffect(() => void readPlannedSheet(plan, language).then(setSheet, sayProblem), [plan, language, sayProblem])
+  // With the width of the lab's pane, the same rows show when the lab opens.
+  const { panes } = newLabState(labToOpen(plan.shownLab, paint))
+  const [{ columns } = size] = layOutPanes(labLayout(size, 1, panes, { isLinear: paint.spoken, hasShell: false }))
+  const rows = useMemo(
+    () => renderMarkdown(sheet, markdownPage(columns, paint, messages, undefined)),
+    [sheet, columns, paint, messages]
+  )
+  // A screen reader would read the time out each second.
+  const now = useClock(!paint.spoken)
+  const step = work.steps.at(-1)?.step
+  const doing = solving ?? (step ? messages.engine.steps[step] : messages.challenge.preparing)
+  const elapsed = paint.spoken ? '' : formatElapsed(Math.max(0, now - work.began))
+  const progress = words.progress({ doing, elapsed })
+  return (
+    <ScrollPage
+      {...scrolling}
+      title={messages.challenge.name(plan.challenge)}
+      rows={rows}
+      notice={[paint('accent', fit(progress, size.columns))]}
+      keys={words.preparingKeys}
+      onCommand={(command) => command === 'quit' && onStop()}
+    />
+  )
+}
