@@ -2,7 +2,7 @@
 
 import type { Remark } from '../check/outcome.ts'
 import { type ByNode, type NodeName, nodeNames } from '../common/topology.ts'
-import type { Values } from '../course/variables.ts'
+import { fill, type Values } from '../course/variables.ts'
 import type { Description } from './description.ts'
 import { lineText } from './lines.ts'
 import { type Entry, entryOf, isHeading, Reference, type RightSetup } from './reference.ts'
@@ -67,16 +67,20 @@ export const pairSettings = (
   solution: string
 ): readonly SettingPair[] => {
   const reference = new Reference(right, node, own.values)
-  const named = new Set(normalize(solution).match(/[\w.-]+/g))
+  // A script may write a line break as \n, right before a name.
+  const splitNames = (text: string): readonly string[] => normalize(text.replaceAll('\\n', ' ')).match(/[\w.-]+/g) ?? []
+  const named = new Set([solution, fill(solution, own.values)].flatMap(splitNames))
   const withoutHeadings = (all: readonly Entry[]): readonly Entry[] =>
     all.filter((entry) => !isMode(entry.setting) && !isHeading(entry, all))
   const entries = withoutHeadings(own.settings.map(entryOf))
   const unpaired = new Set(entries.filter((entry) => !reference.has(entry)))
   const pairs = withoutHeadings(reference.entries)
     .filter(({ words }) => named.has(words[0] ?? ''))
-    .map((written): SettingPair => {
+    .flatMap((written): SettingPair | readonly SettingPair[] => {
       const candidates = entries.filter(({ block }) => block === written.block)
       const equal = candidates.find((entry) => reference.isEqual(written, entry))
+      // A package may set the same option to a value of its own.
+      if (equal && !named.has(splitNames(equal.setting.text).at(-1) ?? '')) return []
       if (equal) return { place: equal.setting.place, own: lineText(equal.setting), reference: lineText(equal.setting) }
       const other = candidates.find((entry) => unpaired.has(entry) && reference.isNamedAlike(written, entry))
       if (other) unpaired.delete(other)

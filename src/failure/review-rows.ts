@@ -45,7 +45,7 @@ const changeRows = ({ place, nodes, removed, added }: PlaceChange, page: Failure
   const { labels, placeOn } = page.messages.challenge.review
   return [
     ...textRows(placeOn({ place: namePlainly(place, page), nodes: nameNodes(nodes, page.messages) }), page, 'accent'),
-    ...removed.flatMap((line) => labelled(labels.right, 'good', line, page)),
+    ...removed.flatMap((line) => labelled(added.length === 0 ? labels.missing : labels.right, 'good', line, page)),
     ...added.flatMap((line) => labelled(labels.wrong, 'bad', line, page))
   ]
 }

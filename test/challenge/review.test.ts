@@ -33,7 +33,7 @@ describe("the learner's settings beside the reference", () => {
       'controller1',
       { settings: settingsOf('mine.cnf', own), values: { prefix: '10.77', name: 'heron' } },
       { nodes: mapNodes(() => settingsOf('99.cnf', reference)), values: { prefix: '10.78', name: 'crane' } },
-      reference
+      reference.replace('10.78', '{{prefix}}').replace('crane', '{{name}}')
     ).map((found) => [found.own, found.reference].map((line) => line?.replace('[mysqld] ', '')))
 
   it('are the same if only the drawn values, the addresses and the name of the file differ', () => {

@@ -169,7 +169,7 @@ it('B offers the tasks, and shows the sheet of the chosen task while its control
   for (const _ of ['lose-one', 'clients', 'size']) window.press(key.up)
   await window.shows(/› One task: Set the limits/)
   window.press(key.enter)
-  await window.shows('You build one task', 'The shells are not ready yet. Installing packages')
+  await window.shows('You build one task', 'No shells yet. Installing packages')
   window.press(key.end)
   await window.shows(`may use ${plans[0]?.values['memcachedMemory']} MB`)
   expect(plans).toMatchObject([{ challenge: { lab: 'memcached', kind: 'build', task: 'size' } }])

@@ -1,7 +1,7 @@
 // What a learner reads after a challenge.
 
 import { type Review, reviewRows } from '../../failure/review-rows.ts'
-import { describeResult } from '../../lab/challenge/text.ts'
+import { describeEnd } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readAllLines } from '../../lab/store/journal.ts'
@@ -14,7 +14,7 @@ export const readOpenRun = async (home: Home): Promise<ChallengeRun | undefined>
 
 /** Prints the result of a run that has ended, and its review. @returns the same for `--json` */
 export const printReview = (context: CliContext, run: ChallengeRun, review: Review): object => {
-  const state = context.messages.challenge.state({ ...run, result: describeResult(run, context) })
+  const state = describeEnd(run, context)
   const rows = reviewRows(review, context)
   if (!context.json)
     context.print(

@@ -24,6 +24,7 @@ export const challenge = {
   kinds,
   results: {
     open: (help: number) => (help === 0 ? 'not passed yet' : `not passed yet, help used ${times(help)}`),
+    givenUp: 'given up',
     alone: (date: string) => `passed alone on ${date}`,
     helped: (p: { help: number; date: string }) => `passed on ${p.date}, help used ${times(p.help)}`
   },
@@ -98,7 +99,14 @@ export const challenge = {
     settings: 'Your settings beside the reference',
     aboutSettings:
       'These are the settings of controller1. A setting that differs from the reference may be right, too.',
-    labels: { right: 'right', wrong: 'mistake', same: 'same', own: 'yours', reference: 'reference' },
+    labels: {
+      right: 'right',
+      missing: 'missing',
+      wrong: 'mistake',
+      same: 'same',
+      own: 'yours',
+      reference: 'reference'
+    },
     empty: 'Quorate has kept nothing of this run.'
   },
   menu: {
@@ -128,7 +136,7 @@ export const challenge = {
     liveHidden: 'The live view would give the mistake away. It shows once help has named the cause.',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
     readMore: 'Press w for the review of your work.',
-    progress: (p: { doing: string; elapsed: string }) => `The shells are not ready yet. ${p.doing}… ${p.elapsed}`,
+    progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} No shells yet. ${p.doing}…`.trim(),
     preparingKeys: 'Up, Down, Space: read the sheet. Ctrl-C: stop.',
     reviewKeys: 'Up, Down, Space: read. Enter: go on.',
     goOn: 'Go on?',

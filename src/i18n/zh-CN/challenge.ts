@@ -17,6 +17,7 @@ export const challenge = {
   kinds,
   results: {
     open: (help: number) => (help === 0 ? '尚未通过' : `尚未通过，已求助 ${help} 次`),
+    givenUp: '已放弃',
     alone: (date: string) => `已于 ${date}独立通过`,
     helped: (p: { help: number; date: string }) => `已于 ${p.date}通过，求助 ${p.help} 次`
   },
@@ -84,7 +85,7 @@ export const challenge = {
     placeOn: (p: { place: string; nodes: string }) => `${p.place}（${p.nodes}）`,
     settings: '你的设置与参考解答的对照',
     aboutSettings: '下面是 controller1 上的设置。与参考解答不同的设置也可能是对的。',
-    labels: { right: '正确', wrong: '错误', same: '相同', own: '你的', reference: '参考' },
+    labels: { right: '正确', missing: '缺少', wrong: '错误', same: '相同', own: '你的', reference: '参考' },
     empty: 'Quorate 没有保留这一次的内容。'
   },
   menu: {
@@ -114,7 +115,7 @@ export const challenge = {
     liveHidden: '实时视图会暴露错误所在。帮助给出原因之后才会显示。',
     experimentsLater: '修复错误之后才能运行演练。',
     readMore: '按 w 查看这一次的复盘。',
-    progress: (p: { doing: string; elapsed: string }) => `终端还不能使用。${p.doing}… ${p.elapsed}`,
+    progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} 终端还不能使用。${p.doing}…`.trim(),
     preparingKeys: '上下键、空格：阅读任务单。Ctrl-C：停止。',
     reviewKeys: '上下键、空格：阅读。Enter：继续。',
     goOn: '要继续吗？',

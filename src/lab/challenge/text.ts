@@ -14,6 +14,12 @@ export const describeResult = ({ help, passedAt }: ChallengeResult, { messages, 
   return help === 0 ? words.alone(date) : words.helped({ help, date })
 }
 
+/** The title of the review of a run that has ended. */
+export const describeEnd = (run: ChallengeResult, language: Language): string => {
+  const { state, results } = language.messages.challenge
+  return state({ ...run, result: run.passedAt ? describeResult(run, language) : results.givenUp })
+}
+
 /** The best results of a lab's challenges. */
 export const resultsOf = ({ whole }: Pick<Study, 'whole'>, lab: string): readonly ChallengeResult[] =>
   findBestResults(listChallengeRuns(whole.journal).filter((run) => run.lab === lab))

@@ -5,7 +5,7 @@ import { type Review, reviewRows } from '../../../failure/review-rows.ts'
 import { type ChallengePlan, planChallenge } from '../../../lab/challenge/plan.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
 import { readReview, withMistakesOnly } from '../../../lab/challenge/review.ts'
-import { describeResult } from '../../../lab/challenge/text.ts'
+import { describeEnd } from '../../../lab/challenge/text.ts'
 import type { ChallengeRun } from '../../../lab/store/challenges.ts'
 import { Dialog } from '../../frame/Dialog.tsx'
 import { useUi } from '../../frame/ui.ts'
@@ -107,7 +107,7 @@ export const ChallengeScreen = ({
     const rows = reviewRows(review, { messages, columns: Math.min(size.columns, 100), paint, isPane: true })
     return (
       <ScrollPage
-        title={words.state({ ...run, result: describeResult(run, language) })}
+        title={describeEnd(run, language)}
         rows={rows.length > 0 ? rows.slice(1) : [words.review.empty]}
         scroll={reviewRow}
         keys={words.inUi.reviewKeys}

@@ -58,11 +58,9 @@ export const useChallenge = (
     // The cause of a repair's mistake names its check, so the list of checks has nothing left to give away.
     const isMistakeHidden =
       hasHiddenMistake(lab, result) && !results.some((check) => check.outcome !== 'pass' && isExplained(check))
-    const shown =
-      result &&
-      (isMistakeHidden
-        ? concealLab(lab, result)
-        : withOpenWork({ ...result, checks: result.checks.map(conceal) }, passedAt))
+    const concealed =
+      result && (isMistakeHidden ? concealLab(lab, result) : { ...result, checks: result.checks.map(conceal) })
+    const shown = concealed && lab.challenge === 'build' ? withOpenWork(concealed, passedAt) : concealed
     return {
       checks: { ...checks, result: shown, remarks: undefined },
       experimentResults: experimentResults.map(conceal),
