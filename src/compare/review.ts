@@ -75,7 +75,7 @@ export const pairSettings = (
   const entries = withoutHeadings(own.settings.map(entryOf))
   const unpaired = new Set(entries.filter((entry) => !reference.has(entry)))
   const pairs = withoutHeadings(reference.entries)
-    .filter(({ words }) => named.has(words[0] ?? ''))
+    .filter(({ words, setting }) => [words[0] ?? '', ...splitNames(setting.heading)].every((name) => named.has(name)))
     .flatMap((written): SettingPair | readonly SettingPair[] => {
       const candidates = entries.filter(({ block }) => block === written.block)
       const equal = candidates.find((entry) => reference.isEqual(written, entry))

@@ -160,7 +160,8 @@ const quoteRemarks = ({ remarks = [] }: FailedCheck, quoted: readonly Part[], me
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
   const { mismatches = [], evidence = [] } = check
-  const ranked = listRanked(check)
+  // A line of the learner's own is better evidence than a guess at a missing setting.
+  const ranked = listRanked(check).filter((found) => !(check.remarks && isSetupPlace(found) && found.rank === 'guess'))
   const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))

@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import { challengesOf, taskBuildsOf } from '../../course/challenge/challenge.ts'
-import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, commandOfChallenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { type ChallengePlan, planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
 import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
@@ -77,7 +77,10 @@ const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> =>
   const paused = givesUp || run?.passedAt ? undefined : run
   const ended = run && !paused ? await conclude(context, run) : undefined
   if (context.json) context.printJson({ challenge: null, ended, paused: paused && summarizeRun(paused) })
-  else context.print([words.returned, ...(paused ? [words.paused(paused)] : [])].join('\n'))
+  else
+    context.print(
+      [words.returned, ...(paused ? [words.paused({ ...paused, command: commandOfChallenge(paused) })] : [])].join('\n')
+    )
   return true
 }
 

@@ -1,10 +1,4 @@
-import {
-  type Challenge,
-  type ChallengeKind,
-  commandOfChallenge,
-  type Help,
-  type HelpStep
-} from '../../course/challenge/kinds.ts'
+import type { Challenge, ChallengeKind, Help, HelpStep } from '../../course/challenge/kinds.ts'
 
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
@@ -54,8 +48,8 @@ export const challenge = {
   resuming: 'Saving your work, and bringing the challenge back',
   resumed: (p: Challenge) =>
     `You are in the ${p.kind} of ${subjectOf(p)}, where you left it. To begin it again: quorate challenge --again`,
-  paused: (p: Challenge) =>
-    `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${commandOfChallenge(p)}`,
+  paused: (p: Challenge & { command: string }) =>
+    `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${p.command}`,
   price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
     `This help is ${helpNames[p.kind]}. It is counted${p.percent > 0 ? `, and costs ${p.percent} % of the points` : ''}.${p.isFirst ? ' This run is then not "passed alone".' : ''}`,
   stepTitle: (step: HelpStep) => `Help: ${helpNames[step]}`,

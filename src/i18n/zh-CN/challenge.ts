@@ -1,10 +1,4 @@
-import {
-  type Challenge,
-  type ChallengeKind,
-  commandOfChallenge,
-  type Help,
-  type HelpStep
-} from '../../course/challenge/kinds.ts'
+import type { Challenge, ChallengeKind, Help, HelpStep } from '../../course/challenge/kinds.ts'
 
 const kinds = { build: '搭建', repair: '排障' } as const
 
@@ -45,7 +39,8 @@ export const challenge = {
   resuming: '正在保存你的工作，并恢复挑战',
   resumed: (p: Challenge) =>
     `你正在进行 ${subjectOf(p)} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
-  paused: (p: Challenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战已保留。如要继续：quorate ${commandOfChallenge(p)}`,
+  paused: (p: Challenge & { command: string }) =>
+    `${subjectOf(p)} 的${kinds[p.kind]}挑战已保留。如要继续：quorate ${p.command}`,
   price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
     `这一步帮助是：${helpNames[p.kind]}。求助会计入次数${p.percent > 0 ? `，并扣除 ${p.percent}% 的分数` : ''}。${p.isFirst ? '这一次就不算“独立通过”。' : ''}`,
   stepTitle: (step: HelpStep) => `帮助：${helpNames[step]}`,
