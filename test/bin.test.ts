@@ -13,7 +13,7 @@ echo "$NPM_SAYS" >&2
 [ "$NPM_SAYS" = "no network" ] && exit 1
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$(dirname "$2/${nodePackageFor(process.platform, process.arch)?.program}")"
-ln -s "${process.execPath}" "$2/${nodePackageFor(process.platform, process.arch)?.program}"
+ln -s "\${NODE_IS:-${process.execPath}}" "$2/${nodePackageFor(process.platform, process.arch)?.program}"
 `
 
 /** The program's start, installed as a package whose command line only says how it was called. */
@@ -65,17 +65,25 @@ delete process.env.VERSION`,
 }
 
 describe('the program', () => {
-  it.each(['22.13.0', '24.0.0', '26.10.0'])('runs its command line under Node %s', async (version) => {
+  it.each(['26.0.0', '27.1.0'])('runs its command line under Node %s', async (version) => {
     const { start } = await installedPackage()
     expect(start(version)).toEqual({ exitCode: 7, stdout: 'labs,--json\n', stderr: '' })
   })
 
-  it.each(['18.20.4', '20.20.2', '22.12.0'])('fetches a newer Node once where it is started by %s', async (version) => {
+  it.each(['18.20.4', '20.20.2', '24.21.0'])('fetches a newer Node once where it is started by %s', async (version) => {
     const { start } = await installedPackage()
     const first = start(version)
     expect(first).toMatchObject({ exitCode: 7, stdout: 'labs,--json\n' })
-    expect(first.stderr).toContain(`This machine has Node ${version} and Quorate needs 22.13 or newer`)
+    expect(first.stderr).toContain(`This machine has Node ${version} and Quorate needs 26 or newer`)
     expect(start(version)).toEqual({ exitCode: 7, stdout: 'labs,--json\n', stderr: '' })
+  })
+
+  it('names the missing library where the fetched Node does not start, and keeps no such Node', async () => {
+    const { start } = await installedPackage()
+    const first = start('20.20.2', { NODE_IS: '/bin/false' })
+    expect(first).toMatchObject({ exitCode: 3, stdout: '' })
+    expect(first.stderr).toContain('Install the package libatomic1')
+    expect(start('20.20.2').exitCode).toBe(7)
   })
 
   it('hands signals on where it is started by an older Node', async () => {

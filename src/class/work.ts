@@ -30,8 +30,7 @@ export const atSeat = async <T>(
 }
 
 export type Done<T> =
-  | { readonly learner: Learner; readonly result: T }
-  | { readonly learner: Learner; readonly error: QuorateError }
+  { readonly learner: Learner; readonly result: T } | { readonly learner: Learner; readonly error: QuorateError }
 
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
 export const atOnce = 3

@@ -128,9 +128,7 @@ export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) =>
   )
 
 export const matchesPattern = (patterns: readonly string[], path: string): boolean =>
-  patterns.some((pattern) =>
-    new RegExp(`^${pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '[^/]*')}$`).test(path)
-  )
+  patterns.some((pattern) => new RegExp(`^${RegExp.escape(pattern).replaceAll('\\*', '[^/]*')}$`).test(path))
 
 /** Whether a path is one of the configuration files of some probes. */
 export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>

@@ -8,8 +8,7 @@ type ChoiceQuestion = Extract<Question, { kind: 'choice' }>
 type NumberQuestion = Extract<Question, { kind: 'number' }>
 
 export type Answer =
-  | { readonly kind: 'choice'; readonly chosen: readonly number[] }
-  | { readonly kind: 'number'; readonly value: number }
+  { readonly kind: 'choice'; readonly chosen: readonly number[] } | { readonly kind: 'number'; readonly value: number }
 
 export interface Verdict {
   readonly right: boolean

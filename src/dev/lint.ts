@@ -88,7 +88,7 @@ const checks: readonly Check[] = [
   tool('types (tsc)', 'typescript/bin/tsc', '--project', '.'),
   tool('types of the web page (tsc)', 'typescript/bin/tsc', '--project', 'src/class/web/browser'),
   tool('unused files, exports and packages (knip)', 'knip/bin/knip.js', '--no-progress'),
-  tool('duplicates (jscpd)', 'jscpd/bin/jscpd', 'src'),
+  tool('duplicates (jscpd)', 'jscpd/run-jscpd.js', 'src'),
   // Scripts of labs are run by bash, and have the learner's values in double braces.
   program('shell scripts (shellcheck)', 'shellcheck', '--exclude=SC2148,SC1083', ...listScripts('{sh,bash}')),
   ...listScripts('pl').map((path) => program(`${path} (perl)`, 'perl', '-wc', path)),

@@ -74,13 +74,7 @@ export type AdjustmentMistake =
 
 /** Why a file is not read as a submission. */
 export type Refusal =
-  | 'too-big'
-  | 'archive'
-  | 'not-compressed'
-  | 'inflates-too-much'
-  | 'not-utf-8'
-  | 'not-submission'
-  | 'wrong-shape'
+  'too-big' | 'archive' | 'not-compressed' | 'inflates-too-much' | 'not-utf-8' | 'not-submission' | 'wrong-shape'
 
 /** A contradiction or other remark about a submission. `grade.findings` in the catalogues has the texts. */
 export type Finding = FindingDetail & {

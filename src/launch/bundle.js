@@ -37,30 +37,23 @@ const widthPlugin = {
 }
 
 /**
- * Leaves out what src/markdown/highlight.ts does not use of marked-terminal: tables, emoji, and all languages of highlight.js
- * but three.
+ * Leaves out what src/markdown/highlight.ts does not use of marked-terminal: tables, emoji, images, and all languages of
+ * highlight.js but three.
  * @type {esbuild.Plugin}
  */
 const codePlugin = {
   name: 'code',
   setup: ({ onResolve, onLoad }) => {
-    onResolve({ filter: /^(?:node-emoji|cli-table3)$/ }, ({ path }) => ({ path, namespace: 'nothing' }))
+    onResolve({ filter: /^(?:node-emoji|cli-table3|terminal-image)$/ }, ({ path }) => ({ path, namespace: 'nothing' }))
     onLoad({ filter: /./, namespace: 'nothing' }, () => ({ contents: 'module.exports = {}' }))
-    onResolve({ filter: /^highlight\.js$/ }, ({ path, resolveDir }) => ({
-      path,
-      namespace: 'languages',
-      pluginData: resolveDir
-    }))
-    onLoad({ filter: /./, namespace: 'languages' }, ({ pluginData }) => ({
+    onLoad({ filter: /lowlight.lib.all\.js$/ }, () => ({
       contents: `
-import core from 'highlight.js/lib/core'
 import bash from 'highlight.js/lib/languages/bash'
 import ini from 'highlight.js/lib/languages/ini'
 import yaml from 'highlight.js/lib/languages/yaml'
-for (const [name, language] of Object.entries({ bash, ini, yaml })) core.registerLanguage(name, language)
-export const { highlight } = core`,
-      resolveDir: pluginData
+export const grammars = { bash, ini, yaml }`
     }))
+    onLoad({ filter: /lowlight.lib.common\.js$/ }, () => ({ contents: 'export const grammars = {}' }))
   }
 }
 
@@ -91,7 +84,7 @@ const zodPlugin = {
 }
 
 /**
- * Keeps the tables of old encodings out of each start, which reads `course.yaml`. They become files that are read when a text needs
+ * Keeps jschardet's models out of each start, which reads `course.yaml`. They become files that are read when a text needs
  * them. jschardet's last step is left out: it would unpack all models to name the language of a text, which takes 60 ms.
  * @type {esbuild.Plugin}
  */
@@ -100,10 +93,6 @@ const encodingPlugin = {
   setup: ({ onResolve, onLoad }) => {
     onLoad({ filter: /jschardet.build.pipeline.language\.js$/ }, () => ({
       contents: 'export const fillLanguages = (_, results) => results'
-    }))
-    onLoad({ filter: /iconv-lite.encodings.tables.*\.json$/ }, async ({ path }) => ({
-      contents: await readFile(path),
-      loader: 'copy'
     }))
     onLoad({ filter: /jschardet.build.models.\w+\.bin\.js$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8')
@@ -137,7 +126,7 @@ export const bundle = (entry, folder) =>
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node22.13',
+    target: 'node26',
     minifySyntax: true,
     minifyWhitespace: true,
     lineLimit: 200,

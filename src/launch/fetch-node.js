@@ -1,5 +1,6 @@
 // Fetches a newer Node through npm where the installed one is too old.
 
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { minimumNode, nodePackageFor } from './node-version.js'
@@ -28,12 +29,15 @@ export const fetchNode = async (folder, messages) => {
     const platform = `${process.platform}-${process.arch}`
     throw new SetupFailed(3, messages.noNode({ has, needs: minimumNode, platform }))
   }
-  const { name, version } = fromNpm
+  const { name, version, program } = fromNpm
   await replaceFolder(folder, home, async (aside) => {
     process.stderr.write(`${messages.fetchingNode({ has, needs: minimumNode, brings: version, folder })}\n`)
     const made = `${aside}/node`
     const argv = ['install', `${name}@${version}`, '--prefix', made, '--no-save', '--no-package-lock']
     await runNpm(argv, { folder, environment: process.env, messages })
+    // Node for Linux needs the library libatomic, which a small installation lacks.
+    const trial = spawnSync(join(folder, made, program), ['--version'], { stdio: ['ignore', 'ignore', 'inherit'] })
+    if (trial.status !== 0) throw new SetupFailed(3, messages.nodeDoesNotStart)
     return made
   })
 }

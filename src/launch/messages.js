@@ -1,12 +1,14 @@
 // The texts of the setup. They are not in the catalogues of src/i18n, because Node may still be too old to read TypeScript.
 
 const english = {
-  /** @type {(p: { has: string, needs: string, brings: string, folder: string }) => string} */
+  /** @type {(p: { has: string, needs: number, brings: string, folder: string }) => string} */
   fetchingNode: (p) =>
     `This machine has Node ${p.has} and Quorate needs ${p.needs} or newer. Fetching Node ${p.brings} into ${p.folder}, once, about 200 MB. You can also install a newer Node yourself: https://nodejs.org`,
-  /** @type {(p: { has: string, needs: string, platform: string }) => string} */
+  /** @type {(p: { has: string, needs: number, platform: string }) => string} */
   noNode: (p) =>
     `This machine has Node ${p.has} and Quorate needs ${p.needs} or newer, but npm has none for ${p.platform}. Install a newer Node (https://nodejs.org) and try again.`,
+  nodeDoesNotStart:
+    'Quorate could not be set up: the Node that it has fetched does not start on this machine. On Linux, a library is usually missing. Install the package libatomic1 (on Fedora: libatomic), and try again.',
   fetchingPackages: 'Installing the packages that Quorate is made of, about 200 MB. It takes a minute or two.',
   building: 'Building Quorate.',
   /** @type {(p: { command: string }) => string} */
@@ -42,6 +44,8 @@ const chinese = {
     `本机的 Node 是 ${p.has}，Quorate 需要 ${p.needs} 或更新版本：正在把 Node ${p.brings} 下载到 ${p.folder}（只需一次，约 200 MB）。自行安装较新的 Node（https://nodejs.org）也可以。`,
   noNode: (p) =>
     `本机的 Node 是 ${p.has}，Quorate 需要 ${p.needs} 或更新版本，而 npm 上没有适用于 ${p.platform} 的版本。请先安装较新的 Node（https://nodejs.org），再试一次。`,
+  nodeDoesNotStart:
+    'Quorate 没有准备好：下载的 Node 无法在本机启动。在 Linux 上，通常是缺少一个库。请安装软件包 libatomic1（Fedora 上为 libatomic），再试一次。',
   fetchingPackages: '正在安装 Quorate 所用的软件包，约 200 MB，需要一两分钟。',
   building: '正在构建 Quorate。',
   failed: (p) =>

@@ -113,7 +113,6 @@ const takeReport = (file) => {
  */
 
 const testReport = `.cache/test-report-${process.pid}.json`
-const typescript = ['--disable-warning=ExperimentalWarning', '--experimental-strip-types']
 const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts']
 const biome = 'node_modules/@biomejs/biome/bin/biome'
 
@@ -141,7 +140,7 @@ const testTask = (projects) => ({
       ...(needsBrowser ? ['--browser'] : [])
     ]
     const answer = isPrepared
-      ? await run(node, [...typescript, 'test/dev/prepare.ts', ...options], { cwd: root, env: environment })
+      ? await run(node, ['test/dev/prepare.ts', ...options], { cwd: root, env: environment })
       : 1
     if (answer >= 128) throw new SetupFailed(answer)
     return { extra, env: { ...environment, QUORATE_TEST_MAY_INSTALL: String(mayInstall || answer === 0) } }
@@ -177,12 +176,12 @@ const tasks = {
   'test:engines': onRequest('test/hosts.config.ts', '--exclude=test/hosts/**'),
   prepare: { needs: [anyPackagesStep, buildStep] },
   build: { needs: [packagesStep], argv: ['src/launch/build.js'] },
-  lint: { needs: [packagesStep], argv: [...typescript, 'src/dev/lint.ts'] },
+  lint: { needs: [packagesStep], argv: ['src/dev/lint.ts'] },
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
-  bench: { needs: [packagesStep, buildStep], argv: [...typescript, 'test/bench/bench.ts'] },
-  prove: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/prove/prove.ts'] },
-  mistakes: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/mistakes/mistakes.ts'] },
-  captures: { needs: [packagesStep, buildStep], argv: [...typescript, 'src/dev/captures.ts'] }
+  bench: { needs: [packagesStep, buildStep], argv: ['test/bench/bench.ts'] },
+  prove: { needs: [packagesStep, buildStep], argv: ['src/dev/prove/prove.ts'] },
+  mistakes: { needs: [packagesStep, buildStep], argv: ['src/dev/mistakes/mistakes.ts'] },
+  captures: { needs: [packagesStep, buildStep], argv: ['src/dev/captures.ts'] }
 }
 
 /** @returns {Promise<number>} exit code */

@@ -1,4 +1,5 @@
-import Renderer from 'marked-terminal'
+import type { Tokens } from 'marked'
+import { markedTerminal } from 'marked-terminal'
 import type { Tone } from '../terminal/paint.ts'
 import type { CodeKind } from '../text/code-kind.ts'
 import type { Highlight, Piece } from './piece.ts'
@@ -36,14 +37,24 @@ const marked = Object.fromEntries(
   Object.keys(tonesOf).map((scope) => [scope, (text: string) => `${markBefore(scope)}${text}${markAfter}`])
 )
 /** `doctag` is for words such as `TODO`, which stay part of their comment. */
-const theme = { ...marked, doctag: (text: string) => text }
+const sheet = { ...marked, doctag: (text: string) => text }
 
 /** marked-terminal appends this to each block. */
 const suffix = '\n\n'
 
-const renderer = new Renderer({ tab: 0 }, { theme, ignoreIllegals: true })
-// Overrides chalk's detection of colours: this code runs only where there are some.
-renderer.o.code.level = 1
+const { renderer } = markedTerminal({ tab: 0 }, { sheet })
+const renderCode = renderer?.code as (token: Pick<Tokens.Code, 'text' | 'lang'>) => string
+
+/** marked-terminal asks the environment whether to colour. Quorate has decided that already, so it overrides the answer. */
+const markScopes = (text: string, lang: Language): string => {
+  const { env } = process
+  process.env = { FORCE_COLOR: '1' }
+  try {
+    return renderCode({ text, lang }).slice(0, -suffix.length)
+  } finally {
+    process.env = env
+  }
+}
 
 /** Longer code is not highlighted: for some texts the time grows with the square of the length. */
 const maxLength = 4000
@@ -84,7 +95,7 @@ const piecesOf = (code: string, plain: readonly Tone[]): readonly Piece[] => {
 export const highlight: Highlight = (code, kind, plain) => {
   const language = kind && languages[kind]?.(code)
   if (language !== undefined && code.length <= maxLength) {
-    const pieces = piecesOf(renderer.code(code, language).slice(0, -suffix.length), plain)
+    const pieces = piecesOf(markScopes(code, language), plain)
     if (pieces.map(({ text }) => text).join('') === code) return pieces
   }
   return [{ text: code, tones: plain }]

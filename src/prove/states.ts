@@ -9,13 +9,7 @@ import { nearest } from '../text/nearest.ts'
  * the two `-again` states are reached by a rollback, and `lesson` by typing the blocks of the lesson.
  */
 export type State =
-  | 'start'
-  | 'solved'
-  | 'start-again'
-  | 'solved-again'
-  | 'lesson'
-  | `route.${string}`
-  | `mistake.${string}`
+  'start' | 'solved' | 'start-again' | 'solved-again' | 'lesson' | `route.${string}` | `mistake.${string}`
 
 export const routeState = (name: string): State => `route.${name}`
 export const mistakeState = (name: string): State => `mistake.${name}`

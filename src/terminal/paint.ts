@@ -4,16 +4,7 @@ import { splitCells } from './cells.ts'
 
 /** The role of a piece of text. Its look depends on the terminal. */
 export type Tone =
-  | 'good'
-  | 'bad'
-  | 'warning'
-  | 'quiet'
-  | 'strong'
-  | 'emphasis'
-  | 'accent'
-  | 'literal'
-  | 'keyword'
-  | 'found'
+  'good' | 'bad' | 'warning' | 'quiet' | 'strong' | 'emphasis' | 'accent' | 'literal' | 'keyword' | 'found'
 
 /** Styles text for this terminal, with the terminal's own sixteen colours or without colours. */
 export interface Paint {

@@ -58,7 +58,9 @@ export const decodeText = (content: Buffer): DecodedText => {
   const options = { includeEncodings, maxBytes: content.length + 1, compatNames: false }
   // The library names no encoding for a file that begins as a picture or a program does, for example with "BM".
   const encoding = chardet.detect(evidenceIn(content), options).encoding ?? 'utf-8'
-  const marked = iconv.decode(content, encoding, { stripBOM: false })
+  // With a byte order mark, the name is `utf-16` for both orders, and iconv-lite does not read the mark.
+  const defaultEncoding = content[0] === 0xfe ? 'utf-16be' : 'utf-16le'
+  const marked = iconv.decode(content, encoding, { stripBOM: false, defaultEncoding })
   const hasBom = marked.startsWith('\ufeff')
   const text = hasBom ? marked.slice(1) : marked
   return { text, hasBom, ...(!encoding.startsWith('utf-') && { guessed: { encoding, sample: sampleOf(text) } }) }

@@ -23,7 +23,8 @@ command -v apt-get >/dev/null || fail 'This needs Debian. On another Linux, run 
 # A new cloud machine may still be installing its updates.
 apt='apt-get --yes --no-install-recommends -o DPkg::Lock::Timeout=600'
 export DEBIAN_FRONTEND=noninteractive
-if ! { command -v npm && command -v sudo && command -v pgrep; } >/dev/null; then
+# The Node that Quorate fetches needs libatomic.
+if ! { command -v npm && command -v sudo && command -v pgrep && ldconfig -p | grep libatomic; } >/dev/null; then
   if [ "${QUORATE_MIRROR:-default}" != default ]; then
     # The machine's own sources and lists stay as they are.
     own=$(mktemp -d)
@@ -37,7 +38,7 @@ if ! { command -v npm && command -v sudo && command -v pgrep; } >/dev/null; then
     apt="$apt -o Dir::Etc::SourceList=$own/sources.list -o Dir::Etc::SourceParts=$own/none -o Dir::State::Lists=$own/lists"
   fi
   $apt update
-  $apt install nodejs npm sudo procps ca-certificates
+  $apt install nodejs npm libatomic1 sudo procps ca-certificates
 fi
 
 if ! id "$user" >/dev/null 2>&1; then

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { packBackup, readBackup, unpackBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
@@ -54,8 +54,8 @@ describe('the file of an import', () => {
     expect(unpackBackup(make())).toBe(why)
   })
 
-  it('never gives other progress after a byte has changed', () => {
-    fc.assert(
+  it('never gives other progress after a byte has changed', async () => {
+    await fc.assert(
       fc.property(fc.nat(packed.length - 1), fc.nat(255), (at, byte) => {
         const read = unpackBackup(Buffer.from(packed).fill(byte, at, at + 1))
         if (typeof read !== 'string') expect(read.files).toEqual(files)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { joinJournals, readEntries } from '../../src/backup/join.ts'
 import { listRuns } from '../../src/drill/judge/runs.ts'
@@ -8,9 +8,9 @@ import { answer, examBegun, examEnded, extend, hint, solved, start } from './jou
 const join = (here: string, there: string) => joinJournals(readEntries(here), readEntries(there))
 
 describe('joining two journals', () => {
-  it('ends with the journal that one computer would have written, however the learner goes back and forth', () => {
+  it('ends with the journal that one computer would have written, however the learner goes back and forth', async () => {
     const step = fc.tuple(fc.constantFrom('a', 'b'), fc.constantFrom(hint, solved, answer('a'), answer('b'), 'import'))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20, size: 'max' }), (steps) => {
         const homes = { a: start, b: start }
         let single = start

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Measured, measure, percentile, tableFor, timed } from './measure.ts'
 
 describe('a percentile', () => {
-  it('is one of the values, and that share of them is not above it', () => {
+  it('is one of the values, and that share of them is not above it', async () => {
     const values = fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(values, fc.double({ min: 0.01, max: 1, noNaN: true }), (given, share) => {
         const found = percentile(given, share)
         expect(given).toContain(found)

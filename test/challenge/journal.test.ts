@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { asChallenge } from '../../src/course/challenge/challenge.ts'
@@ -35,12 +35,12 @@ describe('the help of a challenge', () => {
     expect([1, 2, 3].map((count) => creditAfter(...steps.slice(0, count)))).toEqual([39, 36, 30])
   })
 
-  it('costs what the last step of each check costs, in whichever order and however often it was asked for', () => {
+  it('costs what the last step of each check costs, in whichever order and however often it was asked for', async () => {
     const asked = fc.record({
       step: fc.constantFrom(...helpSteps),
       check: fc.constantFrom('ring.running', 'ring.joined')
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(asked), (all) => {
         const last = [...Map.groupBy(all, ({ check }) => check)].map(([check, own]) =>
           help(helpSteps.findLast((step) => own.some((one) => one.step === step)) ?? 'causes', check)

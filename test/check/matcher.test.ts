@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { meets } from '../../src/check/matcher.ts'
 import type { Matcher } from '../../src/course/schema/matcher.ts'
@@ -81,9 +81,9 @@ describe('a matcher', () => {
     expect(meets({ distinct: true }, 'a', ['b', 'a'])).toBe(false)
   })
 
-  it('of the same value holds on all, or fails on at least one', () => {
+  it('of the same value holds on all, or fails on at least one', async () => {
     const value = fc.constantFrom('a', 'b', 'c', 1, true)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value, { minLength: 1, maxLength: 3 }), (values) => {
         const met = values.map((one, index) =>
           meets(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
 import { type Clock, type SettleOptions, settle } from '../../src/check/retry.ts'
@@ -319,7 +319,7 @@ describe('for a learner who waits', () => {
   it('a service that keeps crashing does not pass, whatever its rhythm, and the waiting ends in time', async () => {
     const rhythm = fc.record({ down: fc.integer({ min: 1100, max: 6000 }), up: fc.integer({ min: 100, max: 2000 }) })
     await fc.assert(
-      fc.asyncProperty(rhythm, async ({ down, up }) => {
+      fc.property(rhythm, async ({ down, up }) => {
         let samples = ''
         const { outcome, time } = await wait((now) => {
           const isUp = now % (down + up) >= down
@@ -337,7 +337,7 @@ describe('for a learner who waits', () => {
 
   it('a service that stays up in the end passes, whatever it did in its first 15 s', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.boolean(), { maxLength: 15, size: 'max' }), async (isDown) => {
+      fc.property(fc.array(fc.boolean(), { maxLength: 15, size: 'max' }), async (isDown) => {
         const { outcome } = await wait((now) => changed(isDown[Math.floor(now / 1000)] ? starting : solved, 0))
         expect(outcome).toBe('pass')
       }),

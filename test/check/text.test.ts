@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { makeExcerpt, oneLine } from '../../src/check/text.ts'
 
@@ -12,8 +12,8 @@ describe('an excerpt', () => {
     expect(makeExcerpt('')).toBe('')
   })
 
-  it('is bounded, whatever the output', () => {
-    fc.assert(
+  it('is bounded, whatever the output', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 5000 }), (output) => {
         const lines = makeExcerpt(output, { lines: 3, columns: 20 }).split('\n')
         expect(lines.length).toBeLessThanOrEqual(4)

@@ -1,7 +1,7 @@
 // The real proctor on a simulated clock, with seats in memory. `test/e2e/class.test.ts` runs it on a real seat.
 
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assert, expect, it, vi } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
 import { type ExamSeats, Proctor } from '../../src/class/exam/proctor.ts'
@@ -136,7 +136,7 @@ it.each([
   [1, 150]
 ])('of %i learners, nobody gets less time than was granted, and no trouble reaches another', (learners, numRuns) =>
   fc.assert(
-    fc.asyncProperty(room(learners), async (given) => {
+    fc.property(room(learners), async (given) => {
       const { endedAt, cutShort, results } = await hold(given)
       expect(cutShort).toEqual([])
       for (const { id, end, savedAt, outages = [], brokenSavings = [], damagedFile = [] } of results) {
@@ -151,7 +151,7 @@ it.each([
     }),
     {
       seed: 68,
-      unbiased: true,
+      plugins: [fc.unbiased()],
       endOnFailure: true,
       numRuns: numRuns * Number(process.env['QUORATE_PROCTOR_ROUNDS'] ?? 1)
     }

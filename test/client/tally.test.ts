@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type LogEntry, parseLogLine } from '../../src/client/measure/log.ts'
 import { firstNotice, isServed, measureOutage, signAt } from '../../src/client/measure/outage.ts'
@@ -83,7 +83,7 @@ describe('the timeline', () => {
     ])
   })
 
-  it('fits a recording, and has no more outage than time, whatever the clock did', () => {
+  it('fits a recording, and has no more outage than time, whatever the clock did', async () => {
     const operation = fc.record({
       at: fc.oneof(fc.integer({ min: -5000, max: 20_000 }), fc.constant(1e12)),
       ms: fc.integer({ min: -1000, max: 4000 }),
@@ -91,7 +91,7 @@ describe('the timeline', () => {
       error: fc.string({ maxLength: 400, size: 'max' })
     })
     const recording = recorded('no-primary.newest-first')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation), (all) => {
         const { timeline } = tallyOf(
           ...all.map((one) => ({ entry: 'operation', name: 'api', period: 100, ...one }) as const)
@@ -104,10 +104,10 @@ describe('the timeline', () => {
   })
 })
 
-it('a line of the log that a killed process left incomplete is skipped', () => {
+it('a line of the log that a killed process left incomplete is skipped', async () => {
   const line = JSON.stringify(requests(0, 1, good)[0])
   expect(parseLogLine(line)).toHaveLength(1)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(line.length - 1), (length) => parseLogLine(line.slice(0, length)).length === 0),
     { seed: 23 }
   )

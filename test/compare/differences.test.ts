@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { differencesOf } from '../../src/check/json.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
@@ -99,8 +99,8 @@ describe('what sets a controller apart from the two others', () => {
     ])
   })
 
-  it('is nothing where all three have the same files', () => {
-    fc.assert(
+  it('is nothing where all three have the same files', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 200 }), fc.constantFrom(...nodeNames), (text, node) => {
         expect(oddOne(node, text, text, text)).toEqual([])
       })
@@ -175,8 +175,8 @@ describe('the description of a controller', () => {
     })
   })
 
-  it('can be read from any output', () => {
-    fc.assert(fc.property(fc.string(), (output) => void readDescription(decodeSetup(output), (text) => text)))
+  it('can be read from any output', async () => {
+    await fc.assert(fc.property(fc.string(), (output) => void readDescription(decodeSetup(output), (text) => text)))
   })
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listAbsent, listPresent } from '../../src/check/finding.ts'
 import { fromRightSetups } from '../../src/compare/right-setups.ts'
@@ -155,9 +155,9 @@ describe('the difference from right setups', () => {
     expect(compare(script(''), [script('#!/bin/bash\n')])).toEqual([])
   })
 
-  it('is none between any file and itself', () => {
+  it('is none between any file and itself', async () => {
     const line = fc.array(fc.constantFrom('a', 'b', ' ', '  ', '=', ': ', '{', '}', '[x]', '7', '"', '- '))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line.map((parts) => parts.join(''))), (lines) => {
         const files = { '/etc/a/b.conf': lines.join('\n') }
         expect(compare(files, [files])).toEqual([])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../src/check/outcome.ts'
 import { topologyOf } from '../../src/common/topology.ts'
@@ -82,12 +82,12 @@ describe('the errors of a unit', () => {
     expect(pickErrors('web', journal.join('\n'))).toEqual(['bind: Address already in use', exited])
   })
 
-  it('are at most three lines of the journal, whatever it holds', () => {
+  it('are at most three lines of the journal, whatever it holds', async () => {
     const line = fc.oneof(
       fc.constantFrom(start, 'error'),
       fc.string({ unit: 'binary' }).map((text) => `error ${text}`)
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), (lines) => {
         const picked = pickErrors('web', lines.join('\n'))
         expect(picked.length).toBeLessThanOrEqual(3)

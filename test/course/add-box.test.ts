@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { withBox } from '../../src/course/new/add-box.ts'
@@ -49,9 +49,9 @@ describe('a box that is added to course.yaml', () => {
     expect(withBox({ file: 'course.yaml', text }, box)).toBe(text + block('').replaceAll('\n', '\r\n'))
   })
 
-  it('keeps any address, and a checksum that looks like a number', () => {
+  it('keeps any address, and a checksum that looks like a number', async () => {
     const path = fc.string({ unit: fc.constantFrom(...'a:,#{}[]"\'\\&?%课') })
-    fc.assert(
+    await fc.assert(
       fc.property(path, fc.constantFrom('', 'boxes: []', `boxes: [${flow}]`), (end, rest) => {
         const entry = { ...box, url: `https://example.org/${end}`, sha256: '1'.repeat(64) }
         expect(parse(edited(rest, entry)).boxes).toEqual([entry])

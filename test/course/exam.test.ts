@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { gradedLabs, startingLabs } from '../../src/course/grading/exam.ts'
@@ -51,7 +51,7 @@ describe('an exam', () => {
   it('has another value for each variable of the course, and the same password of the BMC', async () => {
     const { variables } = (await loadCourse('labs')).file
     const topology = topologyOf('10.77')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (seed) => {
         const [homework, exam] = [undefined, 'midterm'].map((id) => drawValues(variables, seed, topology, id))
         expect(Object.keys(variables).filter((name) => homework?.[name] === exam?.[name])).toEqual([])

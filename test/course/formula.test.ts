@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { evaluateFormula, type Formula, NotAFormula, parseFormula, variablesOf } from '../../src/course/formula.ts'
 
@@ -85,8 +85,8 @@ describe('a formula', () => {
     expect(value('constructor')).toBeNaN()
   })
 
-  it('means the same however it is written', () => {
-    fc.assert(
+  it('means the same however it is written', async () => {
+    await fc.assert(
       fc.property(anyFormula, (formula) => {
         const text = write(formula)
         fc.pre(text.length <= 500)
@@ -95,9 +95,9 @@ describe('a formula', () => {
     )
   })
 
-  it('is either read or refused, whatever the text', () => {
+  it('is either read or refused, whatever the text', async () => {
     const text = fc.oneof(fc.string(), fc.stringMatching(/^[-+*/() 0-9a-z.]{0,600}$/))
-    fc.assert(
+    await fc.assert(
       fc.property(text, (anything) => {
         try {
           const outcome = evaluateFormula(parseFormula(anything), { a: 1 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fillGaps, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, parseLesson, readLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
@@ -52,9 +52,9 @@ describe('the steps of a lesson', () => {
     expect(parseSteps(block('sh', text)).pages[0]?.steps).toMatchObject([{ kind: 'block', text }])
   })
 
-  it('include every block of commands, whatever instructions stand between them', () => {
+  it('include every block of commands, whatever instructions stand between them', async () => {
     const lines = fc.constantFrom(...lesson.split('\n'), '<!-- verify', '<!-- verify run nobody: x -->')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(lines, { maxLength: 30 }), (all) => {
         const text = all.join('\n')
         const blocks = parseSteps(text).pages.flatMap(({ steps }) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
@@ -58,8 +58,8 @@ describe('a lesson', () => {
     ])
   })
 
-  it('keeps every line, whatever the text', () => {
-    fc.assert(
+  it('keeps every line, whatever the text', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('# a', '## b', '## c {#c}', '```', '~~~', 'text', '', '   x')), (lines) => {
         const inked = (all: readonly string[]) => all.map((line) => line.replace(' {#c}', '').trim()).filter(Boolean)
         const kept = parseLesson(lines.join('\n')).flatMap(({ markdown }) => markdown.split('\n'))

@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { QuorateError } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -251,7 +251,7 @@ describe('any damage to a file', () => {
       minLength: 1,
       maxLength: 3
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1), edits, (which, changes) => {
         const damaged = sources.labs.map((lab, index) => {
           if (index !== which) return lab

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parseMoment } from '../../src/course/grading/moment.ts'
 
@@ -28,8 +28,8 @@ describe('a date as people type it', () => {
     expect(parseMoment(text, { timeZone, day: 'start' })).toBe(moment)
   })
 
-  it('in the form of ISO 8601 is that second', () => {
-    fc.assert(
+  it('in the form of ISO 8601 is that second', async () => {
+    await fc.assert(
       fc.property(fc.nat(4_000_000_000), (seconds) => {
         expect(Date.parse(parseMoment(new Date(seconds * 1000).toISOString()) ?? '')).toBe(seconds * 1000)
       })

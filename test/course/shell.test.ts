@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { filesMadeBy, invocationsIn } from '../../src/course/lint/commands.ts'
 import { parseScript } from '../../src/course/lint/shell.ts'
@@ -84,8 +84,8 @@ describe('any text', () => {
     .array(fc.oneof(fc.constantFrom(...marks.split(' '), ' '), fc.string({ maxLength: 3 })), { maxLength: 40 })
     .map((pieces) => pieces.join(''))
 
-  it('is read to its end, and its commands stand in its lines', () => {
-    fc.assert(
+  it('is read to its end, and its commands stand in its lines', async () => {
+    await fc.assert(
       fc.property(fc.oneof(soup, fc.string({ unit: 'binary' })), (text) => {
         const lines = text.split('\n').length
         for (const { line } of invocationsIn(parseScript(text))) {
@@ -97,8 +97,8 @@ describe('any text', () => {
     )
   })
 
-  it('keeps a command that stands before it', () => {
-    fc.assert(
+  it('keeps a command that stands before it', async () => {
+    await fc.assert(
       fc.property(soup, (text) => {
         expect(namesIn(`first; ${text}`)[0]).toBe('first')
       })

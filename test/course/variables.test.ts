@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import type { VariableDefinition } from '../../src/course/schema/course.ts'
@@ -79,8 +79,8 @@ describe('a learner’s values', () => {
     })
   })
 
-  it('of a range are in the range and on a step', () => {
-    fc.assert(
+  it('of a range are in the range and on a step', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.integer({ min: -1e6, max: 1e6 }),
@@ -107,8 +107,8 @@ describe('a learner’s values', () => {
     expect(counts.size).toBe(6)
   })
 
-  it('of passwords are safe in shells and files, and begin with a letter', () => {
-    fc.assert(
+  it('of passwords are safe in shells and files, and begin with a letter', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.integer({ min: 8, max: 64 }), (seed, length) => {
         const password = String(draw({ kind: 'password', length }, seed))
         expect(password).toMatch(/^[A-Za-z][A-Za-z2-9]+$/)
@@ -135,8 +135,8 @@ describe('a text', () => {
     expect(() => fill('{{}}', values)).toThrow()
   })
 
-  it('is left alone where it has no variable', () => {
-    fc.assert(
+  it('is left alone where it has no variable', async () => {
+    await fc.assert(
       fc.property(
         fc.string().filter((text) => findPlaceholders(text).length === 0),
         (text) => {

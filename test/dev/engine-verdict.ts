@@ -10,8 +10,7 @@ export interface EngineNeeds {
 
 /** Whether the tests that need an engine run, run after an installation, are skipped or fail. */
 export type EngineVerdict =
-  | { readonly kind: 'run' | 'install' }
-  | { readonly kind: 'skip' | 'fail'; readonly reason: string }
+  { readonly kind: 'run' | 'install' } | { readonly kind: 'skip' | 'fail'; readonly reason: string }
 
 /** A machine without an engine skips the tests. CI must not be green for not having looked, so there they fail. */
 export const engineVerdict = (

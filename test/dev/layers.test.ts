@@ -90,7 +90,7 @@ describe('the table of layers', () => {
           layers[name]?.imports.some((allowed) => other === allowed || other.startsWith(`${allowed}/`))
       )
     let left = names
-    for (let before = 0; before !== left.length; ) {
+    for (let before = 0; before !== left.length;) {
       before = left.length
       left = left.filter((name) => below(name).some((other) => left.includes(other)))
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { DrillAnswer } from '../../src/client/measure/log.ts'
 import type { QuorateError } from '../../src/common/errors.ts'
@@ -18,8 +18,8 @@ const fault = drill.causes.find(({ id }) => id === 'shallow-check') as FaultCaus
 describe('a drill with an added cause', () => {
   const grown = { ...first, causes: [...first.causes, { ...fault, id: 'added', since: 2 }] }
 
-  it('draws the same as before for a stored run, and its grade accepts that cause', () => {
-    fc.assert(
+  it('draws the same as before for a stored run, and its grade accepts that cause', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.nat(20), (seed, attempt) => {
         const before = drawCause(first, { seed, attempt })
         expect(drawCause(grown, { seed, attempt })).toBe(before)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodesOfDraw } from '../../src/common/draw.ts'
 import { drawCause, newDraw } from '../../src/drill/judge/draw.ts'
@@ -12,8 +12,8 @@ import { course, drillNamed, drills, tallyOf } from './recorded.ts'
 const drill = drillNamed('api-trouble')
 
 describe('the draw', () => {
-  it('gives the next attempt another cause and another controller', () => {
-    fc.assert(
+  it('gives the next attempt another cause and another controller', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.nat(20), (seed, attempt) => {
         const [one, next] = [
           { seed, attempt },

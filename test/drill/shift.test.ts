@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
@@ -32,8 +32,8 @@ const forSeeds = (holds: (seed: string) => void) =>
   fc.assert(fc.property(fc.string(), holds), { seed: 54, numRuns: 50 })
 
 describe('a shift', () => {
-  it('has three incidents, at most one false alarm, and no planned work', () => {
-    forSeeds((seed) => {
+  it('has three incidents, at most one false alarm, and no planned work', async () => {
+    await forSeeds((seed) => {
       const runs = takeIncidents(6, seed)
       expect(runs.map(({ incident }) => incident.number)).toEqual([1, 2, 3, 1, 2, 3])
       expect(faultsOf(runs.slice(0, 3)).length).toBeGreaterThanOrEqual(2)
@@ -49,8 +49,8 @@ describe('a shift', () => {
     expect(new Set(places)).toEqual(new Set([-1, 0, 1, 2]))
   })
 
-  it('repeats no fault before the learner has met all, in shifts or in drills', () => {
-    forSeeds((seed) => {
+  it('repeats no fault before the learner has met all, in shifts or in drills', async () => {
+    await forSeeds((seed) => {
       const [before, unmet] = [allFaults.slice(0, 5), allFaults.slice(5)]
       const runs = takeIncidents(2 * allFaults.length, seed, { before })
       expect(runs[0]?.faults).toEqual({ all: allFaults.length, unmet: unmet.length })

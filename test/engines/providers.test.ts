@@ -1,6 +1,6 @@
 // The contract of `Hypervisor`, on running machines of the real providers.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
 import type { MachineState } from '../../src/engine/engine.ts'
@@ -147,7 +147,7 @@ describe.each([
       const polling = new AbortController()
       const failures = walk.poll(polling.signal)
       try {
-        for (const [index, step] of fc.sample(anyStep, { seed, numRuns: steps }).entries()) {
+        for (const [index, step] of (await fc.sample(anyStep, { seed, numRuns: steps })).entries()) {
           process.stdout.write(`${step.node}: ${step.action}\n`)
           await walk.take(step)
           if ((index + 1) % period === 0) await walk.tryEverything()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { factFormatter } from '../../src/check/fact-formatter.ts'
 import { nodeNames } from '../../src/common/topology.ts'
@@ -113,9 +113,9 @@ describe('a failure', () => {
     }
   })
 
-  it('fits its columns and has no control characters, whatever a file contains', () => {
+  it('fits its columns and has no control characters, whatever a file contains', async () => {
     const line = fc.string({ unit: fc.constantFrom(...'ab =,\t\n\u001b\u0007中'), maxLength: 150, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(line, line, (here, there) => {
         for (const row of show(changed([here], [there]), 100, 40).split('\n')) {
           expect(widthOf(row)).toBeLessThanOrEqual(40)
@@ -155,9 +155,9 @@ describe('sentences', () => {
     expect(splitSentences('a.conf says «No. Stop.» here. Why? 它停了。是的')).toHaveLength(4)
   })
 
-  it('are the whole text together', () => {
+  it('are the whole text together', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'a .。«»`"()') })
-    fc.assert(
+    await fc.assert(
       fc.property(text, (whole) => splitSentences(whole).join('') === whole),
       seeded
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { QuorateError } from '../../src/common/errors.ts'
 import { allowanceOf } from '../../src/grade/gradebook/adjustments.ts'
@@ -83,9 +83,9 @@ describe('a file of adjustments', () => {
     expect(problems.map((problem) => problem.render(en).message)).toEqual([expect.stringContaining(message)])
   })
 
-  it('is read or refused, whatever it holds', () => {
+  it('is read or refused, whatever it holds', async () => {
     const pieces = fc.constantFrom('- ', '\n', '  ', 'student: ', 'a', '*x', '&x ', '{', '}', '[', '? ', '---', ': ')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: pieces }), (text) => {
         try {
           expect(read(text)).toEqual([])

@@ -1,6 +1,6 @@
 import { readFile, truncate, writeFile } from 'node:fs/promises'
 import { join, posix } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { withInputs } from '../../src/grade/gradebook/inputs.ts'
 import { findUpload, isOfPlatform } from '../../src/grade/platforms/uploads.ts'
@@ -100,9 +100,9 @@ describe('the name of a feedback page', () => {
     expect(findUpload(`${download}/sample_41_907_s1.quorate`)).toMatchObject({ download, account: '41' })
   })
 
-  it('never leaves its folder', () => {
+  it('never leaves its folder', async () => {
     const piece = fc.constantFrom('..', '/', '\\', 'C:', '\0', '1-2 - ', '_1_2_', '_1_assignsubmission_file', 'a')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         expect(posix.resolve('/out', findUpload(pieces.join(''))?.feedback ?? 'none')).toMatch(/^\/out\/[^\\:\0]+$/)
       }),

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Course, type CourseLab, isBehaviour } from '../../src/course/course.ts'
 import type { CheckDefinition } from '../../src/course/schema/check.ts'
@@ -314,7 +314,7 @@ const someEdits = (arbitrary: fc.Arbitrary<Edit>, maxLength: number) =>
 const runs = {
   seed: Number(process.env['QUORATE_EDIT_SEED'] ?? 1),
   numRuns: Number(process.env['QUORATE_EDIT_RUNS'] ?? 150),
-  unbiased: true
+  plugins: [fc.unbiased()]
 }
 
 describe.each(ages)('a course that is edited at random after a hand-in (%s file)', { timeout: 300_000 }, (age) => {
@@ -324,7 +324,7 @@ describe.each(ages)('a course that is edited at random after a hand-in (%s file)
 
   it("keeps the points, or the gradebook names an edit's item", () =>
     fc.assert(
-      fc.asyncProperty(someEdits(anyEdit, 3), async ({ edits }) => {
+      fc.property(someEdits(anyEdit, 3), async ({ edits }) => {
         const { points, remarks } = await gradeWith(age, applyAll(edits))
         if (points.credit === handedIn.credit && points.possible === handedIn.possible) return
         const names = edits.map(({ item }) => (item === 'locks' ? 'has locks,' : `locks(-2)?\\.${item}\\b`))
@@ -336,7 +336,7 @@ describe.each(ages)('a course that is edited at random after a hand-in (%s file)
 
   it('gives the grade of the hand-in with the lines that it prints, unless an edit is meant to change points', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         someEdits(
           anyEdit.filter(({ isMeant, isHiddenInOld }) => !isMeant && !(age === 'old' && isHiddenInOld)),
           2

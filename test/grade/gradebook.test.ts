@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type ComparedSubmission, compare } from '../../src/grade/gradebook/compare.ts'
 import { csvOfGradebook, type Gradebook, buildGradebook as gradebookIn } from '../../src/grade/gradebook/gradebook.ts'
@@ -422,7 +422,7 @@ describe('whatever students and files are called', () => {
     )
     .map((parts) => parts.join(''))
 
-  it('our table keeps its rows and columns, and the page its elements', () => {
+  it('our table keeps its rows and columns, and the page its elements', async () => {
     const written = (name: string) => {
       const book = buildGradebook(
         compare([
@@ -446,7 +446,7 @@ describe('whatever students and files are called', () => {
       }
     }
     const plain = written('plain')
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, (name) => {
         const { rows, tags } = written(name)
         expect(tags).toEqual(plain.tags)

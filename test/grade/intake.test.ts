@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { filesIn, gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { isWithinBounds } from '../../src/grade/submission/bounded-json.ts'
@@ -92,18 +92,14 @@ describe('a file that is handed in', () => {
     expect(unseal(file())).toBe(why)
   })
 
-  it('with the name of a prototype among its keys changes no prototype', async () => {
-    const opened = unseal(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))
-    expect(opened).toMatchObject({ submission: { claimed: { outcomes: submission.claimed.outcomes } } })
-    expect(Object.getPrototypeOf(typeof opened === 'string' ? {} : opened.submission.claimed.outcomes)).toBe(
-      Object.prototype
-    )
+  it('with the name of a prototype among its keys is refused', () => {
+    expect(unseal(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))).toBe('wrong-shape')
   })
 
   it('and was changed anywhere is refused, or is seen not to be what was signed, or still says just that', async () => {
     const original = unseal(sealed)
     await fc.assert(
-      fc.asyncProperty(fc.nat(sealed.length - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
+      fc.property(fc.nat(sealed.length - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
         const file = Buffer.from(sealed)
         file.writeUInt8((file[at] ?? 0) ^ flip, at)
         const opened = unseal(file)
@@ -123,7 +119,7 @@ describe('a file that is handed in', () => {
   it('whatever its bytes are never throws', async () => {
     const bytes = fc.uint8Array({ maxLength: 300 })
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(
           bytes,
           bytes.map((raw) => gzipSync(raw)),
@@ -139,7 +135,7 @@ describe('a file that is handed in', () => {
   it('with any JSON at all in any of its places never throws, and is graded or refused', async () => {
     const places = Object.keys(submission)
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...places), fc.jsonValue({ maxDepth: 4 }), async (place, value) => {
+      fc.property(fc.constantFrom(...places), fc.jsonValue({ maxDepth: 4 }), async (place, value) => {
         const file = join(folder, 'fuzzed')
         await writeFile(
           file,
@@ -157,7 +153,7 @@ describe('a file that is handed in', () => {
       fc.constantFrom('\u001b]0;x\u0007', '<a>'.repeat(500), '{"a":'.repeat(500), '\n'.repeat(999))
     )
     await fc.assert(
-      fc.asyncProperty(rubbish, fc.nat(4), async (text, index) => {
+      fc.property(rubbish, fc.nat(4), async (text, index) => {
         const file = join(folder, 'rubbish')
         const nonce = 'a'.repeat(32)
         const content = changed((given) => ({
@@ -217,14 +213,14 @@ describe('a folder of files', () => {
 })
 
 describe('the bounds of a JSON text', () => {
-  it('hold for what is deep or rich, and never for what stands in a text', () => {
+  it('hold for what is deep or rich, and never for what stands in a text', async () => {
     const bounds = { depth: 3, values: 10 }
     const keeps = (text: string): boolean => isWithinBounds(Buffer.from(text), bounds)
     expect(keeps('[[[1]]]')).toBe(true)
     expect(keeps('[[[[1]]]]')).toBe(false)
     expect(keeps(`[${'1,'.repeat(9)}1]`)).toBe(true)
     expect(keeps(`[${'1,'.repeat(10)}1]`)).toBe(false)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(keeps(JSON.stringify({ [text]: `[[[[${text},,,,,,,,,,"\\` }))).toBe(true)
       })

@@ -1,7 +1,7 @@
 // An instructor grades one lab a week, so a student has many files, each with some of the labs.
 
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Adjustment } from '../../src/grade/finding.ts'
 import { compare } from '../../src/grade/gradebook/compare.ts'
@@ -46,14 +46,14 @@ const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
 }
 
 describe('the files of one student', () => {
-  it('give each lab its best result, or its newest where the course says so, in whatever order they are read', () => {
+  it('give each lab its best result, or its newest where the course says so, in whatever order they are read', async () => {
     const credits = fc.dictionary(fc.constantFrom(...ids), fc.nat(20), { minKeys: 1 })
     const files = fc
       .array(credits, { minLength: 1, maxLength: 5 })
       .chain((weeks) =>
         fc.tuple(fc.constant(weeks), fc.shuffledSubarray([...weeks.entries()], { minLength: weeks.length }))
       )
-    fc.assert(
+    await fc.assert(
       fc.property(files, ([weeks, shuffled]) => {
         const handedIn = shuffled.map(([week, one]) => handIn(week, one))
         const [best, newest] = [bookOf(handedIn), newestOf(...handedIn)]

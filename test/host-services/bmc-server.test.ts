@@ -3,7 +3,7 @@ import { request } from 'node:https'
 import { createConnection } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { connect } from 'node:tls'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { authoriser, listenForRedfish } from '../../src/host-services/bmc-server.ts'
 import { type Certificate, makeCertificate } from '../../src/host-services/certificate.ts'
@@ -124,7 +124,7 @@ describe('the virtual BMC', () => {
         .map((line) => Buffer.from(line))
     )
     await fc.assert(
-      fc.asyncProperty(bytes, fc.boolean(), async (data, inTls) => {
+      fc.property(bytes, fc.boolean(), async (data, inTls) => {
         const socket = inTls
           ? connect({ host: address, port, rejectUnauthorized: false })
           : createConnection({ host: address, port })
@@ -142,12 +142,12 @@ describe('the virtual BMC', () => {
 })
 
 describe('the comparison of credentials', () => {
-  it('accepts only the right ones, in the format of RFC 7617', () => {
+  it('accepts only the right ones, in the format of RFC 7617', async () => {
     const isAuthorised = authoriser('admin', 'secret')
     const header = (given: string): string => `Basic ${Buffer.from(given).toString('base64')}`
     expect(isAuthorised(header('admin:secret'))).toBe(true)
     expect(isAuthorised(header('admin:secret').replace('Basic', 'bASIC'))).toBe(true)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.string().map(header)), (given) => {
         expect(isAuthorised(given)).toBe(false)
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { answerTo, encodeTimestamp, parseRequest } from '../../src/host-services/ntp.ts'
 
@@ -85,8 +85,8 @@ describe('another packet', () => {
     expect(parseRequest(packet)).toBeUndefined()
   })
 
-  it('never makes the server fail, or send more than it received', () => {
-    fc.assert(
+  it('never makes the server fail, or send more than it received', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const found = parseRequest(Buffer.from(bytes))
         if (found === undefined) return
@@ -111,8 +111,8 @@ describe('a timestamp', () => {
     expect(encodeTimestamp(end).toString('hex')).toBe('0000000000000000')
   })
 
-  it('stands for the time that it was made from, in any era', () => {
-    fc.assert(
+  it('stands for the time that it was made from, in any era', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: Date.UTC(2300, 0, 1), noNaN: true }), (time) => {
         expect(Math.abs(timeAt(encodeTimestamp(time), 0, time) - time)).toBeLessThan(0.005)
       })

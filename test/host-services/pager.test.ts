@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { listenForPages } from '../../src/host-services/pager-server.ts'
 import { afterRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
@@ -47,8 +47,8 @@ describe('the pager', () => {
     expect(pages.filter(isOpen)).toMatchObject([{ what: 'a' }])
   })
 
-  it('keeps any text as one line without control characters', () => {
-    fc.assert(
+  it('keeps any text as one line without control characters', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(pagerAfter(JSON.stringify({ what: `a\u001b[2J\n${text}` })).pages[0]?.what).toMatch(/^a\P{Cc}*$/u)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { rateLimiter } from '../../src/host-services/rate.ts'
 
@@ -18,8 +18,8 @@ describe('the rate limiter', () => {
     expect(isAllowed('b', 2)).toBe(true)
   })
 
-  it('never allows more than the limit', () => {
-    fc.assert(
+  it('never allows more than the limit', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 300 })), (pauses) => {
         const isAllowed = rateLimiter({ burst: 5, perSecond: 10 })
         let now = 0

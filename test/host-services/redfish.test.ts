@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { nodeNames } from '../../src/common/topology.ts'
@@ -203,7 +203,7 @@ describe('any request', () => {
 
   it('gets a status, and a Redfish error if it fails', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(fc.constantFrom('GET', 'POST', 'HEAD', 'DELETE'), fc.string()),
         anyUrl,
         anyBody,

@@ -41,7 +41,7 @@ const firefox = async (folder: string, env: NodeJS.ProcessEnv): Promise<Browser>
   const send = async (command: string, parameters: object): Promise<unknown> => {
     const message = JSON.stringify([0, 1, `WebDriver:${command}`, parameters])
     socket.write(`${Buffer.byteLength(message)}:${message}`)
-    for (let received = Buffer.alloc(0); ; ) {
+    for (let received = Buffer.alloc(0); ;) {
       received = Buffer.concat([received, (await chunks.next()).value])
       const body = received.subarray(received.indexOf(':') + 1)
       if (body.length !== Number.parseInt(received.toString(), 10)) continue

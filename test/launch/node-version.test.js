@@ -7,11 +7,11 @@ describe('the Node that Quorate runs under', () => {
     expect(manifest.engines.node).toBe(`>=${minimumNode}`)
   })
 
-  it.each(['22.13.0', '22.14.1', '24.0.0', '26.10.0', '100.0.0'])('may be %s', (version) => {
+  it.each(['26.0.0', '26.10.0', '100.0.0'])('may be %s', (version) => {
     expect(isNewEnough(version)).toBe(true)
   })
 
-  it.each(['9.11.2', '18.20.0', '20.20.2', '22.2.0', '22.12.99', '21.99.0'])('may not be %s', (version) => {
+  it.each(['9.11.2', '18.20.0', '20.20.2', '22.13.0', '24.21.0', '25.99.0'])('may not be %s', (version) => {
     expect(isNewEnough(version)).toBe(false)
   })
 

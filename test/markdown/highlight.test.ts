@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { loadHighlight } from '../../src/markdown/code-colors.ts'
 import { renderMarkdown } from '../../src/markdown/render.ts'
@@ -109,8 +109,8 @@ const codeText = fc
   .map((parts) => parts.join(''))
 
 describe('whatever the code', () => {
-  it('comes out as it went in', () => {
-    fc.assert(
+  it('comes out as it went in', async () => {
+    await fc.assert(
       fc.property(codeText, fc.constantFrom(undefined, ...codeKinds), (code, kind) => {
         const pieces = highlight(code, kind, [])
         expect(pieces.map(({ text }) => text).join('')).toBe(code)
@@ -119,10 +119,10 @@ describe('whatever the code', () => {
     )
   })
 
-  it('shows as it does without colours, and with no other control sequences than ours', () => {
+  it('shows as it does without colours, and with no other control sequences than ours', async () => {
     // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences are what is looked for
     const ours = /\u001b\[(?:1|2|22|3[2369])m/g
-    fc.assert(
+    await fc.assert(
       fc.property(codeText, fc.constantFrom(...codeKinds), fc.integer({ min: 8, max: 100 }), (code, kind, columns) => {
         const markdown = `~~~${kind}\n${code}\n~~~`
         const rows = renderMarkdown(markdown, { columns, paint: inColor, highlight }).map((row) =>

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderDocument, renderMarkdown } from '../../src/markdown/render.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
@@ -120,9 +120,9 @@ describe('lessons in a terminal', () => {
     expect(seen('[file](file:///etc/passwd) [script](javascript:alert)', 80, linking)).toEqual(['file script'])
   })
 
-  it('let nothing out of the address of a link', () => {
+  it('let nothing out of the address of a link', async () => {
     const linking = paintFor(false, true, { links: true })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 40 }), (text) => {
         const rows = renderMarkdown(`[x](<https://a.example/${text}>) [y](https://b.example/${text})`, {
           columns: 40,
@@ -174,7 +174,7 @@ describe('lessons in a terminal', () => {
     expect(rows[0]).toBe('# "A" -> b')
   })
 
-  it('fit any width, and lose no text', () => {
+  it('fit any width, and lose no text', async () => {
     // Joiners without a width are taken out of what is shown.
     const safe = mixedText
       .map((text) => text.replaceAll('\u200d', ''))
@@ -190,7 +190,7 @@ describe('lessons in a terminal', () => {
       safe.map((text) => `x **${text}** *x${text}*`),
       safe.map((text) => `| x | y |\n|---|---|\n| ${text} | ${text} |`)
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(block, { maxLength: 6 }), fc.integer({ min: 8, max: 120 }), (blocks, columns) => {
         const markdown = blocks.join('\n\n')
         const rows = seen(markdown, columns)

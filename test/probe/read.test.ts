@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../src/probe/output.ts'
 import { readOutput, unknownFacts } from '../../src/probe/read.ts'
@@ -56,20 +56,20 @@ describe('the output of a script', () => {
     expect(splitOutput(`${nonce} exit 0\n${nonce} exit 0\n`, nonce).exitCode).toBeUndefined()
   })
 
-  it('never throws', timeout, () => {
+  it('never throws', timeout, async () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.constantFrom('\n', '\u0000', '\u001b[2J', '\ufffd', nonce),
       fc.constantFrom(...healthy.split('\n')).map((line) => `${line}\n`)
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 60 }), (pieces) => {
         expect(knows(readOutput(script, pieces.join('')))).toEqual([])
       })
     )
   })
 
-  it('gives unknown, absent or valid facts if a section is damaged', timeout, () => {
+  it('gives unknown, absent or valid facts if a section is damaged', timeout, async () => {
     const names = [...healthy.matchAll(/begin (\S+)/g)].map(([, name]) => String(name))
     const damage = fc.oneof(
       fc.constant(''),
@@ -77,7 +77,7 @@ describe('the output of a script', () => {
       fc.nat(200).map((lines) => 'tcp LISTEN 0 0 x\n'.repeat(lines)),
       fc.constantFrom('\u0000', '\r', 'STAT maxbytes 99999999999999999999', 'process 1 (memcached) S')
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...names), damage, fc.nat(255), (name, text, exitCode) => {
         fc.pre(!text.includes(nonce))
         const facts = factsOf('controller1', withSection(healthy, name, text, exitCode))

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { CheckDefinition } from '../../src/course/schema/check.ts'
@@ -119,7 +119,7 @@ describe('mistakes that are made at one time', () => {
     expect(groupsOf({ checks, mistakes })).toEqual([['two'], ['one', 'three']])
   })
 
-  it('are each in one group, and can be told apart there, whatever the lab', () => {
+  it('are each in one group, and can be told apart there, whatever the lab', async () => {
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const shapes = fc.record({
       // A check needs only those before it, as lint demands.
@@ -130,7 +130,7 @@ describe('mistakes that are made at one time', () => {
         .array(fc.subarray(ids, { minLength: 1 }), { maxLength: 12 })
         .map((all) => all.map((fails, index) => ({ name: `m${index}`, fails })))
     })
-    fc.assert(
+    await fc.assert(
       fc.property(shapes, (shape) => {
         const groups = groupMistakes(labOf(shape))
         expect(

@@ -21,7 +21,7 @@ gc({ type: 'minor' })
 
 const run = (script: string, ...options: readonly string[]) => {
   const guarded = `(await import(${module})).preventDeadlockAtExit();${script}`
-  const flags = ['--experimental-strip-types', '--expose-gc', '--allow-natives-syntax', '--input-type=module']
+  const flags = ['--expose-gc', '--allow-natives-syntax', '--input-type=module']
   return spawnSync(process.execPath, [...flags, ...options, '--eval', guarded], {
     encoding: 'utf8',
     timeout: 20_000,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outcomes } from '../../src/check/outcome.ts'
 import type { Grading } from '../../src/course/schema/course.ts'
@@ -160,8 +160,8 @@ describe('whatever was done', () => {
     })
   })
 
-  it('credit is between nothing and what was reached, and sums are what they add up', () => {
-    fc.assert(
+  it('credit is between nothing and what was reached, and sums are what they add up', async () => {
+    await fc.assert(
       fc.property(work, (given) => {
         const made = grade(given)
         const items = made.labs.flatMap(({ items: own }) => own)
@@ -181,8 +181,8 @@ describe('whatever was done', () => {
     )
   })
 
-  it('one more hint or one more solved task never adds to the credit, and no rules take nothing', () => {
-    fc.assert(
+  it('one more hint or one more solved task never adds to the credit, and no rules take nothing', async () => {
+    await fc.assert(
       fc.property(
         work,
         fc.oneof(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { commandMark } from '../../src/probe/output.ts'
 import { maskOutput, readOutput } from '../../src/probe/read.ts'
@@ -77,9 +77,9 @@ describe('the output of a controller', { timeout: 30_000 }, () => {
     expect(maskOutput(script, `\n${nonce} begin corosync.file\nkey: s3cret`)).toBe('')
   })
 
-  it('is masked whatever it is', () => {
+  it('is masked whatever it is', async () => {
     const masking = script.sections.filter(({ section }) => section.mask).map(nameOfSection)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...masking), fc.string({ unit: 'binary' }), (name, text) => {
         expect(maskOutput(script, asReply(name, text))).toContain(`${nonce} end 0`)
       }),

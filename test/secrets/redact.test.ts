@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { redact } from '../../src/secrets/redact.ts'
 
@@ -54,8 +54,8 @@ describe('a configuration file that is handed in', () => {
     expect(redacted(line)).toBe(line)
   })
 
-  it('never shows a password of the lab, wherever it stands', () => {
-    fc.assert(
+  it('never shows a password of the lab, wherever it stands', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.string(), (before, after) => {
         expect(redacted(`${before}${values.dbPassword}${after}`)).not.toContain(values.dbPassword)
       })

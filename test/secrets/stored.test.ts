@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
@@ -60,9 +60,9 @@ const symbols = fc.stringMatching(/^[a-z@/:#?&=%!$,.+_-]{0,3}$/)
 const fillIn = (form: string, password: string): string => form.replaceAll('§', () => password)
 
 describe('a password', () => {
-  it('is in no stored command and in no output that quotes it, wherever it stands', () => {
+  it('is in no stored command and in no output that quotes it, wherever it stands', async () => {
     const forms = fc.constantFrom(...announcing, ...silent)
-    fc.assert(
+    await fc.assert(
       fc.property(forms, symbols, core, symbols, (form, before, secret, after) => {
         const password = before + secret + after
         const run = redactRun({ command: fillIn(form, password), output: `near "${password}": refused` }, known)
@@ -72,9 +72,9 @@ describe('a password', () => {
     )
   })
 
-  it('is in no stored file, also under a name that says nothing', () => {
+  it('is in no stored file, also under a name that says nothing', async () => {
     const forms = fc.constantFrom(...fileLines, 'hmac_keys = §', 'odd = §', '§', '-x §')
-    fc.assert(
+    await fc.assert(
       fc.property(forms, symbols, core, symbols, (form, before, secret, after) => {
         expect(redactStored(fillIn(form, before + secret + after), known)).not.toContain(secret.slice(-4))
       }),

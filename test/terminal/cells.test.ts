@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cut, fit, fitExactly, splitCells, widthOf } from '../../src/terminal/cells.ts'
 import { mixedText } from './text.ts'
@@ -19,8 +19,8 @@ describe('cutting text to cells', () => {
     expect([widthOf('VIP'), widthOf('仲裁'), widthOf('e\u0301'), widthOf('👩‍💻')]).toEqual([3, 4, 1, 2])
   })
 
-  it('cuts into pieces that fit and loses nothing', () => {
-    fc.assert(
+  it('cuts into pieces that fit and loses nothing', async () => {
+    await fc.assert(
       fc.property(mixedText, fc.integer({ min: 2, max: 40 }), (text, columns) => {
         const pieces = cut(text, columns)
         expect(pieces.join('')).toBe(text)
@@ -40,8 +40,8 @@ describe('cutting text to cells', () => {
     expect(fit('VIP', 0)).toBe('')
   })
 
-  it('fills exactly the cells asked for', () => {
-    fc.assert(
+  it('fills exactly the cells asked for', async () => {
+    await fc.assert(
       fc.property(mixedText, fc.integer({ min: 1, max: 40 }), (text, columns) => {
         expect(widthOf(fitExactly(text, columns))).toBe(columns)
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MouseAct, MouseReader } from '../../src/terminal/mouse.ts'
 
@@ -38,12 +38,12 @@ describe('what the terminal reports of the mouse', () => {
     expect(readAll([text])).toEqual({ keys: '', acts })
   })
 
-  it('is told from keys, none of which is lost, wherever it is cut', () => {
+  it('is told from keys, none of which is lost, wherever it is cut', async () => {
     const part = fc.oneof(
       fc.record({ act: someAct, held: fc.constantFrom(0, 4, 8, 16) }),
       someKeys.map((keys) => ({ keys }))
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { maxLength: 20 }), fc.array(fc.nat(), { maxLength: 8 }), (parts, places) => {
         const texts = parts.map((one) => ('keys' in one ? one.keys : reportOf(one.act, one.held)))
         // Before its third byte, a report that comes alone looks like a key.

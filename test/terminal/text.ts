@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Text as lessons have it: Chinese and English words mixed, with the marks of both and characters of several parts. */
 export const mixedText: fc.Arbitrary<string> = fc

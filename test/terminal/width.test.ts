@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { widthOf } from '../../src/terminal/cells.ts'
@@ -25,8 +25,8 @@ describe('the width of text in a terminal', () => {
     }
   })
 
-  it('is what string-width says, of lessons', () => {
-    fc.assert(fc.property(mixedText, (text) => void expect(widthOf(text)).toBe(stringWidth(text))))
+  it('is what string-width says, of lessons', async () => {
+    await fc.assert(fc.property(mixedText, (text) => void expect(widthOf(text)).toBe(stringWidth(text))))
   })
 
   it('does not count colours and links', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { widthOf } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
@@ -8,8 +8,8 @@ import { mixedText, solid } from './text.ts'
 const plain = (text: string): readonly Span[] => [{ text, tones: [] }]
 
 describe('breaking text into rows', () => {
-  it('makes no row too wide and loses no text', () => {
-    fc.assert(
+  it('makes no row too wide and loses no text', async () => {
+    await fc.assert(
       fc.property(mixedText, fc.integer({ min: 2, max: 60 }), (text, columns) => {
         const rows = wrapText(text, columns)
         expect(rows.every((row) => widthOf(row) <= columns)).toBe(true)
@@ -19,14 +19,14 @@ describe('breaking text into rows', () => {
     )
   })
 
-  it('begins no row with a closing mark and ends none with an opening one', () => {
+  it('begins no row with a closing mark and ends none with an opening one', async () => {
     const sentences = fc
       .array(fc.constantFrom('仲裁，', '（集群）', '节点。', '「控制」', 'VIP、', '一份：', '缓存；'), {
         minLength: 1,
         maxLength: 30
       })
       .map((pieces) => pieces.join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(sentences, fc.integer({ min: 14, max: 60 }), (text, columns) => {
         for (const row of wrapText(text, columns)) {
           expect(row).not.toMatch(/^[，。；：、）」]/)
@@ -69,8 +69,8 @@ describe('breaking text into rows', () => {
     expect(rows.map((row) => paintRow(row, paintFor(false, true)))).toEqual(['one', 'two'])
   })
 
-  it('breaks text of several looks as it breaks the same text without', () => {
-    fc.assert(
+  it('breaks text of several looks as it breaks the same text without', async () => {
+    await fc.assert(
       fc.property(fc.array(mixedText, { maxLength: 4 }), fc.integer({ min: 2, max: 60 }), (texts, columns) => {
         const spans = texts.map((text, index): Span => ({ text, tones: index % 2 === 0 ? [] : ['accent'] }))
         const rows = wrap(spans, columns)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stripControl } from '../../src/text/control.ts'
 
@@ -31,7 +31,7 @@ describe('a hostile text', () => {
       expect(stripControl(text)).toBe(text)
   })
 
-  it('has nothing left that a terminal acts on, and is the same when stripped again', () => {
+  it('has nothing left that a terminal acts on, and is the same when stripped again', async () => {
     const nasty = fc.constantFrom(
       esc,
       '[',
@@ -49,7 +49,7 @@ describe('a hostile text', () => {
       'x',
       '\n'
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string({ unit: 'binary' }),

@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import iconv from 'iconv-lite'
 import { describe, expect, it } from 'vitest'
 import { decodeText } from '../../src/text/decode.ts'
 
 describe('the text of a file', () => {
-  it('is never misread in UTF-8, whatever it begins with or claims to be', () => {
+  it('is never misread in UTF-8, whatever it begins with or claims to be', async () => {
     const misleading = fc.constantFrom(
       ...[
         'BM',
@@ -33,7 +33,7 @@ describe('the text of a file', () => {
       .map((parts) => parts.join(''))
     // Text has no zero bytes, which are the sign of UTF-16.
     const withoutZeros = texts.map((text) => text.replace(/[\0\ufeff]/g, ''))
-    fc.assert(
+    await fc.assert(
       fc.property(withoutZeros, fc.boolean(), (text, hasBom) => {
         expect(decodeText(Buffer.from(hasBom ? `\ufeff${text}` : text))).toEqual({ text, hasBom })
       }),
@@ -46,11 +46,11 @@ describe('the text of a file', () => {
     expect(decodeText(iconv.encode(text, encoding))).toEqual({ text, hasBom: false })
   })
 
-  it.each(['utf-16le', 'utf-16be'])('is never misread in %s with a byte order mark', (encoding) => {
+  it.each(['utf-16le', 'utf-16be'])('is never misread in %s with a byte order mark', async (encoding) => {
     const texts = fc
       .array(fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('上', '上上', '\n')))
       .map((parts) => `a${parts.join('')}`)
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(decodeText(iconv.encode(`\ufeff${text}`, encoding))).toEqual({ text, hasBom: true })
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nowhere } from '../../src/lab/store/places.ts'
 import { type AppAction, type AppState, initialState, leftAt, placesOf, reduceApp } from '../../src/tui/app-state.ts'
@@ -71,13 +71,13 @@ describe('moving about in the UI', () => {
     expect(applied(low, { type: 'scroll', by: -1, limit: 10 }).lab?.lessonScroll).toBe(9)
   })
 
-  it('never scrolls out of the text, whatever is pressed', () => {
+  it('never scrolls out of the text, whatever is pressed', async () => {
     const scroll = fc.record({
       type: fc.constant('scroll' as const),
       by: fc.integer({ min: -50, max: 50 }),
       limit: fc.integer({ min: 0, max: 30 })
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(scroll, { minLength: 1 }), (actions) => {
         const { lab } = applied(initialState({ chosen: 0, lab: galera }), ...actions)
         expect(lab?.lessonScroll).toBeGreaterThanOrEqual(0)

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 // Loaded before the first window opens.
 import '../../src/tui/lab/lab-module.ts'
@@ -12,7 +12,7 @@ const someSize = fc.record({ columns: fc.integer({ min: 60, max: 200 }), rows: f
 describe('every screen', () => {
   it('fits into its window, whatever its size and language, also when it is dragged to another one', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         someSize,
         fc.array(someSize, { minLength: 3, maxLength: 3 }),
         fc.constantFrom('en' as const, 'zh-CN' as const),

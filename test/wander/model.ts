@@ -1,7 +1,7 @@
 // A learner who does things in any order, and the promises that have to hold after each step.
 // The same steps run on controllers in memory and on real ones.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assert } from 'vitest'
 import { connectLab } from '../../src/lab/connection/connection.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
@@ -496,13 +496,13 @@ export const wander = (
   }: { seed: number; numRuns: number; minLength: number; isDisturbed?: boolean; endOnFailure?: boolean }
 ) =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(isDisturbed ? stepsWithDisturbances : steps, { minLength, maxLength: 15, size: 'max' }),
       (sequence) => fc.asyncModelRun(async () => ({ model: newModel(), real: await newSystem() }), sequence)
     ),
     {
       ...run,
-      unbiased: true,
+      plugins: [fc.unbiased()],
       seed: Number(process.env['QUORATE_WANDER_SEED'] ?? run.seed),
       numRuns: Number(process.env['QUORATE_WANDER_RUNS'] ?? run.numRuns)
     }

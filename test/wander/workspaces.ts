@@ -2,7 +2,7 @@
 // and a workspace comes back exactly as it was left.
 
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assert } from 'vitest'
 import { readRecord } from '../../src/lab/store/record.ts'
 import { type Disk, labs, parseScreen, type System, scripts, succeed, tasks } from './system.ts'

@@ -46,9 +46,7 @@ export class ServerPool {
   client(site: Site, project?: string): LxdClient {
     const target = project === undefined ? { remote: site.remote, project: 'default' } : targetOf(site, project)
     const key = JSON.stringify([site.remote.address, site.member, project])
-    const client = this.#clients.get(key) ?? new LxdClient(target)
-    this.#clients.set(key, client)
-    return client
+    return this.#clients.getOrInsertComputed(key, () => new LxdClient(target))
   }
 
   close(): void {

@@ -21,7 +21,7 @@ export const openRoom = (
   /** One program at a time, however many sizes come. */
   const applySize = async (): Promise<void> => {
     isResizing = true
-    for (let applied: unknown; terminal !== undefined && applied !== size; ) {
+    for (let applied: unknown; terminal !== undefined && applied !== size;) {
       applied = size
       await runProgram('stty', ['-F', terminal, 'cols', String(size[0]), 'rows', String(size[1])])
     }

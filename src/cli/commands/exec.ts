@@ -118,7 +118,7 @@ const execOn = async (
 /** Cuts at line feeds, keeping them. */
 const linesOf = (data: Buffer): Buffer[] => {
   const lines: Buffer[] = []
-  for (let from = 0; from < data.length; ) {
+  for (let from = 0; from < data.length;) {
     const end = data.indexOf(10, from)
     const to = end === -1 ? data.length : end + 1
     lines.push(data.subarray(from, to))

@@ -64,7 +64,7 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
   let context = called
   const lock = await acquireUi(context.home.uiLock, context.lab.command)
   try {
-    for (let opening = first; ; ) {
+    for (let opening = first; ;) {
       const end = await showUiOnce(context, opening)
       if (typeof end === 'number') return end
       context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }

@@ -40,8 +40,7 @@ export interface SourceFile {
 }
 
 export type Reading<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problems: readonly Problem[] }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly Problem[] }
 
 /** Most characters of a value in a message. */
 const excerptLength = 60

@@ -9,16 +9,7 @@ import type { DrillRecording } from './recording.ts'
 export const servedFor = 30_000
 
 export type PartName =
-  | 'notice'
-  | 'where'
-  | 'why'
-  | 'evidence'
-  | 'work'
-  | 'service'
-  | 'budget'
-  | 'cause'
-  | 'harm'
-  | 'calm'
+  'notice' | 'where' | 'why' | 'evidence' | 'work' | 'service' | 'budget' | 'cause' | 'harm' | 'calm'
 
 export interface Part {
   readonly name: PartName

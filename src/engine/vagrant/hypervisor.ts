@@ -1,5 +1,5 @@
 import type { NodeName } from '../../common/topology.ts'
-import type { Belonging, MachineState } from '../engine.ts'
+import type { Belonging, Controllers, MachineState } from '../engine.ts'
 
 /** Controls the machines that Vagrant has created for a lab. Every method can be repeated. */
 export interface Hypervisor {
@@ -20,16 +20,8 @@ export interface Hypervisor {
     cut(node: NodeName): Promise<void>
     heal(node: NodeName): Promise<void>
   }
-  readonly snapshots: {
-    keys(node: NodeName): Promise<readonly string[]>
-    save(node: NodeName, key: string): Promise<void>
-    /** The machine is then paused if the snapshot includes its memory, else off. */
-    restore(node: NodeName, key: string): Promise<void>
-    /** The snapshot need not exist. */
-    delete(node: NodeName, key: string): Promise<void>
-    /** Frees the space of the memory in a snapshot, which keeps its disk. The present state of the machine may be lost. */
-    dropMemory?(node: NodeName, key: string): Promise<void>
-  }
+  /** After `restore`, the machine is paused if the snapshot includes its memory, and off otherwise. */
+  readonly snapshots: Omit<Controllers['snapshots'], 'restoresFrozen'>
   belongings(): Promise<readonly Belonging[]>
   /** Removes the disk that a killed `up` left without its machine, and with which the next `up` would fail. */
   clear(node: NodeName): Promise<void>

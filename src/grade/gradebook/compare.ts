@@ -82,13 +82,11 @@ const sharedWork = (
     const byStudent = Map.groupBy(alike, ({ student }) => student)
     if (byStudent.size < 2) continue
     for (const { what, file, student } of alike) {
-      const own = found.get(file) ?? new Map<Shared, Set<string>>()
-      const others = own.get(what) ?? new Set()
+      const others = found.getOrInsert(file, new Map()).getOrInsert(what, new Set())
       for (const other of alike) {
         if (others.size > maxNamedStudents) break
         if (other.student !== student) others.add(other.file)
       }
-      found.set(file, own.set(what, others))
     }
   }
   return new Map(

@@ -62,13 +62,7 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
  * also works while an experiment runs.
  */
 export type LabAccess =
-  | 'exclusively'
-  | 'to-read'
-  | 'to-enter'
-  | 'before-replacing'
-  | 'to-replace'
-  | 'to-switch'
-  | 'beside-drill'
+  'exclusively' | 'to-read' | 'to-enter' | 'before-replacing' | 'to-replace' | 'to-switch' | 'beside-drill'
 
 const intents: Partial<Record<LabAccess, StateIntent>> = {
   'before-replacing': 'ask',

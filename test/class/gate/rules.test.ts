@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { engineCalls, newBudget } from '../../../src/class/gate/budget.ts'
 import { decide } from '../../../src/class/gate/rules.ts'
@@ -102,7 +102,7 @@ describe('the gate', () => {
     expect(passed('POST', `${own}/exec`, { ...command, 'wait-for-websocket': false })).toBe('refuse')
   })
 
-  it('never passes a path that names a project, a member or another folder', () => {
+  it('never passes a path that names a project, a member or another folder', async () => {
     const pieces = [
       own,
       '/1.0/instances',
@@ -120,7 +120,7 @@ describe('the gate', () => {
       ';'
     ]
     const paths = fc.array(fc.constantFrom(...pieces), { maxLength: 6 }).map((parts) => own + parts.join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('GET', 'PUT', 'POST', 'DELETE'), paths, fc.jsonValue(), (method, path, body) => {
         const call = passed(method, path, body)
         if (typeof call === 'object') expect(call.path).not.toMatch(/project|target|\.\.|[%#;]/)

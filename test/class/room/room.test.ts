@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type DeskStatus, emptyStatus, readStatus } from '../../../src/class/room/desk-status.ts'
 import type { RoomRow } from '../../../src/class/room/room.ts'
@@ -110,9 +110,9 @@ describe('the answer of a desk', () => {
     })
   })
 
-  it('may be anything', () => {
+  it('may be anything', async () => {
     const answers = fc.array(fc.oneof(fc.json(), fc.string(), fc.constant(text))).map((lines) => lines.join('\n'))
-    fc.assert(
+    await fc.assert(
       fc.property(
         answers,
         (answer) => void expect(summarizeLearner(course, read(emptyStatus, answer).journal).hints).toBe(0)

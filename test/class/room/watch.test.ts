@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { execaSync } from 'execa'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parseScreen, type ScreenWatch, watchScreen } from '../../../src/class/room/screen.ts'
 import { sessionScript } from '../../../src/class/seats/session-script.ts'
@@ -193,7 +193,7 @@ describe('a desk', () => {
     const copy = new ScreenCopy()
     const parts = fc.oneof(fc.constantFrom(...sequences, '\u001b[31m', '\u001b]', '\n'), fc.string({ unit: 'binary' }))
     await fc.assert(
-      fc.asyncProperty(fc.array(parts), async (texts) => {
+      fc.property(fc.array(parts), async (texts) => {
         const screen = parseScreen(`${head} off\n${texts.join('')}`)
         if (typeof screen === 'string') throw new Error(screen)
         await copy.load(screen)

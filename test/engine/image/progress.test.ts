@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   afterLine,
@@ -36,13 +36,13 @@ describe('buildProgress', () => {
     expect(dones.size).toBeGreaterThan(25)
   })
 
-  it('is a fraction for any log', () => {
+  it('is a fraction for any log', async () => {
     const line = fc.oneof(
       fc.string(),
       fc.constantFrom(...log),
       fc.nat().map((count) => `0 upgraded, ${count} newly installed, 0 to remove`)
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 60 }), (lines) => {
         for (const { done } of progressOf(lines)) {
           expect(done).toBeGreaterThanOrEqual(0)

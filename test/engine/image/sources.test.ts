@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Release } from '../../../src/common/release.ts'
 import { chooseMirror, type Mirror } from '../../../src/engine/image/sources.ts'
@@ -115,13 +115,13 @@ describe('the mirror that the packages of the controllers come from', () => {
     )
   })
 
-  it('has one signed line for each source, whatever apt prints', () => {
+  it('has one signed line for each source, whatever apt prints', async () => {
     const field = fc.oneof(
       fc.constantFrom('Debian', 'bookworm', 'bookworm-security', 'main', 'amd64', main),
       fc.string()
     )
     const answer = fc.array(fc.array(field, { maxLength: 7 }).map((fields) => fields.join('\t')))
-    fc.assert(
+    await fc.assert(
       fc.property(answer, answer, (some, more) => {
         const { kind, sources } = mirror(some, more)
         expect(sources.length > 0).toBe(kind === 'own')

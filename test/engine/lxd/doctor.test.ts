@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { QuorateError } from '../../../src/common/errors.ts'
 import type { Job, ProgressEvent } from '../../../src/common/job.ts'
@@ -506,8 +506,8 @@ describe('groupName', () => {
     expect(groupName('root:x:0:\n', 998)).toBe('998')
   })
 
-  it('returns one word for any text', () => {
-    fc.assert(
+  it('returns one word for any text', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.nat(), (groups, id) => {
         expect(groupName(groups, id)).not.toContain('\n')
         expect(groupName(groups, id)).not.toContain(':')

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted, QuorateError } from '../../../src/common/errors.ts'
 import type { Job, ProgressEvent } from '../../../src/common/job.ts'
@@ -288,8 +288,8 @@ describe('the self-test of the template', () => {
 })
 
 describe('poolSize', () => {
-  it('is at least 8 GiB, and above that most of what the disk has left', () => {
-    fc.assert(
+  it('is at least 8 GiB, and above that most of what the disk has left', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 4 * 1024 ** 4 }), (free) => {
         const size = poolSize(free)
         expect(size).toBeGreaterThanOrEqual(8 * 1024 ** 3)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   boxesIn,
@@ -14,9 +14,9 @@ const escaped = (text: string): string =>
   text.replaceAll(',', '%!(VAGRANT_COMMA)').replaceAll('\n', '\\n').replaceAll('\r', '\\r')
 
 describe('parseMessage', () => {
-  it('returns every value that Vagrant can write into a line', () => {
+  it('returns every value that Vagrant can write into a line', async () => {
     const field = fc.string().filter((text) => !/\\[nr]|%!\(VAGRANT_COMMA\)/.test(text))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), field, fc.stringMatching(/^[a-z-]+$/), fc.array(field), (time, target, type, data) => {
         const line = [time, escaped(target), type, ...data.map(escaped)].join(',')
         expect(parseMessage(line)).toEqual({ target, type, data })
@@ -24,10 +24,10 @@ describe('parseMessage', () => {
     )
   })
 
-  it('returns undefined for any other text', () => {
+  it('returns undefined for any other text', async () => {
     expect(parseMessage('WARNING: a plug-in speaks, out of turn')).toBeUndefined()
     expect(parseMessage('')).toBeUndefined()
-    fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseMessages(text))))
+    await fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseMessages(text))))
   })
 
   it('reads Windows line ends', () => {

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { asRoot, parseSshConfig, renderSshConfig, socketPath } from '../../../src/engine/vagrant/ssh-config.ts'
 import { needs } from '../../dev/programs.ts'
@@ -38,10 +38,10 @@ describe('parseSshConfig', () => {
     expect(parseSshConfig('Host controller1\n  HostName 10.0.0.1\n  Port many\n').size).toBe(0)
   })
 
-  it('reads any value that is valid for ssh, and never throws', () => {
-    fc.assert(fc.property(fc.string(), (text) => parseSshConfig(text) instanceof Map))
+  it('reads any value that is valid for ssh, and never throws', async () => {
+    await fc.assert(fc.property(fc.string(), (text) => parseSshConfig(text) instanceof Map))
     const word = fc.stringMatching(/^[\w./-]+$/)
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, fc.integer({ min: 1, max: 65_535 }), (hostName, user, identityFile, port) => {
         const all = { hostName, user, identityFile, port }
         expect(parseSshConfig(renderSshConfig('controller1', all, undefined)).get('controller1')).toEqual(all)
@@ -79,8 +79,8 @@ describe('asRoot', () => {
     return spawnSync('bash', ['--norc', '-c', line], { encoding: 'utf8', env })
   }
 
-  it('passes every argument on unchanged', () => {
-    fc.assert(
+  it('passes every argument on unchanged', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' }).filter((text) => !text.includes('\0'))), (args) => {
         const { stdout } = asThere(asRoot('printf "%s\\0" "$#" "$@"', args))
         expect(stdout.split('\0').slice(0, -1)).toEqual([String(args.length), ...args])

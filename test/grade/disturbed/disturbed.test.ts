@@ -1,6 +1,6 @@
 // biome-ignore-all assist/source/organizeImports: the first import replaces modules
 import { handIn, home } from './in-memory.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outcomeOf } from '../../../src/check/experiment.ts'
 import { judgeRecordedExperiment } from '../../../src/check/recorded-experiment.ts'
@@ -30,7 +30,7 @@ describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance)
 
   it('gives a right setup all points', () =>
     fc.assert(
-      fc.asyncProperty(scenarios, async (steps) => {
+      fc.property(scenarios, async (steps) => {
         const { notPassed, world } = await handIn(labs, { disturb: at(steps) })
         expect(notPassed).toEqual([])
         expect(world.steps.length).toBeGreaterThanOrEqual(Math.max(...steps))
@@ -40,7 +40,7 @@ describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance)
 
   it('takes from a wrong setup the points of its flaws, and no others', () =>
     fc.assert(
-      fc.asyncProperty(scenarios, async (steps) => {
+      fc.property(scenarios, async (steps) => {
         expect((await handIn(labs, { flaws: Object.values(flaws), disturb: at(steps) })).notPassed).toEqual(failures)
       }),
       { ...random, numRuns: 3 }

@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { describe, expect, it } from 'vitest'
 import { buildDocument, type GradeDocument, type GradedItem } from '../../../src/grade/report/document.ts'
@@ -129,22 +129,22 @@ describe('a grade', () => {
 })
 
 describe('whatever stands in its texts', () => {
-  it('HTML has the same elements and attributes, and nothing that runs', () => {
+  it('HTML has the same elements and attributes, and nothing that runs', async () => {
     // A text with more lines or sentences gets more rows, so each kind of tag counts once.
     const skeleton = (text: string): string =>
       [...new Set([...text.matchAll(/<(?!\/?code>)[^>]*>/g)].map(([tag]) => tag.replace(/"[^"]*"/g, '""')))]
         .sort()
         .join('')
     const expected = skeleton(write('html', saying('harmless')))
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(skeleton(write('html', saying(text)))).toBe(expected)
       })
     )
   })
 
-  it('CSV has the same rows and columns, and no cell that is a formula', () => {
-    fc.assert(
+  it('CSV has the same rows and columns, and no cell that is a formula', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const rows: string[][] = parse(write('csv', saying(text)), { bom: true })
         expect(rows).toHaveLength(6)
@@ -156,8 +156,8 @@ describe('whatever stands in its texts', () => {
     )
   })
 
-  it('XML is well-formed, and no format has a control character for a terminal', () => {
-    fc.assert(
+  it('XML is well-formed, and no format has a control character for a terminal', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(XMLValidator.validate(write('junit', saying(text)))).toBe(true)
         for (const format of formats) expect(write(format, saying(text))).not.toMatch(control)

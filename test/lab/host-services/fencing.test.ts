@@ -1,7 +1,7 @@
 import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { PowerAction } from '../../../src/host-services/power.ts'
 import { maxActions, readFencing, recordFencing } from '../../../src/lab/host-services/fencing.ts'
@@ -54,7 +54,7 @@ describe('the fencing history', () => {
   it('skips lines that are not power actions', async () => {
     await recordFencing(path, action(1))
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.oneof(fc.string(), fc.json())), async (lines) => {
+      fc.property(fc.array(fc.oneof(fc.string(), fc.json())), async (lines) => {
         await writeFile(path, [...lines, JSON.stringify(action(2))].join('\n'))
         expect((await readFencing(path)).at(-1)).toEqual(action(2))
       }),

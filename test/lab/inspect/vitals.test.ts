@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseVitals } from '../../../src/lab/inspect/vitals.ts'
 
@@ -30,16 +30,16 @@ describe('the vitals of a controller', () => {
     expect(parseVitals('controller1\n\n\n\n\n')).toBeUndefined()
   })
 
-  it('cut off before their last line are none, wherever that is', () => {
+  it('cut off before their last line are none, wherever that is', async () => {
     const beforeServices = whole.indexOf('dbus') - 1
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: beforeServices }), (cut) => {
         expect(parseVitals(whole.slice(0, cut))).toBeUndefined()
       })
     )
   })
 
-  it('never come of an error, whatever was printed', () => {
-    fc.assert(fc.property(fc.string(), (text) => void parseVitals(text)))
+  it('never come of an error, whatever was printed', async () => {
+    await fc.assert(fc.property(fc.string(), (text) => void parseVitals(text)))
   })
 })

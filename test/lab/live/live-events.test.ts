@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
@@ -263,8 +263,8 @@ describe('the events that are kept', () => {
     expect(record([saving, lost], [{ ...back, at: 120_000 }])).toHaveLength(3)
   })
 
-  it('are the newest, and not too many', () => {
-    fc.assert(
+  it('are the newest, and not too many', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...nodeNames), fc.boolean()), { maxLength: 200 }), (all) => {
         let events: readonly LiveEvent[] = []
         for (const [index, [node, quorate]] of all.entries()) {

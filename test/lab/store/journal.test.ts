@@ -2,7 +2,7 @@ import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { QuorateError } from '../../../src/common/errors.ts'
 import { mapNodes } from '../../../src/common/topology.ts'
@@ -41,7 +41,7 @@ describe('the journal', () => {
     const whole = await readFile(home.journal)
     const first = whole.indexOf(10) + 1
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: first, max: whole.length - 1 }), async (cut) => {
+      fc.property(fc.integer({ min: first, max: whole.length - 1 }), async (cut) => {
         await writeFile(home.journal, whole.subarray(0, cut))
         expect(await readJournal(home)).toHaveLength(1)
         await appendJournal(home, { event: 'passed', lab: 'ntp' })

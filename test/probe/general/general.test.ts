@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lookUpEvidence, lookUpFact } from '../../../src/check/evaluate.ts'
 import { keptCertificate } from '../../../src/host-services/certificate.ts'
@@ -135,11 +135,11 @@ describe('facts about what an author names', runsProbes, () => {
   }, 30_000)
 })
 
-it('each kind has names for its facts, and takes any output without an exception', () => {
+it('each kind has names for its facts, and takes any output without an exception', async () => {
   for (const { facts, read } of Object.values(kinds)) {
     for (const { names } of [en, zhCN]) expect(Object.keys(names)).toEqual(expect.arrayContaining(Object.keys(facts)))
     const section = fc.record({ output: fc.string({ unit: 'binary' }), exitCode: fc.constantFrom(0, 1, 2, 124) })
-    fc.assert(
+    await fc.assert(
       fc.property(section, (one) => void read(one, context)),
       { seed: 1, numRuns: 50 }
     )

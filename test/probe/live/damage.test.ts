@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseDamage } from '../../../src/probe/live/damage.ts'
 
@@ -9,8 +9,8 @@ it('damage is listed by kind, with a cause before its effect', () => {
   ])
 })
 
-it('a name from a controller stays one word in the command that is advised', () => {
-  fc.assert(
+it('a name from a controller stays one word in the command that is advised', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary-ascii' }), (name) => {
       expect(parseDamage('controller2', `keys /${name}`)[0]?.subjects[0]).toMatch(/^[\w./:@+-]+$/)
     }),

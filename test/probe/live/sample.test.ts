@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
@@ -269,8 +269,8 @@ describe('an output that is not whole', () => {
   const output = outputOf('controller1')
   const whole = sampleFor('controller1')
 
-  it('says what its whole parts say, and nothing of the others', timeout, () => {
-    fc.assert(
+  it('says what its whole parts say, and nothing of the others', timeout, async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: output.length - 1 }), (length) => {
         const sample = readFrom('controller1', output.slice(0, length))
         if (sample === undefined) return
@@ -291,13 +291,13 @@ describe('an output that is not whole', () => {
     expect(readFrom('controller1', output.replace(/^init .*\n/m, ''))).toBeUndefined()
   })
 
-  it('never looks well where noise stands for an answer, and never throws', timeout, () => {
+  it('never looks well where noise stands for an answer, and never throws', timeout, async () => {
     const noise = fc.oneof(
       fc.string({ maxLength: 300 }),
       fc.string({ unit: 'binary', maxLength: 300 }),
       fc.constantFrom('\u0000\u001b[2J', '{', '<pacemaker-result', '[]', 'x'.repeat(300_000), '\n'.repeat(20_000))
     )
-    fc.assert(
+    await fc.assert(
       fc.property(noise, fc.constantFrom(0, 1, 2, 127), (text, exitCode) => {
         const printed = { text: text.replaceAll(nonce, ''), exitCode }
         const parts = Object.fromEntries(recordedQueries.map(({ id }) => [id, printed]))
@@ -307,9 +307,9 @@ describe('an output that is not whole', () => {
     )
   })
 
-  it('never throws where lines of it are mixed up', timeout, () => {
+  it('never throws where lines of it are mixed up', timeout, async () => {
     const lines = output.split('\n')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(lines, { minLength: lines.length >> 1 }), (mixed) => {
         const sample = readFrom('controller1', mixed.join('\n'))
         if (sample !== undefined) expect(healthyIn(sample).length).toBeLessThan(recordedQueries.length)

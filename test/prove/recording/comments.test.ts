@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { withoutComments } from '../../../src/prove/recording/comments.ts'
 import { needsLinux } from '../../dev/programs.ts'
@@ -19,9 +19,9 @@ const commands = fc.array(
 )
 
 describe('a script without comments', () => {
-  it('is the same whatever comments and empty lines stand between its commands', () => {
+  it('is the same whatever comments and empty lines stand between its commands', async () => {
     const comment = fc.constantFrom('\n', '\n\n', " # it's so\n", '\n  # a # b\n')
-    fc.assert(
+    await fc.assert(
       fc.property(commands, comment, (lines, between) => {
         expect(withoutComments(lines.join(between) + between)).toBe(withoutComments(lines.join('\n')))
       }),
@@ -29,9 +29,9 @@ describe('a script without comments', () => {
     )
   })
 
-  it('prints the same in Bash', needsLinux(), () => {
+  it('prints the same in Bash', needsLinux(), async () => {
     const run = (script: string) => execFileSync('bash', ['-c', script], { encoding: 'utf8' })
-    for (const lines of fc.sample(commands, { seed: 1, numRuns: 20 })) {
+    for (const lines of await fc.sample(commands, { seed: 1, numRuns: 20 })) {
       const script = lines.join(' # why\n')
       expect(run(withoutComments(script))).toBe(run(script))
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../../src/probe/output.ts'
 import { readOutput } from '../../../src/probe/read.ts'
@@ -26,7 +26,7 @@ describe('the reply of a controller', () => {
   it('comes out of a recording with the same text and exit code for each section', async () => {
     const text = fc.string({ unit: fc.oneof(fc.constantFrom('\n', '\r', ' '), fc.string({ unit: 'binary' })) })
     await fc.assert(
-      fc.asyncProperty(text, fc.nat(255), async (output, code) => {
+      fc.property(text, fc.nat(255), async (output, code) => {
         const reply = {
           nonce,
           output: `${names.map((name) => printed(name, output, code)).join('')}\n${nonce} exit 0\n`

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
@@ -348,8 +348,8 @@ const snapshot: fc.Arbitrary<LiveSnapshot> = fc
 describe('any cluster, in any room', () => {
   it('fits, in both languages, with and without colour and beyond ASCII, and moves nothing', {
     timeout: 60_000
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(
         snapshot,
         fc.integer({ min: 36, max: 100 }),

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { stripVTControlCharacters } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/check/outcome.ts'
 import { type CourseLab, isBehaviour } from '../../../src/course/course.ts'
@@ -52,7 +52,7 @@ const resultWith = (more: Partial<CheckResult>): CheckResult => ({
 })
 
 describe('what is known of a check', () => {
-  it('fits into any room, and nothing of it is lost', () => {
+  it('fits into any room, and nothing of it is lost', async () => {
     const found = fc.record({
       expected: mixedText,
       observed: mixedText,
@@ -63,7 +63,7 @@ describe('what is known of a check', () => {
         }
       )
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         found,
         mixedText,

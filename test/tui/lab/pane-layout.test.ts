@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   gutter,
@@ -36,8 +36,8 @@ describe('the layout of a lab', () => {
   })
   const someSize = fc.record({ columns: fc.integer({ min: 60, max: 220 }), rows: fc.integer({ min: 16, max: 70 }) })
 
-  it('fills the window and overlaps nowhere, whatever its size and whatever is hidden', () => {
-    fc.assert(
+  it('fills the window and overlaps nowhere, whatever its size and whatever is hidden', async () => {
+    await fc.assert(
       fc.property(someSize, fc.integer({ min: 1, max: 3 }), someView, (size, notice, shown) => {
         const layout = labLayout(size, notice, shown)
         const cells = cellsOf(layout)

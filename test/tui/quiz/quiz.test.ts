@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { stripVTControlCharacters } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { rootFolder } from '../../../src/common/root.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
@@ -121,7 +121,7 @@ describe('the page of a question', () => {
       .map((mixed) => mixed.replaceAll(/[\u200d*_`<>&[\]\\~!|]/g, ''))
       .filter((mixed) => mixed.trim() !== '')
       .map((mixed) => `x${mixed.trim()}x`)
-    fc.assert(
+    await fc.assert(
       fc.property(
         text,
         fc.array(text, { minLength: 2, maxLength: 5 }),

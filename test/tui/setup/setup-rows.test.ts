@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
@@ -93,8 +93,8 @@ describe('what is said before anything is set up', () => {
     expect(blocked).not.toContain('Build the image')
   })
 
-  it('is never wider than the window, and nothing of it is lost', () => {
-    fc.assert(
+  it('is never wider than the window, and nothing of it is lost', async () => {
+    await fc.assert(
       fc.property(
         fc.array(someFinding, { maxLength: 12 }),
         fc.constantFrom('absent' as const, 'stopped' as const, 'partial' as const, 'running' as const),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KeySplitter, type ShellInput } from '../../../src/tui/shell/keys.ts'
 
@@ -43,8 +43,8 @@ const typed = fc
   .map((pieces) => bytes(pieces.join('')))
 
 describe('keys for a shell', () => {
-  it('mean the same however the bytes arrive', () => {
-    fc.assert(
+  it('mean the same however the bytes arrive', async () => {
+    await fc.assert(
       fc.property(typed, fc.array(fc.nat(60)), fc.boolean(), (all, places, isFullScreen) => {
         const modes = { wantsApplicationKeys: isFullScreen, isFullScreen }
         const cuts = [0, ...places.map((place) => Math.min(place, all.length)).sort((a, b) => a - b), all.length]
@@ -54,8 +54,8 @@ describe('keys for a shell', () => {
     )
   })
 
-  it('reach it unchanged, any bytes but those that the UI keeps for itself', () => {
-    fc.assert(
+  it('reach it unchanged, any bytes but those that the UI keeps for itself', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (any) => {
         // Ctrl-] leaves, and Escape may begin a key that means something else.
         const all = Buffer.from(any.map((byte) => (byte === 0x1d || byte === 0x1b ? 0x20 : byte)))

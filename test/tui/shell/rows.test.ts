@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { widthOf } from '../../../src/terminal/cells.ts'
@@ -63,7 +63,7 @@ const control = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2066-\u2
 describe('rows of a screen', () => {
   it('are as wide as the pane whatever a program sends, and hold nothing but text and colours', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         output,
         fc.integer({ min: 2, max: 40 }),
         fc.constantFrom<ColorDepth>(1, 4, 8, 24),
@@ -83,7 +83,7 @@ describe('rows of a screen', () => {
 
   it('survive any bytes', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
+      fc.property(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
         for (const row of await rowsAfter(Buffer.from(bytes))) expect(widthOf(row)).toBe(20)
       })
     )

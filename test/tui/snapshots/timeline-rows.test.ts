@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Course } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
@@ -102,8 +102,8 @@ describe('the rows of the timeline', () => {
     for (const row of narrow.rows) expect(widthOf(row)).toBeLessThanOrEqual(60)
   })
 
-  it('are never wider than their room, and the chosen one is told in full below them', () => {
-    fc.assert(
+  it('are never wider than their room, and the chosen one is told in full below them', async () => {
+    await fc.assert(
       fc.property(fc.array(someMilestone, { maxLength: 8 }), someSetting, (milestones, where) => {
         const [first] = milestones
         const now = first && ({ from: first.name, how: 'saved', at: first.createdAt } as const)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { environmentError, Interrupted } from '../../../src/common/errors.ts'
 import { type ProgressEvent, progressSteps } from '../../../src/common/job.ts'
@@ -54,12 +54,12 @@ describe('steps', () => {
     expect(stepRows(steps, 'failed', 7300, 80, zhCN, spoken).at(-1)).toMatch(/，失败$/)
   })
 
-  it('are never wider than their room, and keep their words where they can', () => {
+  it('are never wider than their room, and keep their words where they can', async () => {
     const report = fc.record({
       step: fc.constantFrom(...progressSteps),
       done: fc.double({ min: 0, max: 1, noNaN: true })
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(report, { minLength: 1, maxLength: 30 }),
         fc.integer({ min: 60, max: 160 }),

@@ -67,7 +67,7 @@ export const sit: CommandHandler<[string | undefined, { readonly screenReader?: 
   }
   const lock = await acquireUi(called.home.uiLock, called.lab.command)
   let shown: string | undefined
-  for (let context: CliContext | undefined = called; context !== undefined; ) {
+  for (let context: CliContext | undefined = called; context !== undefined;) {
     const present: CliContext = context
     const { state, course } = await readExam()
     if (state.kind === 'open' || state.kind === 'running') {

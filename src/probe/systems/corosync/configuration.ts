@@ -12,8 +12,7 @@ export interface ConfigurationSection {
 
 /** corosync.conf as a tree, or the first line that corosync cannot read, with its number. */
 export type CorosyncConfiguration =
-  | { readonly ok: true; readonly root: ConfigurationSection }
-  | { readonly ok: false; readonly brokenLine: string }
+  { readonly ok: true; readonly root: ConfigurationSection } | { readonly ok: false; readonly brokenLine: string }
 
 /** A node in `nodelist`. */
 export interface ConfiguredNode {

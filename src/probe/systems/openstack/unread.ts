@@ -26,8 +26,7 @@ const loginOption =
 /** The names of the options in the sample file, by section. */
 const readSample = (text: string): ReadonlyMap<string, ReadonlySet<string>> => {
   const known = new Map<string, Set<string>>()
-  const add = (section: string, name: string): unknown =>
-    known.set(section, (known.get(section) ?? new Set()).add(name))
+  const add = (section: string, name: string): unknown => known.getOrInsert(section, new Set()).add(name)
   let section = ''
   for (const line of splitLines(text)) {
     const [, oldSection, oldName] = /^ Deprecated group\/name - \[(\w+)\]\/(\S+)/.exec(line) ?? []

@@ -73,9 +73,7 @@ export interface ClusterStatus {
 
 /** The output of crm_mon: the state of the cluster, or that Pacemaker is not running. Undefined if it is incomplete. */
 export type CrmMonOutput =
-  | { readonly kind: 'connected'; readonly cluster: ClusterStatus }
-  | { readonly kind: 'disconnected' }
-  | undefined
+  { readonly kind: 'connected'; readonly cluster: ClusterStatus } | { readonly kind: 'disconnected' } | undefined
 
 /**
  * Reads `crm_mon --output-as=xml`, which prints a `pacemaker-result` since Pacemaker 2.0.3, and `crm_mon --as-xml` of

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
 import type { KnownFacts } from '../../../../src/probe/registry.ts'
@@ -315,8 +315,8 @@ describe('no healthy fact', { timeout: 60_000 }, () => {
 
   it.each(sections.filter((name) => !['options', 'journal', 'fragments'].includes(name)))(
     'comes from garbage in %s',
-    (name) => {
-      fc.assert(
+    async (name) => {
+      await fc.assert(
         fc.property(garbage, fc.nat(255), (text, code) => {
           expect(looksHealthy(withSection(healthy, `chrony.${name}`, text, code))).toBe(false)
         }),
@@ -326,9 +326,9 @@ describe('no healthy fact', { timeout: 60_000 }, () => {
     }
   )
 
-  it('comes from an incomplete output of the daemon', () => {
+  it('comes from an incomplete output of the daemon', async () => {
     const whole = sectionOf(healthy, 'chrony.daemon')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.indexOf('shown from here') + 10), (length) => {
         expect(looksHealthy(withSection(healthy, 'chrony.daemon', whole.slice(0, length)))).toBe(false)
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   daemonOptionsIn,
@@ -54,8 +54,8 @@ describe("chrony's files", () => {
     expect(read(['exit 0'], 124)).toBeUndefined()
   })
 
-  it('never make the parser throw', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('never make the parser throw', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 500 }), (text) => {
         read(['exit 0', text])
         daemonOptionsIn(text)

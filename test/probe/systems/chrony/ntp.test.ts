@@ -1,6 +1,6 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { readNtpAnswers, type TimeServer, timeSection } from '../../../../src/probe/systems/chrony/ntp.ts'
 import { topology } from '../../recorded.ts'
@@ -63,14 +63,14 @@ describe('the answer of a time server', () => {
     expect(read([whole.replace(/\d+\.\d{6} /, '- ')], [one])).toBeUndefined()
   })
 
-  it('never throws', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('never throws', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(255), (bytes, code) => {
         const word = read([line(one, now, Buffer.from(bytes), code)], [one])?.(one).word
         if (bytes.length < 48) expect(word).not.toBe('answers')
       })
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(read([text], [one])).toBeUndefined()
       })

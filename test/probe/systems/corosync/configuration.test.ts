@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   mergeSettings,
@@ -137,8 +137,8 @@ cluster_name: openstack
 })
 
 describe('any text', () => {
-  it('is read or rejected, and never throws', () => {
-    fc.assert(
+  it('is read or rejected, and never throws', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary', maxLength: 400 }), mixed), (text) => {
         const read = readCorosyncConfiguration(text)
         if (read.ok) {
@@ -151,8 +151,8 @@ describe('any text', () => {
     )
   }, 60_000)
 
-  it('is rejected if it ends inside a section', () => {
-    fc.assert(
+  it('is rejected if it ends inside a section', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: file.length - 3 }), (length) => {
         const read = readCorosyncConfiguration(file.slice(0, length))
         const closed = /\}\s*$/.test(file.slice(0, length)) || !file.slice(0, length).includes('{')
@@ -161,12 +161,12 @@ describe('any text', () => {
     )
   })
 
-  it('gives the tree that it was written from', () => {
+  it('gives the tree that it was written from', async () => {
     const word = fc.stringMatching(/^[a-z][a-z_0-9]{0,9}$/)
     const settings = fc.dictionary(word, fc.stringMatching(/^[A-Za-z0-9.:/][A-Za-z0-9.:/ -]{0,20}[A-Za-z0-9]$/), {
       maxKeys: 5
     })
-    fc.assert(
+    await fc.assert(
       fc.property(word, settings, word, settings, (outer, some, inner, others) => {
         const lines = (all: Record<string, string>) => Object.entries(all).map(([key, value]) => `\t${key}:  ${value} `)
         const text = [`${outer}{`, ...lines(some), `  ${inner} {`, ...lines(others), '}', ' } ', ''].join('\r\n')

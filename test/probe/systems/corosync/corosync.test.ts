@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { releases } from '../../../../src/common/release.ts'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
@@ -308,8 +308,8 @@ describe('a damaged output', () => {
   const sections = ['members', 'quorum', 'links', 'file', 'key', 'log', 'processes', 'unit'] as const
   const solved = solvedCluster('controller1')
 
-  it('never throws, and never gives a quorum or a member', () => {
-    fc.assert(
+  it('never throws, and never gives a quorum or a member', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...sections),
         fc.oneof(
@@ -333,10 +333,10 @@ describe('a damaged output', () => {
     )
   }, 60_000)
 
-  it('never looks healthy if it is cut off', () => {
+  it('never looks healthy if it is cut off', async () => {
     const quorum = sectionOf(solved, 'corosync.quorum')
     const end = quorum.indexOf('(local)')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: end }), (length) => {
         expect(known(withSection(solved, 'corosync.quorum', quorum.slice(0, length)))['quorate']).toBeUndefined()
       }),

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { topologyOf } from '../../../../src/common/topology.ts'
 import {
@@ -536,8 +536,8 @@ describe('random output', () => {
     fc.tuple(fc.constantFrom('x', '\0', '-', '\t', ' '), fc.constant(200_000)).map(([c, times]) => c.repeat(times))
   )
 
-  it('never makes a parser throw', () => {
-    fc.assert(
+  it('never makes a parser throw', async () => {
+    await fc.assert(
       fc.property(anything, fc.integer({ min: 0, max: 255 }), (output, exitCode) => {
         const one = section(output, exitCode)
         readGaleraStatus(one)
@@ -551,19 +551,19 @@ describe('random output', () => {
     )
   })
 
-  it('is no status unless it is complete', () => {
+  it('is no status unless it is complete', async () => {
     const whole = `version\t10.11\n${healthy[0]}`
     const upTo = whole.indexOf('wsrep_sst_method')
     expect(readGaleraStatus(section(whole)).word).toBe('answered')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(upTo), (length) => {
         expect(readGaleraStatus(section(whole.slice(0, length))).word).toBe('failed')
       })
     )
   })
 
-  it('is a uuid only if it is complete', () => {
+  it('is a uuid only if it is complete', async () => {
     expect(parseUuid('b291f6c1-e672-11f1-9007-7adeffbd28fa')).toBeDefined()
-    fc.assert(fc.property(fc.string({ maxLength: 35 }), (text) => parseUuid(text) === undefined))
+    await fc.assert(fc.property(fc.string({ maxLength: 35 }), (text) => parseUuid(text) === undefined))
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readHaproxyConfiguration, splitHaproxyLine } from '../../../../src/probe/systems/haproxy/configuration.ts'
 
@@ -148,7 +148,7 @@ describe('haproxy.cfg', () => {
     expect(proxy('listen galera\n mode tcp')).toMatchObject({ statistics: false })
   })
 
-  it('never makes the parser throw, or find a healthy proxy in random text', () => {
+  it('never makes the parser throw, or find a healthy proxy in random text', async () => {
     const word = fc.oneof(
       fc.constantFrom(
         'listen',
@@ -168,7 +168,7 @@ describe('haproxy.cfg', () => {
       ),
       fc.string({ unit: 'binary', maxLength: 20 })
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 60 }), (words) => {
         const { proxies } = readHaproxyConfiguration(words.join(' '))
         for (const { binds, servers } of proxies) {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { releases } from '../../../../src/common/release.ts'
 import { nodeNames } from '../../../../src/common/topology.ts'
@@ -294,9 +294,9 @@ describe('the running HAProxy', () => {
     }
   })
 
-  it('is not understood if its table is damaged', timeout, () => {
+  it('is not understood if its table is damaged', timeout, async () => {
     const whole = state('no-clustercheck').replace(/end 0\n$/, '')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length), fc.string({ unit: 'binary', maxLength: 30 }), (at, text) => {
         const read = readHaproxyState(whole.slice(0, at) + text + whole.slice(at))
         // A damaged status may look like another failure, but never like `UP`.
@@ -453,7 +453,7 @@ describe('the statistics page', () => {
 })
 
 describe('a damaged recording', () => {
-  it('gives unknown, absent or valid facts', timeout, () => {
+  it('gives unknown, absent or valid facts', timeout, async () => {
     const healthy = solved()
     const names = [...healthy.matchAll(/begin (\S+)/g)].map(([, name]) => String(name))
     const damage = fc.oneof(
@@ -461,7 +461,7 @@ describe('a damaged recording', () => {
       fc.string({ unit: 'binary', maxLength: 300 }),
       fc.constantFrom('\u0000', '\r', 'now 1', 'changed 1\n', '# pxname,svname,\n\n', 'connected\n', '<cib', 'end 0\n')
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...names), damage, fc.nat(255), (name, text, exitCode) => {
         fc.pre(!text.includes(nonce))
         const facts = factsOf(withSection(healthy, name, text, exitCode))

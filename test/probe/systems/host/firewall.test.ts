@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readFirewall } from '../../../../src/probe/systems/host/firewall.ts'
 
@@ -77,8 +77,8 @@ describe('the firewall', () => {
     expect(read(ruleset.slice(0, 200))).toEqual(unknown)
   })
 
-  it('never throws', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('never throws', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 500 }), (text) => {
         const { firewallDrops } = read(text)
         expect(firewallDrops?.length ?? 0).toBeLessThanOrEqual(10)

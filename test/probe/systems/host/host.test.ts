@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../../src/common/topology.ts'
 import { host } from '../../../../src/probe/systems/host/host.ts'
@@ -127,14 +127,14 @@ describe('a controller', () => {
 describe('no healthy fact of a controller', { timeout: 60_000 }, () => {
   it.each(['identity', 'addresses', 'links', 'names', 'services', 'units', 'memory', 'disk', 'firewall'])(
     'comes of garbage about %s',
-    (section) => {
+    async (section) => {
       const healthy = observe(solved('controller1'))
       const garbage = fc.oneof(
         fc.string({ maxLength: 300 }),
         fc.string({ unit: 'binary', minLength: 1, maxLength: 300 }),
         fc.constantFrom('x', '\0', '1: ', '\n{').map((part) => part.repeat(20_000))
       )
-      fc.assert(
+      await fc.assert(
         fc.property(garbage, fc.nat(255), (text, code) => {
           const observed = observe(withSection(solved('controller1'), `host.${section}`, text, code))
           // Without rules nft prints nothing, or only comments.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../../src/common/topology.ts'
 import { network } from '../../../../src/probe/systems/host/network.ts'
@@ -59,8 +59,8 @@ describe('the network between the controllers', () => {
     expect(parse(rounds, '')).toMatchObject({ kind: 'unknown' })
   })
 
-  it('is unknown for any other output', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('is unknown for any other output', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 400 }), fc.nat(rounds.length), (text, at) => {
         expect(parse(text).kind).toBe('unknown')
         parse(rounds.slice(0, at) + text)

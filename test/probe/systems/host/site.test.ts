@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../../src/common/topology.ts'
 import { site } from '../../../../src/probe/systems/host/site.ts'
@@ -188,8 +188,8 @@ describe('a section', () => {
     expect(parse({ [section]: refused }).kind).toBe('unknown')
   })
 
-  it.each(sections)('with random output never gives the expected facts: %s', { timeout: 60_000 }, (section) => {
-    fc.assert(
+  it.each(sections)('with random output never gives the expected facts: %s', { timeout: 60_000 }, async (section) => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 400 }), fc.nat(255), (output, exitCode) => {
         expect(parse({ [section]: { output, exitCode } })).not.toEqual(parse())
       })

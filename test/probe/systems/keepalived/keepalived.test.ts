@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readVrrpInstances } from '../../../../src/probe/systems/keepalived/configuration.ts'
 import { keepalived } from '../../../../src/probe/systems/keepalived/keepalived.ts'
@@ -150,12 +150,12 @@ describe('a keepalived.conf', () => {
     ])
   })
 
-  it('never makes the parser throw', { timeout: 60_000 }, () => {
+  it('never makes the parser throw', { timeout: 60_000 }, async () => {
     const word = fc.oneof(
       fc.constantFrom('vrrp_instance', '{', '}', '"', '!', '#', '\n', 'virtual_ipaddress', '10.99.0.10'),
       fc.string({ unit: 'binary', maxLength: 20 })
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 80 }), (words) => {
         for (const { name, addresses } of readVrrpInstances(words.join(' '))) {
           expect([typeof name, Array.isArray(addresses)]).toEqual(['string', true])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { argumentsInFile, readMemcachedOptions, sameOptions } from '../../../../src/probe/systems/memcached/options.ts'
 
@@ -56,7 +56,7 @@ describe('the options of memcached', () => {
     expect(sameOptions(read('-c 1'), read('-c 2'))).toBe(false)
   })
 
-  it('are read from any text', () => {
+  it('are read from any text', async () => {
     const words = fc.constantFrom(
       '-m',
       '-l',
@@ -73,7 +73,7 @@ describe('the options of memcached', () => {
       "'",
       '\n'
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

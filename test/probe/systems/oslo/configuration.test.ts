@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   osloBoolean,
@@ -49,9 +49,9 @@ describe('a configuration file of a service', () => {
     expect(readOsloConfiguration(text)).toMatchObject({ ok: false, line })
   })
 
-  it('is read or rejected, and never throws', () => {
+  it('is read or rejected, and never throws', async () => {
     const lines = fc.array(fc.constantFrom('[a]', '[', '[]', 'x = y', ' z', '', '#c', '=', ':', 'x', '\u0000', 'x=["'))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),
@@ -65,9 +65,9 @@ describe('a configuration file of a service', () => {
     )
   })
 
-  it('gives the values that it was written from', () => {
+  it('gives the values that it was written from', async () => {
     const word = fc.stringMatching(/^[a-z][a-z0-9]{0,8}$/)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(word, fc.dictionary(word, word, { noNullPrototype: true }), { noNullPrototype: true }),
         (sections) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../../src/common/topology.ts'
 import { oslo, readServerList } from '../../../../src/probe/systems/oslo/oslo.ts'
@@ -211,7 +211,7 @@ describe('a list of servers', () => {
     })
   })
 
-  it('is complete only if all controllers are listed', () => {
+  it('is complete only if all controllers are listed', async () => {
     const piece = fc.constantFrom(
       'controller1',
       'controller2',
@@ -225,7 +225,7 @@ describe('a list of servers', () => {
       '"',
       '10.99.0.12'
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 14 }), (pieces) => {
         const line = pieces.join('')
         const list = read(line)

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { releases } from '../../../../src/common/release.ts'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
@@ -476,7 +476,7 @@ describe('a damaged output', () => {
   const solved = solvedCluster('controller1')
   const xml = sectionOf(solved, 'pacemaker.cluster')
 
-  it('never throws, and never gives a cluster', () => {
+  it('never throws, and never gives a cluster', async () => {
     const text = fc.oneof(
       fc.string({ maxLength: 300 }),
       fc.string({ unit: 'binary', maxLength: 300 }),
@@ -484,7 +484,7 @@ describe('a damaged output', () => {
       fc.constant('<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>'),
       fc.constant(`<pacemaker-result>${'<nodes>'.repeat(90)}`)
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom('cluster', 'configuration', 'processes', 'log', 'unit'),
         text,
@@ -501,8 +501,8 @@ describe('a damaged output', () => {
     )
   }, 60_000)
 
-  it('never looks healthy if it is cut off', () => {
-    fc.assert(
+  it('never looks healthy if it is cut off', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: xml.trimEnd().length - 1 }), (length) => {
         expect(readCrmMon(xml.slice(0, length))).toBeUndefined()
       }),
@@ -510,8 +510,8 @@ describe('a damaged output', () => {
     )
   }, 60_000)
 
-  it('never looks healthy if the outputs of two commands are mixed up', () => {
-    fc.assert(
+  it('never looks healthy if the outputs of two commands are mixed up', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: xml.trimEnd().length - 1 }), (at) => {
         expect(readCrmMon(`${xml.slice(0, at)}${xml}${xml.slice(at)}`)).toBeUndefined()
       }),

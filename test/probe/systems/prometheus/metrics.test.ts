@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { metricsIn } from '../../../../src/probe/systems/prometheus/metrics.ts'
 
@@ -14,8 +14,8 @@ it.each([
   expect(metricsIn(expression)).toEqual(metrics)
 })
 
-it('no value of a label is taken for a metric', () => {
-  fc.assert(
+it('no value of a label is taken for a metric', async () => {
+  await fc.assert(
     fc.property(fc.string(), (value) => {
       expect(metricsIn(`up{node=${JSON.stringify(value)}} == 0`)).toEqual(['up'])
     }),

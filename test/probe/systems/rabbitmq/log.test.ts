@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Problem, readLog } from '../../../../src/probe/systems/rabbitmq/log.ts'
 
@@ -95,8 +95,8 @@ describe('the log of a broker', () => {
     expect(readLog({ output: `now ${july}\n`, exitCode: 2 }, 3600, 3600)).toBeUndefined()
   })
 
-  it('never makes the parser throw', () => {
-    fc.assert(
+  it('never makes the parser throw', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 200 }).map((bytes) => Buffer.from(bytes).toString('latin1')),
         (text) => {

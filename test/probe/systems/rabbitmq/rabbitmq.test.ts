@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
 import { rabbitmq } from '../../../../src/probe/systems/rabbitmq/rabbitmq.ts'
@@ -283,20 +283,20 @@ describe('a connection to the other controllers', runsProbes, () => {
 describe('a damaged output', () => {
   const whole = solved()
 
-  it('gives no facts if it is incomplete', () => {
+  it('gives no facts if it is incomplete', async () => {
     const end = whole.lastIndexOf(`${nonce} end`)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: end - 1 }), (length) => {
         expect(observe(whole.slice(0, length))).toMatchObject({ kind: 'unknown' })
       })
     )
   })
 
-  it('gives no facts of the broker if its answer is incomplete or has other text in it', () => {
+  it('gives no facts of the broker if its answer is incomplete or has other text in it', async () => {
     const said = sectionOf(whole, 'rabbitmq.broker').trim()
     const control = ['\u0000', '\u001b[31m']
     const strange = fc.constantFrom(...control, 'erl_call: ', '错误：', '{', ' rabbit@controller1 ')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: said.length - 1 }), strange, (at, text) => {
         expect(observe(withSection(whole, 'rabbitmq.broker', said.slice(0, at)))).toMatchObject(withoutBroker)
         const mixed = observe(withSection(whole, 'rabbitmq.broker', `${said.slice(0, at)}${text}${said.slice(at)}`))
@@ -306,12 +306,12 @@ describe('a damaged output', () => {
     )
   })
 
-  it('never throws, and never gives a running broker', () => {
+  it('never throws, and never gives a running broker', async () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 300 }).map((bytes) => Buffer.from(bytes).toString('latin1')),
       fc.constantFrom('', '\n'.repeat(5000), 'x'.repeat(300_000), 'ActiveState=aktiv\n', '启动失败')
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...Object.keys(rabbitmq.sections)),
         noise,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames, topologyOf } from '../../../../src/common/topology.ts'
 import { readTransport } from '../../../../src/probe/systems/rabbitmq/transport.ts'
@@ -83,7 +83,7 @@ describe('transport_url', () => {
     expect(read('[DEFAULT]\nrabbit_quorum_queue = true\n').quorum).toBe(false)
   })
 
-  it('never makes the parser throw, or find a controller that is not in it', () => {
+  it('never makes the parser throw, or find a controller that is not in it', async () => {
     const pieces = [
       'rabbit://',
       'controller1',
@@ -98,7 +98,7 @@ describe('transport_url', () => {
       '\u0000',
       '队列'
     ]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 12 }), (parts) => {
         const text = parts.join('')
         const allowed = [
