@@ -51,6 +51,7 @@ it('help tells the controller, a command, the cause and the lesson, each after a
   window.press('h')
   await window.shows('Press y to get it')
   window.press('n')
+  await window.waitFor(() => !window.screen.text.includes('Press y to get it'))
   expect(await helpOf(window)).toBe(0)
   await takeStep(window, 'the controller to look on')
   await window.shows('Look on controller2.', 'help used once')

@@ -108,7 +108,7 @@ const habit = [
     'z',
     'z',
     'x',
-    ':all panes\r',
+    ':unhide\r',
     '?',
     'x',
     ':',
