@@ -155,7 +155,7 @@ describe('the lab host', () => {
     expect(await quorate(['down'])).toMatchObject({ code: 0 })
     const other = createServer().listen(hostPorts.pager, topology.labHost)
     await once(other, 'listening')
-    const named = new RegExp(`needs: ${hostPorts.pager}/tcp \\(\\w+\\)`)
+    const named = new RegExp(`needs: ${hostPorts.pager}/tcp \\([\\w-]+\\)`)
     try {
       const up = await quorate(['up'])
       expect(`${up.stdout}${up.stderr}`.replace(/\s+/g, ' ')).toMatch(named)

@@ -160,13 +160,16 @@ describe('shell', () => {
     await sees('30 100')
     terminal.resize(132, 43)
     // It says itself when it has the terminal: a key that comes too early goes to the shell.
-    terminal.write(`bash -c 'trap "echo continued" CONT; echo up-$((1+1)); while :; do sleep 0.1; done'\r`)
+    terminal.write(
+      `bash -c 'trap "echo continued-$((1+1))" CONT; trap exit INT; echo up-$((1+1)); while :; do sleep 0.1; done'\r`
+    )
     await sees('up-2')
     terminal.write('\x1a')
     await sees('Stopped')
     await sees('controller2:~#')
     terminal.write('fg\r')
-    await sees('continued')
+    // `fg` prints the command before the job has the terminal, so only the computed word counts.
+    await sees('continued-2')
     terminal.write('\x03')
     await sees('controller2:~#')
     terminal.write('stty size; exit 7\r')
