@@ -106,33 +106,3 @@ routes:
     title:
       en: A systemd drop-in, files in sources.d and conf.d, and `peer` lines with addresses
       zh-CN: 用单元的附加配置文件，以及 sources.d 和 conf.d 里的文件，控制节点之间用 `peer`，写地址
-
-# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
-repairs:
-  - no-option
-  - option-in-environment
-  - misspelt-directive
-  - masked
-  - not-at-boot
-  - default-port
-  - pool-only
-  - wrong-address
-  - file-suffix
-  - unfinished-line
-  - unknown-option
-  - pool-left
-  - no-peers
-  - misspelt-peer
-  - no-orphan
-  - serves-nobody
-  - denied-again
-  - other-network
-  - open-to-all
-  - no-local
-  - low-stratum
-  - allow-in-text-file
-  - port-zero
-  - private-sources
-  - source-offline
-  - source-with-offset
-  - only-each-other

@@ -232,36 +232,3 @@ routes:
     title:
       en: The settings in conf.d, and the port between brokers on the management address only, as in Kolla Ansible
       zh-CN: 像 kolla-ansible 那样，把设置放在 conf.d 中，节点之间的端口只监听管理地址
-
-# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
-repairs:
-  - not-at-boot
-  - loopback
-  - everywhere
-  - not-joined
-  - ignore
-  - guest-open
-  - one-broker
-  - virtual-address
-  - wrong-password
-  - certificates-only
-  - other-backend
-  - no-connections
-  - bare-hosts
-  - other-vhost
-  - plain-queues
-  - broken-file
-  - two-kinds
-  - classic-queue
-  - lost-member
-  - no-permissions
-  - cluster-network
-  - autoheal
-  - user-in-capitals
-  - may-not-configure
-  - as-guest
-  - rabbit-hosts
-  - no-queue
-  - plain-login-only
-  - early-queue
-  - handling-removed-later

@@ -202,28 +202,3 @@ routes:
     title:
       en: Keepalived instead of Pacemaker, a frontend and a backend, names instead of addresses
       zh-CN: 用 keepalived 代替 Pacemaker，用 frontend 和 backend，用主机名代替地址
-
-# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
-repairs:
-  - round-robin
-  - other-writer
-  - open-port
-  - short-time-outs
-  - sessions-stay
-  - few-connections
-  - started-twice
-  - not-colocated
-  - open-statistics
-  - api-not-at-boot
-  - api-backups
-  - api-unchecked
-  - two-databases
-  - all-backups
-  - one-unchecked
-  - no-time-outs
-  - no-connect-time-out
-  - no-socket
-  - weak-colocation
-  - statistics-everywhere
-  - no-statistics
-  - api-other-port

@@ -193,28 +193,3 @@ routes:
     title:
       en: A frontend and a backend, a health check of two requests, and two controllers that take turns to rotate the keys
       zh-CN: 用 frontend 和 backend、含两个请求的健康检查，并由两台控制节点轮流轮换密钥
-
-# Each of these fails a plain check, also after a rollback, and breaks a demand of the sheet.
-repairs:
-  - project-lost
-  - one-database
-  - not-at-boot
-  - own-cache
-  - no-driver
-  - own-keys
-  - open-keys
-  - backups
-  - old-endpoint
-  - two-timers
-  - one-keystone
-  - no-endpoint
-  - option-of-the-other-section
-  - two-keystones
-  - port-check
-  - key-of-root
-  - own-credential-keys
-  - cache-in-process
-  - timer-not-enabled
-  - no-service-role
-  - placement-twice-only
-  - placement-path

@@ -381,6 +381,7 @@ export const commands: readonly CommandDefinition[] = [
     options: [
       { flags: '--short', help: 'short' },
       { flags: '--lesson', help: 'lesson', conflicts: ['short'] },
+      { flags: '--complaints', help: 'complaints', conflicts: ['short', 'lesson', 'record', 'replay'] },
       { flags: '--keep', help: 'keepSolved' },
       ...recordingOptions(['keep']),
       { flags: '--release <release>', help: 'recordedRelease', choices: releaseNames }

@@ -3,7 +3,7 @@ import type { ChallengeKind } from './challenge/kinds.ts'
 import type { BehaviourCheck, CheckDefinition, FactCheck } from './schema/check.ts'
 import type { CourseFile } from './schema/course.ts'
 import type { DiagnosisDefinition } from './schema/diagnosis.ts'
-import type { LabFile } from './schema/lab.ts'
+import type { Complaint, LabFile } from './schema/lab.ts'
 
 /** A validated lab. Its texts still contain `{{variables}}`, which `fill` replaces where a text is shown. */
 export interface CourseLab extends LabFile {
@@ -16,6 +16,8 @@ export interface CourseLab extends LabFile {
   readonly challenge?: ChallengeKind
   /** Set in a build of one task. The lab then has only the checks of that build. */
   readonly builtTask?: string
+  /** Set in a repair: the complaints about its mistakes. */
+  readonly complaints?: readonly Complaint[]
 }
 
 /** The points that the author gave. A check without any may pass before work is done, whatever a course pays for it. */

@@ -19,6 +19,8 @@ export interface RevealedMistake {
 }
 
 export interface Review extends StoredReview {
+  /** What users or a test had noticed when a repair began. */
+  readonly complaints?: readonly string[] | undefined
   readonly mistakes: readonly RevealedMistake[]
 }
 
@@ -69,7 +71,7 @@ const pairRows = ({ own, reference }: SettingPair, page: FailurePage): readonly 
 
 /** Each part begins with an empty row. */
 export const reviewRows = (review: Review, page: FailurePage): readonly string[] => {
-  const { mistakes, changes = [], commands = [], settings = [], remarks = [] } = review
+  const { complaints = [], mistakes, changes = [], commands = [], settings = [], remarks = [] } = review
   const words = page.messages.challenge.review
   const effects = mistakes
     .flatMap(({ checks }) => checks)
@@ -80,6 +82,11 @@ export const reviewRows = (review: Review, page: FailurePage): readonly string[]
     ...pairs.flatMap((pair) => pairRows(pair, page))
   ])
   return [
+    ...titled(
+      page.messages.challenge.complaint.title,
+      complaints.flatMap((text) => textRows(text, page)),
+      page
+    ),
     ...titled(words.effects, effects, page),
     ...titled(words.commands, failureRows([{ kind: 'statements', statements: looks }], page), page),
     ...titled(

@@ -54,7 +54,7 @@ const mendLimit = 30_000
 const pauseBetweenProbeRuns = 1000
 
 /** Undoes mistakes in place, which is faster than a rollback. @returns whether all checks pass */
-const undoMistakes = async (
+export const undoMistakes = async (
   context: ProofContext,
   lab: CourseLab,
   mistakes: readonly MistakeDefinition[]

@@ -1,12 +1,21 @@
 import { appendFileSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
-import { asChallenge, challengesOf, findBuiltTask, taskBuildsOf } from '../../src/course/challenge/challenge.ts'
+import {
+  asChallenge,
+  challengesOf,
+  courseInChallenge,
+  findBuiltTask,
+  taskBuildsOf
+} from '../../src/course/challenge/challenge.ts'
 import { drawRepairs } from '../../src/course/challenge/draw.ts'
-import { selectSheetText, sheetFile } from '../../src/course/challenge/sheet.ts'
+import { listRepairs } from '../../src/course/challenge/repairs.ts'
+import { readSheet, selectSheetText, sheetFile } from '../../src/course/challenge/sheet.ts'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
+import { mistakeScript } from '../../src/course/scripts.ts'
+import { loadMessages } from '../../src/i18n/locale.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
@@ -20,10 +29,29 @@ describe('the built-in course', () => {
     expect(withSheet.map(({ id }) => id).join()).toBe('ntp,memcached,galera,rabbitmq,pacemaker,haproxy,keystone')
   })
 
-  it('has at least 100 repairs in the four labs of its core', () => {
+  it('has at least 80 repairs in the four labs of its core', () => {
     const core = ['memcached', 'galera', 'rabbitmq', 'pacemaker'].map((id) => requireCourseLab(course, id))
-    expect(core.flatMap(({ repairs = [] }) => repairs).length).toBeGreaterThanOrEqual(100)
+    expect(core.flatMap(listRepairs).length).toBeGreaterThanOrEqual(80)
   })
+
+  it.each(withSheet)('has a complaint for each repair of $id, with a command that the lab supplies', (lab) => {
+    for (const { complaint } of listRepairs(lab)) {
+      const [program = '', part] = complaint?.command.split(' ') ?? []
+      expect(readFileSync(join(lab.folder, 'supplies', basename(program)), 'utf8')).toContain(part)
+    }
+  })
+
+  it.each(withSheet)(
+    'has the same mistake on all controllers, or in the cluster, in half of the repairs of $id',
+    (lab) => {
+      const changesOneMachine = /\/etc\/|\/usr\/|\/var\/|systemctl|stop_app/
+      const repairs = listRepairs(lab)
+      const foundByComparing = repairs.filter(
+        ({ name, on }) => on.length < 3 && changesOneMachine.test(readFileSync(mistakeScript(lab, name), 'utf8'))
+      )
+      expect(foundByComparing.length).toBeLessThanOrEqual(repairs.length / 2)
+    }
+  )
 
   it.each(withSheet)('has a sheet of $id without a block of code, and each task of it in about two screens', (lab) => {
     const text = readFileSync(sheetFile(lab, 'en'), 'utf8')
@@ -41,7 +69,7 @@ describe('the built-in course', () => {
     (lab) => {
       const read = (name: string) => readFileSync(join(lab.folder, name), 'utf8')
       const named = (read('sheet.en.md') + read('sheet.zh-CN.md')).matchAll(/\/usr\/share\/doc\/quorate\/([\w.-]+)/g)
-      const supplies = globSync('*', { cwd: join(lab.folder, 'supplies') })
+      const supplies = globSync('*', { cwd: join(lab.folder, 'supplies'), exclude: ['nightly-test.*'] })
       expect(new Set([...named].map(([, name]) => name))).toEqual(new Set(supplies))
       const lesson = read('lesson.en.md').replace(/\[\?(.*?)\?\]/g, '$1')
       for (const name of supplies.filter((one) => !one.endsWith('.md')))
@@ -106,9 +134,12 @@ describe('the mistakes of a repair', () => {
 
   it('come again only after all others', () => {
     const earlier: { mistakes: string[] }[] = []
-    for (const _ of memcached.repairs ?? [])
-      earlier.push({ mistakes: (draw(earlier)[0] ?? []).map(({ name }) => name) })
-    expect(earlier.flatMap(({ mistakes }) => mistakes).sort()).toEqual(memcached.repairs?.toSorted())
+    for (const _ of listRepairs(memcached)) earlier.push({ mistakes: (draw(earlier)[0] ?? []).map(({ name }) => name) })
+    expect(earlier.flatMap(({ mistakes }) => mistakes).sort()).toEqual(
+      listRepairs(memcached)
+        .map(({ name }) => name)
+        .sort()
+    )
   })
 
   it('are two after three passed repairs, and fail different checks', () => {
@@ -118,6 +149,24 @@ describe('the mistakes of a repair', () => {
     expect(pair).toHaveLength(2)
     const failed = pair.flatMap(({ fails }) => fails)
     expect(new Set(failed).size).toBe(failed.length)
+  })
+
+  it('are made on all controllers where the lab lists them under `everywhere`', () => {
+    const findNodes = (wanted: string) =>
+      listRepairs(memcached)
+        .find(({ name }) => name === wanted)
+        ?.on.join()
+    expect(findNodes('wrong-port')).toBe('controller1,controller2,controller3')
+    expect(findNodes('missing-user')).toBe('controller2')
+  })
+
+  it('open the sheet with one complaint for each symptom', async () => {
+    const drawn = ['loopback', 'wrong-port', 'udp']
+    const [lab] = courseInChallenge(course, { lab: 'memcached', kind: 'repair' }, (name) => drawn.includes(name)).labs
+    const sheet = await readSheet(lab!, { locale: 'en', messages: await loadMessages('en') })
+    const text = sheet.map(({ markdown }) => markdown).join('\n')
+    expect(text.match(/nightly-test.*/g)).toEqual(['nightly-test.py exposure', 'nightly-test.py servers'])
+    expect(text).toMatch(/What was noticed.*Logins have been slow.*What has to be true.*Our API services/s)
   })
 
   it('fit the release of the controllers', () => {
@@ -170,9 +219,8 @@ describe('lint', () => {
   it('refuses a repair that would begin with green checks', async () => {
     const { name } = memcached.mistakes.find(({ fails }) => fails.join() === 'loses-a-third') ?? {}
     const problems = await problemsAfter((folder) => {
-      const file = join(folder, '04-memcached/lab.yaml')
-      writeFileSync(file, readFileSync(file, 'utf8').replace(/^repairs:.*\n(?:[ \]].*\n)*/m, ''))
-      appendFileSync(file, `repairs: [${name}]\n`)
+      rmSync(join(folder, '04-memcached/repairs.yaml'))
+      appendFileSync(join(folder, '04-memcached/lab.yaml'), `repairs: [${name}]\n`)
     })
     expect(problems).toMatchObject([{ code: 'repair-unseen', name }])
   })

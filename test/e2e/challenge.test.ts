@@ -1,9 +1,9 @@
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
-import { rewriteYaml } from '../../src/course/load/copy.ts'
+import { listRepairs } from '../../src/course/challenge/repairs.ts'
 import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
@@ -15,7 +15,10 @@ import { begin, environment, json, on, quorate, upUntouched } from '../dev/progr
 /** The reference solution repairs each mistake of this course, so the tests do not depend on the draw. */
 const repairCall = async () => {
   const course = courseWith('{}', copyFirstLabs)
-  await rewriteYaml(join(course, '04-memcached', 'lab.yaml'), { repairs: ['loopback', 'default-memory'] })
+  const repairs = listRepairs(lab)
+    .filter(({ name }) => ['loopback', 'default-memory'].includes(name))
+    .map(({ name, complaint }) => ({ ...complaint, mistakes: [name], everywhere: [] }))
+  writeFileSync(join(course, '04-memcached', 'repairs.yaml'), JSON.stringify(repairs))
   return ['--course', course, 'challenge', 'memcached', '--repair']
 }
 
@@ -93,11 +96,16 @@ describe('a challenge on real controllers', () => {
   })
 
   it('is repaired with counted help, and then says what the mistake was', async () => {
-    await json(await repairCall())
+    const [command = ''] = /\/usr\/share.*/.exec((await json(await repairCall())).complaint) ?? []
+    expect((await quorate(['read'])).stdout).toContain(command)
+    const showSymptom = () => quorate(['exec', 'controller1', '--', 'sh', '-c', command])
+    expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FAILED') })
+    await on(nodeNames[0], '[ -z "$(find /etc -newer /etc/passwd ! -name .updated)" ]')
     for (const options of [[], ['--only', 'running'], ['--behaviour']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
     await json(['reset', '--yes'])
     expect(await json(['hint'])).toEqual({
+      version: 1,
       lab: 'memcached',
       rung: 1,
       of: 3,
@@ -106,8 +114,10 @@ describe('a challenge on real controllers', () => {
     for (const _ of ['paid', 'free'])
       expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
     await build()
+    expect(await showSymptom()).toMatchObject({ code: 0 })
     expect((await json(['check', '--behaviour'])).challenge).toMatchObject({
       help: 2,
+      complaints: [expect.any(String)],
       changes: expect.arrayContaining([expect.objectContaining({ place: '/etc/memcached.conf' })]),
       passedAt: expect.any(String),
       mistakes: expect.arrayContaining([expect.objectContaining({ script: expect.stringMatching(/\w/) })])
@@ -141,6 +151,12 @@ describe('a challenge on real controllers', () => {
     await json(['challenge', '--give-up', '--yes'])
     await expectHomework()
     expect((await quorate(['challenge', '--review'])).stdout).toMatch(/The changed lines.*beside the reference/s)
+  })
+
+  it('has a complaint that `verify` proves', async () => {
+    expect(await json(['verify', '--complaints', 'memcached/wrong-port', '--yes'])).toMatchObject({
+      complaints: [{ mistake: 'wrong-port', verdict: 'proved' }]
+    })
   })
 
   it('loses nothing when its start is killed', async () => {

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
 import { checkText } from '../../src/cli/check/check-text.ts'
 import { proofText } from '../../src/cli/check/proof-text.ts'
+import { listRepairs } from '../../src/course/challenge/repairs.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { findCheckToHelp, listHelpSteps } from '../../src/failure/help-steps.ts'
@@ -91,8 +92,9 @@ describe('the recordings of the course', () => {
   )('give help with a command and a cause for each repair of %s', async (_, target) => {
     const { lab } = target
     const right = await readRightSetups(course, lab, 13)
+    const wanted = listRepairs(lab).flatMap(({ name, release = 13 }) => (release === 13 ? name : []))
     const helped = (await replayOf(target)).all.flatMap(({ states, comparedWith }) => {
-      const repairs = mistakesIn(lab, states).filter(({ name }) => lab.repairs?.includes(name))
+      const repairs = mistakesIn(lab, states).filter(({ name }) => wanted.includes(name))
       const checks = repairs.length === 0 ? [] : comparedWith(right).checks
       return repairs.flatMap(({ name, fails }) => {
         const own = checks.filter(({ id }) => fails.includes(nameOf(id)))
@@ -101,8 +103,7 @@ describe('the recordings of the course', () => {
         return steps.slice(-2).join() === 'command,causes' ? name : []
       })
     })
-    const wanted = lab.mistakes.filter(({ name, release = 13 }) => lab.repairs?.includes(name) && release === 13)
-    expect(helped.toSorted()).toEqual(wanted.map(({ name }) => name).toSorted())
+    expect(helped.toSorted()).toEqual(wanted.toSorted())
   })
 
   const statesOf = async (id: string) =>

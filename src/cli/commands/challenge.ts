@@ -1,8 +1,10 @@
 import { callError } from '../../common/errors.ts'
 import { challengesOf, taskBuildsOf } from '../../course/challenge/challenge.ts'
 import { type Challenge, commandOfChallenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { formatComplaints } from '../../course/challenge/repairs.ts'
+import { fill } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { type ChallengePlan, planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
+import { planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
 import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
 import { findRunToReview, readReview, withMistakesOnly } from '../../lab/challenge/review.ts'
 import { describeLabWork, describeResult, resultsOf } from '../../lab/challenge/text.ts'
@@ -33,14 +35,13 @@ const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = 
   return printReview(context, run, isInChallenge ? withMistakesOnly(review) : review)
 }
 
-const printSheet = async (context: CliContext, plan: ChallengePlan): Promise<void> => {
+const printMarkdown = async (context: CliContext, markdown: string): Promise<void> => {
   const { columns, paint } = context
-  const sheet = await readPlannedSheet(plan, context)
   const { renderMarkdown } = await import('../../markdown/render.ts')
   context.print(
     process.stdout.isTTY
-      ? [...renderMarkdown(sheet, { columns, paint, longCode: 'whole' }), ''].join('\n')
-      : withOwnCommands(sheet)
+      ? [...renderMarkdown(markdown, { columns, paint, longCode: 'whole' }), ''].join('\n')
+      : withOwnCommands(markdown)
   )
 }
 
@@ -54,14 +55,21 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
   const plan = planChallenge(study, challenge, again)
   const { resumed, givenUp } = plan
   if (givenUp && !(await agreeToGiveUp(context, givenUp))) return false
-  if (!resumed && !context.json) await printSheet(context, plan)
+  if (!resumed && !context.json) await printMarkdown(context, await readPlannedSheet(plan, context))
   if (resumed !== study.challenge || !resumed) context.remark(resumed ? words.resuming : words.preparing)
   await (await loadSwitch()).openChallenge(context.lab, plan, context.job, tellSolving(context))
   // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
   const last = givenUp ?? (study.challenge?.passedAt ? study.challenge : undefined)
   const ended = last && (await conclude(context, last, true))
-  if (context.json) context.printJson({ challenge: summarizeRun(resumed ?? { ...plan.challenge, help: 0 }), ended })
-  else sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge))
+  // The sheet was printed before the mistakes were drawn.
+  const { complaints = [] } = (await openStudy(context.home, context.courseFolder)).current
+  const complaint = complaints.length === 0 ? undefined : fill(formatComplaints(complaints, context), plan.values)
+  if (context.json)
+    context.printJson({ challenge: summarizeRun(resumed ?? { ...plan.challenge, help: 0 }), complaint, ended })
+  else {
+    sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge))
+    if (complaint) await printMarkdown(context, `\n### ${words.complaint.title}\n\n${complaint}`)
+  }
   return true
 }
 

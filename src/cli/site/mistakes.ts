@@ -1,5 +1,6 @@
 // The mistakes of a lab for its instructor: the check that turns red, and the cause.
 
+import { listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { mistakeScript } from '../../course/scripts.ts'
@@ -43,7 +44,10 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
     check: fill(check?.title[locale] ?? '', values),
     cause,
     // A mistake on all controllers comes from a misunderstanding, and one on a single controller from a slip.
-    rank: 4 * Number(isPlain) + 2 * Number(mistake.on.length > 1) + Number(lab.repairs?.includes(mistake.name) === true)
+    rank:
+      4 * Number(isPlain) +
+      2 * Number(mistake.on.length > 1) +
+      Number(listRepairs(lab).some(({ name }) => name === mistake.name))
   }
 }
 

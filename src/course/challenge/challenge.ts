@@ -3,6 +3,7 @@
 import { type Course, type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
 import type { Challenge, ChallengeKind } from './kinds.ts'
+import { listComplaints, listRepairs } from './repairs.ts'
 
 /** The challenges of a whole lab. Only these can have points. */
 export const challengesOf = (lab: CourseLab): readonly Challenge[] => {
@@ -79,13 +80,21 @@ const withoutPoints = (lab: CourseLab): CourseLab => ({
 })
 
 /** The course as a learner has it during a challenge. It keeps its exams, because one may open meanwhile. */
-export const courseInChallenge = (course: Course, { lab, kind, task }: Challenge): Course => {
+export const courseInChallenge = (
+  course: Course,
+  { lab, kind, task }: Challenge,
+  isDrawn: (mistake: string) => boolean = () => false
+): Course => {
   const { timeZone, exams } = course.file.grading ?? {}
   return {
     ...course,
     file: { ...course.file, drills: [], ungraded: [], grading: { hintCost: 0, timeZone, exams } },
     labs: course.labs
       .filter((own) => own.id === lab && (task === undefined || findBuiltTask(own, task) === task))
-      .map((own) => ({ ...withoutPoints(asChallenge(own, kind, task)), needs: [] }))
+      .map((own) => ({
+        ...withoutPoints(asChallenge(own, kind, task)),
+        needs: [],
+        complaints: listComplaints(listRepairs(own).filter(({ name }) => isDrawn(name)))
+      }))
   }
 }

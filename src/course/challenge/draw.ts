@@ -1,5 +1,6 @@
 import { shuffled } from '../../common/draw.ts'
 import type { LabFile, MistakeDefinition } from '../schema/lab.ts'
+import { listRepairs, type Repair } from './repairs.ts'
 
 /** After so many passed repairs of a lab, the next ones have two mistakes. */
 const singleRepairs = 3
@@ -18,21 +19,18 @@ const fitTogether = (first: MistakeDefinition, second: MistakeDefinition): boole
 
 /** The mistakes for the next repair, with further choices. Those that the learner has met least often come first. */
 export const drawRepairs = (
-  { mistakes, repairs = [] }: Pick<LabFile, 'mistakes' | 'repairs'>,
+  lab: Pick<LabFile, 'mistakes' | 'repairs'>,
   earlier: readonly EarlierRepair[],
   { seed, release }: { readonly seed: string; readonly release: number }
-): readonly (readonly MistakeDefinition[])[] => {
+): readonly (readonly Repair[])[] => {
   const timesMet = ({ name }: MistakeDefinition): number => earlier.filter((run) => run.mistakes.includes(name)).length
-  const possible = mistakes.filter(
-    (mistake) => repairs.includes(mistake.name) && (mistake.release ?? release) === release
-  )
+  const possible = listRepairs(lab).filter((mistake) => (mistake.release ?? release) === release)
   const order = shuffled(possible, seed, ({ name }) => name).toSorted((a, b) => timesMet(a) - timesMet(b))
   const hasTwo = earlier.filter(({ passedAt }) => passedAt !== undefined).length >= singleRepairs
   return order.slice(0, maxDraws).map((first, index) => {
     const isLastChoice = index === maxDraws - 1
     const second =
       hasTwo && !isLastChoice ? order.slice(index + 1).find((other) => fitTogether(first, other)) : undefined
-    // The lab lists its mistakes in the order in which they can be made together.
     return possible.filter((mistake) => mistake === first || mistake === second)
   })
 }

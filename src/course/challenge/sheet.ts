@@ -4,6 +4,7 @@ import type { Language, Locale } from '../../i18n/messages.ts'
 import type { CourseLab, Lesson } from '../course.ts'
 import { parseLesson, readInLanguage } from '../lesson/lesson.ts'
 import { findBuildMinutes } from './challenge.ts'
+import { formatComplaints } from './repairs.ts'
 
 export const sheetFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `sheet.${locale}.md`)
@@ -25,13 +26,19 @@ export const selectSheetText = (text: string, builtTask: string | undefined): st
     .join('')
 
 /** The sheet has the form of a lesson, because it is shown in the lesson's place. @throws call error `no-challenge` */
-export const readSheet = async (lab: CourseLab, { locale, messages }: Language): Promise<Lesson> => {
-  const { builtTask, challenge } = lab
-  const written = await readInLanguage((language) => sheetFile(lab, language), locale).catch((error: unknown) => {
+export const readSheet = async (lab: CourseLab, language: Language): Promise<Lesson> => {
+  const { locale, messages } = language
+  const { builtTask, challenge, complaints = [] } = lab
+  const written = await readInLanguage((other) => sheetFile(lab, other), locale).catch((error: unknown) => {
     throw callError('no-challenge', { lab: lab.id, isRepair: false, others: [] }, error)
   })
   const minutes = challenge === 'repair' ? undefined : findBuildMinutes(lab, builtTask)
   const text = selectSheetText(written, builtTask)
   const time = minutes && messages.challenge.sheetTime({ minutes, isOneTask: builtTask !== undefined })
-  return parseLesson(time ? text.replace(/^# .*$/m, (title) => `${title}\n\n*${time}*`) : text)
+  const { title: noticed, rightState } = messages.challenge.complaint
+  const opening = [
+    ...(time ? [`*${time}*`] : []),
+    ...(complaints.length > 0 ? [`### ${noticed}`, formatComplaints(complaints, language), `### ${rightState}`] : [])
+  ]
+  return parseLesson(text.replace(/^# .*$/m, (title) => [title, ...opening].join('\n\n')))
 }

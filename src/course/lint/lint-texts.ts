@@ -180,6 +180,11 @@ const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report
   for (const [index, { undo }] of lab.mistakes.entries()) {
     lintPlaceholders(undo || '', vocabulary.variables, places.of(['mistakes', index, 'undo']), report)
   }
+  for (const [index, entry] of (lab.repairs ?? []).entries()) {
+    if (typeof entry === 'string') continue
+    check(entry.complaint, 'repairs', index, 'complaint')
+    lintPlaceholders(entry.command, vocabulary.variables, places.of(['repairs', index, 'command']), report)
+  }
   for (const [index, question] of lab.quiz.entries()) {
     check(question.question, 'quiz', index, 'question')
     if (question.kind === 'choice') {

@@ -160,11 +160,19 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
     for (const [at, name] of group.entries())
       refer('mistake', name, names(lab.mistakes), ['defects', 'groups', index, at])
   }
-  for (const [index, name] of (lab.repairs ?? []).entries()) {
-    refer('mistake', name, names(lab.mistakes), ['repairs', index])
+  const repairs = (lab.repairs ?? []).flatMap((entry, index) =>
+    typeof entry === 'string'
+      ? { name: entry, path: ['repairs', index] }
+      : (['mistakes', 'everywhere'] as const).flatMap((key) =>
+          entry[key].map((name, at) => ({ name, path: ['repairs', index, key, at] }))
+        )
+  )
+  lintDuplicates('mistake', names(repairs), (index) => places.of(repairs[index]?.path ?? []), report)
+  for (const { name, path } of repairs) {
+    refer('mistake', name, names(lab.mistakes), path)
     const fails = lab.mistakes.find((mistake) => mistake.name === name)?.fails
     if (fails && !factChecksOf(lab).some(({ id }) => fails.includes(id)))
-      report(places.of(['repairs', index]), { code: 'repair-unseen', name })
+      report(places.of(path), { code: 'repair-unseen', name })
   }
   if (!isOfQuestions(lab) && lab.routes.length === 0) report(places.of(['checks']), { code: 'no-route', lab: lab.id })
   const sum = [...lab.checks, ...lab.quiz].reduce((all, { points }) => all + points, 0)

@@ -7,7 +7,7 @@ import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
 /** The lists of `lab.yaml` that a lab may keep in a file of their own, `KEY.yaml`. */
-export const labParts = ['checks', 'quiz', 'mistakes'] as const
+export const labParts = ['checks', 'quiz', 'mistakes', 'repairs'] as const
 
 /** The folder of a lab with the scripts that its YAML files name. */
 export const scriptsFolder = 'scripts'

@@ -59,6 +59,20 @@ const mistake = z.strictObject({
     .describe('A bash script that undoes changes outside of files and services; false: only a rollback undoes them')
 })
 
+/** A symptom, with the mistakes that cause it. */
+const complaint = z.strictObject({
+  complaint: text.describe('What users or a test have noticed. It names no cause'),
+  command: z
+    .string()
+    .regex(/^[^\n`]+$/)
+    .describe('One line for a shell on controller1. It shows the symptom and fails, until the mistake is repaired'),
+  mistakes: z.array(id).default([]).describe('Mistakes that are made on the controllers of their `on`'),
+  everywhere: z
+    .array(id)
+    .default([])
+    .describe('Mistakes that are made on all controllers in turn, so that no comparison of the controllers finds them')
+})
+
 const route = z.strictObject({
   name: id.describe('Its scripts, routes/<name>/NN-<task>.sh, replace those of the solution for the tasks that it has'),
   title: text
@@ -95,9 +109,11 @@ export const labSchema = z.strictObject({
     .optional()
     .describe('Mistakes that are made at the start, for the learner to repair. Such a lab is always standalone'),
   repairs: z
-    .array(id)
+    .array(z.union([id, complaint]))
     .optional()
-    .describe('Names of the mistakes that `quorate challenge --repair` may begin with. Each has to survive a reboot'),
+    .describe(
+      'What `quorate challenge --repair` may begin with: complaints with their mistakes, or names of mistakes without a complaint. Each mistake has to survive a reboot'
+    ),
   needsExperiments: z
     .literal(true)
     .optional()
@@ -138,4 +154,5 @@ export const labSchema = z.strictObject({
 
 export type LabFile = Omit<z.infer<typeof labSchema>, 'checks'> & { checks: CheckDefinition[] }
 export type TaskDefinition = z.infer<typeof task>
+export type Complaint = Pick<z.infer<typeof complaint>, 'complaint' | 'command'>
 export type MistakeDefinition = z.infer<typeof mistake>

@@ -70,7 +70,12 @@ export const challenge = {
     build: (p: Challenge) =>
       `The challenge has begun. Build ${subjectOf(p)} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
     repair: (p: Challenge) =>
-      `The challenge has begun. Something is wrong in ${p.lab}. Find it with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
+      `The challenge has begun. The controllers have ${p.lab} with a mistake in it. Find the mistake with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
+  },
+  complaint: {
+    title: 'What was noticed',
+    howToSee: 'You can see it on controller1:',
+    rightState: 'What has to be true'
   },
   next: (lab: string) =>
     `  The sheet:         quorate read\n  The checks:        quorate check\n  Both, with shells: quorate learn ${lab}\n  Pause it:          quorate challenge end\n  Give it up:        quorate challenge --give-up`,
@@ -86,7 +91,7 @@ export const challenge = {
   howToEnd: 'Get your own cluster back: quorate challenge end',
   review: {
     effects: 'The checks that failed, and why they matter',
-    commands: 'Commands that lead to the cause',
+    commands: 'Commands that lead from the symptom to the cause',
     changes: 'The changed lines',
     script: (nodes: string) => `This was done on ${nodes}`,
     placeOn: (p: { place: string; nodes: string }) => `${p.place}, on ${p.nodes}`,

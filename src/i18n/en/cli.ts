@@ -154,6 +154,7 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     prefix: "first two numbers of the controllers' addresses; 10.77 by default, or the next free ones",
     keepRecorded: 'with --record: keep its controllers, so that the next recording begins sooner',
     keepSolved: 'keep the snapshots of solved labs, so that the next proof starts from them',
+    complaints: 'run the command of each complaint, with each of its mistakes and after the repair',
     lesson: 'type the blocks of the lesson on new controllers, and check each task',
     record: 'record on new controllers what has no valid recording in the course, or what is named',
     replay: 'judge the recordings of the course; needs no controllers',
@@ -440,6 +441,12 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     caught: (checks: string, diagnosis: string) => `caught by ${checks}; diagnosed: ${diagnosis}.`,
     expected: (how: string) => `Expected: ${how}`,
     notShown: (text: string) => `Neither own words nor differences show: ${text}`,
+    complaint: {
+      proved: 'the command shows the symptom, and not after the repair',
+      unseen: 'the command succeeds although the mistake is there',
+      lasting: 'the command fails after the repair, too',
+      none: 'No complaint was proved: these labs or mistakes have none.'
+    },
     part: (lab: string, part: ProofPart) => `${lab}: ${'name' in part ? `${part.kind} ${part.name}` : part.kind}`
   },
   start: {

@@ -58,7 +58,12 @@ export const challenge = {
     build: (p: Challenge) =>
       `挑战已开始。请按任务单搭建 ${subjectOf(p)}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
     repair: (p: Challenge) =>
-      `挑战已开始。${p.lab} 中有地方出了问题。请用系统自带的程序找出并修复它。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
+      `挑战已开始。控制节点上的 ${p.lab} 带有一个错误。请用系统自带的程序找出并修复这个错误。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
+  },
+  complaint: {
+    title: '发现的现象',
+    howToSee: '在 controller1 上可以看到这个现象：',
+    rightState: '必须满足的要求'
   },
   next: (lab: string) =>
     `  任务单：        quorate read\n  检查：          quorate check\n  在界面中操作：  quorate learn ${lab}\n  暂停挑战：      quorate challenge end\n  放弃挑战：      quorate challenge --give-up`,
@@ -74,7 +79,7 @@ export const challenge = {
   howToEnd: '恢复你自己的集群：quorate challenge end',
   review: {
     effects: '失败的检查，以及它们为什么重要',
-    commands: '可以找到原因的命令',
+    commands: '从现象找到原因的命令',
     changes: '被改动的行',
     script: (nodes: string) => `在以下节点上做过这些改动：${nodes}`,
     placeOn: (p: { place: string; nodes: string }) => `${p.place}（${p.nodes}）`,

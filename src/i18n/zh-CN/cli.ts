@@ -150,6 +150,7 @@ export const cli = {
     prefix: '实验地址的前两段数字（默认 10.77，被占用时顺延）',
     keepRecorded: '与 --record 一起使用：保留录制用的控制节点，让下一次录制更快开始',
     keepSolved: '保留已解答实验的快照，下次验证从那里开始',
+    complaints: '运行每条故障报告的命令：带着每个错误运行一次，修复之后再运行一次',
     lesson: '在新的控制节点上逐个输入讲义中的命令块，并检查每个任务',
     record: '在新的控制节点上录制还没有有效录制文件的状态，或指定的状态',
     replay: '回放课程中的录制文件进行验证；不需要控制节点',
@@ -427,6 +428,12 @@ export const cli = {
     caught: (checks: string, diagnosis: string) => `被 ${checks} 发现；诊断：${diagnosis}。`,
     expected: (how: string) => `应为：${how}`,
     notShown: (text: string) => `系统自述和差异中都没有出现：${text}`,
+    complaint: {
+      proved: '命令显示了现象，修复之后现象消失',
+      unseen: '错误存在，命令却成功了',
+      lasting: '修复之后，命令仍然失败',
+      none: '没有验证任何故障报告：这些实验或错误没有故障报告。'
+    },
     part: (lab: string, part: ProofPart) =>
       `${lab}：${{ red: '红', green: '绿', again: '再来一遍', mend: '改正', route: '做法', mistake: '错误', experiment: '演练', solve: '参考解答', page: '页面' }[part.kind]}${'name' in part ? ` ${part.name}` : ''}`
   },

@@ -6,10 +6,10 @@ import type { Job } from '../../common/job.ts'
 import { listChanges } from '../../compare/review.ts'
 import { listTasksBefore } from '../../course/challenge/challenge.ts'
 import { drawRepairs } from '../../course/challenge/draw.ts'
+import { listComplaints, type Repair } from '../../course/challenge/repairs.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
-import type { MistakeDefinition } from '../../course/schema/lab.ts'
 import { solutionScripts } from '../../course/scripts.ts'
-import type { Values } from '../../course/variables.ts'
+import { fill, type Values } from '../../course/variables.ts'
 import { commandToShow } from '../../failure/commands.ts'
 import { findLookCommand } from '../../failure/help-steps.ts'
 import { loadMessages } from '../../i18n/locale.ts'
@@ -20,7 +20,7 @@ import { describeForChanges } from '../explaining/review.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { deleteDropped, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
-import { makeMistakes, type OnSolve } from '../solving/solve.ts'
+import { type OnSolve } from '../solving/solve.ts'
 import { hasMistake, listChallengeRuns, sealMistake } from '../store/challenges.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../store/evidence.ts'
 import { appendJournal } from '../store/journal.ts'
@@ -31,6 +31,7 @@ import type { Study } from '../study/build-study.ts'
 import { hasSnapshotKey, prepareControllers, provideSupplies, type Start, waitUntilLabs } from '../workspace/prepare.ts'
 import { createWorkspace, type Leaving } from '../workspace/switch.ts'
 import type { ChallengePlan } from './plan.ts'
+import { hideFileTimes, lookForSymptom, makeRepairMistakes } from './symptom.ts'
 
 const solvedPoint = 'challenge/solved'
 
@@ -67,21 +68,25 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
   })
 }
 
-/** @returns whether the scripts have worked, and a check notices it */
+/** @returns whether the scripts have worked, each complaint is true, and a check notices a mistake */
 const breakLab = async (
   open: OpenLab,
   lab: CourseLab,
-  mistakes: readonly MistakeDefinition[],
+  mistakes: readonly Repair[],
   values: Values,
   job: Job
 ): Promise<boolean> => {
   try {
-    await makeMistakes(open, lab, mistakes, values, job)
+    await makeRepairMistakes(open, lab, mistakes, values, job)
   } catch (error) {
     // The script of a second mistake may need a service that the first one has broken.
     if (error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)) return false
     throw error
   }
+  await hideFileTimes(open, job)
+  // A second mistake may hide the symptom of the first one.
+  for (const complaint of listComplaints(mistakes))
+    if (!(await lookForSymptom(open, complaint, values, job)).isShown) return false
   return waitUntilLabs('wrong', open, [lab], values, job)
 }
 
@@ -121,7 +126,10 @@ const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: 
     const ofPlaces = changes.map(({ place }) =>
       commandToShow({ source: 'others', place, nodes: [], lines: [], facts: [] })
     )
-    const commands = [...new Set([...recorded.commands, ...ofPlaces])].filter((command) => command !== undefined)
+    const ofSymptoms = listComplaints(mistakes).map(({ command }) => fill(command, start.values))
+    const commands = [...new Set([...ofSymptoms, ...recorded.commands, ...ofPlaces])].filter(
+      (command) => command !== undefined
+    )
     await addToReview(open.home, id, { changes, commands })
     return { open, looks: recorded.looks, mistakes: mistakes.map(({ name }) => sealMistake(id, name)) }
   }

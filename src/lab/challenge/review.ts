@@ -2,6 +2,7 @@
 
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { mistakeScript } from '../../course/scripts.ts'
@@ -52,11 +53,20 @@ export const readReview = async (
   const [course, { seed }, record] = await Promise.all([loadCourse(courseFolder), readLearner(home), readRecord(home)])
   const values = drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), keyOfValues(run))
   const lab = course.labs.find(({ id }) => id === run.lab)
-  return { ...stored, mistakes: lab ? await revealMistakes(lab, run, values, language) : [] }
+  if (lab === undefined) return { ...stored, mistakes: [] }
+  const complaints = listComplaints(listRepairs(lab).filter(({ name }) => hasMistake(run, name))).map(({ complaint }) =>
+    fill(complaint[language.locale], values).trim()
+  )
+  return { ...stored, complaints, mistakes: await revealMistakes(lab, run, values, language) }
 }
 
 /** In a new run, the settings of the reference would be help that nobody counts. */
-export const withMistakesOnly = ({ mistakes, changes, commands }: Review): Review => ({ mistakes, changes, commands })
+export const withMistakesOnly = ({ complaints, mistakes, changes, commands }: Review): Review => ({
+  complaints,
+  mistakes,
+  changes,
+  commands
+})
 
 /** The last run of a challenge that is passed or given up. None while the learner is in an unfinished run, for the same reason. */
 export const findRunToReview = (

@@ -13,7 +13,7 @@ import { computeProgress, type LabProgress } from '../../score/progress.ts'
 import { isRightAnswer } from '../../score/recorded-answer.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
 import { attemptsOf, runningAttempt, withExamsAsLabs } from '../store/attempts.ts'
-import type { ChallengeRun } from '../store/challenges.ts'
+import { type ChallengeRun, hasMistake } from '../store/challenges.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { type LabRecord, listWorkspaces, type WorkspaceLists } from '../store/record.ts'
@@ -87,7 +87,9 @@ const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: str
 
 /** An exam and a challenge have a course, a journal and a progress of their own. */
 const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: WholeCourse): WholeCourse => {
-  const course = exam ? courseInExam(whole.course, exam) : challenge && courseInChallenge(whole.course, challenge)
+  const course = exam
+    ? courseInExam(whole.course, exam)
+    : challenge && courseInChallenge(whole.course, challenge, (name) => hasMistake(challenge, name))
   if (course === undefined) return whole
   const own = withProgress({ ...whole, course, journal, closed: exam ? new Map() : whole.closed }, () => timeline)
   const recorded = challenge?.scores.at(-1)?.passing ?? []

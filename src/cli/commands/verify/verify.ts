@@ -11,6 +11,7 @@ import { makeStates } from '../../../prove/verify.ts'
 import { proofText } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
+import { verifyComplaints } from './complaints.ts'
 import { selectLessons, verifyLessons } from './lesson.ts'
 import { record } from './record.ts'
 import { replay } from './replay.ts'
@@ -18,6 +19,7 @@ import { replay } from './replay.ts'
 interface Options {
   readonly short?: boolean
   readonly lesson?: boolean
+  readonly complaints?: boolean
   readonly keep?: boolean
   readonly record?: boolean
   readonly replay?: boolean
@@ -67,6 +69,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   if (isLive && options.release !== undefined) throw callError('release-without-recording', {})
   for (const { lab } of all) if (isOfQuestions(lab)) context.remark(context.messages.cli.verify.questionsOnly(lab.id))
   const withChecks = all.filter(({ lab }) => !isOfQuestions(lab))
+  if (options.complaints) return verifyComplaints(context, study, withChecks, { keeps: options.keep === true })
   const selections = options.lesson ? await selectLessons(context, withChecks) : withChecks
   const areLessons = selections.length > 0 && selections.every(({ named }) => named.join() === 'lesson')
   if (isLive && areLessons) return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
