@@ -10,7 +10,7 @@ sql() { MYSQL_PWD='{{dbPassword}}' timeout 10 mariadb --no-defaults --skip-ssl -
 
 test_servers() {
   for name in "${controllers[@]}"; do
-    nc -z -w 2 "$name" 3306
+    nc -z -w 2 "$name" 3306 2>/dev/null
     report $? "the database on $name takes connections"
   done
 }
@@ -54,11 +54,11 @@ test_commits() {
 
 test_exposure() {
   for name in "${controllers[@]}"; do
-    ! nc -z -w 2 "$name" 4567
+    ! nc -z -w 2 "$name" 4567 2>/dev/null
     report $? "the management network cannot reach the replication of $name"
   done
   for address in {{controller1Cluster}} {{controller2Cluster}} {{controller3Cluster}}; do
-    ! nc -z -w 2 "$address" 3306 && ! nc -z -w 2 "$address" 9200
+    ! nc -z -w 2 "$address" 3306 2>/dev/null && ! nc -z -w 2 "$address" 9200 2>/dev/null
     report $? "$address on the cluster network serves no clients"
   done
 }

@@ -49,7 +49,7 @@ test_exposure() {
     report $? "$name tells a stranger nothing"
   done
   for address in {{controller1Cluster}} {{controller2Cluster}} {{controller3Cluster}}; do
-    ! nc -z -w 2 "$address" 8404
+    ! nc -z -w 2 "$address" 8404 2>/dev/null
     report $? "$address on the cluster network has no web page"
   done
 }

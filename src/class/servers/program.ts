@@ -100,6 +100,16 @@ const volumeSchema = z.object({ config: z.record(z.string(), z.string()) })
 
 type Run = (script: string, file?: string) => Promise<string>
 
+/**
+ * Node needs libatomic, which the image of Debian 12 lacks. The archive for desks then has its package. The library stays beside Node,
+ * because existing desks get a new Node without being set up again.
+ */
+const giveNodeItsLibrary = (folder: string): string => `cd ${folder}
+package=$(tar --list --file ${deskPackages} | grep libatomic1) || exit 0
+tar --extract --to-stdout --file ${deskPackages} "$package" >library.deb; dpkg-deb --extract library.deb library; rm library.deb
+mv node library/node
+printf '#!/bin/sh\\nLD_LIBRARY_PATH=%s exec %s "$@"\\n' "$PWD"/library/usr/lib/* "$PWD/library/node" >node; chmod 755 node`
+
 /** Copies the program, its Node and the packages of the labs into a folder. */
 const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Job): Promise<void> => {
   const { labs, target, cache } = shipment
@@ -116,7 +126,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
     installed: shipment.hasOlderSeats ? '' : installed
   }))
   for (const { id, file, ...wanted } of [
-    { id: 'tmux', file: deskPackages, packages: ['tmux'], installed },
+    { id: 'tmux', file: deskPackages, packages: ['tmux', 'libatomic1'], installed },
     ...ofLabs
   ]) {
     const downloads = join(cache, 'packages', `debian-${target.release}`)
@@ -129,6 +139,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
     await run(`mkdir -p ${folder}/packages; cat >${folder}/${file}`, archive)
     await rm(archive)
   }
+  await run(giveNodeItsLibrary(folder))
 }
 
 /**
