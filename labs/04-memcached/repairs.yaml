@@ -25,7 +25,7 @@
     zh-CN: 计算团队用我们的配置文件试运行了 Nova。服务在启动过程中报错退出。
   command: /usr/share/doc/quorate/nightly-test.py start
   mistakes: [timeout-with-unit]
-  everywhere: [unreadable-file, byte-order-mark]
+  everywhere: [unreadable-file, byte-order-mark, pymemcache]
 - complaint:
     en: The database has much more load than we have planned for. A result that one controller has cached is often calculated again.
     zh-CN: 数据库的负载远高于预期。一个控制节点已经缓存的结果，常常又被重新计算。
@@ -39,8 +39,8 @@
   mistakes: [local-only, no-token-list, misspelt-host, comment-behind-value, token-two-hosts, token-order]
   everywhere: [token-spaces, token-port, zero-timeout]
 - complaint:
-    en: Last night controller3 hung for some minutes. During that time, requests through the other two controllers were slow, or failed.
-    zh-CN: 昨晚 controller3 卡死了几分钟。在那段时间里，经过另外两个控制节点的请求变慢或者失败。
+    en: Last night controller3 hung for some minutes. During that time, requests through the other two controllers were slow.
+    zh-CN: 昨晚 controller3 卡死了几分钟。在那段时间里，经过另外两个控制节点的请求变得很慢。
   command: /usr/share/doc/quorate/nightly-test.py silent-server
   mistakes: [default-timeouts]
-  everywhere: [crossed-timeouts, pymemcache]
+  everywhere: [crossed-timeouts]

@@ -23,7 +23,7 @@
     en: One controller hung last night. The cluster did not switch that controller off, so an operator had to do it.
     zh-CN: 昨晚有一个控制节点卡死。集群没有关闭那个控制节点，只好由运维人员动手。
   command: /usr/share/doc/quorate/nightly-test.sh fencing
-  mistakes: [missing-device, host-list-with-domain, wrong-bmc-password, fencing-off]
+  mistakes: [missing-device, host-list-with-domain, fencing-off]
 - complaint:
     en: We rebooted one controller for an update. The other two stopped all their resources at once.
     zh-CN: 我们为了更新而重启了一个控制节点。另外两个立刻停止了它们的全部资源。

@@ -71,8 +71,10 @@ export class Checkpoints {
       await applySolution(this.#open, lab, study.values, job, { onTask })
       const later = missing.slice(at + 1)
       // With the point before the last lab, a change of that lab's solution does not build the others again.
-      if (later.length <= (this.#context.records ? 1 : 0))
-        await this.save(solved.filter((other) => !later.includes(other)))
+      if (later.length > (this.#context.records ? 1 : 0)) continue
+      // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
+      await passes(this.contextFor(lab), lab)
+      await this.save(solved.filter((other) => !later.includes(other)))
     }
     this.buildingMs += performance.now() - began
     return missing.length === 0

@@ -39,8 +39,7 @@ test_fencing() {
   for name in "${controllers[@]}"; do
     # A controller is switched off by another one, so that one is asked.
     if [ "$name" = controller1 ]; then other=controller2; else other=controller1; fi
-    device=$(ssh "$other" stonith_admin --list "$name" 2>/dev/null | grep -m 1 -xE '[[:alnum:]_.-]+') &&
-      ssh "$other" stonith_admin --query "$device" &>/dev/null &&
+    ssh "$other" stonith_admin --list "$name" 2>/dev/null | grep -qxE '[[:alnum:]_.-]+' &&
       crm_simulate --live-check --run --node-fail "$name" | grep -q "Fence (.*) $name"
     report $? "$name would be switched off if it hung"
   done
