@@ -15,10 +15,16 @@ log_in() {
 
 ask() { curl -sf --max-time 20 -H "X-Auth-Token: $token" "$@"; }
 
+# The cache has each new token. Without the cache, a Keystone has to read the token itself, as it does after some minutes.
+empty_cache() { for server in "${controllers[@]}"; do echo flush_all | nc -N "$server" 11211 >/dev/null; done; }
+
 test_tokens() {
   for issuer in "${controllers[@]}"; do
     token=$(log_in "$issuer" admin)
-    count=$(for name in "${controllers[@]}"; do ask -o /dev/null "http://$name:5000/v3/projects" && echo; done | wc -l)
+    count=$(for name in "${controllers[@]}"; do
+      empty_cache
+      ask -o /dev/null "http://$name:5000/v3/projects" && echo
+    done | wc -l)
     report $((count != 3)) "$count of the 3 Keystones accept a token from $issuer"
   done
 }
