@@ -679,8 +679,8 @@
 - id: health-at-boot
   task: health-check
   title:
-    en: The health check listens on the management address, and starts at boot
-    zh-CN: 健康检查监听管理地址，并且开机自启
+    en: The health check listens on the management address, and starts by itself
+    zh-CN: 健康检查监听管理地址，并且会自行启动
   why:
     en: >-
       After a reboot the database comes back by itself. If its health check does not, the load balancer treats a
@@ -689,5 +689,10 @@
     zh-CN: >-
       控制节点重启之后，数据库会自己恢复。如果健康检查没有跟着启动，负载均衡器就会把健康的数据库当成宕机；每个控制节点都这样重启过之后，就没有可用的数据库了。健康检查对任何客户端都应答，所以只应监听管理网络。
   tier: service
-  expect: { clustercheck.enabled: true, clustercheck.bound: management }
+  finds:
+    en: the health check after a stop and a start of MariaDB
+    zh-CN: MariaDB 停止再启动之后的健康检查
+  run: { file: scripts/health-check-returns.sh }
+  expect: { clustercheck.enabled: true, clustercheck.bound: management, run.exitCode: 0 }
   points: 1
+  earlier: [{ expect: { clustercheck.enabled: true, clustercheck.bound: management } }]

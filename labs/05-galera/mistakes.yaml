@@ -201,3 +201,7 @@
   diagnosis: galera.tables-of-other-engines
   undo: mariadb -e 'drop table openstack.quotas'
 - { name: one-database-only, on: [controller1], fails: [row-on-every-node] }
+- name: health-check-requires-database
+  on: [controller1, controller2, controller3]
+  fails: [health-at-boot]
+  diagnosis: galera.health-check-stops-with-database

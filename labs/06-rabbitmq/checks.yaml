@@ -288,9 +288,13 @@
       仲裁队列可能在某些节点上没有成员，RabbitMQ 3 的镜像也可能没有同步。这样的队列只是看上去有副本：主副本出故障时，已确认的消息可能取不到，甚至丢失。
   tier: cluster
   needs: [one-cluster]
-  expect: { rabbitmq.replicatedQueues: { includes: notifications.info } }
+  expect:
+    rabbitmq.replicatedQueues: { includes: notifications.info }
+    rabbitmq.droppingQueues: { not: { includes: notifications.info } }
   within: 20s
   points: 2
+  earlier:
+    - { before: 0.11.0, expect: { rabbitmq.replicatedQueues: { includes: notifications.info } } }
 
 - id: delivers
   task: three-queues

@@ -188,3 +188,8 @@
   on: [controller3]
   fails: [partition-handling]
   diagnosis: rabbitmq.pauses-until-restart
+- name: idle-queues-expire
+  on: [controller1]
+  fails: [copies]
+  diagnosis: rabbitmq.policy-drops-messages
+  undo: rabbitmqctl -q clear_policy clean-up

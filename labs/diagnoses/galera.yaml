@@ -792,6 +792,17 @@
       Galera 只复制 InnoDB 表的行，而现有的表会保留原来的引擎。请在存有这些行的节点上导出该表，再用 ENGINE=InnoDB 重新导入。
   look: mariadb -e "SELECT table_schema, table_name, engine FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND engine != 'InnoDB'"
 
+- code: galera.health-check-stops-with-database
+  when: { run(galera.health-at-boot).exitCode: 1 }
+  message:
+    en: >-
+      On {{node}}, the unit of the health check depends on MariaDB through `Requires=`, `BindsTo=` or `PartOf=`. systemd
+      stops the health check with the database, and does not start it again. The load balancer then never takes the
+      healthy database back. Remove that dependency.
+    zh-CN: >-
+      在 {{node}} 上，健康检查的单元通过 `Requires=`、`BindsTo=` 或 `PartOf=` 依赖 MariaDB。systemd 会随数据库一起停止健康检查，却不会再启动它。这样负载均衡器就再也不会启用这个健康的数据库。请去掉这个依赖。
+  look: systemctl show mariadb -p RequiredBy,BoundBy,ConsistsOf
+
 - code: galera.durable-until-restart
   when: { run(galera.durable).exitCode: 1, galera.flushAtCommit: 1 }
   rank: -1

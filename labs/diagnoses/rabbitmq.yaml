@@ -625,6 +625,17 @@
       仲裁队列 notifications.info 在某个控制节点上没有成员。后来加入的节点，或者被移出集群之后重新加入的节点，不会自动加进已有的队列。
   look: rabbitmqctl list_queues name type leader members
 
+- code: rabbitmq.policy-drops-messages
+  when: { rabbitmq.droppingQueues: { includes: notifications.info } }
+  message:
+    en: >-
+      A policy matches notifications.info, and drops its confirmed messages on all three brokers. `expires` deletes a
+      queue that has no consumer. A low `message-ttl` or `max-length` drops the oldest messages. Give that policy a
+      pattern that leaves this queue out.
+    zh-CN: >-
+      有一条策略匹配了 notifications.info，会在三个 broker 上丢弃它已确认的消息。`expires` 会删除没有消费者的队列；过小的 `message-ttl` 或 `max-length` 会丢弃最早的消息。请修改这条策略的模式，把这个队列排除在外。
+  look: rabbitmqctl list_queues name policy; rabbitmqctl list_policies
+
 - code: rabbitmq.queues-incomplete
   when: { rabbitmq.incompleteQueues: { not: [] } }
   message:

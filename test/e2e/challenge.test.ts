@@ -96,7 +96,7 @@ describe('a challenge on real controllers', () => {
   })
 
   it('is repaired with counted help, and then says what the mistake was', async () => {
-    const [command = ''] = /\/usr\/share.*/.exec((await json(await repairCall())).complaint) ?? []
+    const [command = ''] = /\/usr\/share.*/.exec(String((await json(await repairCall())).complaint)) ?? []
     expect((await quorate(['read'])).stdout).toContain(command)
     const showSymptom = () => quorate(['exec', 'controller1', '--', 'sh', '-c', command])
     expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FAILED') })

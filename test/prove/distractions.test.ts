@@ -50,6 +50,9 @@ const mistakesOf = remember(async (id: string) => {
   })
 }, String)
 
+const hasFirewall = (setups: Setups): boolean =>
+  Object.values(setups).some((rows) => rows.some(([word, rules]) => word === 'firewall' && rules !== ''))
+
 const drawFor = (name: string): Draw => {
   let count = 0
   return (limit) => Number.parseInt(hash('sha256', `${seed} ${name} ${count++}`).slice(0, 8), 16) % limit
@@ -79,7 +82,11 @@ it.each(Object.keys(unrelated))(
       const setting = settingOf(course, described, 'en')
       const beginWith = (all: Setups) => beginningOf(addDifferences(setting, lab, result, all, right))
       const draw = drawFor(`${id} ${name}`)
-      const other = pick(others, draw)!
+      // Two mistakes in the one firewall of a controller are shown together.
+      const other = pick(
+        others.filter((one) => !(hasFirewall(setups) && hasFirewall(one.setups))),
+        draw
+      )!
       const moved = JSON.parse(JSON.stringify(other.setups).replaceAll(other.described.prefix, described.prefix))
       const edited = harmlessEdits.reduce((all, kind) => withHarmlessEdit(all, kind, draw), setups)
       const distracted = withOtherLab(edited, moved, (path) => path === '/etc/nova/nova.conf')

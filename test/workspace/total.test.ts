@@ -114,7 +114,8 @@ describe('a course with labs, a drill, challenges and an exam', () => {
     'has one total %s the exam: in the UI, the room, a hand-in, a class, the gradebook and the feedback',
     async (stage, credit) => {
       const home = await homeWithDrill(stage)
-      const grading = { ...(await loadGradingContext(home, courseFolder, en, 'en')), now: Infinity }
+      // The output of the controllers is from an earlier course, so the earlier versions of the checks judge it.
+      const grading = { ...(await loadGradingContext(home, courseFolder, en, 'en')), now: Infinity, digest: 'later' }
       const { file, total } = await handIn(home, stage, grading)
       const parts = gradedParts(grading.course, language)
       const graded = packResult(await gradeSubmission(file, grading), grading, false)

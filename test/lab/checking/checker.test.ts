@@ -29,5 +29,7 @@ it.each([
   const labs = ids.map((id) => requireCourseLab(study.course, id))
   const checker = openChecker({ home, record, controllers }, study, 'en')
   await checker.check(labs, { settle: true, signal: new AbortController().signal })
-  expect(limits.map((limit) => limit / Math.min(...limits))).toEqual([1, 1, 1, factor, factor, factor])
+  expect(limits.map((limit) => limit / Math.min(...limits))).toEqual(
+    [1, 1, 1, factor, factor, factor].map((ratio) => expect.closeTo(ratio))
+  )
 })

@@ -136,6 +136,7 @@ export const rabbitmqFacts = {
     singleQueues: texts.optional(),
     unsynchronisedQueues: texts.optional(),
     incompleteQueues: texts.optional(),
+    droppingQueues: texts.optional(),
     unavailableQueues: texts.optional(),
     leaders: texts.optional(),
 

@@ -79,15 +79,47 @@ export const classifyServiceQueues = (
  */
 const serviceQueue = 'conductor'
 
-/** The policy that applies to the queues of services: of those that match, the one with the highest priority. */
-export const findServicePolicy = (policies: readonly Policy[]): Policy | undefined =>
+/** The policy that applies to a queue: of those that match, the one with the highest priority. */
+const findPolicy = (
+  policies: readonly Policy[],
+  queue: Pick<Queue, 'vhost' | 'name'>,
+  kinds: readonly string[]
+): Policy | undefined =>
   policies
-    .filter(({ vhost, to, pattern }) => vhost === '/' && to !== 'exchanges' && to !== 'streams' && matches(pattern))
+    .filter(
+      ({ vhost, to, pattern }) =>
+        vhost === queue.vhost && ['all', 'queues', ...kinds].includes(to) && matches(pattern, queue.name)
+    )
     .sort((one, other) => other.priority - one.priority)[0]
 
-const matches = (pattern: string): boolean => {
+export const findServicePolicy = (policies: readonly Policy[]): Policy | undefined =>
+  findPolicy(policies, { vhost: '/', name: serviceQueue }, ['classic_queues', 'quorum_queues'])
+
+/** A lower value of these keys drops confirmed messages in normal use. With any `expires`, a queue without a consumer is deleted. */
+const safeMinimums = { expires: Infinity, 'message-ttl': 600_000, 'max-length': 10_000, 'max-length-bytes': 10_000_000 }
+
+const dropsMessages = ({ definition }: Policy): boolean => {
+  const values = parseDefinition(definition)
+  // A full queue that refuses new messages loses no confirmed message.
+  const refusesNew = String(values.get('overflow')).startsWith('reject-publish')
+  return Object.entries(safeMinimums).some(
+    ([key, minimum]) => Number(values.get(key)) < minimum && !(refusesNew && key.startsWith('max-length'))
+  )
+}
+
+/** The durable queues whose policy drops confirmed messages. */
+export const listDroppingQueues = (queues: readonly Queue[], policies: readonly Policy[]): string[] =>
+  queues
+    .filter((queue) => {
+      const policy = findPolicy(policies, queue, [queue.kind.replace(/^rabbit_(.*)/, '$1s')])
+      return queue.durable && policy !== undefined && dropsMessages(policy)
+    })
+    .map(({ name }) => name)
+    .sort()
+
+const matches = (pattern: string, name: string): boolean => {
   try {
-    return new RegExp(pattern).test(serviceQueue)
+    return new RegExp(pattern).test(name)
   } catch {
     // Erlang has patterns that JavaScript does not have. They count as no match.
     return false

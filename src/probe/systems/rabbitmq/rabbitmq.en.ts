@@ -51,6 +51,7 @@ export const en = {
     singleQueues: 'classic queues without a mirror',
     unsynchronisedQueues: 'queues with an unsynchronised mirror',
     incompleteQueues: 'quorum queues without a replica on every member',
+    droppingQueues: 'queues whose policy drops confirmed messages',
     unavailableQueues: 'unavailable queues',
     leaders: 'leaders of queues',
     vhosts: 'virtual hosts',

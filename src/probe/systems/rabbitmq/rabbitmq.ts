@@ -19,7 +19,14 @@ import {
   relevantSeconds,
   startedAgo
 } from './output.ts'
-import { classifyMirroring, classifyServiceQueues, findServicePolicy, parseDefinition, readQueues } from './queues.ts'
+import {
+  classifyMirroring,
+  classifyServiceQueues,
+  findServicePolicy,
+  listDroppingQueues,
+  parseDefinition,
+  readQueues
+} from './queues.ts'
 import { en } from './rabbitmq.en.ts'
 import { zhCN } from './rabbitmq.zh-CN.ts'
 import { epmdPort, rabbitmqSections } from './sections.ts'
@@ -163,6 +170,7 @@ export const rabbitmq = defineProbe({
         singleQueues: queues && [...queues.singleQueues],
         unsynchronisedQueues: queues && [...queues.unsynchronisedQueues],
         incompleteQueues: queues && [...queues.incompleteQueues],
+        droppingQueues: broker?.queues && listDroppingQueues(broker.queues, broker.policies ?? []),
         unavailableQueues: queues && [...queues.unavailableQueues],
         leaders: queues && [...queues.leaders],
 

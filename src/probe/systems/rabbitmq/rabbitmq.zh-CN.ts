@@ -51,6 +51,7 @@ export const zhCN = {
     singleQueues: '没有副本的经典队列',
     unsynchronisedQueues: '镜像未同步的队列',
     incompleteQueues: '没有在每个成员上都有副本的仲裁队列',
+    droppingQueues: '策略会丢弃已确认消息的队列',
     unavailableQueues: '不可用的队列',
     leaders: '队列的主副本位置',
     vhosts: '虚拟主机',

@@ -4,6 +4,7 @@ import {
   classifyMirroring,
   classifyServiceQueues,
   findServicePolicy,
+  listDroppingQueues,
   readQueues
 } from '../../../../src/probe/systems/rabbitmq/queues.ts'
 
@@ -128,4 +129,26 @@ describe("the policy for the services' queues", () => {
     expect(classifyServiceQueues(nothing, 'empty')).toBe('late-mirrors')
     expect(classifyServiceQueues(nothing, 'none')).toBe('single')
   })
+})
+
+describe('a policy', () => {
+  const drops = (definition: object, more: object = {}) => {
+    const policy = { vhost: '/', name: 'p', pattern: '.', to: 'queues', priority: 0, ...more }
+    return listDroppingQueues([quorum('kept', all)], [{ ...policy, definition: JSON.stringify(definition) }]).length > 0
+  }
+
+  it.each([{ expires: 86_400_000 }, { 'message-ttl': 1000 }, { 'max-length': 0 }, { 'max-length-bytes': 1000 }])(
+    'drops confirmed messages with %j',
+    (definition) => expect(drops(definition)).toBe(true)
+  )
+
+  it.each([{}, { 'message-ttl': 600_000 }, { 'max-length': 10, overflow: 'reject-publish' }])(
+    'keeps confirmed messages with %j',
+    (definition) => expect(drops(definition)).toBe(false)
+  )
+
+  it.each([{ pattern: '^reply_' }, { vhost: 'other' }, { to: 'classic_queues' }])(
+    'leaves a quorum queue alone if it has %j',
+    (more) => expect(drops({ expires: 1000 }, more)).toBe(false)
+  )
 })
