@@ -84,6 +84,10 @@ export const pairSettings = (
       if (equal) return { place: equal.setting.place, own: lineText(equal.setting), reference: lineText(equal.setting) }
       const other = candidates.find((entry) => unpaired.has(entry) && reference.isNamedAlike(written, entry))
       if (other) unpaired.delete(other)
+      // Another task writes that file, and only shares a word with these scripts.
+      const { place } = written.setting
+      const isOfOtherTask = !solution.includes(place) && !entries.some(({ setting }) => setting.place === place)
+      if (isOfOtherTask && other === undefined && place.startsWith('/')) return []
       return {
         place: (other ?? written).setting.place,
         own: other && lineText(other.setting),

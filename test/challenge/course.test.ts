@@ -10,7 +10,7 @@ import {
   taskBuildsOf
 } from '../../src/course/challenge/challenge.ts'
 import { drawRepairs } from '../../src/course/challenge/draw.ts'
-import { listRepairs } from '../../src/course/challenge/repairs.ts'
+import { listComplaints, listRepairs } from '../../src/course/challenge/repairs.ts'
 import { readSheet, selectSheetText, sheetFile } from '../../src/course/challenge/sheet.ts'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -140,6 +140,16 @@ describe('the mistakes of a repair', () => {
         .map(({ name }) => name)
         .sort()
     )
+  })
+
+  it('have new complaints first', () => {
+    const earlier: { mistakes: string[] }[] = []
+    const complaints = listComplaints(listRepairs(memcached)).map(() => {
+      const [[repair] = []] = draw(earlier)
+      earlier.push({ mistakes: [repair!.name] })
+      return repair!.complaint
+    })
+    expect(new Set(complaints).size).toBe(complaints.length)
   })
 
   it('are two after three passed repairs, and fail different checks', () => {

@@ -99,7 +99,7 @@ describe('a challenge on real controllers', () => {
     const [command = ''] = /\/usr\/share.*/.exec(String((await json(await repairCall())).complaint)) ?? []
     expect((await quorate(['read'])).stdout).toContain(command)
     const showSymptom = () => quorate(['exec', 'controller1', '--', 'sh', '-c', command])
-    expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FAILED') })
+    expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FALSE') })
     await on(nodeNames[0], '[ -z "$(find /etc -newer /etc/passwd ! -name .updated)" ]')
     for (const options of [[], ['--only', 'running'], ['--behaviour']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2317 # The last lines call the tests by their names.
 controllers=(controller1 controller2 controller3)
 status=0
-report() { if [ "$1" = 0 ]; then echo "ok      $2"; else echo "FAILED  $2"; status=1; fi; }
+report() { if [ "$1" = 0 ]; then echo "true   $2"; else echo "FALSE  $2"; status=1; fi; }
 
 # Prints the stratum with which the time server at this address answers.
 ask() {

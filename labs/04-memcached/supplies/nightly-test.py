@@ -19,7 +19,7 @@ results = []
 
 
 def report(is_right, text):
-    print('ok     ' if is_right else 'FAILED ', text, flush=True)
+    print('true  ' if is_right else 'FALSE ', text, flush=True)
     results.append(is_right)
 
 
@@ -53,6 +53,8 @@ def use_client(section, action, prefix):
 def run_client(name, *arguments):
     """Returns the number of found keys, or None if the client ends with an error."""
     done = subprocess.run(['ssh', name, __file__, 'client', *arguments], capture_output=True, text=True)
+    if done.returncode != 0:
+        print(f'{name} logs:', *done.stderr.strip().splitlines()[-1:])
     return int(done.stdout) if done.returncode == 0 else None
 
 
@@ -84,7 +86,7 @@ def test_capacity():
         for key in keys:
             server.set(key, bytes(100_000), time=60)
         kept = sum(bool(server.touch(key, 1)) for key in keys)
-        report(kept == len(keys), f'{name} still has {kept} of {len(keys)} values that were just stored (72 MB)')
+        report(kept == len(keys), f'{name} keeps 72 MB of new values (it has {kept} of {len(keys)})')
 
 
 def test_connections():
@@ -106,7 +108,7 @@ def test_sharing(section):
     run_client('controller1', section, 'store', prefix)
     for name in CONTROLLERS:
         found = run_client(name, section, 'read', prefix) or 0
-        report(found == KEYS, f'{name} finds {found} of the {KEYS} values that controller1 has stored')
+        report(found == KEYS, f'{name} finds the values that controller1 has stored (it finds {found} of {KEYS})')
 
 
 def test_silent_server():
@@ -123,9 +125,9 @@ def test_silent_server():
                 for number in range(KEYS):
                     client.get(f'nightly-{number}')
                 seconds = time.monotonic() - began
-                report(seconds < 1.9, f'the client of [{section}] needs {seconds:.1f} s while one server is silent')
+                report(seconds < 1.9, f'the client of [{section}] stays fast while one server is silent ({seconds:.1f} s)')
             except OSError:
-                report(False, f'the client of [{section}] ends with an error while one server is silent')
+                report(False, f'the client of [{section}] gets no error while one server is silent')
     finally:
         subprocess.run(['nft', 'delete table ip nightly'])
 

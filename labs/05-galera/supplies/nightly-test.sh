@@ -3,7 +3,7 @@
 # shellcheck disable=SC2317 # The last lines call the tests by their names.
 controllers=(controller1 controller2 controller3)
 status=0
-report() { if [ "$1" = 0 ]; then echo "ok      $2"; else echo "FAILED  $2"; status=1; fi; }
+report() { if [ "$1" = 0 ]; then echo "true   $2"; else echo "FALSE  $2"; status=1; fi; }
 
 # Runs SQL on a controller as a service does: over the network, with the account of the services.
 sql() { MYSQL_PWD='{{dbPassword}}' timeout 10 mariadb --no-defaults --skip-ssl -h "$1" -u openstack -NBe "$2" openstack 2>&1; }
@@ -17,8 +17,8 @@ test_servers() {
 
 test_login() {
   for name in "${controllers[@]}"; do
-    answer=$(sql "$name" "select 'the login works'")
-    report $? "$name: $answer"
+    answer=$(sql "$name" "select current_user()")
+    report $? "a service can log in on $name ($answer)"
   done
 }
 
@@ -47,7 +47,7 @@ test_commits() {
   sql controller1 'create table if not exists nightly (id serial primary key) engine = InnoDB'
   for name in "${controllers[@]}"; do
     count=$(sql "$name" "$(for _ in {1..20}; do echo "insert into nightly values (); $lost"; done)" | grep -cvx 0)
-    report $((count > 10)) "$name: $count of 20 acknowledged rows may not have been on the disk yet"
+    report $((count > 10)) "$name has each row on its disk when it acknowledges the row ($count of 20 were late)"
   done
   sql controller1 'drop table nightly'
 }

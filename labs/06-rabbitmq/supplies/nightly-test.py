@@ -18,7 +18,7 @@ results = []
 
 
 def report(is_right, text):
-    print('ok     ' if is_right else 'FAILED ', text, flush=True)
+    print('true  ' if is_right else 'FALSE ', text, flush=True)
     results.append(is_right)
 
 
@@ -28,13 +28,18 @@ def connect(broker, virtual_host='/'):
     return pika.BlockingConnection(pika.URLParameters(url))
 
 
-def can_use(broker, virtual_host='/'):
+def find_error(broker, virtual_host='/'):
     """Logs in, and declares a queue for replies, as each service does when it starts."""
     try:
         with connect(broker, virtual_host) as connection:
-            return bool(connection.channel().queue_declare('', exclusive=True))
-    except Exception:
-        return False
+            connection.channel().queue_declare('', exclusive=True)
+    except Exception as error:
+        return repr(error)[:200]
+    return None
+
+
+def can_use(broker, virtual_host='/'):
+    return find_error(broker, virtual_host) is None
 
 
 def read_brokers(name, service):
@@ -54,7 +59,8 @@ def read_brokers(name, service):
 
 def test_brokers():
     for name in CONTROLLERS:
-        report(can_use(f'{LOGIN}@{name}'), f'a client with the login of the services can work with the broker on {name}')
+        error = find_error(f'{LOGIN}@{name}')
+        report(not error, f'a service can work with the broker on {name}' + (f' ({error})' if error else ''))
 
 
 def test_services():
@@ -62,7 +68,7 @@ def test_services():
         found = {service: read_brokers(name, service) for service in SERVICES}
         failing = [service for service, (brokers, virtual_host) in ((s, f) for s, f in found.items() if f)
                    if not brokers or not all(can_use(broker, virtual_host) for broker in brokers)]
-        report(not failing, f'services on {name} that get errors: {", ".join(failing) or "none"}')
+        report(not failing, f'no service on {name} gets errors (found: {", ".join(failing) or "none"})')
 
 
 def test_without_one():
@@ -80,7 +86,7 @@ def test_notifications():
             channel.basic_publish('', 'notifications.info', 'nightly test', pika.BasicProperties(expiration='1000'), True)
             report(True, 'a notification is stored')
         except pika.exceptions.UnroutableError:
-            report(False, 'a notification comes back undelivered')
+            report(False, 'a notification is stored (it came back undelivered)')
 
 
 def test_maintenance():
@@ -91,7 +97,7 @@ def test_maintenance():
             members = queue['members'] or [queue['pid']]
             return 2 * sum(f'@{name}' not in member for member in members) > len(members)
         lost = [queue['name'] for queue in queues if not survives(queue)]
-        report(not lost, f'queues that would stop without {name}: {", ".join(lost) or "none"}')
+        report(not lost, f'no queue would stop without {name} (found: {", ".join(lost) or "none"})')
 
 
 def test_exposure():

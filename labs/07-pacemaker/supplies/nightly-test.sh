@@ -3,7 +3,7 @@
 # shellcheck disable=SC2317 # The last lines call the tests by their names.
 controllers=(controller1 controller2 controller3)
 status=0
-report() { if [ "$1" = 0 ]; then echo "ok      $2"; else echo "FAILED  $2"; status=1; fi; }
+report() { if [ "$1" = 0 ]; then echo "true   $2"; else echo "FALSE  $2"; status=1; fi; }
 
 # Prints the state of the cluster after a simulated failure. The arguments are those of crm_simulate.
 simulate() { crm_simulate --simulate "$@" 2>&1 | sed -n '/^Revised Cluster Status/,$p'; }
@@ -22,7 +22,7 @@ test_address() {
 
 test_volume() {
   count=$(for name in "${controllers[@]}"; do ssh "$name" systemctl is-active lab-volume; done | grep -cx active)
-  report $((count != 1)) "the volume service runs on $count of the controllers"
+  report $((count != 1)) "the volume service runs on exactly one controller (it runs on $count)"
 }
 
 test_failover() {

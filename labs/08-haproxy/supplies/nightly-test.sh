@@ -3,14 +3,14 @@
 # shellcheck disable=SC2317 # The last lines call the tests by their names.
 controllers=(controller1 controller2 controller3)
 status=0
-report() { if [ "$1" = 0 ]; then echo "ok      $2"; else echo "FAILED  $2"; status=1; fi; }
+report() { if [ "$1" = 0 ]; then echo "true   $2"; else echo "FALSE  $2"; status=1; fi; }
 
 # Prints the name of the database that a new connection to the VIP reaches.
 ask_database() { MYSQL_PWD='{{dbPassword}}' timeout 5 mariadb --no-defaults --skip-ssl -h {{vip}} -u openstack -NBe 'select @@hostname' 2>/dev/null; }
 
 test_writers() {
   names=$(for _ in {1..6}; do ask_database; done | sort -u | xargs)
-  report $(($(wc -w <<<"$names") != 1)) "six connections have reached: $names"
+  report $(($(wc -w <<<"$names") != 1)) "six connections reach the same database (they reach: $names)"
 }
 
 test_connections() {
@@ -24,7 +24,7 @@ test_connections() {
 
 test_api() {
   names=$(for _ in {1..9}; do curl -sf --max-time 3 http://{{vip}}:8774/; done | sort -u | xargs)
-  report $(($(wc -w <<<"$names") != 3)) "nine requests were answered by: $names"
+  report $(($(wc -w <<<"$names") != 3)) "all three controllers answer some of nine requests (answers from: $names)"
 }
 
 test_failover() {

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2317 # The last lines call the tests by their names.
 controllers=(controller1 controller2 controller3)
 status=0
-report() { if [ "$1" = 0 ]; then echo "ok      $2"; else echo "FAILED  $2"; status=1; fi; }
+report() { if [ "$1" = 0 ]; then echo "true   $2"; else echo "FALSE  $2"; status=1; fi; }
 
 # Prints a new token of the user admin. The arguments are the host of Keystone and the project.
 log_in() {
@@ -25,7 +25,7 @@ test_tokens() {
       empty_cache
       ask -o /dev/null "http://$name:5000/v3/projects" && echo
     done | wc -l)
-    report $((count != 3)) "$count of the 3 Keystones accept a token from $issuer"
+    report $((count != 3)) "each Keystone accepts a token from $issuer ($count of 3 do)"
   done
 }
 

@@ -17,7 +17,7 @@ export interface EarlierRepair {
 const fitTogether = (first: MistakeDefinition, second: MistakeDefinition): boolean =>
   !first.alone && !second.alone && !first.fails.some((check) => second.fails.includes(check))
 
-/** The mistakes for the next repair, with further choices. Those that the learner has met least often come first. */
+/** The mistakes for the next repair, with further choices. Those that the learner has met least often come first, and then new complaints. */
 export const drawRepairs = (
   lab: Pick<LabFile, 'mistakes' | 'repairs'>,
   earlier: readonly EarlierRepair[],
@@ -25,7 +25,11 @@ export const drawRepairs = (
 ): readonly (readonly Repair[])[] => {
   const timesMet = ({ name }: MistakeDefinition): number => earlier.filter((run) => run.mistakes.includes(name)).length
   const possible = listRepairs(lab).filter((mistake) => (mistake.release ?? release) === release)
-  const order = shuffled(possible, seed, ({ name }) => name).toSorted((a, b) => timesMet(a) - timesMet(b))
+  const timesHeard = ({ complaint }: Repair): number =>
+    possible.reduce((sum, other) => sum + (complaint && other.complaint === complaint ? timesMet(other) : 0), 0)
+  const order = shuffled(possible, seed, ({ name }) => name).toSorted(
+    (a, b) => timesMet(a) - timesMet(b) || timesHeard(a) - timesHeard(b)
+  )
   const hasTwo = earlier.filter(({ passedAt }) => passedAt !== undefined).length >= singleRepairs
   return order.slice(0, maxDraws).map((first, index) => {
     const isLastChoice = index === maxDraws - 1

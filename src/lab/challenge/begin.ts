@@ -61,6 +61,8 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
     await withRecord(solved, { ...solved.record, dropped, solvedForRepairs: undefined })
   )
   const saved = { ...cleared, record: await saveSnapshot(cleared, solvedPoint, job) }
+  // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
+  await waitUntilLabs('right', saved, [lab], start.values, job)
   return withRecord(saved, {
     ...saved.record,
     snapshots: saved.record.snapshots.filter(({ name }) => name !== solvedPoint),

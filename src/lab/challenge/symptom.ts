@@ -26,9 +26,10 @@ export const makeRepairMistakes = (
 /**
  * Gives all configuration files one old time, so that neither the time of a change nor that of an inode shows a mistake. The time
  * differs by controller, because rsync skips a file with the same size and time. systemd keeps a time of its own in `.updated`.
+ * Pacemaker's numbered copies of its configuration are deleted, because the newest copy has the state before the mistake.
  */
-const sameTimeScript =
-  'find /etc /usr/local -xdev ! -name .updated -exec touch -chd "@$((1700000000 + SRANDOM % 10000000))" {} +'
+const sameTimeScript = `rm -f /var/lib/pacemaker/cib/cib-*.raw*
+find /etc /usr/local -xdev ! -name .updated -exec touch -chd "@$((1700000000 + SRANDOM % 10000000))" {} +`
 
 export const hideFileTimes = (open: OpenLab, { signal }: Job): Promise<void> =>
   runText(open, 'touch', sameTimeScript, nodeNames, {}, signal)

@@ -51,7 +51,8 @@ export const ChallengeScreen = ({
   const [sheetRow, setSheetRow] = useState(0)
   const [reviewRow, setReviewRow] = useState(0)
   const latestSheetRow = useRef(0)
-  latestSheetRow.current = sheetRow
+  // The sheet of a repair gets its complaint at the top, which the learner has not read yet.
+  latestSheetRow.current = target !== 'end' && target?.challenge.kind === 'repair' ? 0 : sheetRow
   const { work, begin, stop } = useWork()
   const reopen = (): void => onSwitched(latestSheetRow.current)
 
