@@ -28,12 +28,12 @@ describe('the changed lines of a mistake', () => {
 describe("the learner's settings beside the reference", () => {
   const settingsOf = (name: string, lines: string) =>
     listSettings([['file', `/etc/mysql/${name}`, '', `[mysqld]\npid-file = /run/pid\n${lines}`]], String)
-  const pair = (own: string, reference: string) =>
+  const pair = (own: string, reference: string, writtenFile = '/etc/mysql/99.cnf') =>
     pairSettings(
       'controller1',
       { settings: settingsOf('mine.cnf', own), values: { prefix: '10.77', name: 'heron' } },
       { nodes: mapNodes(() => settingsOf('99.cnf', reference)), values: { prefix: '10.78', name: 'crane' } },
-      reference.replace('10.78', '{{prefix}}').replace('crane', '{{name}}')
+      `cat > ${writtenFile}\n${reference.replace('10.78', '{{prefix}}').replace('crane', '{{name}}')}`
     ).map((found) => [found.own, found.reference].map((line) => line?.replace('[mysqld] ', '')))
 
   it('are the same if only the drawn values, the addresses and the name of the file differ', () => {
@@ -49,5 +49,9 @@ describe("the learner's settings beside the reference", () => {
       [undefined, 'method = rsync'],
       ['threads = 4', undefined]
     ])
+  })
+
+  it('leave out a file that neither the learner nor the scripts of the task write', () => {
+    expect(pair('', 'method = rsync', '/etc/other.cnf')).toEqual([])
   })
 })
