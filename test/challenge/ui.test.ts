@@ -31,7 +31,7 @@ const helpOf = async ({ home }: Window) => listChallengeRuns(await readJournal(h
 
 const takeStep = async (window: Window, name: string) => {
   window.press('h')
-  await window.shows(`Next step of help: ${name}`)
+  await window.shows(`Next help: ${name}`)
   window.press('y')
   await window.shows(`Press h for the next step: ${nextSteps[name]}`)
 }
@@ -62,7 +62,7 @@ it('help tells the controller, a command, the cause and the lesson, each after a
   await takeStep(window, 'the cause')
   await window.shows('The true cause.', 'help used 3 times')
   window.press('h')
-  await window.shows('Next step of help: the lesson')
+  await window.shows('Next help: the lesson')
 })
 
 it('a step that has nothing to tell is left out, and a step that was paid for shows again without a question', async () => {

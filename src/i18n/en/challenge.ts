@@ -51,7 +51,7 @@ export const challenge = {
   paused: (p: Challenge & { command: string }) =>
     `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${p.command}`,
   price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
-    `Next step of help: ${helpNames[p.kind]}. This step is counted${p.percent > 0 ? `, and costs ${p.percent} % of the points` : ''}.${p.isFirst ? ' This run is then not "passed alone".' : ''}`,
+    `Next help: ${helpNames[p.kind]}. It is counted${p.percent > 0 ? `, and costs ${p.percent} % of the points` : ''}.${p.isFirst ? ' This run is then not "passed alone".' : ''}`,
   stepTitle: (step: HelpStep) => `Help: ${helpNames[step]}`,
   lookOn: (nodes: string) => `Look on ${nodes}.`,
   failingCheck: (title: string) => `This check does not pass: ${title}`,
