@@ -61,13 +61,14 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
     await withRecord(solved, { ...solved.record, dropped, solvedForRepairs: undefined })
   )
   const saved = { ...cleared, record: await saveSnapshot(cleared, solvedPoint, job) }
-  // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
-  await waitUntilLabs('right', saved, [lab], start.values, job)
-  return withRecord(saved, {
+  const noted = await withRecord(saved, {
     ...saved.record,
     snapshots: saved.record.snapshots.filter(({ name }) => name !== solvedPoint),
     solvedForRepairs: { digest, snapshot: findSnapshot(saved.record, solvedPoint) }
   })
+  // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
+  if (await waitUntilLabs('right', noted, [lab], start.values, job)) return noted
+  throw environmentError('repair-not-ready', { lab: lab.id })
 }
 
 /** @returns whether the scripts have worked, each complaint is true, and a check notices a mistake */

@@ -170,7 +170,7 @@ export const rabbitmq = defineProbe({
         singleQueues: queues && [...queues.singleQueues],
         unsynchronisedQueues: queues && [...queues.unsynchronisedQueues],
         incompleteQueues: queues && [...queues.incompleteQueues],
-        droppingQueues: broker?.queues && listDroppingQueues(broker.queues, broker.policies ?? []),
+        droppingQueues: broker?.queues && broker.policies && listDroppingQueues(broker.queues, broker.policies),
         unavailableQueues: queues && [...queues.unavailableQueues],
         leaders: queues && [...queues.leaders],
 
