@@ -43,9 +43,18 @@ export const record = (known: readonly LiveEvent[], added: readonly LiveEvent[])
       (one) => event.at - one.at <= together && isDeepStrictEqual(one.change, event.change)
     )
     const same = events[at]
+    const involved = [...(same?.nodes ?? []), ...event.nodes]
+    // One line would claim the same moment for both, although one of the machines has been switched off or has booted since.
+    const hasPowerChanged = events
+      .slice(at + 1)
+      .some(
+        ({ change, nodes }) =>
+          ['power', 'booted'].includes(change.kind) && nodes.some((name) => involved.includes(name))
+      )
     // The same controller reports it again, so it has happened again.
-    if (same === undefined || event.nodes.some((name) => same.nodes.includes(name))) events.push(event)
-    else events[at] = { ...same, nodes: nodeNames.filter((name) => [...same.nodes, ...event.nodes].includes(name)) }
+    if (same === undefined || hasPowerChanged || event.nodes.some((name) => same.nodes.includes(name)))
+      events.push(event)
+    else events[at] = { ...same, nodes: nodeNames.filter((name) => involved.includes(name)) }
   }
   // The BMC and the pager report their own times, which may be earlier than those of events that are known already.
   return events.toSorted((first, second) => first.at - second.at).slice(-maxEvents)

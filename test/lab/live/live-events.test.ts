@@ -228,6 +228,17 @@ describe('the events that are kept', () => {
     expect(record([quorum('controller3', 1000)], [quorum('controller1', 9000)])).toHaveLength(2)
   })
 
+  it('are several for two controllers that were off one after the other', () => {
+    const off = (name: NodeName, at: number): LiveEvent => ({
+      at,
+      nodes: [name],
+      change: { kind: 'power', state: 'stopped' }
+    })
+    const booted: LiveEvent = { at: 2000, nodes: ['controller1'], change: { kind: 'booted' } }
+    const events = [off('controller1', 1000), booted, off('controller3', 5000)]
+    expect(record([], events)).toEqual(events)
+  })
+
   it('do not say that a machine is silent beside why it is', () => {
     const silent: LiveEvent = {
       at: 1000,
