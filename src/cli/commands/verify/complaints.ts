@@ -1,12 +1,12 @@
+import type { Release } from '../../../common/release.ts'
 import { listRepairs } from '../../../course/challenge/repairs.ts'
-import { withLab } from '../../../lab/machines/session.ts'
 import type { Study } from '../../../lab/study/study.ts'
-import { Checkpoints } from '../../../prove/checkpoints.ts'
+import type { Checkpoints } from '../../../prove/checkpoints.ts'
 import { type ComplaintProof, proveComplaints } from '../../../prove/prove-complaints.ts'
 import { mistakeState } from '../../../prove/states.ts'
 import { type Selection, targetOn } from '../../../prove/targets.ts'
 import type { CliContext } from '../../context.ts'
-import { confirm } from '../../output/confirm.ts'
+import { borrowControllers } from './borrow.ts'
 
 /** `quorate verify --complaints`: proves the complaints of repairs on the user's own controllers. */
 export const verifyComplaints = async (
@@ -15,31 +15,22 @@ export const verifyComplaints = async (
   selections: readonly Selection[],
   { keeps }: { readonly keeps: boolean }
 ): Promise<number> => {
-  const { locale, job } = context
   const texts = context.messages.cli.verify
   const proofs: (ComplaintProof & { readonly lab: string })[] = []
-  if (!(await confirm(context, texts.question))) return 1
-  await withLab(context.lab, 'exclusively', job, (open) => {
-    const points = new Checkpoints({ open, study, locale, job, records: false }, ({ id }, part) =>
-      context.remark(texts.part(id, part))
-    )
-    const proveAll = async (): Promise<void> => {
-      for (const { lab, states } of selections.map((selection) => targetOn(selection, open.record.release, 'full'))) {
-        const repairs = listRepairs(lab).filter(
-          ({ name, complaint }) => complaint && states.includes(mistakeState(name))
-        )
-        if (repairs.length === 0) continue
-        for await (const proof of proveComplaints(points, lab, repairs)) {
-          proofs.push({ lab: lab.id, ...proof })
-          const mark = proof.verdict === 'proved' ? texts.proved : texts.notProved
-          const output = proof.output.replaceAll(/^/gm, '    ')
-          if (!context.json)
-            context.print(`${mark} ${lab.id}/${proof.mistake}: ${texts.complaint[proof.verdict]}\n${output}`)
-        }
+  const proveAll = async (points: Checkpoints, release: Release): Promise<void> => {
+    for (const { lab, states } of selections.map((selection) => targetOn(selection, release, 'full'))) {
+      const repairs = listRepairs(lab).filter(({ name, complaint }) => complaint && states.includes(mistakeState(name)))
+      if (repairs.length === 0) continue
+      for await (const proof of proveComplaints(points, lab, repairs)) {
+        proofs.push({ lab: lab.id, ...proof })
+        const mark = proof.verdict === 'proved' ? texts.proved : texts.notProved
+        const output = proof.output.replaceAll(/^/gm, '    ')
+        if (!context.json)
+          context.print(`${mark} ${lab.id}/${proof.mistake}: ${texts.complaint[proof.verdict]}\n${output}`)
       }
     }
-    return points.borrow(proveAll, { keeps })
-  })
+  }
+  if (!(await borrowControllers(context, study, { keeps }, proveAll))) return 1
   const ok = proofs.every(({ verdict }) => verdict === 'proved')
   if (context.json) context.printJson({ complaints: proofs, ok })
   else if (proofs.length === 0) context.print(texts.complaint.none)

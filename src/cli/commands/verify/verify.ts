@@ -2,15 +2,14 @@ import { performance } from 'node:perf_hooks'
 import { callError } from '../../../common/errors.ts'
 import { type Release, releaseOf } from '../../../common/release.ts'
 import { isOfQuestions } from '../../../course/course.ts'
-import { withLab } from '../../../lab/machines/session.ts'
 import { openStudy, type Study } from '../../../lab/study/study.ts'
-import { Checkpoints } from '../../../prove/checkpoints.ts'
+import type { Checkpoints } from '../../../prove/checkpoints.ts'
 import { type Checked, judgeLab, type LabProof } from '../../../prove/proofs.ts'
 import { recordedTargets, type Selection, select, targetOn } from '../../../prove/targets.ts'
 import { makeStates } from '../../../prove/verify.ts'
 import { proofText } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { confirm } from '../../output/confirm.ts'
+import { borrowControllers } from './borrow.ts'
 import { verifyComplaints } from './complaints.ts'
 import { selectLessons, verifyLessons } from './lesson.ts'
 import { record } from './record.ts'
@@ -33,29 +32,20 @@ const verifyLive = async (
   selections: readonly Selection[],
   { short = false, keep = false }: Options
 ): Promise<number> => {
-  const { locale, job } = context
-  const texts = context.messages.cli.verify
   const proofs: LabProof[] = []
-  if (selections.length > 0) {
-    if (!(await confirm(context, texts.question))) return 1
-    await withLab(context.lab, 'exclusively', job, (open) => {
-      const targets = selections.map((selection) => targetOn(selection, open.record.release, short ? 'short' : 'full'))
-      const points = new Checkpoints({ open, study, locale, job, records: false }, ({ id }, part) =>
-        context.remark(texts.part(id, part))
-      )
-      const proveAll = async (): Promise<void> => {
-        for (const { lab, states } of targets) {
-          const began = performance.now()
-          const checked: Checked[] = []
-          await makeStates(points, lab, states, async (observed) => void checked.push(observed))
-          const proof = judgeLab(lab, states, checked, performance.now() - began)
-          if (!context.json) context.print(proofText(context, proof))
-          proofs.push(proof)
-        }
-      }
-      return points.borrow(proveAll, { keeps: keep })
-    })
+  const proveAll = async (points: Checkpoints, release: Release): Promise<void> => {
+    for (const { lab, states } of selections.map((selection) =>
+      targetOn(selection, release, short ? 'short' : 'full')
+    )) {
+      const began = performance.now()
+      const checked: Checked[] = []
+      await makeStates(points, lab, states, async (observed) => void checked.push(observed))
+      const proof = judgeLab(lab, states, checked, performance.now() - began)
+      if (!context.json) context.print(proofText(context, proof))
+      proofs.push(proof)
+    }
   }
+  if (selections.length > 0 && !(await borrowControllers(context, study, { keeps: keep }, proveAll))) return 1
   const ok = proofs.every((proof) => proof.ok)
   if (context.json) context.printJson({ labs: proofs, ok })
   return ok ? 0 : 1

@@ -1,0 +1,25 @@
+import type { Release } from '../../../common/release.ts'
+import { withLab } from '../../../lab/machines/session.ts'
+import type { Study } from '../../../lab/study/study.ts'
+import { Checkpoints } from '../../../prove/checkpoints.ts'
+import type { CliContext } from '../../context.ts'
+import { confirm } from '../../output/confirm.ts'
+
+/** Runs a proof on the user's own controllers, and puts back what they held. @returns false if the user declines */
+export const borrowControllers = async (
+  context: CliContext,
+  study: Study,
+  { keeps }: { readonly keeps: boolean },
+  prove: (points: Checkpoints, release: Release) => Promise<void>
+): Promise<boolean> => {
+  const { locale, job } = context
+  const texts = context.messages.cli.verify
+  if (!(await confirm(context, texts.question))) return false
+  await withLab(context.lab, 'exclusively', job, (open) => {
+    const points = new Checkpoints({ open, study, locale, job, records: false }, ({ id }, part) =>
+      context.remark(texts.part(id, part))
+    )
+    return points.borrow(() => prove(points, open.record.release), { keeps })
+  })
+  return true
+}
