@@ -54,6 +54,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'client/measure',
       'lab',
       'host-services/certificate.ts',
+      'quorum-model',
       'check',
       'compare',
       'failure',
@@ -81,6 +82,8 @@ export const layers: Readonly<Record<string, Layer>> = {
     job: 'has the screen of a lab',
     imports: [
       'tui/cluster',
+      'quorum-model',
+      'picture',
       'tui/quiz',
       'tui/work',
       'score',
@@ -301,7 +304,9 @@ export const layers: Readonly<Record<string, Layer>> = {
     imports: ['check/finding.ts', 'check/outcome.ts', 'check/text.ts', 'course', 'probe']
   },
   check: { job: 'judges facts, and reaches no machine', imports: ['course', 'probe'] },
-  course: { job: 'reads the course, and reaches no machine', imports: ['probe'] },
+  course: { job: 'reads the course, and reaches no machine', imports: ['probe', 'quorum-model/scene.ts'] },
+  'quorum-model': { job: 'plays quorum and fencing without controllers', imports: ['picture', 'terminal'] },
+  picture: { job: 'draws a cluster', imports: ['terminal'] },
   probe: { job: 'understands what controllers print, and reaches none', imports: [] },
   secrets: { job: 'masks passwords and keys', imports: [] },
   markdown: { job: 'shows Markdown in a terminal', imports: ['terminal'] },
@@ -309,6 +314,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   i18n: {
     job: 'has the texts for people',
     imports: [
+      'picture',
       'course/challenge/kinds.ts',
       'course/load/problem.ts',
       'grade/finding.ts',

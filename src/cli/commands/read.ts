@@ -14,6 +14,7 @@ import { withOwnCommands } from '../../i18n/invocation.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
+import { showScenes } from '../../quorum-model/scene.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
@@ -107,7 +108,12 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const sections = asked.map((section) => ({
     ...section,
     heading: fill(section.heading, values),
-    markdown: fill(asShown(section, lab.tasks, hints).markdown, values)
+    markdown: showScenes(
+      fill(asShown(section, lab.tasks, hints).markdown, values),
+      context.messages,
+      context.messages.quorumModel.howToPlay.elsewhere,
+      context.paint.spoken
+    )
   }))
   return { id, title: new Localization({ ...context, values }).text(lab.title), sections, lab }
 }

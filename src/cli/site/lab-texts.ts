@@ -7,6 +7,7 @@ import { listPredictions, quote, showPredictions } from '../../course/lesson/pre
 import { choiceLetter } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { solutionScripts } from '../../course/scripts.ts'
+import { showScenes } from '../../quorum-model/scene.ts'
 import { readText } from '../../text/decode.ts'
 import { listChoices, withOutcomesAtEnd } from '../course/predictions.ts'
 import type { Edition } from './edition.ts'
@@ -43,9 +44,13 @@ const answerKey = (question: Question, { locale, messages: { site: words } }: Ed
 }
 
 /** The instructor's lesson keeps the answers of its gaps, and has each outcome in its place. */
-export const lessonText = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {
-  if (!edition.hasAnswers) return hideAnswers(joinSections(withOutcomesAtEnd(lesson, lab, edition)))
+export const lessonText = (lab: CourseLab, written: Lesson, edition: Edition): string => {
   const { locale, messages } = edition
+  const lesson = written.map((page) => ({
+    ...page,
+    markdown: showScenes(page.markdown, messages, messages.quorumModel.howToPlay.elsewhere)
+  }))
+  if (!edition.hasAnswers) return hideAnswers(joinSections(withOutcomesAtEnd(lesson, lab, edition)))
   const text = joinSections(lesson)
   const asked = listPredictions(text, lab.quiz)
   return showPredictions(text, lab.quiz, {

@@ -24,6 +24,7 @@ import { builtInVariables, findPlaceholders } from '../variables.ts'
 import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
 import { lintGaps } from './lint-gaps.ts'
 import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
+import { lintScenes } from './lint-scenes.ts'
 import { lintSheet } from './lint-sheet.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
@@ -220,6 +221,7 @@ const lintLessons = async (
     lintLines(text, variables, file, report)
     lintCode(text, commands, file, report)
     lintGaps(text, file, report)
+    lintScenes(text, file, report)
     lintPredictions({ file, text }, lab.quiz, report)
     lintInstructions({ file, text }, basename(lessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
     lessons.push({ locale, file, text, sections })

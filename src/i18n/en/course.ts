@@ -177,6 +177,8 @@ const problems = {
   'instruction-in-translation': (p) => `Instructions are read only from ${p.other}. Move this one there.`,
   'prediction-marker': (p) =>
     `This marker is malformed, out of order, or has no end. Write these on one page, each on a line of its own: ${p.forms.join(' ')}`,
+  'scene-marker': (p) =>
+    `This scene is malformed, or is the second one on its page. Write one on a line of its own: ${p.form}`,
   'prediction-points': (p) =>
     `The question ${p.id} is a prediction, and the lesson tells its answer. Give it points: 0.`,
   'prediction-without-outcome': (p) =>

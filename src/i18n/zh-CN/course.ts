@@ -168,6 +168,7 @@ const problems = {
   'instruction-in-translation': (p) => `验证指令只从 ${p.other} 读取，请把它移到那个文件中。`,
   'prediction-marker': (p) =>
     `这个标记写法不对、顺序不对，或者没有结束。请在同一页里依次写，每个单独一行：${p.forms.join(' ')}`,
+  'scene-marker': (p) => `这个场景的格式不对，或者已经是本页的第二个场景。每页最多一个，单独写成一行：${p.form}`,
   'prediction-points': (p) => `题目 ${p.id} 是预测，讲义会给出它的答案。请设为 points: 0。`,
   'prediction-without-outcome': (p) =>
     `预测 ${p.id} 没有结果。请把说明结果的文字放在 <!-- outcome --> 和 <!-- end --> 之间。`,

@@ -17,7 +17,9 @@ import { homework, homeworkErrors } from './homework.ts'
 import { lab, labErrors } from './lab.ts'
 import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
+import { picture } from './picture.ts'
 import { predictions, predictionsErrors } from './predictions.ts'
+import { quorumModel } from './quorum-model.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
 import { rollback, rollbackErrors } from './rollback.ts'
@@ -47,7 +49,9 @@ export const zhCN = {
   homework,
   lab,
   live,
+  picture,
   predictions,
+  quorumModel,
   recordings,
   lessonRun,
   remarks,

@@ -15,6 +15,7 @@ import { describeNextNode, labFoot, scrollKey } from './foot.ts'
 import { type Dispatch, labCommands } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
+import { SceneScreen } from './SceneScreen.tsx'
 import { SearchScreen } from './SearchScreen.tsx'
 import { useCheckFirst } from './useCheckFirst.ts'
 import { type LabData, useLabModel } from './useLabModel.ts'
@@ -49,6 +50,9 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const progress = ui.study.progress.get(lab.id)
   useRecording(model, shells, isVisible, dispatch)
   const [isSearching, setIsSearching] = useState(false)
+  const [isPlaying, setIsPlaying] = useState(false)
+  const { scene } = model
+  const offersScene = scene !== undefined && state.page === 'lesson' && state.panes.focus === 'lesson'
   const unread = useUnread(model)
   const ofChallenge = challengeCommands(model, ui, dispatch, confirmation)
   const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['hint'] : [])
@@ -57,10 +61,11 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
     ...blockCommands(model, ui, dispatch, typing, confirmation),
     ...ofChallenge,
     ...help.commands,
+    ...(offersScene && { open: () => setIsPlaying(true) }),
     search: () => setIsSearching(true),
     ...overrides
   }
-  const hasKeys = isVisible && !isSearching
+  const hasKeys = isVisible && !isSearching && !(isPlaying && offersScene)
   const overlay = useScreen('lab', hasKeys ? commands : undefined, (key) => {
     help.cancel()
     return typing.takeKey(key) || confirmation.takeKey(key)
@@ -76,6 +81,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   }
   useMouse(hasKeys && overlay === undefined ? onMouse : undefined)
   if (!isVisible || overlay !== undefined) return overlay
+  if (isPlaying && offersScene) return <SceneScreen scene={scene} onClose={() => setIsPlaying(false)} />
   if (isSearching) return <SearchScreen model={model} dispatch={dispatch} onClose={() => setIsSearching(false)} />
 
   const isSheet = data.challenge?.showsLesson === false
@@ -91,7 +97,11 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       aside={[section, points].filter((words) => words !== '').join(' · ')}
       notice={notice}
       isHeaded
-      foot={[...scrollKey(model, messages), ...(challengeFoot(model, ui) ?? labFoot(model, messages))]}
+      foot={[
+        ...scrollKey(model, messages),
+        ...(offersScene ? [{ command: 'open', words: messages.quorumModel.play } as const] : []),
+        ...(challengeFoot(model, ui) ?? labFoot(model, messages))
+      ]}
       keys={question?.keys ?? describeNextNode(model, messages)}
     >
       <PaneLayout model={model} />

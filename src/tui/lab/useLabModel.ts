@@ -11,6 +11,7 @@ import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import { findLastStep } from '../../lab/store/challenges.ts'
 import { findNextLab, type NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
+import { findScene, type Scene, showScenes } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
 import { type CheckHelp, findHelp, helpPageRows, resultRows } from './challenge/challenge-rows.ts'
@@ -65,6 +66,8 @@ export interface LabModel extends LabData {
   readonly hasOpenQuestions: boolean
   /** The first prediction of this part that is neither answered nor skipped. */
   readonly prediction: Question | undefined
+  /** The scene of the model of quorum and fencing that this part has. */
+  readonly scene: Scene | undefined
   /** All rows of the lesson's pane, the first one that shows, and the last that can be the first. */
   readonly rows: readonly string[]
   readonly scroll: number
@@ -100,8 +103,14 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const hints = progress?.hints
   const answers = progress?.answers
   const sections = useMemo(
-    () => written.map((one) => withPredictions(asShown(one, lab.tasks, hints), lab, answers, values, language)),
-    [written, lab, hints, answers, values, language]
+    () =>
+      written
+        .map((one) => withPredictions(asShown(one, lab.tasks, hints), lab, answers, values, language))
+        .map((one) => ({
+          ...one,
+          markdown: showScenes(one.markdown, messages, messages.quorumModel.howToPlay.inUi, paint.spoken)
+        })),
+    [written, lab, hints, answers, values, language, messages, paint]
   )
   const at = Math.min(state.section, sections.length - 1)
   const section = sections[at]
@@ -109,6 +118,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     () => findOpenPrediction(written[at]?.markdown ?? '', lab, answers),
     [written, at, lab, answers]
   )
+  const scene = useMemo(() => findScene(written[at]?.markdown ?? ''), [written, at])
   const inHand = section?.task
   // A sheet has no page for each task, so the task is the first one that does not pass.
   const task = lab.tasks.find(
@@ -208,6 +218,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     help,
     hasOpenQuestions: lab.quiz.some((one) => one.task === task?.id && progress?.answers[one.id] === undefined),
     prediction,
+    scene,
     rows,
     scroll: Math.min(state.page === 'lesson' ? state.lessonScroll : state.scroll, limit),
     limit,

@@ -1,0 +1,26 @@
+import type { PictureNode } from '../../picture/picture.ts'
+
+const spokenStates = { running: 'runs', hung: 'hangs', off: 'is off' } as const
+
+/** The picture of a cluster. A word in a box has at most 8 columns, and a word below a box at most 10. */
+export const picture = {
+  states: { running: 'runs', hung: 'HANGS', off: 'OFF' },
+  beingFenced: 'FENCING',
+  deadBmc: 'BMC dead',
+  votes: (votes: number, total: number) => `${votes}/${total} votes`,
+  quorum: 'quorum',
+  noQuorum: 'NO quorum',
+  twoHolders: '!! TWO CONTROLLERS HOLD THE VIP !!',
+  users: {
+    served: 'Users get answers.',
+    unserved: 'Users get NO answer.',
+    split: 'Users get conflicting answers.'
+  },
+  spoken: {
+    cut: 'The network is cut into two sides.',
+    side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
+      `${p.number ? `Side ${p.number}` : 'The cluster'} counts ${p.votes} of ${p.total} votes, and has ${p.hasQuorum ? '' : 'no '}quorum.`,
+    node: (p: PictureNode) =>
+      `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? ', holds the VIP' : ''}${p.isBeingFenced ? ', is being fenced' : ''}${p.hasDeadBmc ? ', has a dead BMC' : ''}.`
+  }
+} as const

@@ -1,0 +1,25 @@
+import type { PictureNode } from '../../picture/picture.ts'
+
+const spokenStates = { running: '正在运行', hung: '已卡死', off: '已关机' } as const
+
+export const picture = {
+  states: { running: '运行', hung: '卡死', off: '已关机' },
+  beingFenced: '正被隔离',
+  deadBmc: 'BMC 故障',
+  votes: (votes: number, total: number) => `${votes}/${total} 票`,
+  quorum: '有法定票数',
+  noQuorum: '无法定票数',
+  twoHolders: '!! 两个控制节点同时持有 VIP !!',
+  users: {
+    served: '用户能得到应答。',
+    unserved: '用户得不到应答。',
+    split: '用户得到相互矛盾的应答。'
+  },
+  spoken: {
+    cut: '网络被切成了两侧。',
+    side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
+      `${p.number ? `第 ${p.number} 侧` : '集群'}有 ${p.total} 票中的 ${p.votes} 票，${p.hasQuorum ? '达到' : '未达到'}法定票数。`,
+    node: (p: PictureNode) =>
+      `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? '，持有 VIP' : ''}${p.isBeingFenced ? '，正被隔离' : ''}${p.hasDeadBmc ? '，BMC 有故障' : ''}。`
+  }
+} as const

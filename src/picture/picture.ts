@@ -1,0 +1,110 @@
+// Draws a cluster. The picture is a pure function of a small state.
+
+import type { Messages } from '../i18n/messages.ts'
+import { fit, widthOf } from '../terminal/cells.ts'
+import type { Paint, Tone } from '../terminal/paint.ts'
+
+export interface PictureNode {
+  /** The number in the controller's name. */
+  readonly number: number
+  readonly state: 'running' | 'hung' | 'off'
+  readonly holdsVip: boolean
+  readonly isBeingFenced: boolean
+  readonly hasDeadBmc: boolean
+}
+
+/** Controllers between which the network works. */
+export interface PictureSide {
+  readonly nodes: readonly PictureNode[]
+  /** The votes that the side counts now. It may still count a controller whose loss it has not noticed. */
+  readonly votes: number
+  readonly hasQuorum: boolean
+}
+
+export interface Picture {
+  readonly sides: readonly PictureSide[]
+  /** `split`: two controllers answer at the VIP, and neither knows what the other one does. */
+  readonly users: 'served' | 'unserved' | 'split'
+}
+
+/** The columns inside the box of a controller. Seven boxes and a cut fit into 80 columns. */
+const innerWidth = 8
+
+const centre = (text: string, width: number): string => {
+  const shown = fit(text, width)
+  const margin = width - widthOf(shown)
+  return ' '.repeat(Math.floor(margin / 2)) + shown + ' '.repeat(Math.ceil(margin / 2))
+}
+
+const listNodes = ({ sides }: Picture): readonly PictureNode[] => sides.flatMap(({ nodes }) => nodes)
+
+const hasTwoHolders = (picture: Picture): boolean => listNodes(picture).filter(({ holdsVip }) => holdsVip).length > 1
+
+const drawNode = (node: PictureNode, isVipTwice: boolean, { picture: words }: Messages, paint: Paint): string[] => {
+  const inBox = (text: string, tone: Tone): string => `|${paint(tone, centre(text, innerWidth))}|`
+  const edge = `+${'-'.repeat(innerWidth)}+`
+  const state = node.isBeingFenced ? words.beingFenced : words.states[node.state]
+  const vip = isVipTwice ? '!!VIP!!' : '[ VIP ]'
+  return [
+    edge,
+    inBox(`c${node.number}`, 'strong'),
+    inBox(state, node.state === 'running' && !node.isBeingFenced ? 'good' : 'bad'),
+    inBox(node.holdsVip ? vip : '', isVipTwice ? 'bad' : 'accent'),
+    node.hasDeadBmc ? `+${paint('bad', centre(words.deadBmc, innerWidth))}+` : edge
+  ]
+}
+
+const drawSide = (side: PictureSide, picture: Picture, messages: Messages, paint: Paint): readonly string[] => {
+  const { picture: words } = messages
+  const boxes = side.nodes.map((node) => drawNode(node, hasTwoHolders(picture), messages, paint))
+  const width = boxes.length * (innerWidth + 3) - 1
+  const isHeard = (index: number): boolean => side.nodes[index]?.state === 'running'
+  // The second row of the boxes has the network. It reaches a controller only if that controller answers.
+  const join = (row: number): string =>
+    boxes
+      .map((box, index) => {
+        const isLinked =
+          side.nodes.some((_, at) => at < index && isHeard(at)) &&
+          side.nodes.some((_, at) => at >= index && isHeard(at))
+        return (index === 0 ? '' : row === 1 && isLinked ? '=' : ' ') + box[row]
+      })
+      .join('')
+  const isAlive = side.nodes.some((_, index) => isHeard(index))
+  const below = isAlive
+    ? [words.votes(side.votes, listNodes(picture).length), side.hasQuorum ? words.quorum : words.noQuorum]
+    : ['', '']
+  return [
+    ...[0, 1, 2, 3, 4].map(join),
+    ...below.map((text) => paint(side.hasQuorum ? 'good' : 'bad', centre(text, width)))
+  ]
+}
+
+const describeUsers = (picture: Picture, { picture: words }: Messages): string =>
+  [...(hasTwoHolders(picture) ? [words.twoHolders] : []), words.users[picture.users]].join(' ')
+
+/** The picture as sentences, for a screen reader. */
+const describePicture = (picture: Picture, messages: Messages): readonly string[] => {
+  const { picture: words } = messages
+  const total = listNodes(picture).length
+  return [
+    describeUsers(picture, messages),
+    ...(picture.sides.length > 1 ? [words.spoken.cut] : []),
+    ...picture.sides.flatMap((side, index) => [
+      ...(side.nodes.some(({ state }) => state === 'running')
+        ? [words.spoken.side({ ...side, total, number: picture.sides.length > 1 ? index + 1 : undefined })]
+        : []),
+      side.nodes.map(words.spoken.node).join(' ')
+    ])
+  ]
+}
+
+/** The rows of the picture. They need neither colours nor more than ASCII. */
+export const drawPicture = (picture: Picture, messages: Messages, paint: Paint): readonly string[] => {
+  if (paint.spoken) return describePicture(picture, messages)
+  const sides = picture.sides.map((side) => drawSide(side, picture, messages, paint))
+  const rows = (sides[0] ?? []).map((_, row) =>
+    sides.map((side) => side[row]).join(row < 5 ? paint('bad', ' X ') : '   ')
+  )
+  const isWell = picture.users === 'served' && !hasTwoHolders(picture)
+  return [paint(isWell ? 'good' : 'bad', describeUsers(picture, messages)), ...rows]
+}

@@ -1,0 +1,185 @@
+// A model of Corosync's quorum and Pacemaker's fencing, with one resource: the VIP. It knows the order of steps, and no times.
+
+export const policies = ['stop', 'freeze', 'ignore'] as const
+
+export const nodeLimits = { min: 2, max: 7 } as const
+
+export interface Settings {
+  readonly nodes: number
+  /** The votes that a side needs. Corosync takes the majority; the model also allows others, to show what they do. */
+  readonly quorum: number
+  /** Pacemaker's `no-quorum-policy`. */
+  readonly policy: (typeof policies)[number]
+  readonly fencing: boolean
+}
+
+/** Nodes are numbers, from 1. */
+export interface ModelNode {
+  readonly number: number
+  readonly state: 'running' | 'hung' | 'off'
+  readonly holdsVip: boolean
+  readonly hasDeadBmc: boolean
+  /** `asked`: another node has called this node's BMC. `failed`: the BMC has not answered. */
+  readonly fence?: 'asked' | 'failed' | undefined
+  /** The nodes that this node counts as members, with itself. */
+  readonly members: readonly number[]
+  /** The lost members of which this node does not know that they are off. Only a cluster with fencing has any. */
+  readonly unclean: readonly number[]
+}
+
+export interface World {
+  readonly settings: Settings
+  readonly nodes: readonly ModelNode[]
+  /** The network is cut between this node and the next one. */
+  readonly cutAfter?: number | undefined
+}
+
+/** What the learner does to the cluster. */
+export type Fault =
+  { readonly kind: 'cut' | 'hang' | 'switch-off' | 'break-bmc'; readonly node: number } | { readonly kind: 'repair' }
+
+/** What the cluster does by itself. `side` has the members that act. */
+export type Reaction =
+  | { readonly kind: 'count' }
+  | {
+      readonly kind: 'release' | 'stop-second' | 'take' | 'ask-bmc'
+      readonly node: number
+      readonly side: readonly number[]
+    }
+  | { readonly kind: 'fenced' | 'fence-failed'; readonly node: number }
+
+export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1
+
+/** A healthy cluster, in which the first node has the VIP. */
+export const createWorld = (settings: Settings): World => {
+  const members = Array.from({ length: settings.nodes }, (_, index) => index + 1)
+  const healthy = { state: 'running', hasDeadBmc: false, members, unclean: [] } as const
+  return { settings, nodes: members.map((number) => ({ ...healthy, number, holdsVip: number === 1 })) }
+}
+
+const changeNodes = (world: World, change: (node: ModelNode) => Partial<ModelNode> | false): World => ({
+  ...world,
+  nodes: world.nodes.map((node) => ({ ...node, ...change(node) }))
+})
+
+const changeNode = (world: World, number: number, change: Partial<ModelNode>): World =>
+  changeNodes(world, (node) => node.number === number && change)
+
+const switchedOff = { state: 'off', holdsVip: false, members: [], unclean: [] } as const
+
+/** The nodes on each side of the cut, also those that do not run. */
+export const listSides = ({ nodes, cutAfter }: World): readonly (readonly ModelNode[])[] =>
+  cutAfter === undefined ? [nodes] : [nodes.slice(0, cutAfter), nodes.slice(cutAfter)]
+
+const isRunning = ({ state }: ModelNode): boolean => state === 'running'
+
+/** The groups of nodes that hear each other, the largest group first. */
+export const listPartitions = (world: World): readonly (readonly ModelNode[])[] =>
+  listSides(world)
+    .map((side) => side.filter(isRunning))
+    .filter((side) => side.length > 0)
+    .toSorted((one, other) => other.length - one.length)
+
+const listNumbers = (nodes: readonly ModelNode[]): readonly number[] => nodes.map(({ number }) => number)
+
+export const applyFault = (world: World, fault: Fault): World => {
+  switch (fault.kind) {
+    case 'cut':
+      return { ...world, cutAfter: fault.node }
+    case 'hang':
+      return changeNodes(world, (node) => node.number === fault.node && isRunning(node) && { state: 'hung' })
+    case 'switch-off':
+      return changeNode(world, fault.node, switchedOff)
+    case 'break-bmc':
+      return changeNode(world, fault.node, { hasDeadBmc: true })
+    case 'repair':
+      return changeNodes({ ...world, cutAfter: undefined }, () => ({
+        state: 'running',
+        hasDeadBmc: false,
+        fence: undefined
+      }))
+  }
+}
+
+const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNode[]): readonly Reaction[] => {
+  const side = listNumbers(partition)
+  const [holder, ...secondHolders] = partition.filter(({ holdsVip }) => holdsVip)
+  const mayAct = side.length >= settings.quorum || settings.policy === 'ignore'
+  const stops = secondHolders.map(({ number }): Reaction => ({ kind: 'stop-second', node: number, side }))
+  if (!mayAct) return holder && settings.policy === 'stop' ? [{ kind: 'release', node: holder.number, side }] : stops
+  const unclean = nodes.filter(({ number }) => partition.some((member) => member.unclean.includes(number)))
+  const asks = unclean.flatMap(({ number, fence }): Reaction | [] =>
+    fence ? [] : { kind: 'ask-bmc', node: number, side }
+  )
+  const takes =
+    holder || unclean.length > 0 ? [] : side.slice(0, 1).map((node): Reaction => ({ kind: 'take', node, side }))
+  return [...asks, ...stops, ...takes]
+}
+
+/** Of several possible reactions, the model takes the first kind in this order. Real controllers showed that order. */
+const usualOrder: readonly Reaction['kind'][] = ['fenced', 'fence-failed', 'ask-bmc', 'take', 'release', 'stop-second']
+
+/** Everything that can happen next, the usual reaction first. The two sides of a cut do not wait for each other. */
+export const listReactions = (world: World): readonly Reaction[] => {
+  const partitions = listPartitions(world)
+  const hasCounted = (partition: readonly ModelNode[]): boolean =>
+    partition.every(({ members }) => members.join() === listNumbers(partition).join())
+  const answers = world.nodes.flatMap(({ number, fence, hasDeadBmc }): Reaction | [] =>
+    fence === 'asked' ? { kind: hasDeadBmc ? 'fence-failed' : 'fenced', node: number } : []
+  )
+  if (!partitions.every(hasCounted)) return [...answers, { kind: 'count' }]
+  return [...answers, ...partitions.flatMap((partition) => listReactionsOf(world, partition))].toSorted(
+    (one, other) => usualOrder.indexOf(one.kind) - usualOrder.indexOf(other.kind)
+  )
+}
+
+const countMembers = (world: World, node: ModelNode): Partial<ModelNode> | false => {
+  const partition = listPartitions(world).find((nodes) => nodes.includes(node))
+  if (partition === undefined) return false
+  const members = listNumbers(partition)
+  // After a boot, a node knows nothing about the others. Pacemaker then fences those that it does not see (`startup-fencing`).
+  const known = node.members.length === 0 ? listNumbers(world.nodes) : [...node.unclean, ...node.members]
+  const lost = [...new Set(known)].filter((number) => !members.includes(number))
+  return { members, unclean: world.settings.fencing ? lost : [] }
+}
+
+export const applyReaction = (world: World, reaction: Reaction): World => {
+  switch (reaction.kind) {
+    case 'count':
+      return changeNodes(world, (node) => countMembers(world, node))
+    case 'take':
+      return changeNode(world, reaction.node, { holdsVip: true })
+    case 'release':
+    case 'stop-second':
+      return changeNode(world, reaction.node, { holdsVip: false })
+    case 'ask-bmc':
+      return changeNode(world, reaction.node, { fence: 'asked' })
+    case 'fence-failed':
+      return changeNode(world, reaction.node, { fence: 'failed' })
+    case 'fenced': {
+      const without = (numbers: readonly number[]): readonly number[] => numbers.filter((one) => one !== reaction.node)
+      const known = changeNodes(world, ({ members, unclean }) => ({
+        members: without(members),
+        unclean: without(unclean)
+      }))
+      return changeNode(known, reaction.node, { ...switchedOff, fence: undefined })
+    }
+  }
+}
+
+/** One moment of the model: what has happened last, and the world afterwards. */
+export interface Moment {
+  readonly step: Fault | Reaction | { readonly kind: 'start' }
+  readonly world: World
+}
+
+/** The moment of a fault, and of each reaction, until nothing more happens. */
+export const playFault = (before: World, fault: Fault): readonly Moment[] => {
+  let world = applyFault(before, fault)
+  const moments: Moment[] = [{ step: fault, world }]
+  for (let [step] = listReactions(world); step !== undefined; [step] = listReactions(world)) {
+    world = applyReaction(world, step)
+    moments.push({ step, world })
+  }
+  return moments
+}

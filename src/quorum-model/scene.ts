@@ -1,0 +1,67 @@
+// A lesson embeds a scene of the model: `<!-- scene nodes=7 fencing=off until=two-holders: The goal in words. -->`.
+
+import * as z from 'zod'
+import type { Messages } from '../i18n/messages.ts'
+import { drawPicture } from '../picture/picture.ts'
+import { paintFor } from '../terminal/paint.ts'
+import { toPicture } from './describe.ts'
+import { createWorld, listReactions, majorityOf, nodeLimits, policies, type Settings, type World } from './rules.ts'
+
+const countHolders = (world: World): number => world.nodes.filter(({ holdsVip }) => holdsVip).length
+
+/** The states that a scene can ask for. */
+const goals = {
+  failover: (world: World) => countHolders(world) === 1 && world.nodes[0]?.holdsVip === false,
+  'two-holders': (world: World) => countHolders(world) > 1,
+  'two-quorums': (world: World) => toPicture(world).sides.filter(({ hasQuorum }) => hasQuorum).length > 1,
+  'fencing-fails': (world: World) => world.nodes.some(({ fence }) => fence === 'failed')
+} as const
+
+export interface Scene {
+  readonly settings: Settings
+  readonly until: keyof typeof goals
+  readonly goal: string
+}
+
+/** Only a state that lasts reaches a goal. */
+export const isGoalReached = ({ until }: Scene, world: World): boolean =>
+  listReactions(world).length === 0 && goals[until](world)
+
+const optionsSchema = z
+  .strictObject({
+    nodes: z.coerce.number().int().min(nodeLimits.min).max(nodeLimits.max).default(3),
+    quorum: z.coerce.number().int().min(1).optional(),
+    policy: z.enum(policies).default('stop'),
+    fencing: z.enum(['on', 'off']).default('on'),
+    until: z.enum(Object.keys(goals) as Scene['until'][])
+  })
+  .refine(({ nodes, quorum = 1 }) => quorum <= nodes)
+
+export const sceneForm = `<!-- scene [nodes=${nodeLimits.min}..${nodeLimits.max}] [quorum=N] [policy=${policies.join('|')}] [fencing=on|off] until=${Object.keys(goals).join('|')}: GOAL -->`
+
+/** Matches each line that is meant as a scene, also a malformed one. */
+export const sceneLine = /^<!-- scene\b.*$/gm
+
+/** The first scene of a text. Undefined if there is none, or if it is malformed. */
+export const findScene = (markdown: string): Scene | undefined => {
+  const [, options = '', goal] = /^<!-- scene ([^:\n]+): (.+) -->\s*$/m.exec(markdown) ?? []
+  const { data } = optionsSchema.safeParse(Object.fromEntries(options.split(/ +/).map((option) => option.split('='))))
+  if (data === undefined || goal === undefined) return undefined
+  const { nodes, quorum = majorityOf(nodes), policy, fencing, until } = data
+  return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal }
+}
+
+/** Replaces each scene with its first picture and its goal. @param howToPlay differs between the UI and a printed lesson */
+export const showScenes = (markdown: string, messages: Messages, howToPlay: string, isSpoken = false): string =>
+  markdown.replaceAll(sceneLine, (line) => {
+    const scene = findScene(line)
+    if (scene === undefined) return ''
+    const rows = drawPicture(
+      toPicture(createWorld(scene.settings)),
+      messages,
+      paintFor(false, false, { spoken: isSpoken })
+    )
+    const drawing = rows.map((row) => row.trimEnd()).join('\n')
+    const picture = isSpoken ? drawing : `\`\`\`diagram\n${drawing}\n\`\`\``
+    return `${picture}\n\n> ${messages.cli.sentences([messages.quorumModel.invitation(scene.goal), howToPlay])}`
+  })
