@@ -112,12 +112,12 @@ const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNo
     fence ? [] : { kind: 'ask-bmc', node: number, side }
   )
   const takes =
-    holder || unclean.length > 0 ? [] : side.slice(0, 1).map((node): Reaction => ({ kind: 'take', node, side }))
+    holder || unclean.length > 0 ? [] : side.slice(-1).map((node): Reaction => ({ kind: 'take', node, side }))
   return [...asks, ...stops, ...takes]
 }
 
 /** Of several possible reactions, the model takes the first kind in this order. Real controllers showed that order. */
-const usualOrder: readonly Reaction['kind'][] = ['fenced', 'fence-failed', 'ask-bmc', 'take', 'release', 'stop-second']
+const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'fenced', 'fence-failed', 'ask-bmc', 'stop-second']
 
 /** Everything that can happen next, the usual reaction first. The two sides of a cut do not wait for each other. */
 export const listReactions = (world: World): readonly Reaction[] => {

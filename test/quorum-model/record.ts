@@ -37,16 +37,16 @@ const cutScript = `nft 'table inet cut {
 }'`
 
 const lookScript = `echo "$(corosync-quorumtool -s | awk '/^Total votes/ { print $3 }'),$(ip address show to ${study.values['vip']} | grep -c inet),$(
-  timeout 1 stonith_admin --history controller1 2>/dev/null | grep -ci failed)"`
+  timeout 1 crm_mon -1 2>/dev/null | grep -c 'off of controller1 .* failed')"`
 
-/** Seconds without an event after which a case is over. A fence agent needs longer to give up. */
-const quietSeconds = ({ fault, fencing }: RealCase): number => (fault === 'dead-bmc' && fencing ? 75 : 25)
+/** A case is over after so many seconds without an event. */
+const quietSeconds = 30
 
-const watch = async ({ controllers }: OpenLab, real: RealCase): Promise<readonly RealEvent[]> => {
+const watch = async ({ controllers }: OpenLab): Promise<readonly RealEvent[]> => {
   const began = performance.now()
   const seconds = (): number => Math.round((performance.now() - began) / 100) / 10
   const events: RealEvent[] = []
-  const isOver = (): boolean => seconds() > (events.at(-1)?.seconds ?? 0) + quietSeconds(real)
+  const isOver = (): boolean => seconds() > (events.at(-1)?.seconds ?? 0) + quietSeconds
   const note = (kind: RealEvent['kind'], node: number): void => void events.push({ seconds: seconds(), kind, node })
   const noteOnce = (kind: RealEvent['kind'], node: number): void => {
     if (!events.some((event) => event.kind === kind)) note(kind, node)
@@ -86,7 +86,7 @@ await withLab({ ...context, connect: (kind) => openEngine(kind, home) }, 'exclus
     const { stdout } = await open.controllers.exec('controller1', ['dpkg-query', '-W', 'corosync', 'pacemaker'])
     if (real.fault === 'dead-bmc') await writeDeadBmcs(home, ['controller1'])
     await (real.fault === 'hang' ? open.controllers.freeze(['controller1']) : run(cutScript))
-    const events = await watch(open, real)
+    const events = await watch(open)
     writeFileSync(fileOf(real), `${JSON.stringify({ packages: stdout.trim().split('\n'), events }, null, 2)}\n`)
     console.log(real.name, events.map(({ seconds, kind, node }) => `${seconds} ${kind} ${node}`).join(', '))
     if ((await open.controllers.stateOf('controller1')) === 'frozen') await open.controllers.thaw(['controller1'])

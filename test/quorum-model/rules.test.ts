@@ -88,11 +88,11 @@ describe('the model, with two to seven nodes', () => {
   const seven = { nodes: 7, policy: 'stop', fencing: false } as const
 
   it('lets four of seven nodes go on, and stops the other three', () => {
-    expect(holdersIn(endOf({ ...seven, quorum: 4 }, { kind: 'cut', node: 3 }))).toEqual([4])
+    expect(holdersIn(endOf({ ...seven, quorum: 4 }, { kind: 'cut', node: 3 }))).toEqual([7])
   })
 
   it('lets both sides of seven nodes act with a quorum of three', () => {
-    expect(holdersIn(endOf({ ...seven, quorum: 3 }, { kind: 'cut', node: 3 }))).toEqual([1, 4])
+    expect(holdersIn(endOf({ ...seven, quorum: 3 }, { kind: 'cut', node: 3 }))).toEqual([1, 7])
   })
 })
 
@@ -121,7 +121,7 @@ describe('the picture of the model', () => {
       '+--------+ X +--------+ +--------+',
       '|   c1   | X |   c2   |=|   c3   |',
       '|  runs  | X |  runs  | |  runs  |',
-      '|!!VIP!! | X |!!VIP!! | |        |',
+      '|!!VIP!! | X |        | |!!VIP!! |',
       '+--------+ X +--------+ +--------+',
       '1/3 votes          2/3 votes',
       'NO quorum           quorum'
@@ -134,7 +134,7 @@ describe('the picture of the model', () => {
       'Side 1 counts 1 of 3 votes, and has no quorum.',
       'controller1 runs, holds the VIP.',
       'Side 2 counts 2 of 3 votes, and has quorum.',
-      'controller2 runs, holds the VIP. controller3 runs.'
+      'controller2 runs. controller3 runs, holds the VIP.'
     ])
   })
 })
