@@ -314,7 +314,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   i18n: {
     job: 'has the texts for people',
     imports: [
-      'picture',
+      'picture/state.ts',
       'course/challenge/kinds.ts',
       'course/load/problem.ts',
       'grade/finding.ts',

@@ -3,29 +3,7 @@
 import type { Messages } from '../i18n/messages.ts'
 import { fit, widthOf } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
-
-export interface PictureNode {
-  /** The number in the controller's name. */
-  readonly number: number
-  readonly state: 'running' | 'hung' | 'off'
-  readonly holdsVip: boolean
-  readonly isBeingFenced: boolean
-  readonly hasDeadBmc: boolean
-}
-
-/** Controllers between which the network works. */
-export interface PictureSide {
-  readonly nodes: readonly PictureNode[]
-  /** The votes that the side counts now. It may still count a controller whose loss it has not noticed. */
-  readonly votes: number
-  readonly hasQuorum: boolean
-}
-
-export interface Picture {
-  readonly sides: readonly PictureSide[]
-  /** `split`: two controllers answer at the VIP, and neither knows what the other one does. */
-  readonly users: 'served' | 'unserved' | 'split'
-}
+import type { Picture, PictureNode, PictureSide } from './state.ts'
 
 /** The columns inside the box of a controller. Seven boxes and a cut fit into 80 columns. */
 const innerWidth = 8

@@ -1,7 +1,7 @@
 // Turns a moment of the model into the picture of a cluster, and into the sentence below it.
 
 import type { Language } from '../i18n/messages.ts'
-import type { Picture } from '../picture/picture.ts'
+import type { Picture } from '../picture/state.ts'
 import { listPartitions, listReactions, listSides, type Moment, type World } from './rules.ts'
 
 export const toPicture = (world: World): Picture => {

@@ -8,7 +8,7 @@ const faultsOf = (path: string, ...specifiers: readonly string[]): readonly stri
 describe('an import', () => {
   it('against the direction is a fault that says why, and what is allowed', () => {
     expect(faultsOf('src/course/load/loader.ts', 'zod', '../../engine/engine.ts')).toEqual([
-      'src/course/load/loader.ts:2: src/course may not import src/engine/engine.ts: it reads the course, and reaches no machine, and may import probe'
+      'src/course/load/loader.ts:2: src/course may not import src/engine/engine.ts: it reads the course, and reaches no machine, and may import probe, quorum-model/scene.ts'
     ])
   })
 

@@ -1,4 +1,4 @@
-import type { PictureNode } from '../../picture/picture.ts'
+import type { PictureNode } from '../../picture/state.ts'
 
 const spokenStates = { running: 'runs', hung: 'hangs', off: 'is off' } as const
 

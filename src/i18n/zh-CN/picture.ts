@@ -1,4 +1,4 @@
-import type { PictureNode } from '../../picture/picture.ts'
+import type { PictureNode } from '../../picture/state.ts'
 
 const spokenStates = { running: '正在运行', hung: '已卡死', off: '已关机' } as const
 
@@ -20,6 +20,6 @@ export const picture = {
     side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
       `${p.number ? `第 ${p.number} 侧` : '集群'}有 ${p.total} 票中的 ${p.votes} 票，${p.hasQuorum ? '达到' : '未达到'}法定票数。`,
     node: (p: PictureNode) =>
-      `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? '，持有 VIP' : ''}${p.isBeingFenced ? '，正被隔离' : ''}${p.hasDeadBmc ? '，BMC 有故障' : ''}。`
+      `节点 controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? '，持有 VIP' : ''}${p.isBeingFenced ? '，正被隔离' : ''}${p.hasDeadBmc ? '，BMC 有故障' : ''}。`
   }
 } as const
