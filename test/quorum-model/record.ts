@@ -88,7 +88,7 @@ await withLab({ ...context, connect: (kind) => openEngine(kind, home) }, 'exclus
     await (real.fault === 'hang' ? open.controllers.freeze(['controller1']) : run(cutScript))
     const events = await watch(open)
     writeFileSync(fileOf(real), `${JSON.stringify({ packages: stdout.trim().split('\n'), events }, null, 2)}\n`)
-    console.log(real.name, events.map(({ seconds, kind, node }) => `${seconds} ${kind} ${node}`).join(', '))
+    process.stdout.write(`${real.name}: ${events.map(({ kind, node }) => `${kind} ${node}`).join(', ')}\n`)
     if ((await open.controllers.stateOf('controller1')) === 'frozen') await open.controllers.thaw(['controller1'])
   }
   await writeDeadBmcs(home, [])
