@@ -37,7 +37,7 @@ const drawSide = (side: PictureSide, picture: Picture, messages: Messages, paint
   const boxes = side.nodes.map((node) => drawNode(node, hasTwoHolders(picture), messages, paint))
   const width = boxes.length * (innerWidth + 3) - 1
   const isHeard = (index: number): boolean => side.nodes[index]?.state === 'running'
-  // The second row of the boxes has the network. It reaches a controller only if that controller answers.
+  // The second row shows the network, as a line between the controllers that answer.
   const join = (row: number): string =>
     boxes
       .map((box, index) => {
@@ -76,7 +76,7 @@ const describePicture = (picture: Picture, messages: Messages): readonly string[
   ]
 }
 
-/** The rows of the picture. They need neither colours nor more than ASCII. */
+/** Draws the rows of the picture. The rows need neither colours nor more than ASCII. */
 export const drawPicture = (picture: Picture, messages: Messages, paint: Paint): readonly string[] => {
   if (paint.spoken) return describePicture(picture, messages)
   const sides = picture.sides.map((side) => drawSide(side, picture, messages, paint))

@@ -12,13 +12,13 @@ export interface PictureNode {
 /** Controllers between which the network works. */
 export interface PictureSide {
   readonly nodes: readonly PictureNode[]
-  /** The votes that the side counts now. It may still count a controller whose loss it has not noticed. */
+  /** The votes that the side counts now. A lost controller counts until Corosync has noticed the loss. */
   readonly votes: number
   readonly hasQuorum: boolean
 }
 
 export interface Picture {
   readonly sides: readonly PictureSide[]
-  /** `split`: two controllers answer at the VIP, and neither knows what the other one does. */
+  /** `split`: two controllers answer at the VIP, and neither controller knows about the other. */
   readonly users: 'served' | 'unserved' | 'split'
 }

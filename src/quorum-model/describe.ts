@@ -16,7 +16,7 @@ export const toPicture = (world: World): Picture => {
   }
 }
 
-/** What has happened, and why. In the last moment it also tells why a holder of the VIP without quorum keeps the VIP. */
+/** Describes the last step and its reason. When no step follows, the text also explains who has the VIP in the end. */
 export const describeMoment = ({ step, world }: Moment, { locale, messages }: Language): string => {
   const { steps: words, stays } = messages.quorumModel
   const { nodes: total, quorum, policy, fencing } = world.settings

@@ -1,4 +1,4 @@
-// A model of Corosync's quorum and Pacemaker's fencing, with one resource: the VIP. It knows the order of steps, and no times.
+// A model of Corosync's quorum and Pacemaker's fencing, with one resource: the VIP. The model knows the order of steps, and no times.
 
 export const policies = ['stop', 'freeze', 'ignore'] as const
 
@@ -23,7 +23,7 @@ export interface ModelNode {
   readonly fence?: 'asked' | 'failed' | undefined
   /** The nodes that this node counts as members, with itself. */
   readonly members: readonly number[]
-  /** The lost members of which this node does not know that they are off. Only a cluster with fencing has any. */
+  /** These members are lost, and no BMC has confirmed that they are off. Without fencing, the list is empty. */
   readonly unclean: readonly number[]
 }
 
@@ -34,11 +34,11 @@ export interface World {
   readonly cutAfter?: number | undefined
 }
 
-/** What the learner does to the cluster. */
+/** A fault is an action of the learner. */
 export type Fault =
   { readonly kind: 'cut' | 'hang' | 'switch-off' | 'break-bmc'; readonly node: number } | { readonly kind: 'repair' }
 
-/** What the cluster does by itself. `side` has the members that act. */
+/** A reaction is a step that the cluster takes by itself. `side` has the members that act. */
 export type Reaction =
   | { readonly kind: 'count' }
   | {
@@ -119,7 +119,7 @@ const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNo
 /** Of several possible reactions, the model takes the first kind in this order. Real controllers showed that order. */
 const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'fenced', 'fence-failed', 'ask-bmc', 'stop-second']
 
-/** Everything that can happen next, the usual reaction first. The two sides of a cut do not wait for each other. */
+/** Lists the reactions that can happen next, with the usual reaction first. The two sides of a cut do not wait for each other. */
 export const listReactions = (world: World): readonly Reaction[] => {
   const partitions = listPartitions(world)
   const hasCounted = (partition: readonly ModelNode[]): boolean =>
@@ -137,7 +137,7 @@ const countMembers = (world: World, node: ModelNode): Partial<ModelNode> | false
   const partition = listPartitions(world).find((nodes) => nodes.includes(node))
   if (partition === undefined) return false
   const members = listNumbers(partition)
-  // After a boot, a node knows nothing about the others. Pacemaker then fences those that it does not see (`startup-fencing`).
+  // After a boot, a node knows nothing about the others. Pacemaker then fences the nodes that do not answer (`startup-fencing`).
   const known = node.members.length === 0 ? listNumbers(world.nodes) : [...node.unclean, ...node.members]
   const lost = [...new Set(known)].filter((number) => !members.includes(number))
   return { members, unclean: world.settings.fencing ? lost : [] }
@@ -167,13 +167,13 @@ export const applyReaction = (world: World, reaction: Reaction): World => {
   }
 }
 
-/** One moment of the model: what has happened last, and the world afterwards. */
+/** A moment has the last step, and the world after that step. */
 export interface Moment {
   readonly step: Fault | Reaction | { readonly kind: 'start' }
   readonly world: World
 }
 
-/** The moment of a fault, and of each reaction, until nothing more happens. */
+/** Plays a fault and all reactions to the fault, with one moment for each step. */
 export const playFault = (before: World, fault: Fault): readonly Moment[] => {
   let world = applyFault(before, fault)
   const moments: Moment[] = [{ step: fault, world }]

@@ -42,7 +42,7 @@ export const sceneForm = `<!-- scene [nodes=${nodeLimits.min}..${nodeLimits.max}
 /** Matches each line that is meant as a scene, also a malformed one. */
 export const sceneLine = /^<!-- scene\b.*$/gm
 
-/** The first scene of a text. Undefined if there is none, or if it is malformed. */
+/** Finds the first scene of a text. A malformed scene counts as no scene. */
 export const findScene = (markdown: string): Scene | undefined => {
   const [, options = '', goal] = /^<!-- scene ([^:\n]+): (.+) -->\s*$/m.exec(markdown) ?? []
   const { data } = optionsSchema.safeParse(Object.fromEntries(options.split(/ +/).map((option) => option.split('='))))
@@ -51,7 +51,7 @@ export const findScene = (markdown: string): Scene | undefined => {
   return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal }
 }
 
-/** Replaces each scene with its first picture and its goal. @param howToPlay differs between the UI and a printed lesson */
+/** Replaces each scene with the first picture and the goal of that scene. @param howToPlay differs between the UI and a printed lesson */
 export const showScenes = (markdown: string, messages: Messages, howToPlay: string, isSpoken = false): string =>
   markdown.replaceAll(sceneLine, (line) => {
     const scene = findScene(line)

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { lintScenes } from '../../src/course/lint/lint-scenes.ts'
-import { findScene, sceneLine } from '../../src/quorum-model/scene.ts'
+import { applyFault, createWorld, playFault } from '../../src/quorum-model/rules.ts'
+import { findScene, isGoalReached, sceneLine } from '../../src/quorum-model/scene.ts'
 import { key, Window } from '../tui/window.ts'
 
 describe('a scene', () => {
@@ -11,6 +12,14 @@ describe('a scene', () => {
       until: 'failover',
       goal: 'Try it: now.'
     })
+  })
+
+  it('reaches the goal fencing-fails only where a dead BMC is needed', () => {
+    const scene = findScene('<!-- scene until=fencing-fails: Go. -->')!
+    const withDeadBmc = applyFault(createWorld(scene.settings), { kind: 'break-bmc', node: 1 })
+    const isReachedAfterHang = (node: number) =>
+      isGoalReached(scene, playFault(withDeadBmc, { kind: 'hang', node }).at(-1)!.world)
+    expect([1, 2].map(isReachedAfterHang)).toEqual([true, false])
   })
 
   const good = '<!-- scene until=failover: Go. -->'
@@ -53,4 +62,15 @@ describe('a scene', () => {
     window.press('q')
     await window.shows('play the model')
   })
+})
+
+it('the list of keys opens over a scene, and closes to the same step', async () => {
+  const window = await Window.open({ lab: 'concepts', course: 'shipped' })
+  await window.shows('play the model')
+  window.press(key.enter, key.enter, key.enter)
+  await window.shows('step 2 of')
+  window.press('?')
+  await window.waitFor(() => !window.screen.text.includes('step 2 of'))
+  window.press('q')
+  await window.shows('step 2 of')
 })

@@ -11,7 +11,7 @@ import type { ShellDeck } from '../shell/deck.ts'
 import { blockCommands } from './block-commands.ts'
 import { questionRows } from './block-question.ts'
 import { challengeCommands, challengeFoot } from './challenge/challenge-commands.ts'
-import { describeNextNode, labFoot, scrollKey } from './foot.ts'
+import { describeNextNode, labFoot, redCheck, scrollKey } from './foot.ts'
 import { type Dispatch, labCommands } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { paneAt } from './pane-layout.ts'
@@ -52,7 +52,10 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const [isSearching, setIsSearching] = useState(false)
   const [isPlaying, setIsPlaying] = useState(false)
   const { scene } = model
-  const offersScene = scene !== undefined && state.page === 'lesson' && state.panes.focus === 'lesson'
+  const isReading = state.page === 'lesson' && state.panes.focus === 'lesson'
+  // While a check is red, Enter explains that check.
+  const offersScene = scene !== undefined && isReading && redCheck(model) === undefined
+  const playedScene = isPlaying && isReading ? scene : undefined
   const unread = useUnread(model)
   const ofChallenge = challengeCommands(model, ui, dispatch, confirmation)
   const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['hint'] : [])
@@ -65,7 +68,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
     search: () => setIsSearching(true),
     ...overrides
   }
-  const hasKeys = isVisible && !isSearching && !(isPlaying && offersScene)
+  const hasKeys = isVisible && !isSearching && playedScene === undefined
   const overlay = useScreen('lab', hasKeys ? commands : undefined, (key) => {
     help.cancel()
     return typing.takeKey(key) || confirmation.takeKey(key)
@@ -81,7 +84,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   }
   useMouse(hasKeys && overlay === undefined ? onMouse : undefined)
   if (!isVisible || overlay !== undefined) return overlay
-  if (isPlaying && offersScene) return <SceneScreen scene={scene} onClose={() => setIsPlaying(false)} />
+  if (playedScene) return <SceneScreen scene={playedScene} onClose={() => setIsPlaying(false)} />
   if (isSearching) return <SearchScreen model={model} dispatch={dispatch} onClose={() => setIsSearching(false)} />
 
   const isSheet = data.challenge?.showsLesson === false

@@ -10,7 +10,7 @@ import { windowStart } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
-import { useCommands } from '../frame/useKeys.ts'
+import { useScreen } from '../frame/useScreen.tsx'
 import { indexWithin } from './lab-state.ts'
 
 export interface SceneScreenProps {
@@ -18,7 +18,7 @@ export interface SceneScreenProps {
   readonly onClose: () => void
 }
 
-/** The rows that the sentence gets at least, so that the menu does not jump from moment to moment. */
+/** The sentence gets at least this many rows, so that the menu does not jump from moment to moment. */
 const sentenceRows = 3
 
 /** Lets the learner play a scene of the model of quorum and fencing. */
@@ -32,7 +32,7 @@ export const SceneScreen = ({ scene, onClose }: SceneScreenProps): ReactElement 
   const parent = menu[opened ?? -1]
   const entries = parent && 'entries' in parent ? parent.entries : menu
   const closeList = (): void => setCursor({ index: opened ?? index })
-  useCommands('lab', {
+  const overlay = useScreen('lab', {
     move: (by) =>
       setCursor({ ...(opened !== undefined && { opened }), index: indexWithin(index + by, entries.length) }),
     section: (by) => {
@@ -47,6 +47,7 @@ export const SceneScreen = ({ scene, onClose }: SceneScreenProps): ReactElement 
     },
     back: () => (opened === undefined ? onClose() : closeList())
   })
+  if (overlay !== undefined) return overlay
 
   const { columns } = size
   const moment = presentMoment(play)
