@@ -47,6 +47,8 @@ export const layers: Readonly<Record<string, Layer>> = {
       'class',
       'vm',
       'backup',
+      'site',
+      'html',
       'grade',
       'score',
       'prove',
@@ -134,6 +136,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   class: {
     job: 'gives the learners of a class their seats on servers',
     imports: [
+      'html',
       'grade',
       'score',
       'probe/shell.ts',
@@ -160,8 +163,13 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   grade: {
     job: 'makes and grades submissions',
-    imports: ['drill', 'lab', 'score', 'check', 'compare', 'failure', 'course', 'probe', 'engine']
+    imports: ['drill', 'lab', 'score', 'check', 'compare', 'failure', 'course', 'probe', 'engine', 'html']
   },
+  site: {
+    job: 'turns a course into web pages, and reaches no machine',
+    imports: ['html', 'quorum-model', 'picture', 'course', 'probe/registry.ts', 'markdown', 'terminal']
+  },
+  html: { job: 'builds HTML in which texts stay text', imports: [] },
   prove: {
     job: 'proves that a lab can be solved and catches mistakes',
     imports: ['drill', 'client/measure', 'lab', 'check', 'compare', 'course', 'probe', 'engine', 'process', 'terminal']

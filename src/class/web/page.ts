@@ -1,6 +1,6 @@
 // The one page. Its script and its style are in `browser/`.
 
-import { html, type Markup } from '../../grade/report/markup.ts'
+import { html, type Markup } from '../../html/markup.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 
 const button = (id: string, label: string, title?: string): Markup =>

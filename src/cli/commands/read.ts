@@ -15,10 +15,11 @@ import { offerHelp } from '../../lab/actions/help.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
+import { withOutcomesAtEnd } from '../../site/handout.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
-import { withOutcomesAtEnd, withOwnOutcomes } from '../course/predictions.ts'
+import { withOwnOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
 import { printPaged } from '../output/paged.ts'
@@ -47,7 +48,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   const study = await openStudyToRead(context)
   if (options.all || options.answers) {
     if (!options.all || html === undefined || labId !== undefined) throw callError('site-call', {})
-    return (await import('../site/write-site.ts')).writeSite(context, study, html, options.answers === true)
+    return (await import('../course/write-site.ts')).writeSite(context, study, html, options.answers === true)
   }
   const { course } = study
   const isLastPage = labId === productionId && hasProductionPage(course) && !course.labs.some(({ id }) => id === labId)
@@ -58,7 +59,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../course/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context),
+      (await import('../../site/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context),
       'everybody'
     )
   // A learner without the UI runs the lesson's commands next.

@@ -1,9 +1,9 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
+import { html, type Markup, withCode } from '../../html/markup.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradebookRow } from '../gradebook/gradebook.ts'
-import { html, type Markup, withCode } from './markup.ts'
 
 /** Most entries in a list of checks or questions. */
 const maxLines = 15

@@ -2,8 +2,8 @@
 
 import type { Part } from '../../failure/failure.ts'
 import { type ListingRow, listLines } from '../../failure/listing.ts'
+import { html, type Markup, withCode } from '../../html/markup.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { html, type Markup, withCode } from './markup.ts'
 
 const renderRow = ({ label, text, mark, isAside }: ListingRow): Markup => {
   const line = mark

@@ -1,8 +1,8 @@
+import { formatTime, html, type Markup, page, withCode } from '../../html/markup.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderCause } from './lost-point.ts'
-import { formatTime, html, type Markup, page, withCode } from './markup.ts'
 import { describeDeductions, describeHelp, outcomeTones, whyLess, whyReduced } from './words.ts'
 
 export interface LabOnPage extends GradedLab {

@@ -1,8 +1,8 @@
 import { describeFailure } from '../../failure/failure.ts'
+import { html, type Markup } from '../../html/markup.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { GradedItem } from './document.ts'
 import { renderPart } from './failure.ts'
-import { html, type Markup } from './markup.ts'
 
 /** Shows why an item did not reach its points, on the page of a grade and on a student's feedback. */
 export const renderCause = (item: GradedItem, language: Language): Markup => {

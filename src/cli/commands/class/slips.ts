@@ -1,6 +1,6 @@
 // The logins of a class as one page to print and cut up.
 
-import { html, Markup, page } from '../../../grade/report/markup.ts'
+import { html, Markup, page } from '../../../html/markup.ts'
 import type { Language } from '../../../i18n/messages.ts'
 
 export interface Slip {

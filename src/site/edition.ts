@@ -1,9 +1,9 @@
 // What all pages of a site have in common.
 
-import type { Course, CourseLab } from '../../course/course.ts'
-import { inOwnOrder } from '../../course/quiz.ts'
-import type { Values } from '../../course/variables.ts'
-import type { Language } from '../../i18n/messages.ts'
+import type { Course, CourseLab } from '../course/course.ts'
+import { inOwnOrder } from '../course/quiz.ts'
+import type { Values } from '../course/variables.ts'
+import type { Language } from '../i18n/messages.ts'
 
 /** A course in one language, for learners or for the instructor. */
 export interface Edition extends Language {

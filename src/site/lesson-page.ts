@@ -1,12 +1,12 @@
 // A lesson as one web page that loads nothing: for a phone, for paper, or for a learning platform.
 
 import { Marked } from 'marked'
-import { fillGaps, gap } from '../../course/lesson/gaps.ts'
-import { html, Markup, page, withCode } from '../../grade/report/markup.ts'
-import type { Language, Locale } from '../../i18n/messages.ts'
-import { splitCells, widthOf } from '../../terminal/cells.ts'
-import { linkTo } from '../../terminal/link.ts'
-import { parseCodeInfo } from '../../text/code-kind.ts'
+import { fillGaps, gap } from '../course/lesson/gaps.ts'
+import { html, Markup, page, withCode } from '../html/markup.ts'
+import type { Language, Locale } from '../i18n/messages.ts'
+import { splitCells, widthOf } from '../terminal/cells.ts'
+import { linkTo } from '../terminal/link.ts'
+import { parseCodeInfo } from '../text/code-kind.ts'
 
 const style = `<style>
 body { max-width: 48rem; } h1 { margin-top: 1.5rem; } ol, ul { padding-inline-start: 1.75rem; }

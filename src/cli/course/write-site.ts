@@ -12,8 +12,8 @@ import { withPlaceholders } from '../../course/variables.ts'
 import { locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
+import { buildSite, indexFile, listUntaught, markOfEdition } from '../../site/site.ts'
 import type { CliContext } from '../context.ts'
-import { buildSite, indexFile, listUntaught, markOfEdition } from './site.ts'
 
 /** @throws call errors where a learner would get what an exam, a challenge or a class holds back */
 const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boolean): void => {

@@ -1,13 +1,13 @@
 // The first page of a lab in the instructor's edition. It has to fit on one sheet of paper.
 
 import { marked } from 'marked'
-import { type CourseLab, isOptional, type Lesson } from '../../course/course.ts'
-import { listPredictions } from '../../course/lesson/predictions.ts'
-import { fill } from '../../course/variables.ts'
-import { html, type Markup, withCode } from '../../grade/report/markup.ts'
-import { renderLesson } from '../course/lesson-page.ts'
+import { type CourseLab, isOptional, type Lesson } from '../course/course.ts'
+import { listPredictions } from '../course/lesson/predictions.ts'
+import { fill } from '../course/variables.ts'
+import { html, type Markup, withCode } from '../html/markup.ts'
 import type { Edition } from './edition.ts'
 import { rightAnswerOf } from './lab-texts.ts'
+import { renderLesson } from './lesson-page.ts'
 import { chooseUsual, type Mistake, mistakeList } from './mistakes.ts'
 
 /** A lab of at most this many minutes needs no break. */

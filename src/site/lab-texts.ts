@@ -1,16 +1,16 @@
 // The pages of a lab that are Markdown: lesson, sheet, questions and solutions.
 
-import { readSheet } from '../../course/challenge/sheet.ts'
-import type { CourseLab, Lesson } from '../../course/course.ts'
-import { hideAnswers } from '../../course/lesson/gaps.ts'
-import { listPredictions, quote, showPredictions } from '../../course/lesson/predictions.ts'
-import { choiceLetter } from '../../course/quiz.ts'
-import type { Question } from '../../course/schema/question.ts'
-import { solutionScripts } from '../../course/scripts.ts'
-import { showScenes } from '../../quorum-model/scene.ts'
-import { readText } from '../../text/decode.ts'
-import { listChoices, withOutcomesAtEnd } from '../course/predictions.ts'
+import { readSheet } from '../course/challenge/sheet.ts'
+import type { CourseLab, Lesson } from '../course/course.ts'
+import { hideAnswers } from '../course/lesson/gaps.ts'
+import { listPredictions, quote, showPredictions } from '../course/lesson/predictions.ts'
+import { choiceLetter } from '../course/quiz.ts'
+import type { Question } from '../course/schema/question.ts'
+import { solutionScripts } from '../course/scripts.ts'
+import { showScenes } from '../quorum-model/scene.ts'
+import { readText } from '../text/decode.ts'
 import type { Edition } from './edition.ts'
+import { listChoices, withOutcomesAtEnd } from './handout.ts'
 
 export const joinSections = (lesson: Lesson): string => lesson.map(({ markdown }) => markdown).join('\n')
 

@@ -1,12 +1,12 @@
 // The mistakes of a lab for its instructor: the check that turns red, and the cause.
 
-import { listRepairs } from '../../course/challenge/repairs.ts'
-import type { CourseLab } from '../../course/course.ts'
-import type { MistakeDefinition } from '../../course/schema/lab.ts'
-import { mistakeScript } from '../../course/scripts.ts'
-import { fill, findPlaceholders } from '../../course/variables.ts'
-import { html, type Markup, withCode } from '../../grade/report/markup.ts'
-import { readText } from '../../text/decode.ts'
+import { listRepairs } from '../course/challenge/repairs.ts'
+import type { CourseLab } from '../course/course.ts'
+import type { MistakeDefinition } from '../course/schema/lab.ts'
+import { mistakeScript } from '../course/scripts.ts'
+import { fill, findPlaceholders } from '../course/variables.ts'
+import { html, type Markup, withCode } from '../html/markup.ts'
+import { readText } from '../text/decode.ts'
 import type { Edition } from './edition.ts'
 
 export interface Mistake {

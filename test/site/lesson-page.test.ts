@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { lessonPage } from '../../src/cli/course/lesson-page.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { lessonPage } from '../../src/site/lesson-page.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 

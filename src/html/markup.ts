@@ -1,4 +1,4 @@
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../text/control.ts'
 
 /** HTML that is safe to put into a page. */
 export class Markup {
