@@ -5,27 +5,8 @@ import type { Messages } from '../i18n/messages.ts'
 import { drawPicture } from '../picture/picture.ts'
 import { paintFor } from '../terminal/paint.ts'
 import { toPicture } from './describe.ts'
-import { createWorld, listReactions, majorityOf, nodeLimits, policies, type Settings, type World } from './rules.ts'
-
-const countHolders = (world: World): number => world.nodes.filter(({ holdsVip }) => holdsVip).length
-
-/** The states that a scene can ask for. */
-const goals = {
-  failover: (world: World) => countHolders(world) === 1 && world.nodes[0]?.holdsVip === false,
-  'two-holders': (world: World) => countHolders(world) > 1,
-  'two-quorums': (world: World) => toPicture(world).sides.filter(({ hasQuorum }) => hasQuorum).length > 1,
-  'fencing-fails': (world: World) => world.nodes.some(({ fence }) => fence === 'failed')
-} as const
-
-export interface Scene {
-  readonly settings: Settings
-  readonly until: keyof typeof goals
-  readonly goal: string
-}
-
-/** Only a state that lasts reaches a goal. */
-export const isGoalReached = ({ until }: Scene, world: World): boolean =>
-  listReactions(world).length === 0 && goals[until](world)
+import { goals, type Scene } from './goal.ts'
+import { createWorld, majorityOf, nodeLimits, policies } from './rules.ts'
 
 const optionsSchema = z
   .strictObject({

@@ -1,0 +1,24 @@
+// The goals of scenes. This file needs neither Node nor a terminal, because the site's script uses it, too.
+
+import { toPicture } from './describe.ts'
+import { listReactions, type Settings, type World } from './rules.ts'
+
+const countHolders = (world: World): number => world.nodes.filter(({ holdsVip }) => holdsVip).length
+
+/** The states that a scene can ask for. */
+export const goals = {
+  failover: (world: World) => countHolders(world) === 1 && world.nodes[0]?.holdsVip === false,
+  'two-holders': (world: World) => countHolders(world) > 1,
+  'two-quorums': (world: World) => toPicture(world).sides.filter(({ hasQuorum }) => hasQuorum).length > 1,
+  'fencing-fails': (world: World) => world.nodes.some(({ fence }) => fence === 'failed')
+} as const
+
+export interface Scene {
+  readonly settings: Settings
+  readonly until: keyof typeof goals
+  readonly goal: string
+}
+
+/** Only a state that lasts reaches a goal. */
+export const isGoalReached = ({ until }: Scene, world: World): boolean =>
+  listReactions(world).length === 0 && goals[until](world)
